@@ -28,7 +28,14 @@ When(
 When(
   '{who} {fault} for {int} ms',
   async function (this: SwitchlabWorld, who: string, fault: FaultName, durationMs: number) {
-    await hitFor(this.trial, who, fault, durationMs);
+    await hitFor(this.trial, [who], fault, durationMs);
+  },
+);
+
+When(
+  '{who} and {who} {fault} together for {int} ms',
+  async function (this: SwitchlabWorld, one: string, other: string, fault: FaultName, durationMs: number) {
+    await hitFor(this.trial, [one, other], fault, durationMs);
   },
 );
 

@@ -1,6 +1,7 @@
 import { Given, Then, When } from '@cucumber/cucumber';
+import { upgrade } from '../tools/lab/actions/upgrades.ts';
 import type { SiteShape } from '../tools/lab/upgrade/cluster-site.ts';
-import { after } from './support/after.ts';
+import { after, beforeCluster } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const afterCluster = after('a cluster of …, with traffic, before the upgrade plan "…"');
@@ -64,3 +65,11 @@ Then(
     await this.upgrade.losesWhatWasAtRisk();
   },
 );
+
+Given('servers that begin on {string}', beforeCluster, async function (this: SwitchlabWorld, target: string) {
+  await this.beginOn(target);
+});
+
+When('{who} is upgraded', after('servers that begin on "…"'), async function (this: SwitchlabWorld, who: string) {
+  await upgrade(this.trial, who);
+});

@@ -10,6 +10,7 @@ import { examine } from './examine.ts';
 import { Notebook } from './notebook.ts';
 import { keepEvidence, type Play, playAll, type Stage } from './play.ts';
 import type { Schedule } from './schedule.ts';
+import { takeTurns } from './turns.ts';
 import { weighBy } from './weights.ts';
 
 /** For each place: enough for all to be busy most of the time, and few enough to hear of what they find. */
@@ -26,7 +27,7 @@ interface CampaignOptions extends Stage {
   readonly screen: Screen;
 }
 
-/** Draws schedules and plays them until it is stopped. What is found is played again, and made small, before the next are drawn. */
+/** Draws schedules and plays them until it is stopped. What is found is played again, and made small. */
 export async function runCampaign({ name, given, stop, screen, ...stage }: CampaignOptions): Promise<Notebook> {
   const notebook = new Notebook(runFolderOf(name));
   const targets = parseTargets(stage.target);
@@ -47,17 +48,8 @@ export async function runCampaign({ name, given, stop, screen, ...stage }: Campa
     for (const { cause } of found) screen.say(`Found: ${cause!.text}`);
     return found;
   };
-  const examineNew = async () => {
-    for (;;) {
-      const finding = notebook.next;
-      if (finding === undefined || stop.aborted) return;
-      const again = (schedules: readonly Schedule[]) => play(schedules, `again “${finding.cause}”`);
-      await examine(finding, { notebook, stop, places, play: again, noteNew, write: writeDraft });
-    }
-  };
   const inARound = schedulesEach * places;
-  await examineNew();
-  while (!stop.aborted) {
+  const playRound = async () => {
     const random = seededRandom(stage.seed * apart + notebook.played.length);
     const weigh = weighBy(notebook.played);
     const drawn = Array.from({ length: inARound / given.length }, () =>
@@ -72,7 +64,20 @@ export async function runCampaign({ name, given, stop, screen, ...stage }: Campa
     keepEvidence(plays, noteNew(plays));
     // Behind what they found: whoever is killed between both plays them again.
     notebook.add(plays);
-    await examineNew();
-  }
+  };
+  await takeTurns({
+    notebook,
+    stop,
+    inARound,
+    playRound,
+    async examine(finding, until, played) {
+      const again = async (schedules: readonly Schedule[]) => {
+        const plays = await play(schedules, `again “${finding.cause}”`);
+        await played(plays.length);
+        return plays;
+      };
+      await examine(finding, { notebook, stop: until, places, play: again, noteNew, write: writeDraft });
+    },
+  });
   return notebook;
 }

@@ -50,11 +50,12 @@ export async function writeDraft(folder: string, violation: Violation): Promise<
     `${scenarioOf({ ...schedule, settings: Object.fromEntries(settings) }, title)}\n`,
   ].join('\n');
   const versions = versionsIn(report, evidence);
+  const former = schedule.from === undefined ? [] : [`${schedule.from} before the upgrade`];
   const java = /apache:|dist:/.test(Object.keys(versions).join()) ? await javaVersion() : null;
   const parts = [
     `# ${capital(asText(title))}`,
     'This is a draft. Nobody has sent it. Read it, and look whether the issue is known, before you do.',
-    ...environmentParts(Object.values(versions), java),
+    ...environmentParts([...Object.values(versions), ...former], java),
     '## Describe the Bug',
     `${closed(capital(asText(title)))} It showed in ${shown} of ${plays} plays of the same steps.`,
     ...settingsParts(report, scenario),

@@ -4,6 +4,7 @@ import { seededRandom } from '../../reference-impl/base/random.ts';
 import { faults } from '../lab/faults/faults.ts';
 import { drawSchedule } from './draw.ts';
 import type { Schedule } from './schedule.ts';
+import { isUpgrade } from './upgrade.ts';
 import { weighBy } from './weights.ts';
 
 const evenly = weighBy([]);
@@ -34,10 +35,45 @@ test('losses that take several faults in a row come often', () => {
     /^a slave [^;]+; the master [^;]+; the slave comes back; they come back/,
     /^the master [^;]+; the new master [^;]+; the master before it comes back; they come back/,
     /^the master [^;]+; every controller restarts; the new master [^;]+; they come back/,
+    /^the master and the leading controller [^;]+ together; they come back/,
+    /^a slave cannot reach the controllers; the master cannot reach the controllers; they come back/,
   ])
     assert.ok(texts.filter((text) => course.test(text)).length > many.length / 20, String(course));
-  const partition = 'a slave cannot reach the controllers; the master cannot reach the controllers; they come back';
-  assert.ok(texts.filter((text) => text.startsWith(partition)).length > many.length / 50);
+});
+
+test('two servers have a fault at once, also for a while, and it is one that a machine has', () => {
+  const steps = many.flatMap(({ acts }) => acts.map(({ step }) => step)).filter((step) => step.includes(' together'));
+  assert.ok(steps.some((step) => step.endsWith('are paused together for 4000 ms')));
+  for (const step of steps) {
+    const [, one, other] =
+      /^(.+) and (.+) (?:are killed|are terminated|are paused|lose power) together/.exec(step) ?? [];
+    assert.notEqual(one, other, step);
+  }
+});
+
+test('messages that wait are drawn only where the settings let none be lost', () => {
+  const waiting = many.filter(({ pending }) => pending !== undefined);
+  assert.equal(new Set(waiting.map(({ pending }) => pending)).size, 4);
+  for (const { settings } of waiting)
+    assert.deepEqual([settings.allAckInSyncStateSet, settings.flushDiskType], ['true', 'SYNC_FLUSH']);
+});
+
+test('from an earlier release every server is upgraded, in the documented order and among the faults', () => {
+  const drawn = many.map((_, seed) => drawSchedule(seededRandom(seed), evenly, { from: 'apache:5.3.3' }));
+  for (const [seed, { from, acts }] of drawn.entries()) {
+    assert.equal(from, 'apache:5.3.3');
+    assert.deepEqual(
+      acts.filter(isUpgrade).map(({ step }) => step.replace(' is upgraded', '')),
+      ['every NameServer', 'every controller', 'every slave', 'the master'],
+    );
+    assert.deepEqual(
+      acts.filter((act) => !isUpgrade(act)),
+      many[seed]!.acts,
+    );
+    assert.ok(!acts.some((act, i) => isUpgrade(act) && / comes? back$/.test(acts[i + 1]?.step ?? '')));
+  }
+  const isInTheMiddle = ({ acts }: Schedule) => acts.findLastIndex(isUpgrade) - acts.findIndex(isUpgrade) > 3;
+  assert.ok(drawn.filter(isInTheMiddle).length > drawn.length / 2);
 });
 
 test('the longer a campaign goes on, the more even are its faults: none of them counts as rare for ever', () => {
@@ -62,6 +98,7 @@ test('servers of others get only what they can have, and soon do', () => {
   );
   assert.deepEqual(strangers, []);
   assert.ok(!steps.has('an operator sets a consumer group back'));
+  assert.ok(drawn.every(({ pending }) => pending === undefined));
 });
 
 test('who comes back was away: nobody returns twice', () => {
@@ -76,6 +113,8 @@ test('who comes back was away: nobody returns twice', () => {
 
 test('what is given is not drawn', () => {
   const given = { group: 'a group under one controller', settings: { inSyncReplicas: '2' } };
-  const { group, settings } = drawSchedule(seededRandom(1), evenly, given);
-  assert.deepEqual({ group, settings }, given);
+  for (let seed = 0; seed < 100; seed++) {
+    const { acts: _acts, ...rest } = drawSchedule(seededRandom(seed), evenly, given);
+    assert.deepEqual(rest, given);
+  }
 });

@@ -1,14 +1,16 @@
 import type { Random } from '../../reference-impl/base/random.ts';
+import { steadyPending } from '../lab/actions/pending-messages.ts';
 import { type FaultName, faultNames, faults } from '../lab/faults/faults.ts';
-import type { Act, Schedule } from './schedule.ts';
+import { plural } from '../lab/trial/plural.ts';
+import { actsOf, courses, type Losses, type Pick } from './courses.ts';
+import type { Schedule } from './schedule.ts';
+import { withUpgrade } from './upgrade.ts';
 
 /** How much more often than others something is drawn, by its words. */
 export type Weigh = (words: string) => number;
 
 /** What a schedule is played on, where that is not drawn. */
-export type Given = Partial<Omit<Schedule, 'acts'>>;
-
-type Pick = (words: readonly string[]) => string;
+export type Given = Partial<Omit<Schedule, 'acts' | 'pending'>>;
 
 interface Servers {
   readonly replicas: number;
@@ -26,7 +28,7 @@ const groups: Readonly<Record<string, Servers>> = {
 };
 
 /** Values that people give these keys. */
-const settings: Readonly<Record<string, readonly string[]>> = {
+const usualValues: Readonly<Record<string, readonly string[]>> = {
   // Otherwise nearly every loss is allowed.
   allAckInSyncStateSet: ['true', 'true', 'true', 'false'],
   flushDiskType: ['ASYNC_FLUSH', 'SYNC_FLUSH'],
@@ -41,6 +43,8 @@ const settings: Readonly<Record<string, readonly string[]>> = {
 const usualFaults: readonly FaultName[] = ['killed', 'killed', 'terminated', 'paused', 'disconnected'];
 /** Others take over from whoever has one of these. */
 const losing: readonly string[] = wordsOf([...usualFaults, 'no-controllers', 'power-loss']);
+/** What befalls a machine, and so several servers at once. */
+const ofMachines: readonly string[] = wordsOf(['killed', 'terminated', 'paused', 'power-loss']);
 
 const actsLeast = 2;
 const actsMost = 8;
@@ -55,43 +59,11 @@ const quickOrders = [
 /** It waits until slaves have copied offsets: those of RocketMQ take 10 s for that, or never do. */
 const orders = [...quickOrders, 'an operator sets a consumer group back'];
 
-/** Any fault after which others take over. */
-const anyLoss = 'is lost';
-/** Of so many schedules one begins with a course. */
-const courseOneOf = 3;
-/** Losses take several faults that fit together, which would hardly ever be drawn one by one. What is before a colon may be waited for. */
-const courses = [
-  // Who lacks messages is back before who has them.
-  [
-    `a slave ${anyLoss}`,
-    `200 more messages are acknowledged: the master ${anyLoss}`,
-    'an election begins: the slave comes back',
-    'another replica is elected: they come back',
-  ],
-  [
-    `the master ${anyLoss}`,
-    `200 more messages are acknowledged: the new master ${anyLoss}`,
-    'an election begins: the master before it comes back',
-    'another replica is elected: they come back',
-  ],
-  // Controllers need what they knew for the next election.
-  [
-    `the master ${anyLoss}`,
-    'another replica is elected: every controller restarts',
-    `200 more messages are acknowledged: the new master ${anyLoss}`,
-    'an election begins: they come back',
-  ],
-];
-
-/** Of three replicas, two go on without the one whom the controllers still reach. */
-const partition = [
-  'a slave cannot reach the controllers',
-  'the master cannot reach the controllers',
-  'another replica is elected: they come back',
-];
+/** Of so many schedules one begins with a course, and of so many faults one hits two servers. */
+const oneOf = { course: 2, together: 5 };
 
 /** What can happen to the servers, as steps say it. */
-interface Possible {
+interface Possible extends Losses {
   readonly faults: readonly string[];
   readonly orders: readonly string[];
 }
@@ -149,14 +121,13 @@ const returns: Readonly<Record<string, (hits: readonly Hit[]) => readonly Hit[]>
  */
 export function drawSchedule(random: Random, weigh: Weigh, given: Given = {}, isOwn = true): Schedule {
   const pick = (words: readonly string[]) => choose(random, words, weigh);
-  const possible: Possible = {
-    faults: wordsOf(faultNames.filter((name) => isOwn || faults[name].isOwn !== true)),
-    orders: isOwn ? orders : quickOrders,
-  };
-  const group = given.group ?? pick(Object.keys(groups));
+  const possible = possibleOn(isOwn);
+  const fits = (group: string, replicas: number) => groups[group]!.replicas >= replicas;
+  const fitting = courses.filter(({ replicas }) => given.group === undefined || fits(given.group, replicas));
+  const course = random.int(oneOf.course) === 0 ? fitting[random.int(fitting.length)]! : null;
+  const group = given.group ?? pick(Object.keys(groups).filter((one) => fits(one, course?.replicas ?? 0)));
   const count = actsLeast + random.int(actsMost - actsLeast + 1);
-  const fitting = groups[group]!.replicas > 2 ? [...courses, partition] : courses;
-  const acts = random.int(courseOneOf) === 0 ? drawCourse(fitting, pick, random, possible) : [];
+  const acts = course === null ? [] : actsOf(course, pick, random, possible);
   const soon = acts.length === 0 ? [] : consequences.return;
   let state: State = { ...groups[group]!, hits: [], leader: 'the master', soon };
   while (acts.length < count) {
@@ -164,20 +135,35 @@ export function drawSchedule(random: Random, weigh: Weigh, given: Given = {}, is
     acts.push({ at: acts.length === 0 ? null : drawMoment(state, pick, random), step });
     state = next;
   }
-  return { settings: drawSettings(pick), ...given, group, acts };
+  const settings = given.settings ?? drawSettings(pick);
+  // Releases of Apache have known issues with these in any failover, and only the scenarios of the book know them again.
+  const hasPending = isOwn && given.settings === undefined && losesNothing(settings);
+  return {
+    ...given,
+    group,
+    settings,
+    ...(hasPending ? { pending: pick(Object.keys(steadyPending)) } : {}),
+    acts: given.from === undefined ? acts : withUpgrade(acts, random),
+  };
 }
 
-function drawCourse(fitting: readonly (readonly string[])[], pick: Pick, random: Random, possible: Possible): Act[] {
-  const losses = possible.faults.filter((words) => losing.includes(words));
-  return fitting[random.int(fitting.length)]!.map((text) => {
-    const [step, at = null] = text.split(': ').reverse() as [string, string?];
-    // Mostly: it may come too soon as well.
-    return { at: random.int(4) === 0 ? null : at, step: step.replace(anyLoss, () => pick(losses)) };
-  });
+/** Only then every message that waits must come to its end. */
+function losesNothing({ allAckInSyncStateSet, flushDiskType }: Schedule['settings']): boolean {
+  return allAckInSyncStateSet === 'true' && flushDiskType === 'SYNC_FLUSH';
+}
+
+function possibleOn(isOwn: boolean): Possible {
+  const all = wordsOf(faultNames.filter((name) => isOwn || faults[name].isOwn !== true));
+  return {
+    faults: all,
+    losses: all.filter((words) => losing.includes(words)),
+    lossesTogether: all.filter((words) => ofMachines.includes(words)),
+    orders: isOwn ? orders : quickOrders,
+  };
 }
 
 function drawSettings(pick: Pick): Record<string, string> {
-  const chosen = Object.entries(settings).map(([key, values]) => pick(values.map((value) => `${key}=${value}`)));
+  const chosen = Object.entries(usualValues).map(([key, values]) => pick(values.map((value) => `${key}=${value}`)));
   return Object.fromEntries(chosen.map((words) => words.split('=')));
 }
 
@@ -196,36 +182,45 @@ interface Drawn {
 function drawAct(state: State, pick: Pick, random: Random, possible: Possible): Drawn {
   const { hits, replicas, controllers, isEmbedded, leader } = state;
   const open = openOnes(hits);
-  const lost = open.filter(({ isLost }) => isLost);
-  const mustReturn = leader === null || (isEmbedded && lost.some(({ role }) => role === 'controller'));
+  const mustReturn = leader === null || (isEmbedded && leftOf(state).controllers === 0);
   // The more is down, the less a further fault shows.
   if (mustReturn || random.int(replicas + controllers) < open.length) return drawReturn(state, pick);
   if (open.length === 0 && random.int(4) === 0) return { step: pick(possible.orders), next: { ...state, soon: [] } };
-  const replicasLeft = replicas - lost.filter(({ role }) => role !== 'controller').length;
-  const controllersLeft = controllers - lost.filter(({ role }) => role === 'controller').length;
-  const canElect = controllersLeft > controllers / 2;
-  const whom = reachable(leader, replicasLeft, canElect ? controllersLeft : 0);
+  const whom = reachable(leader, leftOf(state));
   const who = pick([...Object.keys(whom), leader]);
-  const role = whom[who]!;
-  const fault = pick([...possible.faults, ...wordsOf(usualFaults)]);
+  const others = Object.keys(whom).filter((other) => other !== who);
+  const isTogether = others.length > 0 && random.int(oneOf.together) === 0;
+  const words = isTogether ? [who, pick(others)] : [who];
+  const fault = pick(isTogether ? possible.lossesTogether : [...possible.faults, ...wordsOf(usualFaults)]);
+  const lasting = isTogether ? `${words.join(' and ')} ${plural(fault)} together` : `${who} ${fault}`;
   const isLost = losing.includes(fault);
-  if (random.int(2) === 0) {
-    const heir = canElect && replicasLeft > 1 ? 'the new master' : null;
-    const next = {
-      hits: [...hits, { role, isLost, isOpen: true }],
-      leader: role !== 'master' ? leader : isLost ? heir : 'the master',
-      soon: isLost ? consequences[role] : [],
-    } as const;
-    return { step: `${who} ${fault}`, next: { ...state, ...next } };
+  const roles = words.map((one) => whom[one]!);
+  const isOpen = random.int(2) === 0;
+  const after = { ...state, hits: [...hits, ...roles.map((role) => ({ role, isLost, isOpen }))] };
+  const hitsMaster = roles.includes('master');
+  if (isOpen) {
+    const left = leftOf(after);
+    const heir = left.controllers > 0 && left.replicas > 0 ? 'the new master' : null;
+    const soon = isLost ? [...new Set(roles.flatMap((role) => consequences[role]))] : [];
+    return { step: lasting, next: { ...after, leader: !hitsMaster ? leader : isLost ? heir : 'the master', soon } };
   }
   const restarts = `${who} restarts`;
-  const step = pick([restarts, `${who} ${fault} for ${pick(durationsMs)} ms`]);
-  const next = {
-    hits: [...hits, { role, isLost, isOpen: false }],
-    leader: role === 'master' ? 'the master' : leader,
-    soon: role !== 'controller' && (isLost || step === restarts) ? consequences.return : [],
-  } as const;
-  return { step, next: { ...state, ...next } };
+  const step = pick([...(isTogether ? [] : [restarts]), `${lasting} for ${pick(durationsMs)} ms`]);
+  const isBack = roles.some((role) => role !== 'controller') && (isLost || step === restarts);
+  return {
+    step,
+    next: { ...after, leader: hitsMaster ? 'the master' : leader, soon: isBack ? consequences.return : [] },
+  };
+}
+
+/** Those that are not lost. No controllers without a majority: nobody leads. */
+function leftOf({ hits, replicas, controllers }: State): Servers {
+  const lost = openOnes(hits).filter(({ isLost }) => isLost);
+  const lostControllers = lost.filter(({ role }) => role === 'controller').length;
+  return {
+    replicas: replicas - (lost.length - lostControllers),
+    controllers: lostControllers < controllers / 2 ? controllers - lostControllers : 0,
+  };
 }
 
 function drawReturn(state: State, pick: Pick): Drawn {
@@ -241,13 +236,13 @@ function drawReturn(state: State, pick: Pick): Drawn {
   return { step, next: { ...state, ...next } };
 }
 
-/** Words for the servers that can have a further fault. @param controllersLeft 0 without a majority: nobody leads */
-function reachable(leader: string, replicasLeft: number, controllersLeft: number): Readonly<Record<string, Role>> {
+/** Words for the servers that can have a further fault. */
+function reachable(leader: string, left: Servers): Readonly<Record<string, Role>> {
   return {
     [leader]: 'master',
-    ...(replicasLeft > 1 ? { 'a slave': 'slave' } : {}),
-    ...(controllersLeft > 0 ? { 'the leading controller': 'controller' } : {}),
-    ...(controllersLeft > 1 ? { 'a following controller': 'controller' } : {}),
+    ...(left.replicas > 1 ? { 'a slave': 'slave' } : {}),
+    ...(left.controllers > 0 ? { 'the leading controller': 'controller' } : {}),
+    ...(left.controllers > 1 ? { 'a following controller': 'controller' } : {}),
   };
 }
 

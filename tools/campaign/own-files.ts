@@ -3,7 +3,10 @@ import { readDeployment } from '../doctor/read-deployment.ts';
 import { SetupError } from '../lab/run/errors.ts';
 import { ownCommand } from '../lab/run/own-command.ts';
 import { shownSample, userFolder } from '../lab/run/user-folder.ts';
-import type { Given } from './draw.ts';
+import type { Schedule } from './schedule.ts';
+
+/** What a campaign takes from a user's files. */
+export type OfFiles = Required<Pick<Schedule, 'group' | 'settings' | 'controllers'>>;
 
 /**
  * Keys that decide what a failover costs: how many copies there are before an acknowledgement, when they are on disk, how soon somebody is
@@ -14,7 +17,7 @@ const deciding =
 const unclean = 'enableElectUncleanMaster';
 
 /** Shape and settings of the first broker group in a user's files, as a campaign plays them. Throws `SetupError`. */
-export function givenBy(typed: string): Required<Given> {
+export function givenBy(typed: string): OfFiles {
   const none = { byRole: {}, stores: [], controllerStores: [], versions: [], hosts: [], probes: [] };
   const sample = shownSample('production');
   const request = { ...none, base: userFolder(), paths: [typed], hostsByFolder: false };

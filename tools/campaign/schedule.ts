@@ -1,3 +1,5 @@
+import { steadyPending } from '../lab/actions/pending-messages.ts';
+
 /** One thing that is done to a running cluster, in the words of steps. */
 export interface Act {
   /** What the lab waits for before it: a value of the step "as soon as {event}". Null: nothing. */
@@ -14,6 +16,10 @@ export interface Schedule {
   readonly settings: Readonly<Record<string, string>>;
   /** The same of the controllers. */
   readonly controllers?: Readonly<Record<string, string>>;
+  /** Target that servers run until an act upgrades them; absent: they begin on the one that is tested. */
+  readonly from?: string;
+  /** Messages that brokers hold back, beside the usual ones: a value of {pending}. */
+  readonly pending?: string;
   readonly acts: readonly Act[];
 }
 
@@ -26,7 +32,7 @@ export const promises: readonly string[] = [
 
 /** The schedule as a scenario that `conformance` plays. */
 export function scenarioOf(
-  { group, settings, controllers = {}, acts }: Schedule,
+  { group, settings, controllers = {}, from, pending, acts }: Schedule,
   title: string,
   must = promises,
 ): string {
@@ -34,10 +40,12 @@ export function scenarioOf(
   const given = keys.length === 0 ? [] : ['brokers with the settings', ...keys];
   const ofControllers = Object.entries(controllers).map(([key, value]) => `controllers with ${key}=${value}`);
   const when = acts.flatMap(({ at, step }) => (at === null ? [step] : [`as soon as ${at}`, step]));
+  const begins = from === undefined ? [] : [`servers that begin on ${JSON.stringify(from)}`];
+  const waiting = pending === undefined ? [] : [pending];
   const lines = [
-    ...steps('Given', [...given, ...ofControllers, `${group}, with traffic`]),
+    ...steps('Given', [...given, ...ofControllers, ...begins, `${group}, with traffic`, ...waiting]),
     ...steps('When', when),
-    ...steps('Then', must),
+    ...steps('Then', [...must, ...waiting.map((words) => steadyPending[words]!)]),
   ];
   return ['  @as-far-as-possible', `  Scenario: ${title}`, ...lines].join('\n');
 }

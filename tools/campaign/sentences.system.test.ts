@@ -12,7 +12,11 @@ test('whatever is drawn is written in steps that there are', async () => {
   const steps = [...stepTextsOf(await loadSteps()).values()].filter(({ former }) => !former);
   const scenarios = Array.from({ length: 1_000 }, (_, seed) =>
     scenarioOf(
-      drawSchedule(seededRandom(seed), () => 1, seed % 2 === 0 ? {} : { controllers: { a: 'b' } }),
+      drawSchedule(
+        seededRandom(seed),
+        () => 1,
+        seed % 2 === 0 ? {} : { controllers: { a: 'b' }, from: 'apache:5.3.3' },
+      ),
       'title',
     ),
   );

@@ -89,6 +89,24 @@ test('the rarer fault, the second server and the larger group go where the simpl
   });
 });
 
+test('messages that wait and an upgrade go where it shows without them, and stay where it does not', async () => {
+  const upgraded = act('every slave is upgraded');
+  const paused = act('the master and a slave are paused together for 4000 ms');
+  const plain = { group: '2 replicas under an embedded controller', settings: {} };
+  const extras = { from: 'apache:5.3.3', pending: 'a consumer that fails at times' };
+  const shrunk = (shows: (smaller: Schedule) => boolean) =>
+    shrink({ ...plain, ...extras, acts: [upgraded, paused, act('the master is upgraded')] }, firstOf(shows));
+  assert.deepEqual(
+    await shrunk(({ acts }) => acts.some(({ step }) => / a slave .* paused|^a slave is paused/.test(step))),
+    {
+      ...plain,
+      acts: [act('a slave is paused for 4000 ms')],
+    },
+  );
+  const needsBoth = ({ pending, acts }: Schedule) => pending !== undefined && acts.includes(upgraded);
+  assert.deepEqual(await shrunk(needsBoth), { ...plain, ...extras, acts: [upgraded] });
+});
+
 test('no schedule is played twice, and at the limit the smallest so far is the result', async () => {
   const acts = Array.from({ length: 16 }, (_, i) => act(`topic ${i} is created`));
   const played: Schedule[] = [];

@@ -1,6 +1,7 @@
 import { type FaultName, faultNames, faults } from '../lab/faults/faults.ts';
 import { plural } from '../lab/trial/plural.ts';
 import type { Act, Schedule } from './schedule.ts';
+import { isUpgrade } from './upgrade.ts';
 
 /** How many schedules are played at the most. */
 export const playsMost = 60;
@@ -27,6 +28,14 @@ interface Way {
 /** What saves most in later plays comes first. */
 const ways: readonly Way[] = [
   {
+    parts: ({ pending }) => (pending === undefined ? 0 : 1),
+    without: ({ pending: _pending, ...plain }) => plain,
+  },
+  {
+    parts: ({ from }) => (from === undefined ? 0 : 1),
+    without: ({ from: _from, acts, ...rest }) => ({ ...rest, acts: acts.filter((act) => !isUpgrade(act)) }),
+  },
+  {
     parts: ({ acts }) => acts.length,
     without: (schedule, from, count) => ({ ...schedule, acts: schedule.acts.toSpliced(from, count) }),
   },
@@ -46,7 +55,7 @@ interface Limits {
 }
 
 /**
- * The smallest schedule found that still shows what this one shows: with fewer acts and moments, default settings, fewer servers,
+ * The smallest schedule found that still shows what this one shows: with simpler traffic, no upgrade, fewer acts and moments, default settings, fewer servers,
  * and servers that are killed instead of anything rarer.
  * @param showing plays schedules, and returns the first of them in which it is there again; the same schedule is not played twice
  */
@@ -120,7 +129,9 @@ interface Hit {
 const nameOf = new Map(
   faultNames.flatMap((name) => [false, true].map((several) => [textOf(name, several), name] as const)),
 );
-const hitStep = new RegExp(`^(?<who>.+?) (?<fault>${[...nameOf.keys()].join('|')})(?<how>| together| for \\d+ ms)$`);
+const hitStep = new RegExp(
+  `^(?<who>.+?) (?<fault>${[...nameOf.keys()].join('|')})(?<how>( together)?( for \\d+ ms)?)$`,
+);
 
 /** Other steps stay. */
 function ofHits(simpler: (hit: Hit) => Hit): Way {

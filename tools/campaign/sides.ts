@@ -2,9 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { speedObservation } from '../lab/actions/sending-speed.ts';
 import { SetupError } from '../lab/run/errors.ts';
 import { answerOf } from './cost.ts';
-import type { Given } from './draw.ts';
 import type { Played } from './notebook.ts';
-import { givenBy } from './own-files.ts';
+import { givenBy, type OfFiles } from './own-files.ts';
 import { keepEvidence, type PlayOptions, playAll } from './play.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -12,7 +11,7 @@ import type { Schedule } from './schedule.ts';
 export interface Side {
   /** As the user typed it. */
   readonly name: string;
-  readonly given: Required<Given>;
+  readonly given: OfFiles;
 }
 
 /** Of one or two folders of files. Throws `SetupError`, also when both say the same. */
@@ -50,7 +49,9 @@ export function compareSides(
   speeds: ReadonlyMap<Side, number>,
 ): string {
   const lines = sides.map((side) => {
-    const own = played.filter(({ schedule: { acts: _acts, ...given } }) => isDeepStrictEqual(given, side.given));
+    const own = played.filter(({ schedule: { group, settings, controllers } }) =>
+      isDeepStrictEqual({ group, settings, controllers }, side.given),
+    );
     const speed = speeds.get(side);
     const price = speed === undefined ? '' : ` It takes ${speed.toLocaleString('en')} sends a second.`;
     return `With ${side.name}: ${answerOf(own.flatMap(({ masters }) => masters))}${price}`;

@@ -22,7 +22,7 @@ function weightOf(own: readonly { readonly cause: string | null }[]): number {
   return (1 + new Set(own.flatMap(({ cause }) => cause ?? [])).size) / Math.sqrt(1 + own.length);
 }
 
-function textOf({ group, settings, acts }: Schedule): string {
+function textOf({ group, settings, pending = '', acts }: Schedule): string {
   const set = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
-  return [group, ...set, ...acts.flatMap(({ at, step }) => [at ?? '', step])].join('\n');
+  return [group, pending, ...set, ...acts.flatMap(({ at, step }) => [at ?? '', step])].join('\n');
 }

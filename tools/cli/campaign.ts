@@ -11,11 +11,14 @@ import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../lab/run/errors.ts';
 import { ownCommand, quoted } from '../lab/run/own-command.ts';
 import { settleTargets } from '../lab/targets/settle-targets.ts';
+import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
+import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
 import { durationOf, positiveInteger } from './arguments.ts';
 import { ownProgram, tellError } from './program.ts';
 
 interface Options {
   readonly target: string;
+  readonly from?: string;
   /** Seconds. */
   readonly for: number;
   readonly seed: number;
@@ -31,6 +34,7 @@ const interrupted = interruption();
 const program = ownProgram('campaign')
   .description('Looks for losses that no scenario describes: plays random faults, mends everything, and judges.')
   .option('--target <list>', 'what to test, as in conformance', 'reference')
+  .option('--from <target>', 'an earlier release: every schedule begins on it, and is upgraded among its faults')
   .option('--for <time>', 'how long, such as 90s, 10m or 2h', durationOf, durationOf('10m'))
   .option('--seed <number>', 'another number: other schedules', positiveInteger, 1)
   .option('--conf <folder>', 'your configuration files, as the doctor takes them: their settings, and as many brokers')
@@ -49,6 +53,7 @@ async function campaign(options: Options): Promise<number> {
     throw new SetupError('--against needs --conf: it compares two folders.');
   const sides = sidesOf([conf, against].filter((typed) => typed !== undefined));
   const target = await settleTargets(options.target);
+  const origin = options.from === undefined ? {} : { from: await settleOrigin(options.from, target) };
   // Their time-outs are those of production, and so is what they cost.
   const profile = options.profile ?? (conf === undefined ? null : 'documented');
   const name = options.name ?? campaignName(new Date());
@@ -58,17 +63,27 @@ async function campaign(options: Options): Promise<number> {
   const speeds =
     sides.length < 2 ? new Map() : await measureSides(sides, { ...stage, campaign: name, stop: interrupted });
   const stop = AbortSignal.any([interrupted, AbortSignal.timeout(options.for * 1000)]);
-  const given = sides.length === 0 ? [{}] : sides.map((side) => side.given);
+  const given = sides.length === 0 ? [origin] : sides.map((side) => Object.assign({}, side.given, origin));
   const notebook = await runCampaign({ ...stage, name, given, stop });
   screen.end();
   const { played, folder } = notebook;
   const cost =
     sides.length === 0 ? answerOf(played.flatMap(({ masters }) => masters)) : compareSides(sides, played, speeds);
-  const again = ownCommand('campaign', commandLine({ ...options, target, name }));
+  const again = ownCommand('campaign', commandLine({ ...options, ...origin, target, name }));
   const outcome = `${renderOutcome(notebook)}\n\n${cost}\n\nTo go on:\n  ${again}`;
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome}\n`);
   console.log(`\n${outcome}`);
   return exitCodeOf(notebook);
+}
+
+/** The target of `--from` as scenarios name it, ready to start. Throws `SetupError`. */
+async function settleOrigin(typed: string, target: string): Promise<string> {
+  const settled = absoluteTargets(await settleTargets(typed));
+  const from = parseOneTarget(settled);
+  const why = whyNoRollingUpgrade(from, parseTargets(target).new);
+  if (why !== null) throw new SetupError(`--from: ${why}`);
+  await from.prepare();
+  return settled;
 }
 
 /** The options as they are typed. */

@@ -36,8 +36,13 @@ export async function hitAll(
 }
 
 /** The same for a while. */
-export async function hitFor(trial: Trial, who: string, fault: FaultName, durationMs: number): Promise<void> {
-  const servers = await hitAll(trial, [who], fault);
+export async function hitFor(
+  trial: Trial,
+  words: readonly string[],
+  fault: FaultName,
+  durationMs: number,
+): Promise<void> {
+  const servers = await hitAll(trial, words, fault);
   // The length is the fault itself, not a wait for its effect.
   await delay(durationMs);
   await Promise.all(servers.map((server) => trial.cluster.mend(server)));

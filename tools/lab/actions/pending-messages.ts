@@ -170,6 +170,10 @@ function single(
   };
 }
 
+/** Kinds that go on through any fault, as steps say that they are there: what must become of each. */
+export const steadyPending: Readonly<Record<string, string>> = Object.fromEntries(
+  kinds.filter(({ least }) => least === undefined).map(({ begins, ends }) => [begins, ends]),
+);
 export const pendingBeginnings = kinds.map(({ begins }) => begins);
 export const pendingEnds = [...new Set(kinds.map(({ ends }) => ends))];
 

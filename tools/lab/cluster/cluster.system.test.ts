@@ -7,7 +7,7 @@ import { type Folder, temporaryFolder } from '../machine/folders.ts';
 import { prepareTargets } from './prepare-targets.ts';
 import { readProfile } from '../settings/profile.ts';
 import { SetupError } from '../run/errors.ts';
-import { parseTargets } from '../targets/targets.ts';
+import { parseOneTarget, parseTargets } from '../targets/targets.ts';
 import type { Topology } from '../settings/topology.ts';
 import { type LinkServer, startLinkServer } from '../network/link-server.ts';
 
@@ -58,3 +58,21 @@ for (const target of ['reference:new', 'reference:old', 'apache:5.3.3', 'apache:
       assert.ok(existsSync(path.join(evidence, file)));
   });
 }
+
+test('servers of the new release begin on the earlier one, and old ones stay as they are', async () => {
+  const beginsOn = parseOneTarget('reference:new');
+  const namesrvs = [...lonelyNamesrv('new').namesrvs, ...lonelyNamesrv('old').namesrvs];
+  await using cluster = await Cluster.prepare(
+    { namesrvs, controllers: [], brokers: [] },
+    {
+      targets: parseTargets('reference'),
+      profile: readProfile('compressed'),
+      seed: 1,
+      evidenceFolder: path.join(folder.path, 'begins-on'),
+      toxiproxyUrl: null,
+      beginsOn,
+    },
+  );
+  assert.equal(cluster.prepared('namesrv-0').target, beginsOn);
+  assert.equal(cluster.prepared('namesrv-1').target, cluster.server('namesrv-1').target);
+});

@@ -1,0 +1,29 @@
+import { areInSync } from '../assertions/sync-state-set.ts';
+import { ScenarioError } from '../run/errors.ts';
+import type { Trial } from '../trial/trial.ts';
+import { serversOf } from '../trial/who.ts';
+import { hit } from './faults.ts';
+
+/**
+ * Takes servers to the release under test, one after the other: each is terminated and starts again, and a broker is in sync before the next
+ * one stops. Whoever has a fault keeps it, and runs that release from its next start on. Nothing for one that has it already.
+ */
+export async function upgrade(trial: Trial, who: string): Promise<void> {
+  const { cluster, faults, options, observe } = trial;
+  if (!options.beginsOn)
+    throw new ScenarioError(
+      'This step needs another one before the cluster starts, such as: Given servers that begin on "apache:5.3.3".',
+    );
+  for (const server of await serversOf(trial, who)) {
+    const prepared = cluster.prepared(server.name);
+    if (prepared.target === server.target) continue;
+    const isWell =
+      prepared.process.state === 'running' && faults.open.every(({ process }) => process !== server.process);
+    if (isWell) await hit(trial, server, 'terminated');
+    prepared.reconfigure({ target: server.target });
+    observe('upgraded', server.name, `${server.name} is ${server.target.name} from its next start on`);
+    if (!isWell) continue;
+    await cluster.mend(server);
+    if (server.role === 'broker') await areInSync(trial, [server]);
+  }
+}
