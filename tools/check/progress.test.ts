@@ -30,6 +30,12 @@ test('a new master must know what was committed before its last copy can have be
   assert.equal(progressKept(untilLoss(20_000, null), always).length, 1);
 });
 
+test('on a busy machine a copy takes longer, and the pause between two does not', () => {
+  const busy = [{ ...always[0]!, stretch: 3 }];
+  assert.deepEqual(progressKept(untilLoss(24_000, 5), busy), []);
+  assert.equal(progressKept(untilLoss(24_000, 4), busy).length, 1);
+});
+
 test('nothing is asked of slaves that had no time to copy, or could not', () => {
   for (const [lostMs, calm] of [
     [14_000, always],

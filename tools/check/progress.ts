@@ -4,13 +4,19 @@ import { groupBy, type Progress, queueName, type Violation, violation } from './
 export interface CalmTime {
   readonly fromMs: number;
   readonly untilMs: number;
+  /** How much longer than on a quiet machine things took meanwhile; absent: no longer. */
+  readonly stretch?: number;
 }
 
-/**
- * Slaves copy the progress of consumer groups from their master: `SlaveSynchronize` looks every 3 s, and copies when its last
- * copy is older than 10 s. What was committed so long before a failover, a new master must know.
- */
-export const progressCopyMs = 15_000;
+/** `SlaveSynchronize` looks every 3 s, and copies when its last copy ended more than 10 s ago. */
+const pauseMs = 13_000;
+/** One copy of all tables, on a quiet machine. */
+const copyingMs = 2_000;
+
+/** Slaves copy the progress of consumer groups from their master. What was committed so long before a failover, a new master must know. */
+export function progressCopyMs(stretch = 1): number {
+  return pauseMs + copyingMs * stretch;
+}
 
 /**
  * A new master lets consumer groups go on where they were, as far as its copy can reach: not further back than what they had
@@ -52,10 +58,11 @@ function progressDue(rows: readonly Progress[], calm: readonly CalmTime[]): numb
   const within = calm.map((time) => ({
     fromMs: Math.max(time.fromMs, fromMs),
     untilMs: Math.min(time.untilMs, lastMs),
+    copyMs: progressCopyMs(time.stretch),
   }));
-  const last = within.findLast((time) => time.untilMs - time.fromMs >= progressCopyMs);
+  const last = within.findLast((time) => time.untilMs - time.fromMs >= time.copyMs);
   if (last === undefined) return null;
-  const copied = rows.findLastIndex(({ what, atMs }) => what === 'committed' && atMs <= last.untilMs - progressCopyMs);
+  const copied = rows.findLastIndex(({ what, atMs }) => what === 'committed' && atMs <= last.untilMs - last.copyMs);
   if (copied === -1) return null;
   // A consumer that was sent back commits less than before.
   return Math.min(...rows.slice(copied).map(({ offset }) => offset ?? 0));

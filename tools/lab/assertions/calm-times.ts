@@ -1,10 +1,12 @@
 import type { CalmTime } from '../../check/progress.ts';
+import { starvation } from '../run/starvation.ts';
 import { isOfProcess, type Timed } from '../run/timeline.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** Times in which all brokers of a trial's group that had started ran as its members, and reached each other. */
 export function calmTimesOf({ cluster, group }: Trial): CalmTime[] {
-  return calmTimes(cluster.observer.history, new Set(cluster.replicas(group).map(({ name }) => name)));
+  const times = calmTimes(cluster.observer.history, new Set(cluster.replicas(group).map(({ name }) => name)));
+  return times.map(({ fromMs, untilMs }) => ({ fromMs, untilMs, stretch: starvation.stretchIn(fromMs, untilMs) }));
 }
 
 /** The same by a timeline. Whatever the lab does to one of these brokers, or to a link between two, ends a calm time. */

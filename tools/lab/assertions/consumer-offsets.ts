@@ -12,6 +12,6 @@ export async function everySlaveHas(
 ): Promise<void> {
   const slaves = await trial.slaves();
   const look = () => Promise.all(slaves.map((slave) => trial.operator.consumerOffsets(addressOf(slave))));
-  const deadlineMs = progressCopyMs + trial.within('switch').deadlineMs;
+  const deadlineMs = progressCopyMs() + trial.within('switch').deadlineMs;
   await until(`every slave has ${what}`, look, (tables) => tables.every(accept), { deadlineMs });
 }

@@ -10,10 +10,11 @@ import { calmTimesOf } from './calm-times.ts';
 const commitSlackMs = 2_000;
 
 /** The group has committed offsets for so long that every slave must have some of them. */
-export async function isCopied({ traffic, options }: Trial): Promise<void> {
+export async function isCopied(trial: Trial): Promise<void> {
+  const { traffic, options } = trial;
   const first = () => traffic.ledger.progress.find(({ what }) => what === 'committed')?.atMs ?? Infinity;
-  const enough = (ageMs: number) => ageMs > progressCopyMs + commitSlackMs;
-  const deadlineMs = progressCopyMs + commitSlackMs + options.profile.deadlines.switch;
+  const enough = (ageMs: number) => ageMs > progressCopyMs(calmTimesOf(trial).at(-1)?.stretch) + commitSlackMs;
+  const deadlineMs = progressCopyMs() + commitSlackMs + options.profile.deadlines.switch;
   await until('a consumer group has committed for long enough', () => Date.now() - first(), enough, { deadlineMs });
 }
 

@@ -37,6 +37,11 @@ class Starvation {
     return stretchOf(this.#samples.slice(-windowSize));
   }
 
+  /** The same on average in a span of the past hour, ms since the epoch. */
+  stretchIn(fromMs: number, toMs: number): number {
+    return stretchOf(samplesIn(this.#samples, fromMs, toMs));
+  }
+
   /**
    * What kept the lab waiting in a span of the past hour; null when nothing worth the name did.
    * @param fromMs ms since the epoch @param toMs likewise, default: now
