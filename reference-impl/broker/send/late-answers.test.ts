@@ -67,29 +67,34 @@ test('a broker that became a slave while NameServers heard of the topic stores n
   assert.equal(broker.store.maxPhyOffset, 0);
 });
 
-test('a message that is sent back to a DLedger group is kept when a majority has it', async (t) => {
-  const { broker, changed } = await slowlyAnnouncing(t);
-  const late = { code: ResponseCode.SYSTEM_ERROR, remark: 'busy' };
-  Object.assign(changed, { majority: { timeoutMs: 1000, late, roleChanged: late }, replicatedOffset: 0 });
-  const path = new SendPath(broker);
-  broker.groups.findOrCreate('G');
-  const first = broker.store.append(message());
-  assert.ok(typeof first === 'object');
-  broker.store.writeNow();
-  const fields = { offset: String(first.physicalOffset), group: 'G', delayLevel: '0', unitMode: 'false' };
-  const { CONSUMER_SEND_MSG_BACK: code } = RequestCode;
-  const handler = sendBackHandlers(broker, path.acknowledgements)[code]!;
-  const asked = () => ask(handler, { code, extFields: fields, body: null, version: 0 });
-  const answer = asked();
-  path.acknowledgements.release();
-  assert.equal(path.acknowledgements.size, 1, 'nobody else has it');
-  Object.assign(changed, { replicatedOffset: broker.store.writtenOffset });
-  path.acknowledgements.release();
-  assert.deepEqual(await answer, { code: ResponseCode.SUCCESS });
-  const never = asked();
-  path.acknowledgements.sweep(Date.now() + 1001);
-  assert.deepEqual((await never).code, ResponseCode.SYSTEM_ERROR);
-});
+const late = { code: ResponseCode.SYSTEM_ERROR, remark: 'busy' };
+const majorities = {
+  'a DLedger group': { timeoutMs: 1000, late, roleChanged: late },
+  'a master that waits for its slave': null,
+};
+for (const [whom, majority] of Object.entries(majorities))
+  test(`a message that is sent back to ${whom} is confirmed when replicas have it`, async (t) => {
+    const { broker, changed } = await slowlyAnnouncing(t);
+    Object.assign(changed, { majority, replicatedOffset: 0 });
+    const path = new SendPath(broker);
+    broker.groups.findOrCreate('G');
+    const first = broker.store.append(message());
+    assert.ok(typeof first === 'object');
+    broker.store.writeNow();
+    const fields = { offset: String(first.physicalOffset), group: 'G', delayLevel: '0', unitMode: 'false' };
+    const { CONSUMER_SEND_MSG_BACK: code } = RequestCode;
+    const handler = sendBackHandlers(broker, path.acknowledgements)[code]!;
+    const asked = () => ask(handler, { code, extFields: fields, body: null, version: 0 });
+    const answer = asked();
+    path.acknowledgements.release();
+    assert.equal(path.acknowledgements.size, 1, 'nobody else has it');
+    Object.assign(changed, { replicatedOffset: broker.store.writtenOffset });
+    path.acknowledgements.release();
+    assert.deepEqual(await answer, { code: ResponseCode.SUCCESS });
+    const never = asked();
+    path.acknowledgements.sweep(Date.now() + (majority?.timeoutMs ?? broker.config.slaveTimeout) + 1);
+    assert.deepEqual((await never).code, ResponseCode.SYSTEM_ERROR);
+  });
 
 test('a topic that NameServers cannot hear of is not sent to', async (t) => {
   const { broker, announced } = await slowlyAnnouncing(t);
