@@ -21,24 +21,26 @@ test('runs of data are whole blocks, and neighbours are one run', () => {
   assert.deepEqual(dataRuns(Buffer.alloc(9000)), []);
 });
 
-test('a copy has the same bytes, size and time, and its holes take nothing', async () => {
-  await using folder = await temporaryFolder();
-  const [from, to] = [path.join(folder.path, 'from'), path.join(folder.path, 'deep/down/to')];
-  const data = randomBytes(3 * mebibyte + 123);
-  writeFileSync(from, data);
-  truncateSync(from, 64 * mebibyte);
-  utimesSync(from, 1_700_000_000, 1_700_000_000);
-  const seen: number[] = [];
-  await copyTree([[from, to]], { onBytes: (bytes) => seen.push(bytes) });
-  assert.equal(statSync(to).size, 64 * mebibyte);
-  assert.equal(Buffer.compare(readFileSync(to), readFileSync(from)), 0);
-  assert.ok(onDisk(to) < 4 * mebibyte, `${onDisk(to)} bytes on disk`);
-  assert.equal(statSync(to).mtimeMs, 1_700_000_000_000);
-  assert.equal(
-    seen.reduce((sum, bytes) => sum + bytes, 0),
-    64 * mebibyte,
-  );
-});
+// Holes of the larger one are not read.
+for (const size of [16, 64].map((count) => count * mebibyte))
+  test(`a copy of ${size} bytes has the same bytes, size and time, and its holes take nothing`, async () => {
+    await using folder = await temporaryFolder();
+    const [from, to] = [path.join(folder.path, 'from'), path.join(folder.path, 'deep/down/to')];
+    const data = randomBytes(3 * mebibyte + 123);
+    writeFileSync(from, data);
+    truncateSync(from, size);
+    utimesSync(from, 1_700_000_000, 1_700_000_000);
+    const seen: number[] = [];
+    await copyTree([[from, to]], { onBytes: (bytes) => seen.push(bytes) });
+    assert.equal(statSync(to).size, size);
+    assert.equal(Buffer.compare(readFileSync(to), readFileSync(from)), 0);
+    assert.ok(onDisk(to) < 4 * mebibyte, `${onDisk(to)} bytes on disk`);
+    assert.equal(statSync(to).mtimeMs, 1_700_000_000_000);
+    assert.equal(
+      seen.reduce((sum, bytes) => sum + bytes, 0),
+      size,
+    );
+  });
 
 test('a link is followed: what is written to the copy never reaches the original', async () => {
   await using folder = await temporaryFolder();

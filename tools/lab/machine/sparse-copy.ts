@@ -1,6 +1,7 @@
 import { constants } from 'node:fs';
 import { copyFile, type FileHandle, mkdir, open, readdir, realpath, stat, utimes } from 'node:fs/promises';
 import path from 'node:path';
+import { execa } from 'execa';
 
 /** A file that is reached from a folder, also through links. */
 export interface TreeFile {
@@ -24,6 +25,8 @@ const partBytes = 1024 * 1024;
 const blockBytes = 4096;
 const zeros = Buffer.alloc(blockBytes);
 const statBlockBytes = 512;
+/** To read so many zeros takes longer than to start a program. */
+const holesLeast = 32 * partBytes;
 
 /**
  * Files of a folder and of folders below it. Links are followed: a copy of a link would lead back to what it is a copy of.
@@ -57,7 +60,7 @@ export async function copyTree(
     signal?.throwIfAborted();
     await mkdir(path.dirname(target), { recursive: true });
     shares &&= await clone(source, target);
-    if (shares) onBytes((await stat(source)).size);
+    if (shares || (await copyPastHoles(source, target, signal))) onBytes((await stat(source)).size);
     else await copyData(source, target, part, onBytes, signal);
     const { atime, mtime } = await stat(source);
     await utimes(target, atime, mtime);
@@ -71,6 +74,15 @@ async function clone(source: string, target: string): Promise<boolean> {
   } catch {
     return false; // The file system cannot; if something else was wrong, the copy that follows says what.
   }
+}
+
+/** Node cannot ask where holes are, and would read a gigabyte of zeros for each log: GNU's `cp` can. False: nothing was copied. */
+async function copyPastHoles(source: string, target: string, signal: AbortSignal | undefined): Promise<boolean> {
+  const { size, blocks } = await stat(source);
+  if (size - blocks * statBlockBytes < holesLeast) return false;
+  const options = { reject: false, ...(signal === undefined ? {} : { cancelSignal: signal }) };
+  // Another `cp`, or none; if something else was wrong, the copy that follows says what.
+  return !(await execa('cp', ['--sparse=always', '--', source, target], options)).failed;
 }
 
 async function copyData(
