@@ -8,6 +8,7 @@ import { addressOf } from '../cluster/plan-servers.ts';
 import { ConditionFailure, NotYet, ScenarioError, Unsupported } from '../run/errors.ts';
 import { throughout, until } from '../run/until.ts';
 import { assertNone } from '../run/violations.ts';
+import { isOn } from '../settings/settings-file.ts';
 import { startBackgroundPop } from '../traffic/background-pop.ts';
 import { retryTopicOf, startBackgroundRetries } from '../traffic/background-retries.ts';
 import { startBackgroundTimers } from '../traffic/background-timers.ts';
@@ -89,13 +90,14 @@ const kinds: readonly Kind[] = [
     ends: 'every timer message is delivered once, not before its time',
     topic: 'SwitchlabTimers',
     since5: 'timer messages',
-    start(options) {
+    start(options, { cluster, replicas }) {
       const traffic = startBackgroundTimers(options);
+      const mayRecall = replicas.every((one) => isOn(cluster.configOf(one).recallMessageEnable));
       const done = (kind: string) =>
         traffic.steps.filter(({ what, outcome }) => what === kind && outcome === 'SEND_OK');
       const count = () => {
         const ended = done('sent').filter(({ dueMs }) => dueMs < Date.now()).length;
-        const recalled = traffic.areRecallable ? done('recalled').length : null;
+        const recalled = mayRecall && traffic.areRecallable ? done('recalled').length : null;
         return { ended, waiting: done('sent').length - ended, recalled, lastFailure: traffic.lastFailure };
       };
       const summary = () =>
