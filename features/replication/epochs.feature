@@ -140,3 +140,14 @@ Feature: Master epochs and logs after a failover
       And every replica is in the SyncStateSet
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
+
+  Rule: Replicas have the same log again when a master goes on in its epoch without what it had not flushed
+
+    Scenario: the master and the controller lose power together
+      Given brokers that wait for every in-sync replica
+      And 2 replicas under an embedded controller, with traffic
+      When the master and the leading controller lose power together
+      And they come back
+      Then everything can be mended
+      And all replicas have the same epochs and the same log
+      And no message is lost that the settings protect

@@ -5,7 +5,7 @@ import {
   type SlaveFrame,
   slaveFrameFormat,
 } from './auto-switch-frames.ts';
-import { epochAt, toldEpochs } from './epoch-list.ts';
+import { epochAt, type LogHistory, toldEpochs } from './epoch-list.ts';
 import type { Epochs } from './epochs.ts';
 import { FrameReader } from './frame-reader.ts';
 import { LinkSocket } from './link-socket.ts';
@@ -17,6 +17,8 @@ import type { HaOptions } from './types.ts';
 export interface MasterLinkEvents {
   /** The replica said who it is. */
   joined(link: AutoSwitchMasterLink): void;
+  /** What it is told of the log, by which it cuts its own. */
+  history(link: AutoSwitchMasterLink): LogHistory;
   /** It has written its log up to `ackOffset`. */
   acknowledged(link: AutoSwitchMasterLink): void;
   closed(link: AutoSwitchMasterLink): void;
@@ -76,8 +78,8 @@ export class AutoSwitchMasterLink {
     this.#sender = null;
     this.ackOffset = -1;
     this.#events.joined(this);
-    const { lastEpoch, list } = this.#epochs;
-    this.socket.write(encodeMasterHandshake(this.#store.safeOffset, lastEpoch, toldEpochs(list)));
+    const { maxOffset, epochs } = this.#events.history(this);
+    this.socket.write(encodeMasterHandshake(maxOffset, this.#epochs.lastEpoch, toldEpochs(epochs)));
   }
 
   #reported(maxOffset: number): void {
