@@ -51,9 +51,10 @@ test('two servers have a fault at once, also for a while, and it is one that a m
   }
 });
 
-test('messages that wait are drawn only where the settings let none be lost', () => {
+test('messages that wait are drawn only where the settings let none be lost, and no clock jumps', () => {
   const waiting = many.filter(({ pending }) => pending !== undefined);
   assert.equal(new Set(waiting.map(({ pending }) => pending)).size, 4);
+  assert.doesNotMatch(JSON.stringify(waiting), /clock/);
   for (const { settings } of waiting)
     assert.deepEqual([settings.allAckInSyncStateSet, settings.flushDiskType], ['true', 'SYNC_FLUSH']);
 });

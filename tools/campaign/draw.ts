@@ -3,7 +3,7 @@ import { steadyPending } from '../lab/actions/pending-messages.ts';
 import { type FaultName, faultNames, faults } from '../lab/faults/faults.ts';
 import { plural } from '../lab/trial/plural.ts';
 import { actsOf, courses, type Losses, type Pick } from './courses.ts';
-import type { Schedule } from './schedule.ts';
+import type { Act, Schedule } from './schedule.ts';
 import { withUpgrade } from './upgrade.ts';
 
 /** How much more often than others something is drawn, by its words. */
@@ -137,7 +137,7 @@ export function drawSchedule(random: Random, weigh: Weigh, given: Given = {}, is
   }
   const settings = given.settings ?? drawSettings(pick);
   // Releases of Apache have known issues with these in any failover, and only the scenarios of the book know them again.
-  const hasPending = isOwn && given.settings === undefined && losesNothing(settings);
+  const hasPending = isOwn && given.settings === undefined && keepsPending(settings, acts);
   return {
     ...given,
     group,
@@ -147,9 +147,10 @@ export function drawSchedule(random: Random, weigh: Weigh, given: Given = {}, is
   };
 }
 
-/** Only then every message that waits must come to its end. */
-function losesNothing({ allAckInSyncStateSet, flushDiskType }: Schedule['settings']): boolean {
-  return allAckInSyncStateSet === 'true' && flushDiskType === 'SYNC_FLUSH';
+/** Whether every message that waits must come to its end, and in time: none may be lost, and no clock is wrong. */
+function keepsPending({ allAckInSyncStateSet, flushDiskType }: Schedule['settings'], acts: readonly Act[]): boolean {
+  const isOnTime = acts.every(({ step }) => !step.includes(faults['clock-jump'].what));
+  return allAckInSyncStateSet === 'true' && flushDiskType === 'SYNC_FLUSH' && isOnTime;
 }
 
 function possibleOn(isOwn: boolean): Possible {
