@@ -16,6 +16,7 @@ test('a violation is written as a scenario that can be played, and a report in w
   const record = { controller: 'controller-0', group: 'broker-a', syncStateSetEpoch: 2, inSync: ['broker-a-1'] };
   const timeline: Timed[] = [
     { atMs: beginMs + 1_500, ...record, master: 'broker-a-0', masterEpoch: 1 },
+    { atMs: beginMs + 3_250, server: 'broker-a-0', fault: 'power-loss', what: 'begins' },
     { atMs: beginMs + 3_500, process: 'broker-a-0', what: 'SIGKILL' },
     { atMs: beginMs + 3_600, link: ['broker-a-0', 'broker-a-1'], what: 'blackholed' },
     { atMs: beginMs + 4_250, ...record, master: 'broker-a-1', masterEpoch: 2 },
@@ -54,6 +55,7 @@ test('a violation is written as a scenario that can be played, and a report in w
     'See?\n\nNo acknowledged message is lost.\n',
     'Instead?\n\n2 messages of @<!-- -->somebody in \\<b\\> are lost.\n\n````\n',
     '| 0.00 | `controller-0: master broker-a-0, epoch 1` |',
+    '| 0.25 | `broker-a-0 loses power: it ends, and what it has not flushed is gone` |',
     '| 0.50 | `broker-a-0: SIGKILL` |',
     '| 1.25 | `controller-0: master broker-a-1, epoch 2` |',
     '| 2.00 | `over: drop everything: broker-a-0 to broker-a-1` |',

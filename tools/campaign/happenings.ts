@@ -1,3 +1,4 @@
+import { faultNamed, faults } from '../lab/faults/faults.ts';
 import type { Timed } from '../lab/run/timeline.ts';
 import type { Failure } from '../report/failure.ts';
 import { lanesOf, spanOf } from '../report/lanes.ts';
@@ -30,7 +31,17 @@ export function happenings(
       .concat(over.map(({ toMs: atMs, text }) => ({ atMs, text: `over: ${text}` })))
       .concat(marks.filter(({ atMs }) => atMs >= beginMs));
   });
+  rows.unshift(...unseenFaults(timeline));
   if (violation !== null && momentMs < toMs)
     rows.push({ atMs: momentMs, text: 'the first message that is wrong was sent' });
   return rows.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** What happens to the disk or the clock of a server shows in no signal and no link. */
+function unseenFaults(timeline: readonly Timed[]): Happening[] {
+  return timeline.flatMap((event) => {
+    if (!('fault' in event) || event.what !== 'begins') return [];
+    const { what, how, isOwn } = faults[faultNamed(event.fault)];
+    return isOwn ? { atMs: event.atMs, text: `${event.server} ${what}: ${how.split(';')[0]}` } : [];
+  });
 }
