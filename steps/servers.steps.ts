@@ -19,9 +19,10 @@ When('{who} {fault}', async function (this: SwitchlabWorld, who: string, fault: 
 });
 
 When(
-  '{who} and {who} {fault} together',
-  async function (this: SwitchlabWorld, one: string, other: string, fault: FaultName) {
-    await hitAll(this.trial, [one, other], fault);
+  '{who} and {who} {fault} together{period}',
+  async function (this: SwitchlabWorld, one: string, other: string, fault: FaultName, durationMs: number | null) {
+    if (durationMs === null) await hitAll(this.trial, [one, other], fault);
+    else await hitFor(this.trial, [one, other], fault, durationMs);
   },
 );
 
@@ -29,13 +30,6 @@ When(
   '{who} {fault} for {int} ms',
   async function (this: SwitchlabWorld, who: string, fault: FaultName, durationMs: number) {
     await hitFor(this.trial, [who], fault, durationMs);
-  },
-);
-
-When(
-  '{who} and {who} {fault} together for {int} ms',
-  async function (this: SwitchlabWorld, one: string, other: string, fault: FaultName, durationMs: number) {
-    await hitFor(this.trial, [one, other], fault, durationMs);
   },
 );
 

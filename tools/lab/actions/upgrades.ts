@@ -1,12 +1,13 @@
-import { areInSync } from '../assertions/sync-state-set.ts';
+import { areInSync, areListed } from '../assertions/sync-state-set.ts';
 import { ScenarioError } from '../run/errors.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
 import { hit } from './faults.ts';
 
 /**
- * Takes servers to the release under test, one after the other: each is terminated and starts again, and a broker is in sync before the next
- * one stops. Whoever has a fault keeps it, and runs that release from its next start on. Nothing for one that has it already.
+ * Takes servers to the release under test, one after the other: each is terminated and starts again. Before the next one stops, a broker is
+ * in sync, and NameServers list the group. Whoever has a fault keeps it, and runs that release from its next start on. Nothing for one that has
+ * it already.
  */
 export async function upgrade(trial: Trial, who: string): Promise<void> {
   const { cluster, faults, options, observe } = trial;
@@ -24,6 +25,6 @@ export async function upgrade(trial: Trial, who: string): Promise<void> {
     observe('upgraded', server.name, `${server.name} is ${server.target.name} from its next start on`);
     if (!isWell) continue;
     await cluster.mend(server);
-    if (server.role === 'broker') await areInSync(trial, [server]);
+    await (server.role === 'broker' ? areInSync(trial, [server]) : areListed(trial, trial.running));
   }
 }
