@@ -7,4 +7,4 @@ changes:
       if (!isElsewhere) this.#connections.delete(clientId);
 noticedBy:
   - features/election/losing-a-master.feature:20
-says: replies did not reach
+says: Replies did not reach
