@@ -30,6 +30,9 @@ export const promises: readonly string[] = [
   'no message is lost that the settings protect',
 ];
 
+/** Slaves of Apache take up to 10 s for it, and one that is elected before that has no route: a known issue that would hide all else. */
+const settled = 'every replica has the topic of the producers';
+
 /** The schedule as a scenario that `conformance` plays. */
 export function scenarioOf(
   { group, settings, controllers = {}, from, pending, acts }: Schedule,
@@ -43,7 +46,7 @@ export function scenarioOf(
   const begins = from === undefined ? [] : [`servers that begin on ${JSON.stringify(from)}`];
   const waiting = pending === undefined ? [] : [pending];
   const lines = [
-    ...steps('Given', [...given, ...ofControllers, ...begins, `${group}, with traffic`, ...waiting]),
+    ...steps('Given', [...given, ...ofControllers, ...begins, `${group}, with traffic`, settled, ...waiting]),
     ...steps('When', when),
     ...steps('Then', [...must, ...waiting.map((words) => steadyPending[words]!)]),
   ];
