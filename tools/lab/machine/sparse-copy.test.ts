@@ -42,6 +42,16 @@ for (const size of [16, 64].map((count) => count * mebibyte))
     );
   });
 
+test('a log that is nearly all hole is not read part by part', { skip: process.platform !== 'linux' }, async () => {
+  await using folder = await temporaryFolder();
+  const from = path.join(folder.path, 'from');
+  writeFileSync(from, 'a message');
+  truncateSync(from, 1024 * mebibyte);
+  const seen: number[] = [];
+  await copyTree([[from, `${from}-copy`]], { onBytes: (bytes) => seen.push(bytes) });
+  assert.deepEqual(seen, [1024 * mebibyte]);
+});
+
 test('a link is followed: what is written to the copy never reaches the original', async () => {
   await using folder = await temporaryFolder();
   const at = (...parts: string[]) => path.join(folder.path, ...parts);
