@@ -207,6 +207,7 @@
     - { id: CTL-OPS-07, page: operation, text: updateBrokerConfig changes the running broker and its file }
     - { id: CTL-OPS-08, page: operation, text: resetOffsetByTime lets a consumer group read messages again }
     - { id: CTL-OPS-09, page: operation, text: updateTopicPerm sets whether a topic can be written and read }
+    - { id: CTL-OPS-10, page: operation, text: queryMsgByKey finds messages by their keys }
 
 - family: CTL-PND
   about: messages that wait in a broker

@@ -15,6 +15,26 @@ Feature: Trouble with disk, clock and network
       Then sends are acknowledged
       And no acknowledged message is lost
 
+  @CTL-OPS-10
+  Rule: Messages are found by their keys after a crash
+
+    Scenario: brokers are killed when their log has several files
+      Given brokers with the settings
+        | mappedFileSizeCommitLog | 1048576 |
+      And a group under one controller, with traffic
+      And producers that send large messages as fast as they can
+      And the master writes 2048 KiB
+      And the large messages stop
+      # A broker that stops writes its checkpoint, and a recovery begins 3 seconds before that.
+      And the SyncStateSet stays the same for 4000 ms
+      And every replica is terminated
+      And every replica comes back
+      And every replica is in the SyncStateSet
+      When every replica is killed
+      And every replica comes back
+      Then sends are acknowledged
+      And the master finds messages by key
+
   Rule: A slave is in sync by what it has, however unevenly that comes
 
     Scenario: a slave stays in sync while packets of the master come late and unevenly

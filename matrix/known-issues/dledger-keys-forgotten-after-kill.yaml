@@ -12,9 +12,9 @@ source:
 avoid:
   text: Stop brokers with mqshutdown. Messages are delivered all the same, and the id that a producer got as offsetMsgId still finds them.
 cause: >-
-  A broker that was killed deletes the index file that it was writing. Other brokers fill it again from their log. A DLedger broker begins
-  where its queues end.
+  A broker that was killed deletes the index file that it was writing. Other brokers fill it again from the last files of their log. A
+  DLedger broker begins where its queues end.
 references: [https://github.com/apache/rocketmq/issues/7477, https://github.com/apache/rocketmq/pull/7599]
 shows:
-  - log: 'delete file\S* \S+/index/\d+ OK'
+  - log: 'enableDLegerCommitLog=true[^]*delete file\S* \S+/index/\d+ OK'
     failure: '^ConditionFailure: index: \d+ keys of a message do not lead to it'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { KnownIssue } from '../known-issues/known-issue.ts';
+import { type KnownIssue, knownIssues } from '../known-issues/known-issue.ts';
 import {
   applyKnownIssues,
   issuesOf,
@@ -75,6 +75,22 @@ test('an old release that plays beside the judged one is known for issues of DLe
   };
   assert.equal(verdictOn(['dledger']), 'deviates');
   assert.equal(verdictOn(['dledger', 'controller']), 'fail');
+});
+
+test('keys that are not found after a kill are an issue of DLedger only where a broker ran as one', () => {
+  const failed = scenario(
+    'CTL-DSN-01',
+    'fail',
+    step('', 'ConditionFailure: index: 2 keys of a message do not lead to it'),
+  );
+  const beside = { role: 'broker', version: '4.9.7', original: false, isBeside: true };
+  const issues = issuesOf(knownIssues(), [...inRole('broker', '5.5.0'), beside]);
+  const toldWith = (isDledger: boolean) => {
+    const log = `enableDLegerCommitLog=${isDledger}\ndelete file /store/index/20261225 OK`;
+    return applyKnownIssues([failed], issues, () => [log])[0]!.deviation!;
+  };
+  assert.match(toldWith(true), /issues\/7477/);
+  assert.match(toldWith(false), /issues\/8007/);
 });
 
 test('what passes although the book says that it fails, fails', () => {

@@ -9,6 +9,7 @@ import { onlySlavesAreConnected, refuseMessages } from './connections.ts';
 import { ControllerRecord } from './controller-record.ts';
 import { areOneGroup, haveNoLeader, knowNobody, refusesToStart, staysAlone } from './controllers.ts';
 import { CopiedTables } from './copied-tables.ts';
+import { findsByKeys } from './found-by-key.ts';
 import { GivenUser } from './given-user.ts';
 import { GroupSetBack } from './group-set-back.ts';
 import { keepOfferingNoQueue, offerNoQueue, sameRoutesEverywhere, standsIn, stayListed } from './group.ts';
@@ -73,6 +74,7 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
   'has a new broker id, and its old one counts as dead': each(hasNewId),
   'has the same broker id at its new address': each(keptItsId),
   'counts only the connections of its slaves': onlySlavesAreConnected,
+  'finds messages by key': each(findsByKeys),
 };
 
 const ofControllers: Readonly<Record<string, Holds>> = {

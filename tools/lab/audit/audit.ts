@@ -15,7 +15,7 @@ import { KeptLogs, type LogOwner } from './kept-logs.ts';
 import { OperatorChanges } from './operator-changes.ts';
 import { endedInSync, restlessElections, restlessSet } from './elected-sets.ts';
 import { unfoundIds } from './found-by-id.ts';
-import { unfoundKeys } from './found-by-key.ts';
+import { unfoundKeys } from '../assertions/found-by-key.ts';
 import { unfoundTimes } from './found-by-time.ts';
 import { givenByFormerFilter } from './changed-filter.ts';
 import { ChangedSettings } from './changed-settings.ts';

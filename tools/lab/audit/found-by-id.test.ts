@@ -9,7 +9,7 @@ import type { Delivery } from '../../check/ledger.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 import { misplaced } from './found-by-id.ts';
-import { unfoundKeys } from './found-by-key.ts';
+import { unfoundKeys } from '../assertions/found-by-key.ts';
 
 test('messages on both sides of the end of a log file are where the broker says', async () => {
   const mappedFileSizeCommitLog = 64 * 1024;

@@ -9,7 +9,7 @@ import { until } from '../run/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { afterwards } from './afterwards.ts';
 import { changedTopic } from './changed-entries.ts';
-import { unfoundKeys } from './found-by-key.ts';
+import { unfoundKeys } from '../assertions/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
 import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
 import { WaitingMessages } from './waiting-messages.ts';

@@ -3,7 +3,10 @@ import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { contentsOf, keyOf } from '../../check/contents.ts';
 import { type Delivery, type Violation, violationsOf } from '../../check/ledger.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
+import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
+import { isMaster } from './masters.ts';
 
 /** Messages that a server of ours is asked for. */
 const looksMost = 40;
@@ -47,6 +50,12 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
       unfound.push({ key, message: message.key, address });
   }
   return violationsOf('index', unfound, 'keys of a message do not lead to it');
+}
+
+/** Only a master is asked. */
+export async function findsByKeys(trial: Trial, server: PlannedServer): Promise<void> {
+  await isMaster(trial, server);
+  assertNone(await unfoundKeys(trial), trial.options.evidenceFolder);
 }
 
 /** The newest, and some of those before it, evenly. */

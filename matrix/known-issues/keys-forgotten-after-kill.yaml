@@ -1,0 +1,26 @@
+title: After a broker was killed, nobody finds messages by their keys that lie before the last files of its log.
+harm: untidy
+role: broker
+hits:
+  modes: [controller, fixed-roles, single]
+affected: '>=4.0.0 <=5.5.1'
+seen: [5.5.0]
+fixed: null
+source:
+  - org.apache.rocketmq.store.index.IndexService#load (deletes the last file of the index after a crash, from 4.0.0 to 5.5.1)
+  - org.apache.rocketmq.store.CommitLog#isMappedFileMatchedRecover (looks at the index only with messageIndexSafe; since 5.5.0 in IndexService)
+avoid:
+  text: Set messageIndexSafe=true; a start after a crash then takes longer. Messages are delivered either way, and their offsetMsgId finds them.
+cause: >-
+  A broker that was killed deletes the index file that it was writing. It enters messages again only from the file of the log in which its
+  checkpoint lies. An index file has the keys of many files of the log.
+references: [https://github.com/apache/rocketmq/issues/8007, https://github.com/apache/rocketmq/issues/3868]
+proof:
+  tag: CTL-OPS-10
+  scenario: brokers are killed when their log has several files
+shows:
+  - requirement: CTL-OPS-10
+    scenario: brokers are killed when their log has several files
+    steps: [finds messages by key]
+  - log: 'delete file\S* \S+/index/\d+ OK'
+    failure: '^ConditionFailure: index: \d+ keys of a message do not lead to it'
