@@ -50,7 +50,10 @@ export class FilterReader {
     while (queueOffset < maxOffset) {
       const place = { consumerGroup, topic, queueId, queueOffset };
       const request = { ...place, maxMsgNums: pullMost, suspendTimeoutMillis: 0, subscription, expressionType };
-      const { messages, nextBeginOffset, pullStatus } = await operator.pull(address, request);
+      const answer = await operator.pull(address, request);
+      // It became a slave meanwhile, and its log was cut: it tells consumers to ask the master for the same place.
+      if (answer.maxOffset <= queueOffset) return;
+      const { messages, nextBeginOffset, pullStatus } = answer;
       for (const message of messages)
         this.#rows.push(deliveryOf(message, { consumer: consumerGroup, brokerName, address }));
       const last = messages.at(-1)?.queueOffset ?? (pullStatus === 'NO_MATCHED_MSG' ? queueOffset : -1);
