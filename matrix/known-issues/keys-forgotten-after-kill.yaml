@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller, fixed-roles, single]
 affected: '>=4.0.0 <=5.5.1'
-seen: [5.5.0]
+seen: [5.1.0, 5.5.0]
 fixed: null
 source:
   - org.apache.rocketmq.store.index.IndexService#load (deletes the last file of the index after a crash, from 4.0.0 to 5.5.1)

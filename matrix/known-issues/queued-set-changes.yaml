@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller]
 affected: '>=5.0.0 <=5.5.1'
-seen: [5.5.0]
+seen: [5.1.0, 5.5.0]
 fixed: null
 source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#notifySyncStateSetChanged (one thread sends every change, however old)
@@ -20,5 +20,5 @@ proof:
   scenario: two slaves catch up while no controller answers their master
 sometimes: true
 shows:
-  - log: 'CODE: 2013\s+DESC: The newSyncStateSet is equal with oldSyncStateSet'
+  - log: 'DESC: The newSyncStateSet is equal with oldSyncStateSet'
     failure: 'joins and leaves the SyncStateSet over and over'
