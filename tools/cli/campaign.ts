@@ -6,7 +6,7 @@ import { campaignName } from '../campaign/notebook.ts';
 import { exitCodeOf, renderOutcome } from '../campaign/outcome.ts';
 import { compareSides, measureSides, sidesOf } from '../campaign/sides.ts';
 import { screenOf } from '../conformance/screen.ts';
-import { interruptedCode, interruption } from '../lab/machine/interrupts.ts';
+import { interruptedCode, interruption, withTimeLimit } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../lab/run/errors.ts';
 import { ownCommand, quoted } from '../lab/run/own-command.ts';
@@ -62,7 +62,7 @@ async function campaign(options: Options): Promise<number> {
   const stage = { target, profile, parallel, seed, screen };
   const speeds =
     sides.length < 2 ? new Map() : await measureSides(sides, { ...stage, campaign: name, stop: interrupted });
-  const stop = AbortSignal.any([interrupted, AbortSignal.timeout(options.for * 1000)]);
+  const stop = withTimeLimit(interrupted, options.for * 1000);
   const given = sides.length === 0 ? [origin] : sides.map((side) => Object.assign({}, side.given, origin));
   const notebook = await runCampaign({ ...stage, name, given, stop });
   screen.end();

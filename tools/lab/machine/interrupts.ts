@@ -27,6 +27,19 @@ function watchShell(controller: AbortController): void {
   setInterval(look, shellPollMs).unref();
 }
 
+/**
+ * Aborts with the signal, or after so long. `AbortSignal.any` with `AbortSignal.timeout` would not do: it forgets a time-out that is
+ * collected before somebody looks.
+ */
+export function withTimeLimit(signal: AbortSignal, limitMs: number): AbortSignal {
+  const controller = new AbortController();
+  const end = () => controller.abort();
+  if (signal.aborted) end();
+  signal.addEventListener('abort', end, { once: true });
+  setTimeout(end, limitMs).unref();
+  return controller.signal;
+}
+
 /** What work comes to, unless the signal aborts first: then it rejects, whatever the work still does. */
 export async function untilAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   const over = Promise.withResolvers<never>();
