@@ -18,7 +18,7 @@ Feature: Trouble with disk, clock and network
   @CTL-OPS-10
   Rule: Messages are found by their keys after a crash
 
-    Scenario: brokers are killed when their log has several files
+    Scenario: a slave with several files in its log is killed, and then elected
       Given brokers with the settings
         | mappedFileSizeCommitLog | 1048576 |
       And a group under one controller, with traffic
@@ -27,13 +27,17 @@ Feature: Trouble with disk, clock and network
       And the large messages stop
       # A broker that stops writes its checkpoint, and a recovery begins 3 seconds before that.
       And the SyncStateSet stays the same for 4000 ms
-      And every replica is terminated
-      And every replica comes back
+      And a slave is terminated
+      And it leaves the SyncStateSet
+      And it comes back
       And every replica is in the SyncStateSet
-      When every replica is killed
-      And every replica comes back
-      Then sends are acknowledged
-      And the master finds messages by key
+      When a slave is killed
+      And it leaves the SyncStateSet
+      And it comes back
+      And every replica is in the SyncStateSet
+      And the master is killed
+      Then another replica becomes master and accepts writes
+      And the new master finds messages by key
 
   Rule: A slave is in sync by what it has, however unevenly that comes
 

@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller, fixed-roles, single]
 affected: '>=4.0.0 <=5.5.1'
-seen: [5.1.0, 5.5.0]
+seen: [5.1.0, 5.3.3, 5.5.0]
 fixed: null
 source:
   - org.apache.rocketmq.store.index.IndexService#load (deletes the last file of the index after a crash, from 4.0.0 to 5.5.1)
@@ -17,10 +17,12 @@ cause: >-
 references: [https://github.com/apache/rocketmq/issues/8007, https://github.com/apache/rocketmq/issues/3868]
 proof:
   tag: CTL-OPS-10
-  scenario: brokers are killed when their log has several files
+  scenario: a slave with several files in its log is killed, and then elected
 shows:
   - requirement: CTL-OPS-10
-    scenario: brokers are killed when their log has several files
+    scenario: a slave with several files in its log is killed, and then elected
     steps: [finds messages by key]
+    sometimes: true
   - log: 'delete file\S* \S+/index/\d+ OK'
     failure: '^ConditionFailure: index: \d+ keys of a message do not lead to it'
+note: The scenario shows it on 5.1.0 and 5.3.3. On 5.5.0 it can pass; there the keys were gone after a campaign, and after a kill of all brokers.
