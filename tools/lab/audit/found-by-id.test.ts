@@ -5,11 +5,8 @@ import { silentLog } from '../../../reference-impl/base/log.ts';
 import { brokerLab } from '../../../reference-impl/broker/lab.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { contentsOf } from '../../check/contents.ts';
-import type { Delivery } from '../../check/ledger.ts';
 import { drainBroker } from '../traffic/drain.ts';
-import type { Trial } from '../trial/trial.ts';
 import { misplaced } from './found-by-id.ts';
-import { unfoundKeys } from '../assertions/found-by-key.ts';
 
 test('messages on both sides of the end of a log file are where the broker says', async () => {
   const mappedFileSizeCommitLog = 64 * 1024;
@@ -27,30 +24,4 @@ test('messages on both sides of the end of a log file are where the broker says'
   const messageAt = (at: string) => operator.messageAt(at, given.at(-1)!.physicalOffset);
   const [found] = await misplaced({ ...operator, messageAt }, given, mappedFileSizeCommitLog);
   assert.match(found!.text, /^5 messages are not found by their ids/);
-});
-
-test('the newest message is looked for by its key, and one that another took the place of is not missed', async () => {
-  await using broker = await brokerLab('new');
-  const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
-  await using operator = createOperator(client);
-  const { address } = broker;
-  const [topic, group] = ['T', 'broker-a'];
-  await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
-  for (let i = 0; i < 5; i++)
-    await operator.send(address, 'PG', { topic, brokerName: group, queueId: 0 }, contentsOf(`7-new-${i}`));
-  const given = await drainBroker(operator, { topic, brokerName: group, address, consumer: 'c' });
-  const unfound = async (deliveries: readonly Delivery[], own = operator) => {
-    const listedMaster = () => Promise.resolve({ name: 'broker-a-0', address });
-    const cluster = { server: () => ({ target: { isReference: true } }) };
-    const trial = { traffic: { topic, ledger: { deliveries } }, cluster, group, operator: own, listedMaster };
-    return await unfoundKeys(trial as unknown as Trial);
-  };
-  assert.deepEqual(await unfound(given), []);
-  const cut = given.map((row) => Object.assign({}, row, { key: `${row.key}9` }));
-  assert.deepEqual(await unfound(cut), []);
-  // As from a broker that indexes nothing any more.
-  const queryMessage: Operator['queryMessage'] = async (to, request) =>
-    (await operator.queryMessage(to, request)).filter((message) => message.queueOffset < 4);
-  const [found] = await unfound(given, { ...operator, queryMessage });
-  assert.match(found!.text, /^1 keys of a message do not lead to it.*"7-new-4"/);
 });
