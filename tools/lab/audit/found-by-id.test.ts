@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { brokerLab } from '../../../reference-impl/broker/lab.ts';
-import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
+import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { contentsOf } from '../../check/contents.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import { misplaced } from './found-by-id.ts';
