@@ -23,4 +23,4 @@ shows:
     scenario: the master is killed right after topics were created
     steps: [the new master returns the messages of these topics]
     sometimes: true
-note: Seen in controller mode; for DLedger it was read in the code.
+note: Seen in controller mode, and once in a DLedger group of 4.9.7. The lab does not recognize it in a DLedger group.

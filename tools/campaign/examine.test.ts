@@ -24,12 +24,22 @@ const finding: Finding = {
   folder: 'violation-1',
 };
 
-/** @param shows of how many plays in a row each shows the violation, or another one by its name */
-async function examined(shows: readonly (boolean | string)[], found = finding, places = 1): Promise<Notebook> {
+/**
+ * @param shows of how many plays in a row each shows the violation, or another one by its name
+ * @param drawn schedules of the campaign that showed it once
+ */
+async function examined(
+  shows: readonly (boolean | string)[],
+  found = finding,
+  places = 1,
+  drawn: readonly Schedule[] = [],
+): Promise<Notebook> {
   const folder = mkdtempSync(path.join(tmpdir(), 'examined-'));
   try {
     const notebook = new Notebook(folder);
     notebook.note(found);
+    const cause = { text: found.cause, isKnown: false };
+    notebook.played.push(...drawn.map((own) => ({ schedule: own, verdict: 'fail', cause, masters: [] })));
     const left = [...shows];
     const kept = new Set<string>();
     let runs = 0;
@@ -37,10 +47,10 @@ async function examined(shows: readonly (boolean | string)[], found = finding, p
       const runFolder = path.join(folder, `run-${runs++}`);
       const one = (own: Schedule, i: number) => {
         const shown = left.shift() ?? false;
-        const cause = shown === false ? null : { text: shown === true ? 'lost' : shown, isKnown: false };
+        const seen = shown === false ? null : { text: shown === true ? 'lost' : shown, isKnown: false };
         const evidence = `scenarios/${i}`;
         mkdirSync(path.join(runFolder, evidence), { recursive: true });
-        return { schedule: own, scenario: { evidence } as ScenarioResult, cause, runFolder } as Play;
+        return { schedule: own, scenario: { evidence } as ScenarioResult, cause: seen, runFolder } as Play;
       };
       return Promise.resolve(schedules.map(one));
     };
@@ -51,9 +61,9 @@ async function examined(shows: readonly (boolean | string)[], found = finding, p
       kept.add(path.join(runFolder, scenario.evidence!));
       return Promise.resolve();
     };
-    await examine(found, { notebook, stop, places, play, noteNew, write });
-    for (const { cause, evidence } of notebook.findings)
-      if (cause !== found.cause) kept.add(path.join(folder, evidence));
+    while (notebook.next?.cause === found.cause)
+      await examine(notebook.next, { notebook, stop, places, play, noteNew, write });
+    for (const other of notebook.findings) if (other.cause !== found.cause) kept.add(path.join(folder, other.evidence));
     const there = globSync('run-*/scenarios/*', { cwd: folder }).map((name) => path.join(folder, name));
     assert.deepEqual(new Set(there), kept);
     return notebook;
@@ -64,12 +74,35 @@ async function examined(shows: readonly (boolean | string)[], found = finding, p
 
 test('what does not show again is noted as such after three plays', async () => {
   const { findings } = await examined([]);
-  assert.deepEqual(findings, [{ ...finding, plays: 3, isExamined: true }]);
+  assert.deepEqual(findings, [{ ...finding, plays: 3, isExamined: true, unsteady: [schedule] }]);
 });
 
 test('what shows now and then is played five times, and stays as it was found', async () => {
   const { findings } = await examined([true, false, false, true]);
-  assert.deepEqual(findings, [{ ...finding, shown: 2, plays: 5, isExamined: true }]);
+  assert.deepEqual(findings, [{ ...finding, shown: 2, plays: 5, isExamined: true, unsteady: [schedule] }]);
+});
+
+const killing = (...whom: readonly string[]): Schedule => ({
+  ...schedule,
+  acts: whom.map((who) => ({ at: null, step: `${who} is killed` })),
+});
+
+test('what was unsteady in its first schedule is played again in the shortest other one, and shrunk from there', async () => {
+  const drawn = [schedule, killing('a NameServer', 'the controller', 'a slave'), killing('the controller', 'a slave')];
+  const { findings } = await examined(
+    [false, false, false, ...Array.from({ length: 6 }, () => true)],
+    finding,
+    1,
+    drawn,
+  );
+  assert.deepEqual(findings, [{ ...finding, schedule: killing('a slave'), shown: 3, plays: 3, isExamined: true }]);
+});
+
+test('a race is given up after five schedules, and the one that showed it most often stays', async () => {
+  const drawn = Array.from({ length: 9 }, (_, i) => killing(`broker-a-${i}`));
+  const { findings } = await examined([false, false, false, true], finding, 1, drawn);
+  const unsteady = [schedule, ...drawn.slice(0, 4)];
+  assert.deepEqual(findings, [{ ...finding, schedule: drawn[0], shown: 1, plays: 5, isExamined: true, unsteady }]);
 });
 
 test('what shows again is made smaller while it still shows', async () => {

@@ -41,7 +41,7 @@ interface Look {
 
 /**
  * Plays what was found again, makes it as small as it can be, and writes down what others need to see it. A violation that does not show
- * again keeps its first evidence. What is stopped meanwhile goes on with the campaign.
+ * again keeps its first evidence, and comes here again with another schedule that showed it. What is stopped meanwhile goes on with the campaign.
  */
 export async function examine(finding: Finding, examination: Examination): Promise<void> {
   const { notebook, stop, places, play, noteNew, write } = examination;
@@ -67,23 +67,31 @@ export async function examine(finding: Finding, examination: Examination): Promi
   };
   let former: Look = { seen: [], plays: [], others: [] };
   /** Takes the place of what was known before, also its evidence. */
-  const note = async (now: Look, { schedule, plays, shown }: Seen, isExamined = false) => {
+  const note = async (now: Look, { schedule, plays, shown }: Seen, unsteady?: readonly Schedule[]) => {
     const [first] = shown;
     keepEvidence(now.plays, [...(first === undefined ? [] : [first]), ...now.others]);
     keepEvidence(former.plays, former.others);
     former = now;
     const folder = path.join(notebook.folder, finding.folder);
     if (first !== undefined) await write(folder, { ...first, shown: shown.length, plays });
-    notebook.note({ ...finding, schedule, shown: shown.length, plays, isExamined });
+    const { unsteady: _before, ...same } = finding;
+    const state = unsteady === undefined ? { isExamined: false } : { isExamined: true, unsteady };
+    notebook.note({ ...same, schedule, shown: shown.length, plays, ...state });
   };
   const isSteady = ({ shown }: Seen) => shown.length >= enough;
+  const start = notebook.untried(finding) ?? finding.schedule;
   // Otherwise it had shown again before the campaign was stopped.
   if (finding.shown < enough) {
-    const again = await look([finding.schedule], enough);
+    const again = await look([start], enough);
     if (stop.aborted) return keepEvidence(again.plays, again.others);
     const [seen] = again.seen as [Seen];
-    await note(again, seen, !isSteady(seen));
-    if (!isSteady(seen)) return;
+    if (!isSteady(seen)) {
+      const unsteady = [...(finding.unsteady ?? []), start];
+      if (finding.plays === 0 || seen.shown.length > finding.shown) return await note(again, seen, unsteady);
+      keepEvidence(again.plays, again.others);
+      return notebook.note({ ...finding, unsteady });
+    }
+    await note(again, seen);
   }
   const showing = async (schedules: readonly Schedule[]) => {
     // What nothing was done to shows nothing.
@@ -95,7 +103,7 @@ export async function examine(finding: Finding, examination: Examination): Promi
     else await note(now, smaller);
     return smaller?.schedule;
   };
-  await shrink(finding.schedule, showing, { atOnce: Math.max(1, Math.floor(places / enough)) });
+  await shrink(start, showing, { atOnce: Math.max(1, Math.floor(places / enough)) });
   if (!stop.aborted)
     notebook.note({ ...notebook.findings.find(({ cause }) => cause === finding.cause)!, isExamined: true });
 }

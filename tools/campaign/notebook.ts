@@ -1,10 +1,14 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { gravity } from '../report/reason.ts';
 import type { Cause } from './cause.ts';
 import { type CostOfMaster, costsIn } from './cost.ts';
 import type { Play } from './play.ts';
 import type { Schedule } from './schedule.ts';
+
+/** So many schedules of one violation are played again at the most: a race of the servers is steady in none. */
+const unsteadyMost = 5;
 
 /** One line of `played.ndjson`: what a schedule came to. */
 export interface Played {
@@ -24,6 +28,8 @@ export interface Finding {
   readonly plays: number;
   /** Nothing smaller is to be tried any more. */
   readonly isExamined: boolean;
+  /** While no schedule shows it in most plays: those that were played again. */
+  readonly unsteady?: readonly Schedule[];
   /** What the first play left, below the folder of the campaign. */
   readonly evidence: string;
   /** Likewise, a scenario and the draft of a report; there once it has shown again. */
@@ -63,8 +69,16 @@ export class Notebook {
   /** The gravest finding that is to be examined. */
   get next(): Finding | undefined {
     const rank = ({ cause }: Finding) => gravity({ broken: [{ check: cause.split(':')[0]!, text: cause }] });
-    const open = this.findings.filter(({ isExamined }) => !isExamined);
+    const open = this.findings.filter((finding) => !finding.isExamined || this.untried(finding) !== undefined);
     return open.toSorted((a, b) => rank(a) - rank(b))[0];
+  }
+
+  /** Of an unsteady finding: the schedule with the fewest acts that showed it too, and was not played again. */
+  untried({ cause, unsteady }: Finding): Schedule | undefined {
+    if (unsteady === undefined || unsteady.length >= unsteadyMost) return undefined;
+    const isNew = (schedule: Schedule) => !unsteady.some((tried) => isDeepStrictEqual(tried, schedule));
+    const showing = this.played.filter((one) => one.cause?.text === cause).map(({ schedule }) => schedule);
+    return showing.filter(isNew).toSorted((a, b) => a.acts.length - b.acts.length)[0];
   }
 
   /** Notes each violation that is neither known nor noted, and returns the play with the fewest acts that shows it. */
