@@ -20,7 +20,7 @@ async function campaign(t: TestContext, options: readonly string[], env: Readonl
 }
 
 test('a campaign that is told nothing finds a planted mistake, and writes a scenario that shows it', async (t) => {
-  const [defect] = plantedDefects(['lost-master-counts-as-in-sync']);
+  const [defect] = plantedDefects(['lost-member-not-waited-for']);
   const programs = await bundleAltered(referenceCache, (file, text) => altered(defect!, file, text));
   const { exitCode, said, notebook } = await campaign(t, ['--for', '6m'], { [programsVariable]: programs });
   assert.equal(exitCode, 1, said);
