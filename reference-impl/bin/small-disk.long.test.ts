@@ -1,13 +1,12 @@
-// How many MiB go through a broker, and how much of the disk it may take. On a disk of that size, named by TMPDIR, its ratios
-// decide; on a larger one the broker is told that the disk is shared (`replicasPerDiskPartition`).
-//   mount -t tmpfs -o size=1g tmpfs /mnt/small
-//   TMPDIR=/mnt/small SWITCHLAB_STORED_MIB=20480 SWITCHLAB_DISK_MIB=1024 npm run unit reference-impl/bin/small-disk.long.test.ts
+// A broker on a disk that is really small: the test runs itself again in a mount namespace, with TMPDIR on a tmpfs. Sharing a large
+// disk by `replicasPerDiskPartition` is no substitute. That share starts deletion but refuses no send, so fast producers exceed it.
+//   SWITCHLAB_STORED_MIB=20480 SWITCHLAB_DISK_MIB=1024 npm run unit -- reference-impl/bin/small-disk.long.test.ts
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import { directDial } from '../base/address.ts';
 import { systemDisk } from '../base/disk.ts';
 import { silentLog } from '../base/log.ts';
@@ -155,7 +154,21 @@ class Traffic {
   }
 }
 
+/** Runs this file with TMPDIR on a new tmpfs. */
+function runOnSmallDisk(t: TestContext): void {
+  const disk = mkdtempSync(join(tmpdir(), 'small-disk-'));
+  t.after(() => rmSync(disk, { recursive: true }));
+  const mounting = ['-rm', 'sh', '-c', `mount -t tmpfs -o size=${diskBytes} tmpfs "$TMPDIR" && exec "$@"`, 'sh'];
+  const env = { ...process.env, TMPDIR: disk, NODE_TEST_CONTEXT: undefined };
+  const run = (...command: string[]) => spawnSync('unshare', [...mounting, ...command], { env, encoding: 'utf8' });
+  if (run('true').status !== 0) return t.skip('this user cannot mount a tmpfs with unshare');
+  const { status, stdout, stderr } = run(process.execPath, import.meta.filename);
+  assert.equal(status, 0, stdout + stderr);
+  t.diagnostic(stdout);
+}
+
 test(`${storedBytes / mib} MiB go through ${diskBytes / mib} MiB of disk, and memory stays as it is`, async (t) => {
+  if (systemDisk.totalBytes(tmpdir()) > diskBytes) return runOnSmallDisk(t);
   const folder = mkdtempSync(join(tmpdir(), 'small-disk-'));
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   t.after(async () => {
@@ -172,7 +185,6 @@ test(`${storedBytes / mib} MiB go through ${diskBytes / mib} MiB of disk, and me
     cleanFileForciblyEnable: true,
     deleteCommitLogFilesInterval: 5,
     deleteConsumeQueueFilesInterval: 5,
-    replicasPerDiskPartition: Math.max(1, Math.floor(systemDisk.totalBytes(folder) / diskBytes)),
   };
   const texts = Object.entries(settings).map(([key, value]) => [key, String(value)]);
   await using broker = new BrokerProcess('new', await configFile(folder, Object.fromEntries(texts)));
@@ -207,10 +219,13 @@ test(`${storedBytes / mib} MiB go through ${diskBytes / mib} MiB of disk, and me
     async () => (await traffic.timersDelivered()) > 0,
     () => `none of ${traffic.timers} timer messages came`,
   );
-  assert.ok(largest(samples.map(({ diskMib }) => diskMib)) <= diskBytes / mib);
   const [early, late] = [samples.slice(0, samples.length / 2), samples.slice(samples.length / 2)];
   const grown = (what: 'memoryMib' | 'files') =>
     largest(late.map((sample) => sample[what])) / largest(early.map((sample) => sample[what]));
   assert.ok(grown('memoryMib') < 1.2 && grown('files') < 1.2, JSON.stringify([early.at(-1), late.at(-1)]));
-  assert.equal(broker.logged, '');
+  // The broker refuses sends in time: no write fails.
+  assert.deepEqual(
+    broker.logged.split('\n').filter((line) => line !== '' && !line.includes('the disk is full')),
+    [],
+  );
 });
