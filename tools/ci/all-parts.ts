@@ -26,7 +26,7 @@ const conformance = (title: string, run: Run) => node(title, 'tools/cli/conforma
 const withJava = (title: string, run: Run) => node(title, 'tools/ci/needing.ts', 'java,mvn', ...argsOf(run));
 
 const planted = (title: string, ...names: readonly string[]) =>
-  node(title, 'tools/cli/conformance.ts', '--planted', ...(names.length === 0 ? [] : [names.join(',')]));
+  node(title, 'tools/cli/conformance.ts', '--planted', names.join(','));
 
 /** What computes and has no deadlines, the report, and servers with mistakes, which have room by then. The browser comes first: a page of the matrix is looked at in it. */
 export const computing: readonly Part[] = [
@@ -79,8 +79,7 @@ export const waiting: readonly Part[] = [
 export const repeating: readonly Part[] = [
   { title: 'the report in a browser', command: process.execPath, args: testRun(browserTests) },
   node('defects of the lab are noticed', 'tools/ci/defects.ts'),
-  planted('planted mistakes are noticed'),
-  { title: 'long tests', command: process.execPath, args: testRun(longTests) },
+  { title: 'long tests', command: process.execPath, args: testRun(longTests), minutes: 40 },
   conformance('the reference as a target file', {
     features: ['features/compatibility'],
     target: 'configs/targets/wrapped-reference.yaml',

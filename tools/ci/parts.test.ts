@@ -4,9 +4,9 @@ import { type Part, runParts } from './parts.ts';
 
 const node = (title: string, program: string): Part => ({ title, command: process.execPath, args: ['-e', program] });
 
-async function outputOf(lanes: readonly (readonly Part[])[]) {
+async function outputOf(lanes: readonly (readonly Part[])[], keepGoing = false) {
   const said: string[] = [];
-  const code = await runParts(lanes, (text) => said.push(text));
+  const code = await runParts(lanes, { say: (text) => said.push(text), keepGoing });
   return { code, said };
 }
 
@@ -29,6 +29,12 @@ test('after a failure nothing new begins, and the end names what failed and what
   const all = said.join('\n');
   assert.match(all, /bad: failed \(exit 7\), .* s\nwhy/);
   assert.match(all, /passed +good\n.*FAILED +bad\n.*not run +never$/);
+});
+
+test('with keepGoing the parts after a failure run too', async () => {
+  const { code, said } = await outputOf([[node('bad', 'process.exitCode = 7;'), node('next', '')]], true);
+  assert.equal(code, 1);
+  assert.match(said.join('\n'), /FAILED +bad\n.*passed +next$/);
 });
 
 test('a command that is not there fails its part by name', async () => {

@@ -3,9 +3,6 @@ import { interruptedCode, interruption } from '../lab/machine/interrupts.ts';
 import { startWatcher } from '../lab/machine/watcher.ts';
 import { projectRoot } from '../lab/run/project-root.ts';
 
-/** A part that takes longer hangs. */
-const partMinutes = 15;
-
 /** One command of a test run. */
 export interface Part {
   readonly title: string;
@@ -13,6 +10,8 @@ export interface Part {
   readonly args: readonly string[];
   /** Leaves the processors to the others: it has no deadline. */
   readonly yields?: boolean;
+  /** A part that takes longer hangs. Default: 15. */
+  readonly minutes?: number;
   /** Beside the environment. */
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -25,10 +24,13 @@ interface Ended {
 
 /**
  * Runs lanes beside each other, and the parts of a lane in order. What a part prints appears when it has ended, whole. After a
- * failure nothing new begins; what runs comes to its end. In the end each part has its time. Returns an exit code. Asked to end, it
+ * failure nothing new begins, unless `keepGoing` is set; what runs comes to its end. In the end each part has its time. Returns an exit code. Asked to end, it
  * ends all of them, and what they have started.
  */
-export async function runParts(lanes: readonly (readonly Part[])[], say = console.log): Promise<number> {
+export async function runParts(
+  lanes: readonly (readonly Part[])[],
+  { say = (text: string): unknown => console.log(text), keepGoing = false } = {},
+): Promise<number> {
   const startedMs = Date.now();
   const interrupted = interruption();
   // A tool may be a script that starts the real program, which outlives it.
@@ -38,7 +40,7 @@ export async function runParts(lanes: readonly (readonly Part[])[], say = consol
   await Promise.all(
     lanes.map(async (lane) => {
       for (const part of lane) {
-        if (hasFailed()) return;
+        if (interrupted.aborted || (hasFailed() && !keepGoing)) return;
         ended.push(await runPart(part, interrupted, say));
       }
     }),
@@ -53,7 +55,7 @@ export async function runParts(lanes: readonly (readonly Part[])[], say = consol
 }
 
 async function runPart(
-  { title, command, args, yields, env = {} }: Part,
+  { title, command, args, yields, minutes = 15, env = {} }: Part,
   interrupted: AbortSignal,
   say: (text: string) => void,
 ): Promise<Ended> {
@@ -70,7 +72,7 @@ async function runPart(
       all: true,
       stdin: 'ignore',
       reject: false,
-      timeout: partMinutes * 60_000,
+      timeout: minutes * 60_000,
       cancelSignal: interrupted,
     },
   );

@@ -3,5 +3,5 @@ import { runParts } from './parts.ts';
 
 process.env.SWITCHLAB_TESTS = 'all';
 
-/** What `npm test` runs, and then what only repeats it with other clients and releases. */
-process.exitCode = await runParts([computing, [...waiting, ...repeating], others]);
+/** What `npm test` runs, and then what only repeats it with other clients and releases. One run reports every failure. */
+process.exitCode = await runParts([computing, [...waiting, ...repeating], others], { keepGoing: true });
