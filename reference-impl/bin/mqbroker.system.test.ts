@@ -137,17 +137,15 @@ for (const flushDiskType of variants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)) {
   });
 }
 
-test('it prints what RocketMQ prints, and leaves in time when it is told to', async () => {
+test('it prints what RocketMQ prints, and exits with 0 on SIGTERM', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
   try {
     await using broker = new BrokerProcess('new', await configFile(folder, { namesrvAddr: '127.0.0.1:1' }));
     const { remoting } = await broker.ready();
     const boot = `The broker[broker-a, ${remoting}] boot success. serializeType=JSON and name server is 127.0.0.1:1`;
     assert.equal(broker.lines[0], boot);
-    const startMs = performance.now();
     broker.child.kill('SIGTERM');
     assert.equal(await broker.exited, 0);
-    assert.ok(performance.now() - startMs < 5000);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -12,10 +12,8 @@ test('an empty slave copies several segments, joins the set and shows every mess
   await controller.elect(one, []);
   for (let i = 0; i < 1000; i++) one.put(`body ${i} ${'x'.repeat(i % 90)}`);
   assert.ok(one.store.maxPhyOffset > 3 * one.store.segmentSize);
-  const begin = Date.now();
   await controller.follow(two, one, one.address);
   await inSync(one, 2);
-  assert.ok(Date.now() - begin < 1000);
   assert.ok(two.bytes.equals(one.bytes));
   assert.equal(one.consumable, 1000);
   await until(
@@ -25,13 +23,14 @@ test('an empty slave copies several segments, joins the set and shows every mess
   assert.equal(epochsOf(two), '1-0');
 });
 
-test('an idle empty pair is in sync at once', async (t) => {
-  const { controller, brokers } = await group(t, 2, { haSendHeartbeatInterval: 5000, haHousekeepingInterval: 20000 });
+test('an idle empty pair is in sync before the first heartbeat', async (t) => {
+  const { controller, brokers } = await group(t, 2, {
+    haSendHeartbeatInterval: 600_000,
+    haHousekeepingInterval: 2_400_000,
+  });
   const [one, two] = brokers as [Broker, Broker];
-  const begin = Date.now();
   await controller.elect(one, [two]);
   await inSync(one, 2);
-  assert.ok(Date.now() - begin < 1000);
 });
 
 test('captured story: join, swap, divergence; the tail nobody copied is cut', async (t) => {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { test } from 'node:test';
 import { execa } from 'execa';
+import { lockFolder } from '../../../reference-impl/base/folder-lock.ts';
 import { temporaryFolder } from './folders.ts';
 import { withLock } from './lock.ts';
 
@@ -47,11 +48,9 @@ test('a holder that is killed lets go, and one of those who wait follows', async
     });`;
   const holder = execa(process.execPath, ['--input-type=module', '-e', holding], { reject: false });
   await new Promise((resolve) => holder.stdout.once('data', resolve));
-  let isHeld = false;
-  const next = withLock(folder.path, async () => (isHeld = true));
-  await delay(300);
-  assert.equal(isHeld, false);
+  await assert.rejects(lockFolder(path.join(folder.path, 'held')), { code: 'STORE_LOCKED' });
+  const next = withLock(folder.path, async () => 'done');
   holder.kill('SIGKILL');
-  await next;
+  assert.equal(await next, 'done');
   await holder;
 });

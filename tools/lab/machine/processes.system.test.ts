@@ -28,7 +28,7 @@ function nodeProcess(name: string, script: string) {
   return Object.assign(createProcess({ name, ...spec, logFile, isReady, note }), { events });
 }
 
-const serve = "console.log('ready'); console.log(process.env.WORD); setInterval(() => {}, 1000);";
+const serve = "console.log(process.env.WORD); console.log('ready'); setInterval(() => {}, 1000);";
 const stateOf = (pid: number | undefined) => readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]![0];
 const gone = (pid: number | undefined) => !existsSync(`/proc/${pid}`) || stateOf(pid) === 'Z';
 

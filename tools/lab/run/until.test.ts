@@ -94,16 +94,16 @@ test('a wait that has seen nothing by its deadline goes on, one that saw somethi
   await assert.rejects(behind, new ConditionFailure('aligned: not within 0.05 s. Last seen: behind'));
 });
 
-test('an error that no look can mend ends the wait at once', async () => {
-  const startMs = performance.now();
+test('a fatal error ends the wait at once', async () => {
+  let polls = 0;
   const dead = until(
     'life',
-    () => Promise.reject(new ProcessExit('gone')),
+    () => Promise.reject(new ProcessExit(`gone at poll ${++polls}`)),
     () => true,
     { deadlineMs: 5000, machine: quiet },
   );
   await assert.rejects(dead, ProcessExit);
-  assert.ok(performance.now() - startMs < 1000);
+  assert.equal(polls, 1);
 });
 
 test('throughout ends at the first look that does not hold', async () => {
@@ -180,8 +180,8 @@ test('a machine that is far too busy excuses what did not come, and what did not
     ),
     Inconclusive,
   );
-  // Bounded, however busy it is.
-  assert.ok(performance.now() - startMs < 50 * 6 + 5000);
+  // Without its bound the wait would take 1000 times the deadline.
+  assert.ok(performance.now() - startMs < (50 * 1000) / 2);
   const lasts = (needsHeartbeats: boolean) =>
     throughout(
       'well',

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { until } from '../../run/until.ts';
 import { type Toxic, ToxicProxy } from './toxic-proxy.ts';
 import type { Attributes } from './toxics.ts';
 
@@ -14,13 +16,19 @@ async function openPair() {
   await once(server, 'listening');
   const proxy = new ToxicProxy('p', '127.0.0.1:0', `127.0.0.1:${(server.address() as AddressInfo).port}`);
   await proxy.start();
+  // The first socket that a server of this process accepts is the proxy's end of the client's connection.
+  const accepted = Promise.withResolvers<Socket>();
+  const onAccept = (message: unknown) => accepted.resolve((message as { socket: Socket }).socket);
+  subscribe('net.server.socket', onAccept);
   const client = connect({ port: Number(proxy.listen.split(':')[1]), host: '127.0.0.1', allowHalfOpen: true });
   const [service] = (await once(server, 'connection')) as [Socket];
+  unsubscribe('net.server.socket', onAccept);
   for (const socket of [client, service]) socket.on('error', () => undefined);
   return {
     proxy,
     client,
     service,
+    atProxy: await accepted.promise,
     [Symbol.dispose]() {
       proxy.stop();
       for (const socket of [client, service]) socket.destroy();
@@ -29,6 +37,7 @@ async function openPair() {
   };
 }
 
+const deadline = { deadlineMs: 10_000, pollMs: 2 };
 let names = 0;
 const toxic = (type: string, attributes: Attributes): Toxic => ({
   name: `${type}-${names++}`,
@@ -51,7 +60,13 @@ test('what a side sent before it gave up arrives when the link thaws, and then i
     pair.proxy.add(frozen);
     const sent = randomBytes(100_000);
     await new Promise((resolve) => pair.client.write(sent, resolve));
-    await delay(50); // a reset takes away what the proxy has not read yet
+    // A reset discards what the proxy has not read yet.
+    await until(
+      'the proxy has read everything',
+      () => pair.atProxy.bytesRead,
+      (bytes) => bytes === sent.length,
+      deadline,
+    );
     pair.client[giveUp]();
     await delay(50);
     assert.equal(pair.service.bytesRead, 0);
