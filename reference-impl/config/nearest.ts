@@ -12,6 +12,8 @@ export function nearest(
   let best: string | undefined;
   let fewest = editsMax + 1;
   for (const candidate of candidates) {
+    // The difference in length is a lower bound of the distance, and spares most comparisons.
+    if (Math.abs(word.length - candidate.length) >= fewest) continue;
     const count = mistypedLetters(word.toLowerCase(), candidate.toLowerCase());
     if (count >= fewest) continue;
     fewest = count;

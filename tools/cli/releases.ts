@@ -1,5 +1,6 @@
 import { valid } from 'semver';
 import { laterReleases, leastHarmful } from '../doctor/better-release.ts';
+import { incompleteText, notCheckedText } from '../doctor/not-checked.ts';
 import { defaultVersion, readDeployment } from '../doctor/read-deployment.ts';
 import { renderReleases } from '../doctor/render-releases.ts';
 import { SetupError } from '../lab/run/errors.ts';
@@ -18,17 +19,18 @@ function releases(paths: readonly string[], { from, hostsByFolder = false, json 
   const nothing = { byRole: {}, stores: [], controllerStores: [], hosts: [], probes: [] };
   const sample = ownCommand('releases', shownSample('production'));
   const request = { base: userFolder(), paths, versions: [from], hostsByFolder, sample, ...nothing };
-  const { deployment } = readDeployment(request);
+  const { deployment, leftOut } = readDeployment(request);
   const later = laterReleases(deployment, from);
   if (later.length === 0) throw new SetupError(`No release from ${from} on is known here.`);
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
-  if (!json) return renderReleases(later, from, columns);
+  const skipped = leftOut.length === 0 ? [] : ['', ...leftOut.map(notCheckedText), incompleteText(leftOut.length)];
+  if (!json) return [renderReleases(later, from, columns), ...skipped].join('\n');
   const best = leastHarmful(later)!;
   const listed = later.map(({ version, hits, settings }) => {
     const issues = hits.map(({ issue: { id, title, harm } }) => ({ id, title, harm }));
     return { version, settings, issues };
   });
-  return JSON.stringify({ take: best.version, settings: best.settings, releases: listed }, null, 1);
+  return JSON.stringify({ take: best.version, settings: best.settings, releases: listed, leftOut }, null, 1);
 }
 
 await ownProgram('releases')

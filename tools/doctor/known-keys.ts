@@ -44,7 +44,8 @@ const replaced: Readonly<Partial<Record<Role, Readonly<Record<string, string>>>>
 
 /** The key that counts in the place of `key`, whether or not the release has that. */
 export function replacedBy({ role }: Pick<ConfFile, 'role'>, key: string): string | undefined {
-  return replaced[role]?.[key];
+  const keys = replaced[role] ?? {};
+  return Object.hasOwn(keys, key) ? keys[key] : undefined;
 }
 
 /** The right name for one that is known to have no effect, in whatever case it is written. */

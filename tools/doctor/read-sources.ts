@@ -1,21 +1,16 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import type { PropertyLine } from '../../reference-impl/config/properties.ts';
+import type { InputFiles } from './input-files.ts';
 import { readers } from './sources/index.ts';
 import { isStartFile, readJavaOptions } from './sources/java-options.ts';
 import type { JavaOptions } from './sources/companion.ts';
 import type { Surroundings } from './sources/reader.ts';
-import type { FolderOwner, Found, FoundConf, SourceText } from './sources/workload.ts';
-import { decoded } from '../lab/settings/decoded.ts';
+import type { Found, FoundConf, SourceText } from './sources/workload.ts';
 
 /** What the deployment files among those that were given say, and which of the others they mount: each is judged once. */
 export interface Sources extends Found {
   /** Files that a reader took, and configurations that a container reads, by their full paths. */
   readonly taken: ReadonlySet<string>;
 }
-
-/** Nobody writes more by hand. */
-const bytesMax = 2_000_000;
 
 /** Names of files that may describe a deployment; what they say decides. */
 export function isSourceName(name: string): boolean {
@@ -30,14 +25,14 @@ export function isSourceName(name: string): boolean {
 export function readSources(
   base: string,
   files: readonly { readonly file: string; readonly inFolder: boolean }[],
-  pairsOf: (file: string) => readonly PropertyLine[],
+  input: InputFiles,
 ): Sources {
   const around: Surroundings = {
     given: files.flatMap(({ file }) => (isSourceName(path.basename(file)) ? [] : [file])),
-    text: (file) => textOf(path.resolve(base, file)),
-    owner: (folder) => ownerOf(path.resolve(base, folder)),
-    names: (folder) => namesIn(path.resolve(base, folder)),
-    pairs: (file) => (isFile(path.resolve(base, file)) ? pairsOf(file) : null),
+    text: (file) => input.text(file),
+    owner: (folder) => input.owner(folder),
+    names: (folder) => input.names(folder),
+    pairs: (file) => (input.isFile(file) ? input.settings(file) : null),
   };
   const byReader = new Map(readers.map((reader) => [reader, [] as SourceText[]]));
   const startOptions: JavaOptions[] = [];
@@ -83,33 +78,4 @@ function eachOnce(base: string, confs: readonly FoundConf[]): FoundConf[] {
     known.add(id);
     return true;
   });
-}
-
-function ownerOf(place: string): FolderOwner {
-  if (process.platform !== 'linux') return 'unknown';
-  const stat = statSync(place, { throwIfNoEntry: false });
-  return stat === undefined ? 'absent' : { user: stat.uid, group: stat.gid, mode: stat.mode };
-}
-
-function isFile(place: string): boolean {
-  return statSync(place, { throwIfNoEntry: false })?.isFile() === true;
-}
-
-function textOf(place: string): string | null {
-  const stat = statSync(place, { throwIfNoEntry: false });
-  if (stat === undefined || !stat.isFile() || stat.size > bytesMax) return null;
-  try {
-    return decoded(readFileSync(place));
-  } catch {
-    // A file that this user may not read is named when it was asked for by name.
-    return null;
-  }
-}
-
-function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
 }

@@ -22,6 +22,7 @@ export function renderJson(
         cluster: i + 1,
       })),
     ),
+    complete: leftOut.length === 0,
     passedOver: leftOut.map(({ path }) => path),
     leftOut,
     findings: findings.map((finding) => {

@@ -4,6 +4,7 @@ import { coverageText } from './coverage.ts';
 import type { Deployment } from './deployment.ts';
 import { type Finding, placesOf } from './diagnose.ts';
 import { issueCount } from './known-issues.ts';
+import { incompleteText, notCheckedText } from './not-checked.ts';
 import { ownServerLacks } from './own-server.ts';
 import { isServer, placeText } from './place-text.ts';
 import type { Read } from './read-deployment.ts';
@@ -33,18 +34,21 @@ export function renderText(
   const lines = (byCause.get(null) ?? []).flatMap((finding) =>
     renderFinding(finding, byCause.get(finding) ?? [], explained, references, style).concat(''),
   );
-  const unread = leftOut.map(({ path, line, why }) =>
-    oneLine(`Not checked: ${path}${line > 1 ? `:${line}` : ''} (${why})`),
-  );
+  const unread = leftOut.map(notCheckedText);
   // No mistakes: a rehearsal on that server does not try them.
   const lacks = ownServerLacks(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
   const notRehearsed = lacks.map((setting) => {
     return wrap(`Switchlab's own server goes on without ${oneLine(setting)}.`, style.columns, '  ');
   });
   const known = findings.some(({ caseName }) => caseName === 'release') ? [] : clusters.flatMap(issuesOf);
-  return [...lines, ...unread, summary(clusters, findings), coverageText(clusters), ...known, ...notRehearsed].join(
-    '\n',
-  );
+  return [
+    ...lines,
+    ...unread,
+    summary(clusters, findings, leftOut.length),
+    coverageText(clusters),
+    ...known,
+    ...notRehearsed,
+  ].join('\n');
 }
 
 /** That a release has known issues is no mistake of the files. */
@@ -99,7 +103,7 @@ function renderFinding(
   ];
 }
 
-function summary(clusters: Read['clusters'], findings: readonly Finding[]): string {
+function summary(clusters: Read['clusters'], findings: readonly Finding[], skipped: number): string {
   const files = new Set(
     clusters.flatMap((cluster) => [...cluster.files, ...cluster.workloads].map(({ path }) => path)),
   );
@@ -109,9 +113,10 @@ function summary(clusters: Read['clusters'], findings: readonly Finding[]): stri
   );
   const [count, one] = servers.length > 0 ? [servers.length, 'server'] : [files.size, 'file'];
   const judged = `${count} ${one}${count === 1 ? '' : 's'}${apart}`;
-  if (findings.length === 0) return `${judged}: no problems found.`;
+  const incomplete = skipped === 0 ? '' : ` ${incompleteText(skipped)}`;
+  if (findings.length === 0) return `${judged}: ${skipped === 0 ? 'no problems found' : 'no findings'}.${incomplete}`;
   const counts = severities.map((severity) => countOf(findings, severity)).filter((text) => text !== null);
-  return `${judged}: ${counts.join(', ')}.`;
+  return `${judged}: ${counts.join(', ')}.${incomplete}`;
 }
 
 function countOf(findings: readonly Finding[], severity: Severity): string | null {

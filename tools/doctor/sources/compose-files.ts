@@ -17,8 +17,8 @@ export interface Together {
   readonly leftOut: Found['leftOut'];
 }
 
-/** Reads a file that says nothing of RocketMQ by itself. */
-type Open = (file: string) => Layer | null;
+/** Opens a Compose file that another file names. Null if it is missing or damaged, which is reported. */
+export type Open = (file: string) => Layer | null;
 
 /** Which files of a folder are started together: those that Compose takes without being told, and those that somebody names. */
 export function startedTogether(files: readonly Layer[], around: Surroundings, open: Open): Together {

@@ -1,9 +1,10 @@
 import path from 'node:path';
+import { inputLimits } from '../../lab/settings/input-limits.ts';
 import type { Layer } from './compose-layer.ts';
-import { isMain, overrideBeside, startedTogether } from './compose-files.ts';
+import { isMain, type Open, overrideBeside, startedTogether } from './compose-files.ts';
 import { type Variables, readVariables } from './compose-variables.ts';
 import type { Surroundings } from './reader.ts';
-import type { Found, SourceText } from './workload.ts';
+import type { LeftOut, SourceText } from './workload.ts';
 import { readYamlTrees, type YamlTree } from './yaml-tree.ts';
 
 /** A service, with what several files say of it: the last one counts. */
@@ -25,27 +26,30 @@ export interface ComposeProject {
   readonly hasOutsideNetwork: boolean;
 }
 
-/** `include` and `extends` may lead in a circle. */
-const stepsMax = 8;
-
 export function readProjects(files: readonly SourceText[], around: Surroundings) {
-  const leftOut: Found['leftOut'][number][] = [];
-  const parsed = files.flatMap((file) => {
-    const layer = parse(file);
-    if ('why' in layer) leftOut.push(layer);
-    return 'why' in layer ? [] : [layer];
-  });
+  const leftOut: LeftOut[] = [];
+  const layers = new Map<string, Layer | null>();
+  const open = (file: string, given?: SourceText): Layer | null => {
+    const key = path.normalize(file);
+    if (!layers.has(key)) {
+      const layer = given === undefined ? parseNamed(file, around) : parse(given);
+      if ('why' in layer) leftOut.push(layer);
+      layers.set(key, 'why' in layer ? null : layer);
+    }
+    return layers.get(key)!;
+  };
+  const parsed = files.flatMap((file) => open(file.path, file) ?? []);
   const included = new Set(parsed.flatMap((layer) => [...includes(layer), ...extendedFiles(layer)]));
   const own = parsed.filter((layer) => !included.has(path.normalize(layer.path)));
   const projects = [...Map.groupBy(own, ({ folder }) => folder).values()].flatMap((files) => {
-    const together = startedTogether(files, around, (file) => fileBeside(file, around));
+    const together = startedTogether(files, around, open);
     leftOut.push(...together.leftOut);
-    return together.sets.map((set) => projectOf(withOverride(set, around), around));
+    return together.sets.map((set) => projectOf(withOverride(set, around, open), around, open));
   });
   return { projects, leftOut };
 }
 
-function parse({ path: file, text, isNamed }: SourceText): Layer | Found['leftOut'][number] {
+function parse({ path: file, text, isNamed }: SourceText): Layer | LeftOut {
   const trees = readYamlTrees(text);
   if ('why' in trees) return { path: file, line: trees.line, why: `no valid YAML: ${trees.why}` };
   const [tree] = trees;
@@ -53,16 +57,22 @@ function parse({ path: file, text, isNamed }: SourceText): Layer | Found['leftOu
   return { tree, path: file, folder: path.dirname(file), ...(isNamed && { isNamed }) };
 }
 
+function parseNamed(file: string, around: Surroundings): Layer | LeftOut {
+  const text = around.text(file);
+  if (text !== null) return parse({ path: file, text });
+  return { path: file, line: 1, why: 'a Compose project needs it, but it is missing or cannot be read' };
+}
+
 /** The file was named alone: what Compose reads beside it counts all the same. */
-function withOverride(set: readonly Layer[], around: Surroundings): readonly Layer[] {
+function withOverride(set: readonly Layer[], around: Surroundings, open: Open): readonly Layer[] {
   const [main] = set;
   const beside = set.length === 1 && isMain(main!.path) ? overrideBeside(main!.folder, around) : null;
-  const override = beside === null ? null : fileBeside(beside, around);
+  const override = beside === null ? null : open(beside);
   return override === null ? set : [main!, override];
 }
 
-function projectOf(layers: readonly Layer[], around: Surroundings): ComposeProject {
-  const all = withIncluded(layers, around);
+function projectOf(layers: readonly Layer[], around: Surroundings, open: Open): ComposeProject {
+  const all = withIncluded(layers, open, new Set(layers));
   const [main] = layers as [Layer];
   const envFile = path.join(main.folder, '.env');
   const env = around.text(envFile);
@@ -70,7 +80,7 @@ function projectOf(layers: readonly Layer[], around: Surroundings): ComposeProje
   for (const layer of all)
     for (const [name, own] of servicesIn(layer)) {
       if (own.tree.mark === 'reset') byName.delete(name);
-      else byName.set(name, [...(byName.get(name) ?? []), ...extended(own, layer, around)]);
+      else byName.set(name, [...(byName.get(name) ?? []), ...extended(own, layer, open)]);
     }
   const networks = all.flatMap(({ tree }) => tree.at('networks').entries);
   return {
@@ -115,31 +125,22 @@ function extendedFiles(layer: Layer): string[] {
   });
 }
 
-function withIncluded(layers: readonly Layer[], around: Surroundings, steps = stepsMax): Layer[] {
-  if (steps === 0) return [...layers];
+/** Each file is included once, however many others include it. */
+function withIncluded(layers: readonly Layer[], open: Open, seen: Set<Layer>): Layer[] {
   return layers.flatMap((layer) => {
-    const below = includes(layer).flatMap((file) => {
-      const text = around.text(file);
-      const read = text === null ? null : parse({ path: file, text });
-      return read === null || 'why' in read ? [] : [read];
-    });
-    return [...withIncluded(below, around, steps - 1), layer];
+    const below = [...new Set(includes(layer).flatMap((file) => open(file) ?? []))].filter((one) => !seen.has(one));
+    for (const one of below) seen.add(one);
+    return [...withIncluded(below, open, seen), layer];
   });
 }
 
-/** What a service takes over by `extends`, then what it says itself. */
-function extended(own: Layer, file: Layer, around: Surroundings, steps = stepsMax): Layer[] {
+/** What a service takes over by `extends`, then what it says itself. The chain may form a loop. */
+function extended(own: Layer, file: Layer, open: Open, depth = 0): Layer[] {
   const from = own.tree.at('extends');
   const name = from.text ?? from.at('service').text;
-  if (name === null || steps === 0) return [own];
+  if (name === null || depth === inputLimits.nesting) return [own];
   const other = from.at('file').text;
-  const source = other === null ? file : fileBeside(path.join(file.folder, other), around);
-  const base = source === null ? undefined : servicesIn(source).get(name);
-  return base === undefined ? [own] : [...extended(base, source!, around, steps - 1), own];
-}
-
-function fileBeside(file: string, around: Surroundings): Layer | null {
-  const text = around.text(file);
-  const layer = text === null ? null : parse({ path: file, text });
-  return layer === null || 'why' in layer ? null : layer;
+  const source = other === null ? file : open(path.join(file.folder, other));
+  const tree = source?.tree.at('services', name);
+  return tree?.exists ? [...extended({ ...source!, tree }, source!, open, depth + 1), own] : [own];
 }

@@ -18,7 +18,11 @@ const helm =
 const ofRocketMq = /rocketmq|mqbroker|mqnamesrv|namesrv/i;
 
 export function isManifest({ path: file, text }: SourceText): boolean {
-  return /\.(ya?ml|json)$/i.test(file) && /^\s*["']?apiVersion["']?\s*:/m.test(text) && /["']?kind["']?\s*:/.test(text);
+  return (
+    /\.(ya?ml|json)$/i.test(file) &&
+    /^[^\S\r\n]*["']?apiVersion["']?\s*:/m.test(text) &&
+    /["']?kind["']?\s*:/.test(text)
+  );
 }
 
 /** What a Helm chart for RocketMQ is rendered with. */

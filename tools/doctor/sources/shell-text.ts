@@ -15,7 +15,7 @@ export interface ShellCommand {
 
 /** Commands of a script, in order, those inside of conditions, loops and functions too. Never throws: a damaged rest is one word. */
 export function readShell(script: string, firstLine = 1): ShellCommand[] {
-  const text = script.replaceAll('\r\n', '\n');
+  const text = script.replaceAll(/\r\n?/g, '\n');
   let commands = new ShellReader(text, firstLine, new ShellVariables()).read();
   // A variable may be made of others: each round resolves one more level.
   for (let round = 0; round < 3; round++) {
@@ -55,7 +55,7 @@ class ShellReader {
       const rest = this.#text.slice(this.#at, this.#at + 4);
       const redirect = /^\d?(&>>?|<<<|<<-?|>>|>\||[<>](?!&))/.exec(rest);
       if (rest.startsWith('\\\n')) this.#skip(2);
-      else if (/^[ \t]/.test(rest)) this.#skip(1);
+      else if (/^[^\S\n]/.test(rest)) this.#skip(1);
       else if (rest.startsWith('\n')) this.#newLine();
       else if (rest.startsWith('#')) this.#skip(this.#until('\n') - this.#at);
       else if (redirect !== null) this.#readRedirect(redirect);
@@ -123,7 +123,7 @@ class ShellReader {
   #readRedirect([sign]: RegExpExecArray): void {
     if (this.#words.length === 0) this.#commandLine = this.#line;
     this.#skip(sign.length);
-    while (/[ \t]/.test(this.#text[this.#at] ?? '')) this.#skip(1);
+    while (/[^\S\n]/.test(this.#text[this.#at] ?? '')) this.#skip(1);
     const kind = sign.replace(/^\d/, '').replace(/^&/, '').replace('|', '') as Redirect['kind'];
     const word = this.#word();
     // Of standard error nobody makes a configuration.

@@ -1,9 +1,12 @@
+import { inputLimits } from '../../lab/settings/input-limits.ts';
 import type { ShellPiece } from './shell-piece.ts';
 
 /** Variables that a script sets to one text, wherever it sets them. All others are open until it runs. */
 export class ShellVariables {
   readonly #values: ReadonlyMap<string, string>;
   readonly #assigned: ReadonlySet<string>;
+  /** Variables made of each other grow exponentially. Past the limit they stay unresolved. */
+  #bytesLeft: number = inputLimits.expandedBytes;
 
   constructor(commands: readonly (readonly ShellPiece[])[] = []) {
     const texts = new Map<string, Set<string | null>>();
@@ -47,7 +50,9 @@ export class ShellVariables {
 
   #value(name: string, written: string): ShellPiece {
     const value = this.#values.get(name);
-    return value === undefined ? { text: written, isOpen: true } : { text: value, isOpen: false };
+    if (value === undefined || value.length > this.#bytesLeft) return { text: written, isOpen: true };
+    this.#bytesLeft -= Math.max(0, value.length - written.length);
+    return { text: value, isOpen: false };
   }
 
   #expand(source: string, escapable: RegExp): ShellPiece {

@@ -220,5 +220,10 @@ export interface Found {
   readonly workloads: readonly Workload[];
   readonly starts?: readonly Start[];
   /** What was recognised and left out, each with its reason. */
-  readonly leftOut: readonly (Place & { readonly why: string })[];
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** A file, or a part of one, that was not checked, and the reason. */
+export interface LeftOut extends Place {
+  readonly why: string;
 }

@@ -1,14 +1,7 @@
-import {
-  type Document,
-  isAlias,
-  isMap,
-  isNode,
-  isScalar,
-  isSeq,
-  LineCounter,
-  parseAllDocuments,
-  type Scalar,
-} from 'yaml';
+import { type Alias, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, type Scalar } from 'yaml';
+import { parseWithinLimits } from '../../lab/settings/yaml-documents.ts';
+
+type Entries = readonly (readonly [string, YamlTree])[];
 
 /** A place in a YAML file, with what stands there. One that is missing has no text and no items; its line is that of its nearest parent. */
 export class YamlTree {
@@ -17,13 +10,12 @@ export class YamlTree {
   readonly mark: 'reset' | 'override' | null;
   readonly #node: unknown;
   readonly #in: Source;
-  #entries: (readonly [string, YamlTree])[] | undefined;
 
   constructor(node: unknown, line: number, source: Source) {
     const tag = isNode(node) && 'tag' in node ? node.tag : undefined;
     this.mark = tag === '!reset' ? 'reset' : tag === '!override' ? 'override' : null;
     // What is written behind `!reset` never counts.
-    this.#node = this.mark === 'reset' ? null : isAlias(node) ? node.resolve(source.document) : node;
+    this.#node = this.mark === 'reset' ? null : isAlias(node) ? source.targets.get(node) : node;
     this.line = line;
     this.#in = source;
   }
@@ -72,12 +64,18 @@ export class YamlTree {
    * Members of a map, each key once, those that `<<` takes over behind its own; of a list by their numbers. Of equal keys the last
    * one counts, and of those that `<<` takes over the first.
    */
-  get entries(): readonly (readonly [string, YamlTree])[] {
-    this.#entries ??= this.#read();
-    return this.#entries;
+  get entries(): Entries {
+    if (!isSeq(this.#node) && !isMap(this.#node)) return [];
+    const { entries } = this.#in;
+    if (!entries.has(this.#node)) {
+      // A map that merges itself gets nothing from that merge.
+      entries.set(this.#node, []);
+      entries.set(this.#node, this.#read());
+    }
+    return entries.get(this.#node)!;
   }
 
-  #read(): (readonly [string, YamlTree])[] {
+  #read(): Entries {
     if (isSeq(this.#node)) return this.#node.items.map((item, i) => [String(i), this.#below(item, item)]);
     if (!isMap(this.#node)) return [];
     const own = this.#node.items.map(({ key, value }) => {
@@ -87,24 +85,20 @@ export class YamlTree {
     const merged = own
       .filter(([name]) => name === '<<')
       .flatMap(([, tree]) => (isSeq(tree.#node) ? tree.items : [tree]));
-    const { merging } = this.#in;
-    // A map that takes over itself takes over nothing.
-    if (merging.has(this.#node)) return [];
-    merging.add(this.#node);
     const taken = merged.flatMap(({ entries }) => entries);
-    merging.delete(this.#node);
     const members = new Map(own.filter(([name]) => name !== '<<'));
     for (const [name, tree] of taken) if (!members.has(name)) members.set(name, tree);
     return [...members];
   }
 
   /** Keys that stand again further down, where they count. */
-  get overridden(): readonly (readonly [string, YamlTree])[] {
+  get overridden(): Entries {
     if (!isMap(this.#node)) return [];
     const names = this.#node.items.map(({ key }) => (isScalar(key) ? String(key.value) : null));
+    const last = new Map(names.map((name, i) => [name, i]));
     return this.#node.items.flatMap(({ key, value }, i) => {
       const name = names[i];
-      return name && names.lastIndexOf(name) > i ? [[name, this.#below(value, key)] as const] : [];
+      return name && last.get(name)! > i ? [[name, this.#below(value, key)] as const] : [];
     });
   }
 
@@ -132,10 +126,10 @@ export class YamlTree {
 
 interface Source {
   readonly text: string;
-  readonly document: Document;
   readonly lines: LineCounter;
-  /** Maps whose `<<` is being followed. */
-  readonly merging: Set<unknown>;
+  readonly targets: ReadonlyMap<Alias, unknown>;
+  /** By node, so that a collection is read once however many aliases refer to it. */
+  readonly entries: Map<unknown, Entries>;
 }
 
 /** The documents of a YAML or JSON file as people save and copy it, or what is wrong with the first damaged one. */
@@ -143,17 +137,12 @@ export function readYamlTrees(written: string): readonly YamlTree[] | { readonly
   // Old line ends, and the fence of the page that it was copied from.
   const text = written.replaceAll(/\r\n?/g, '\n').replaceAll(/^```.*$/gm, '');
   const lines = new LineCounter();
-  const documents = parseAllDocuments(text, { lineCounter: lines, logLevel: 'silent', uniqueKeys: false });
-  const parsed = Array.isArray(documents) ? documents : [];
-  const error = parsed.flatMap((document) => document.errors)[0];
-  if (error !== undefined) {
-    const line = error.linePos?.[0].line ?? 1;
-    return { line, why: causeOf(text.split('\n')[line - 1] ?? '', error.message.split('\n')[0]!) };
-  }
-  return parsed.map((document) => {
-    const start = document.contents?.range?.[0] ?? 0;
-    return new YamlTree(document.contents, lines.linePos(start).line, { text, document, lines, merging: new Set() });
-  });
+  const parsed = parseWithinLimits(text, lines, { uniqueKeys: false });
+  if ('why' in parsed) return { line: parsed.line, why: causeOf(text.split('\n')[parsed.line - 1] ?? '', parsed.why) };
+  const source: Source = { text, lines, targets: parsed.targets, entries: new Map() };
+  return parsed.documents.map(
+    ({ contents }) => new YamlTree(contents, lines.linePos(contents?.range[0] ?? 0).line, source),
+  );
 }
 
 /** What the parser does not say: some characters of the line look like blanks. */
@@ -162,6 +151,6 @@ function causeOf(line: string, why: string): string {
   if (front.includes('\t')) return 'a tab in front of the line, where only blanks count';
   if (/[^ ]/.test(front)) return 'a no-break space in front of the line, where only blanks count';
   if (/[^\S \t\n]/.test(line)) return 'a no-break space in the line, which is no blank';
-  // It ends with the place, and may quote the text: that can be a secret.
-  return why.replace(/(: ".*)? at line \d+, column \d+:?$/, '');
+  // The message may quote the text, which can be a secret.
+  return why.replace(/: ".*/s, '');
 }

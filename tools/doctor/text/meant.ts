@@ -28,10 +28,9 @@ export function meantKey(file: ConfFile, key: string): string | undefined {
 /** `enableAcl` for aclEnable, `controllerMode` for enableControllerMode: the only switch with the same other words. */
 function switchLike(file: ConfFile, key: string): string | undefined {
   const subject = (name: string) => name.replaceAll(/^is(?=[A-Z])|enabled?|mode|switch/gi, '').toLowerCase();
-  if (subject(key) === '') return undefined;
-  const switches = [...file.keys].filter(
-    ([name, { spec }]) => spec.kind === 'boolean' && subject(name) === subject(key),
-  );
+  const own = subject(key);
+  if (own === '') return undefined;
+  const switches = [...file.keys].filter(([name, { spec }]) => spec.kind === 'boolean' && subject(name) === own);
   return switches.length === 1 ? switches[0]![0] : undefined;
 }
 

@@ -1,6 +1,6 @@
-import { globSync, readFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import path from 'node:path';
-import { isMap, isNode, LineCounter, parseDocument, type Document, type YAMLError } from 'yaml';
+import { isMap, isNode, LineCounter, type Document } from 'yaml';
 import type { z } from 'zod';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { ownCommand } from '../run/own-command.ts';
@@ -8,8 +8,11 @@ import { projectRoot } from '../run/project-root.ts';
 import { SetupError } from '../run/errors.ts';
 import { fromUser } from '../run/user-folder.ts';
 import { decoded } from './decoded.ts';
+import { readInput } from './input-file.ts';
+import { inputLimits } from './input-limits.ts';
 import { inWords } from './mistakes.ts';
 import { didYouMean, nearestFirst } from './nearest.ts';
+import { parseWithinLimits } from './yaml-documents.ts';
 
 /**
  * Reads a YAML file by its schema. Throws `SetupError` that names every mistake with file, line and key.
@@ -22,9 +25,11 @@ export function readYaml<S extends z.ZodType>(file: string, schema: S, where = n
 /** The same from text. */
 export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: string): z.output<S> {
   const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines });
-  const [syntax] = document.errors;
-  if (syntax) throw new SetupError(`${where}:${syntax.linePos?.[0].line ?? 1} ${withoutExcerpt(syntax)}`);
+  const parsed = parseWithinLimits(text, lines, { uniqueKeys: true });
+  if ('why' in parsed) throw new SetupError(`${where}:${parsed.line} ${parsed.why}`);
+  const [document, second] = parsed.documents as [Document, Document.Parsed?];
+  if (second)
+    throw new SetupError(`${where}:${lines.linePos(second.range[0]).line} begins a second document: remove it.`);
   const { success, data, error } = schema.safeParse(valueOf(document, where), { error: inWords });
   if (success) return data;
   const mistakes = error.issues.flatMap(inside).map((issue) => {
@@ -73,31 +78,13 @@ function nameOf(file: string): string {
 }
 
 function textOf(file: string, where: string): string {
-  const text = decoded(bytesOf(file, where));
+  const content = readInput(file, inputLimits.settingsBytes);
+  if (!Buffer.isBuffer(content)) throw new SetupError(`Cannot read ${where}: ${content.why}.`);
+  const text = decoded(content).replaceAll(/\r\n?/g, '\n');
   const foreign = text.indexOf('\ufffd');
   if (foreign < 0) return text;
   const line = text.slice(0, foreign).split('\n').length;
   throw new SetupError(`${where}:${line} has a letter that is no UTF-8: save the file as UTF-8.`);
-}
-
-function bytesOf(file: string, where: string): Uint8Array {
-  try {
-    return readFileSync(file);
-  } catch (thrown) {
-    throw new SetupError(`Cannot read ${where}: ${readErrorText(thrown)}.`, { cause: thrown });
-  }
-}
-
-const readErrors: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such file',
-  ENOTDIR: 'there is no such file',
-  EISDIR: 'it is a folder',
-  EACCES: 'this user may not read it',
-};
-
-/** Why a file cannot be read. */
-export function readErrorText(thrown: unknown): string {
-  return readErrors[(thrown as NodeJS.ErrnoException).code ?? ''] ?? errorText(thrown);
 }
 
 /** A mapping that is one of several kinds is wrong where the kind that it is most like says so. */
@@ -115,11 +102,6 @@ function valueOf(document: Document, where: string): unknown {
   } catch (thrown) {
     throw new SetupError(`${where}: ${errorText(thrown)}.`, { cause: thrown });
   }
-}
-
-/** The parser's message, without the place and the lines of the file that it appends. */
-function withoutExcerpt({ message }: YAMLError): string {
-  return message.replace(/ at line \d+, column \d+:[^]*$/, '');
 }
 
 /** Line of the key or the value at that path, or of the nearest mapping or list around it that exists. */

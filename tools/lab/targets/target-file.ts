@@ -8,7 +8,8 @@ import { projectRoot } from '../run/project-root.ts';
 import { targetProfiles } from '../settings/profile.ts';
 import { type Role, roles } from '../settings/role.ts';
 import { mapping, optional, settings, text, version } from '../settings/settings-file.ts';
-import { readErrorText, readYaml } from '../settings/yaml-file.ts';
+import { readErrorText } from '../settings/input-file.ts';
+import { readYaml } from '../settings/yaml-file.ts';
 import { abilities } from './target.ts';
 
 /** Of a target file that does not say which version it starts. */

@@ -1,0 +1,68 @@
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { errorText } from '../../../reference-impl/base/errors.ts';
+import { encodingOf } from './decoded.ts';
+import { limitText } from './input-limits.ts';
+
+/** A file that was not read. */
+export interface Unread {
+  /** `failed`: the system refused. `refused`: the content is over a limit, or is not text. */
+  readonly kind: 'failed' | 'refused';
+  readonly why: string;
+}
+
+const chunkBytes = 64 * 1024;
+
+/** Reads a text file or a pipe that the user gave, but never much more than `bytesMax` of it. */
+export function readInput(file: string, bytesMax: number): Buffer | Unread {
+  let bytes: Buffer | null;
+  try {
+    bytes = readAtMost(file, bytesMax);
+  } catch (thrown) {
+    return { kind: 'failed', why: readErrorText(thrown) };
+  }
+  if (bytes === null) return { kind: 'refused', why: `it is larger than the limit of ${limitText(bytesMax)}` };
+  return isBinary(bytes) ? { kind: 'refused', why: 'it is not a text file' } : bytes;
+}
+
+const readErrors: Readonly<Record<string, string>> = {
+  ENOENT: 'there is no such file',
+  ENOTDIR: 'there is no such file',
+  EISDIR: 'it is a folder',
+  EACCES: 'this user may not read it',
+  ELOOP: 'its symbolic links form a loop',
+};
+
+/** Why a file cannot be read. */
+export function readErrorText(thrown: unknown): string {
+  return readErrors[(thrown as NodeJS.ErrnoException).code ?? ''] ?? errorText(thrown);
+}
+
+/** Null when there is more. Pipes and devices report no size, so the bytes are counted too. */
+function readAtMost(file: string, bytesMax: number): Buffer | null {
+  const descriptor = openSync(file, 'r');
+  try {
+    if (fstatSync(descriptor).size > bytesMax) return null;
+    const chunk = Buffer.allocUnsafe(chunkBytes);
+    const parts: Buffer[] = [];
+    for (let total = 0; total <= bytesMax; ) {
+      const length = readSync(descriptor, chunk);
+      if (length === 0) return Buffer.concat(parts);
+      parts.push(Buffer.from(chunk.subarray(0, length)));
+      total += length;
+    }
+    return null;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/**
+ * About a tenth of compressed or random bytes are control characters. Zeros are not counted: UTF-16 text has them, and so has a file
+ * that a power loss damaged. The doctor has rules for both.
+ */
+function isBinary(bytes: Buffer): boolean {
+  if (encodingOf(bytes) !== 'utf-8') return false;
+  const sample = bytes.subarray(0, chunkBytes);
+  const controls = sample.filter((byte) => (byte > 0 && byte < 0x09) || (byte > 0x0d && byte < 0x20 && byte !== 0x1b));
+  return controls.length > Math.max(8, sample.length / 25);
+}

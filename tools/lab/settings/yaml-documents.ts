@@ -1,0 +1,160 @@
+import {
+  type Alias,
+  Composer,
+  type CST,
+  type Document,
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  Lexer,
+  type LineCounter,
+  Parser,
+} from 'yaml';
+import { inputLimits } from './input-limits.ts';
+
+export interface YamlDocuments {
+  /** At least one; that of an empty text has no value. */
+  readonly documents: readonly Document.Parsed[];
+  /** The node that each alias refers to. The library would search the whole document for every alias. */
+  readonly targets: ReadonlyMap<Alias, unknown>;
+}
+
+export interface YamlMistake {
+  readonly line: number;
+  readonly why: string;
+}
+
+/** Parses YAML, or returns the first syntax error or exceeded limit. Code may walk the result recursively and follow its aliases. */
+export function parseWithinLimits(
+  text: string,
+  lines: LineCounter,
+  options: { readonly uniqueKeys: boolean },
+): YamlDocuments | YamlMistake {
+  const documents: Document.Parsed[] = [];
+  const expansion = new Expansion();
+  try {
+    for (const document of new Composer({ ...options, logLevel: 'silent' }).compose(
+      tokens(text, lines),
+      true,
+      text.length,
+    )) {
+      const [error] = document.errors;
+      if (error !== undefined) throw new Refusal(error.pos[0], error.message.split('\n')[0]!);
+      expansion.add(document);
+      documents.push(document);
+    }
+  } catch (thrown) {
+    if (!(thrown instanceof Refusal)) throw thrown;
+    return { line: Math.max(1, lines.linePos(thrown.offset).line), why: thrown.message };
+  }
+  return { documents, targets: expansion.targets };
+}
+
+class Refusal extends Error {
+  readonly offset: number;
+
+  constructor(offset: number, why: string) {
+    super(why);
+    this.offset = offset;
+  }
+}
+
+const tooDeep = `it is nested deeper than the limit of ${inputLimits.nesting} levels`;
+
+/** The library's parser recurses once for each level, so the depth is checked while it runs. */
+function* tokens(text: string, lines: LineCounter): Generator<CST.Token> {
+  const parser = new Parser(lines.addNewLine);
+  lines.addNewLine(0);
+  for (const lexeme of new Lexer().lex(text)) {
+    yield* parser.next(lexeme);
+    // Beside the collections, the stack holds the document and the current scalar.
+    if (parser.stack.length > inputLimits.nesting + 2) throw new Refusal(parser.offset, tooDeep);
+  }
+  yield* parser.end();
+}
+
+/** The extent of a node with its aliases expanded. */
+interface Extent {
+  readonly values: number;
+  readonly depth: number;
+  /** Of a map, with the keys that it merges; of a list, by index. */
+  readonly members: ReadonlyMap<unknown, Extent>;
+}
+
+const leaf: Extent = { values: 1, depth: 0, members: new Map() };
+
+/** Resolves aliases and measures what they expand to, in one pass. */
+class Expansion {
+  readonly targets = new Map<Alias, unknown>();
+  readonly #anchors = new Map<string, unknown>();
+  readonly #extents = new Map<unknown, Extent>();
+  /** Values that aliases and merges have added to all documents so far. */
+  #added = 0;
+
+  add({ contents }: Document.Parsed): void {
+    this.#anchors.clear();
+    this.#measure(contents);
+  }
+
+  /** @param mergedInto the map whose `<<` key has this node */
+  #measure(node: unknown, mergedInto?: unknown): Extent {
+    if (!isNode(node)) return leaf;
+    const offset = node.range?.[0] ?? 0;
+    if (isAlias(node)) return this.#follow(node, mergedInto, offset);
+    if (node.anchor !== undefined) this.#anchors.set(node.anchor, node);
+    const members = new Map<unknown, Extent>();
+    if (isSeq(node)) for (const [i, item] of node.items.entries()) members.set(i, this.#measure(item, mergedInto));
+    for (const { key, value } of isMap(node) ? node.items : []) {
+      this.#measure(key);
+      const name = isScalar(key) ? key.value : key;
+      const extent = this.#measure(value, name === '<<' ? node : undefined);
+      if (name !== '<<') members.set(name, extent);
+      else
+        this.#merge(
+          members,
+          isSeq(isAlias(value) ? this.targets.get(value) : value) ? [...extent.members.values()] : [extent],
+          offset,
+        );
+    }
+    const extent = isScalar(node) ? leaf : extentOf(members);
+    if (extent.depth > inputLimits.nesting) throw new Refusal(offset, tooDeep);
+    if (node.anchor !== undefined) this.#extents.set(node, extent);
+    return extent;
+  }
+
+  #merge(members: Map<unknown, Extent>, maps: readonly Extent[], offset: number): void {
+    for (const map of maps)
+      for (const [name, member] of map.members) {
+        this.#count(members.has(name) ? 1 : member.values, offset);
+        if (!members.has(name)) members.set(name, member);
+      }
+  }
+
+  #follow(alias: Alias, mergedInto: unknown, offset: number): Extent {
+    const target = this.#anchors.get(alias.source);
+    this.targets.set(alias, target);
+    const extent = this.#extents.get(target);
+    // A merge of a map into itself adds nothing, and an alias without an anchor has no value.
+    if (target === undefined || target === mergedInto) return leaf;
+    if (extent === undefined) throw new Refusal(offset, `the alias *${alias.source} is inside of its own anchor`);
+    if (mergedInto === undefined) this.#count(extent.values, offset);
+    return extent;
+  }
+
+  #count(values: number, offset: number): void {
+    this.#added += values;
+    if (this.#added > inputLimits.yamlValues)
+      throw new Refusal(offset, `its aliases expand to more than the limit of ${inputLimits.yamlValues} values`);
+  }
+}
+
+function extentOf(members: ReadonlyMap<unknown, Extent>): Extent {
+  let [values, depth] = [1, 1];
+  for (const member of members.values()) {
+    values += member.values;
+    depth = Math.max(depth, member.depth + 1);
+  }
+  return { values, depth, members };
+}
