@@ -8,6 +8,7 @@ import { examine } from './examine.ts';
 import { type Finding, Notebook } from './notebook.ts';
 import type { Play } from './play.ts';
 import type { Schedule } from './schedule.ts';
+import { writeMarker } from '../lab/machine/results-marker.ts';
 
 const schedule: Schedule = {
   group: 'a group under one controller',
@@ -50,6 +51,7 @@ async function examined(
         const seen = shown === false ? null : { text: shown === true ? 'lost' : shown, isKnown: false };
         const evidence = `scenarios/${i}`;
         mkdirSync(path.join(runFolder, evidence), { recursive: true });
+        writeMarker(runFolder, null);
         return { schedule: own, scenario: { evidence } as ScenarioResult, cause: seen, runFolder } as Play;
       };
       return Promise.resolve(schedules.map(one));

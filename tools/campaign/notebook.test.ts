@@ -6,6 +6,7 @@ import { pruneRuns } from '../conformance/prune-runs.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { campaignName, Notebook } from './notebook.ts';
 import type { Play } from './play.ts';
+import { writeMarker } from '../lab/machine/results-marker.ts';
 
 const schedule = { group: 'a group under one controller', settings: {}, acts: [] };
 const play = { schedule, scenario: { verdict: 'pass', observations: [] }, cause: null } as unknown as Play;
@@ -24,8 +25,11 @@ test('what a campaign without a name found outlives the runs after it', async ()
   await using folder = await temporaryFolder();
   const names = Array.from({ length: 30 }, (_, i) => `2026-01-01T00-${10 + i}-00-000Z-reference`);
   const campaign = campaignName(new Date(0));
-  for (const name of [campaign, ...names]) mkdirSync(path.join(folder.path, name));
-  pruneRuns(folder.path);
+  for (const name of [campaign, ...names]) {
+    mkdirSync(path.join(folder.path, name));
+    writeMarker(path.join(folder.path, name), null);
+  }
+  await pruneRuns(folder.path);
   assert.ok(existsSync(path.join(folder.path, campaign)));
   assert.ok(readdirSync(folder.path).length < names.length);
 });

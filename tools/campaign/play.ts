@@ -9,6 +9,7 @@ import { projectRoot } from '../lab/run/project-root.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { type Cause, causeOf } from './cause.ts';
 import { type Schedule, scenarioOf } from './schedule.ts';
+import { removeOwned, whyNotOwned } from '../lab/machine/ownership.ts';
 
 /** On what a campaign plays. */
 export type Stage = Pick<Request, 'target' | 'profile' | 'parallel' | 'seed'>;
@@ -65,15 +66,16 @@ export async function playAll(schedules: readonly Schedule[], options: PlayOptio
   });
 }
 
-/** Removes what plays left, but for the evidence of some. */
+/** Removes what plays left, but for the evidence of some, and for folders to which the user has added files. */
 export function keepEvidence(plays: readonly Play[], kept: readonly Play[] = []): void {
   const byRun = Map.groupBy(plays, ({ runFolder }) => runFolder);
   for (const [runFolder, own] of byRun) {
     const others = own.filter((play) => !kept.includes(play));
     const isOver = others.length === own.length;
-    const parts = isOver
-      ? ['', '.feature']
-      : others.flatMap(({ scenario }) => (scenario.evidence ? `/${scenario.evidence}` : []));
-    for (const part of parts) rmSync(`${runFolder}${part}`, { recursive: true, force: true });
+    const parts = isOver ? [''] : others.flatMap(({ scenario }) => scenario.evidence ?? []);
+    const proof = { results: runFolder };
+    for (const part of parts.map((name) => path.join(runFolder, name)))
+      if (whyNotOwned(part, proof) === null) removeOwned(part, proof);
+    if (isOver) rmSync(`${runFolder}.feature`, { force: true });
   }
 }

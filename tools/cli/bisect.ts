@@ -121,7 +121,7 @@ async function bisect(typed: string, options: Options): Promise<number> {
   }
   screen.end();
   cache.prune();
-  pruneRuns(resultsFolder());
+  await pruneRuns(resultsFolder());
   const sentence = sentenceOf(releases, answers);
   if (options.json) {
     const changes = changesOf(releases, answers);

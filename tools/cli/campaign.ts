@@ -15,6 +15,8 @@ import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
 import { durationOf, positiveInteger } from './arguments.ts';
 import { ownProgram, tellError } from './program.ts';
+import { holdCampaign } from '../lab/machine/held-folder.ts';
+import { runFolderOf } from '../conformance/finish.ts';
 
 interface Options {
   readonly target: string;
@@ -57,6 +59,7 @@ async function campaign(options: Options): Promise<number> {
   // Their time-outs are those of production, and so is what they cost.
   const profile = options.profile ?? (conf === undefined ? null : 'documented');
   const name = options.name ?? campaignName(new Date());
+  await using _held = await holdCampaign(runFolderOf(name));
   await using _scratch = await watchedScratch();
   const screen = screenOf(process.stdout);
   const stage = { target, profile, parallel, seed, screen };

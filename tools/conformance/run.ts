@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
@@ -8,7 +8,7 @@ import { startLinkServer } from '../lab/network/link-server.ts';
 import { SetupError } from '../lab/run/errors.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import type { RunSettings } from '../lab/settings/run-settings.ts';
-import { absoluteTargets, parseTargets, type Targets } from '../lab/targets/targets.ts';
+import { absoluteTargets, parseTargets, type Targets, pathsOfTargets } from '../lab/targets/targets.ts';
 import { messagesAgainFile, messagesFile, readScenarioResults } from '../report/messages.ts';
 import { withTitles } from '../report/report-name.ts';
 import { byPlace, type NamedScenario } from '../report/scenario-names.ts';
@@ -26,6 +26,8 @@ import type { Screen } from './screen.ts';
 import { pathsOf, planScenarios } from './select-scenarios.ts';
 import { renderWrongStep } from './wrong-steps.ts';
 import type { AsyncDisposableStack } from '../lab/run/disposable-stack.ts';
+import { createScratch, removeOwned } from '../lab/machine/ownership.ts';
+import { projectRoot } from '../lab/run/project-root.ts';
 
 /** What a run came to. */
 interface Outcome {
@@ -63,7 +65,7 @@ export async function runConformance(
   const judge = judgeOf(targets);
   const run = request.name ?? ownName(startedMs, withTitles(target, targets.titles).join(','));
   // A named run starts anew: results of the former one must not be taken for its own.
-  const { path: runFolder } = held.use(await holdRunFolder(run));
+  const { path: runFolder } = held.use(await holdRunFolder(run, inputsOf(request)));
   await reapOrphans();
   const { parallel, computing } = placesOf(request, targets);
   const planned: RunSettings = {
@@ -150,6 +152,7 @@ export async function runConformance(
     some: readonly ScenarioResult[],
   ): Promise<ScenarioResult[]> {
     const folder = path.join(runFolder, 'again');
+    createScratch(folder);
     const again = { ...settings, runFolder: folder, computing: 1 };
     const order = { selected: { paths: pathsOf(some), tags }, parallel: 1, settings: again };
     const ended: ScenarioResult[] = [];
@@ -170,7 +173,7 @@ export async function runConformance(
       renameSync(path.join(folder, result.evidence), path.join(runFolder, evidence));
       return Object.assign({}, result, { evidence });
     });
-    rmSync(folder, { recursive: true, force: true });
+    removeOwned(folder, 'private');
     return judged;
   }
 
@@ -188,6 +191,12 @@ export async function runConformance(
     );
     return judge(ended, runFolder);
   }
+}
+
+/** The feature files, target files and distributions of a run. */
+function inputsOf({ features, target, guest, roles }: Request): string[] {
+  const lists = [target, ...(guest === null ? [] : [guest]), ...Object.values(roles)];
+  return [...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))), ...lists.flatMap(pathsOfTargets)];
 }
 
 function ownName(startedMs: number, target: string): string {

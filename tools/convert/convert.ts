@@ -11,6 +11,7 @@ import type { MemberLog } from './member-log.ts';
 import { readNewSettings } from './new-settings.ts';
 import { assertRoom, nearestPlace } from './room.ts';
 import { refuseStore } from './refusals.ts';
+import { isWithin, realPath } from '../lab/machine/real-path.ts';
 
 export interface ConvertOptions {
   /** Store folders of stopped members, absolute. */
@@ -95,6 +96,7 @@ async function begun(options: ConvertOptions, listener: Listener): Promise<Conve
   const work = members.map((from) => {
     const member = new MemberConversion(targetOf(from, options));
     if (!inPlace) assertFree(member, stores);
+    member.assertOwnWorkFolder();
     return { member, from, plan: group.plans.get(from)! };
   });
   assertRoom(work.map(({ member, plan }) => ({ folder: member.folder, plan, done: member.nextOf(plan) })));
@@ -123,15 +125,15 @@ function targetOf({ store }: Member, { to, inPlace, stores }: ConvertOptions): s
 
 const ownNames = new Set([workName, 'lost+found']);
 
-function assertFree({ folder, plan }: MemberConversion, stores: readonly string[]): void {
+function assertFree({ folder, plan, hasOtherLog }: MemberConversion, stores: readonly string[]): void {
   const near = nearestPlace(folder);
   if (!statSync(near).isDirectory()) throw new SetupError(`${near} is a file: name a folder for the converted store.`);
-  const around = stores.find((store) => folder === store || isBelow(folder, store));
+  const around = stores.find((store) => isWithin(realPath(folder), realPath(store)));
   if (around !== undefined)
     throw new SetupError(`${folder} is in the old store ${around}: name a folder outside of it.`);
   // A file system of its own has that folder from the beginning.
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => !ownNames.has(name)) : [];
-  if (plan !== null || names.length === 0) return;
+  if ((plan !== null && !hasOtherLog) || names.length === 0) return;
   throw new SetupError(`${folder} is not empty: name a new folder for the converted store.`);
 }
 

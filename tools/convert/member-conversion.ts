@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { uptime } from 'node:os';
 import path from 'node:path';
 import { systemDisk } from '../../reference-impl/base/disk.ts';
@@ -12,6 +12,9 @@ import { unfinishedMark } from './source-store.ts';
 import { finishTree } from './synced.ts';
 import { type Tables, writeTables } from './tables.ts';
 import { writeTimers } from './timer-log.ts';
+import { removeOwned } from '../lab/machine/ownership.ts';
+import { filesBelow } from '../lab/machine/results-contents.ts';
+import { SetupError } from '../lab/run/errors.ts';
 
 /** Everything that decides what one member's new store becomes. It is kept beside the store until that is whole. */
 export interface MemberPlan extends Pick<LogTask, 'files' | 'segmentBytes' | 'lastIndex' | 'settings'> {
@@ -40,6 +43,8 @@ interface Kept {
 }
 
 export const workName = 'converting';
+/** In the work folder, beside the new store. */
+const workFiles = /^(progress\.json(\.tmp)?|places|lock)$/;
 /** Of an old store, and in no new one. */
 const formerNames = /^(dledger-.*|consumequeue_ext|abort|abort\.bak|lock|rocksdbstore)$/;
 
@@ -72,6 +77,13 @@ export class MemberConversion {
     );
   }
 
+  /** Whether the folder has a log that this conversion did not put there, which its end would replace. */
+  get hasOtherLog(): boolean {
+    const log = path.join(this.folder, 'commitlog');
+    const names = existsSync(log) ? readdirSync(log) : [];
+    return this.#kept?.phase === 'converting' && names.some((name) => !name.startsWith(unfinishedMark));
+  }
+
   /** Where the old log is read from next. */
   nextOf(plan: MemberPlan): number {
     return this.#isSame(plan) ? (this.#kept?.log?.next ?? 0) : 0;
@@ -92,7 +104,9 @@ export class MemberConversion {
   /** Goes on with the same plan, or begins with another one. */
   begin(plan: MemberPlan): void {
     if (this.#isSame(plan)) return;
-    rmSync(this.workFolder, { recursive: true, force: true });
+    // If this process ends before the new plan is stored, the former one must not count on its store.
+    if (this.#kept !== null) this.#keep({ ...this.#kept, log: null, phase: 'converting' });
+    this.forget();
     makeFolder(systemDisk, path.join(this.workFolder, 'store'));
     this.#keep({ plan, log: null, phase: 'converting', queues: [] });
     for (const folder of guardedFolders(this.folder, plan)) {
@@ -116,7 +130,23 @@ export class MemberConversion {
 
   /** Removes what was kept to go on with; the store stays. */
   forget(): void {
-    rmSync(this.workFolder, { recursive: true, force: true });
+    // The plan, which shows whose the folder is, goes after the store.
+    this.#remove(path.join(this.workFolder, 'store'));
+    this.#remove(this.workFolder);
+  }
+
+  /** Throws `SetupError` if there is a `converting` that no conversion has made. */
+  assertOwnWorkFolder(): void {
+    if (!existsSync(this.workFolder)) return;
+    const isOwn = (name: string) => workFiles.test(name) || (this.plan !== null && name.startsWith('store/'));
+    const foreign = statSync(this.workFolder).isDirectory() ? filesBelow(this.workFolder).find((name) => !isOwn(name)) : '';
+    if (foreign === undefined && (this.#kept === null || this.plan !== null)) return;
+    const file = path.join(this.workFolder, foreign ?? 'progress.json');
+    throw new SetupError(`${file} was not written by a conversion, which needs ${this.workFolder}: move it away.`);
+  }
+
+  #remove(target: string): void {
+    removeOwned(target, { conversion: this.folder });
   }
 
   async #convert(plan: MemberPlan, onRead: (position: number) => void, stepBytes: number): Promise<void> {
@@ -126,13 +156,13 @@ export class MemberConversion {
     const isAfterRestart = this.#kept!.system !== systemId();
     // Without haste: the old store is whole, and nothing was made durable before the end.
     if (isAfterRestart && !plan.inPlace) this.#keep({ ...this.#kept!, log: null });
-    if (this.log === null) remove(folder);
+    if (this.log === null) this.#remove(folder);
     for (const name of ['commitlog', 'consumequeue', 'index']) makeFolder(systemDisk, path.join(folder, name));
     const conversion = new LogConversion({ ...plan, folder, placesFile, stepBytes, freed, isAfterRestart }, this.log);
     const store = conversion.run((log) => {
       this.#keep({ ...this.#kept!, log });
       // Nobody can go back from here, and they take room.
-      if (freed.size > 0) for (const name of ['consumequeue', 'index']) remove(path.join(this.folder, name));
+      if (freed.size > 0) for (const name of ['consumequeue', 'index']) this.#remove(path.join(this.folder, name));
     }, onRead);
     store.addSpentQueues(plan.carried.spentQueues);
     const queues = store.summary();
@@ -151,9 +181,9 @@ export class MemberConversion {
 
   #moveOut(): void {
     const from = path.join(this.workFolder, 'store');
-    for (const name of readdirSync(this.folder)) if (formerNames.test(name)) remove(path.join(this.folder, name));
+    for (const name of readdirSync(this.folder)) if (formerNames.test(name)) this.#remove(path.join(this.folder, name));
     for (const name of readdirSync(from)) {
-      remove(path.join(this.folder, name));
+      this.#remove(path.join(this.folder, name));
       renameSync(path.join(from, name), path.join(this.folder, name));
     }
     systemDisk.syncDirectory(this.folder);
@@ -188,8 +218,4 @@ function guardedFolders(folder: string, plan: MemberPlan): string[] {
 
 export function isBelow(file: string, folder: string): boolean {
   return file.startsWith(folder + path.sep);
-}
-
-function remove(name: string): void {
-  rmSync(name, { recursive: true, force: true });
 }

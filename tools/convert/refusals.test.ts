@@ -28,6 +28,14 @@ const refused: [title: string, why: RegExp, spoil: Spoil][] = [
       put(n0!, 'commitlog/00000000000000000000');
     },
   ],
+  [
+    'a folder `converting` of the user',
+    /converting\/notes\.txt was not written by a conversion/,
+    ([n0]) => {
+      put(n0!, 'converting/notes.txt');
+      return { inPlace: true, to: null };
+    },
+  ],
   ['the logs of two members', /dledger-n0 and dledger-n7/, ([n0]) => put(n0!, 'dledger-n7/data/x')],
   [
     'a log that is elsewhere',

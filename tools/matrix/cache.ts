@@ -1,6 +1,7 @@
 import * as fs from 'node:fs';
 import path from 'node:path';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
+import { removeOwned } from '../lab/machine/ownership.ts';
 
 /** Cells kept; the least recently used go first. */
 const entriesMax = 800;
@@ -54,7 +55,7 @@ export class CellCache {
     copyEvidence(cell, scratch);
     fs.writeFileSync(path.join(scratch, 'result.json'), JSON.stringify(cell.result));
     const entry = path.join(this.#folder, key);
-    fs.rmSync(entry, { recursive: true, force: true });
+    removeOwned(entry, 'private');
     fs.renameSync(scratch, entry);
   }
 
@@ -67,6 +68,6 @@ export class CellCache {
       atMs: fs.statSync(entry, { throwIfNoEntry: false })?.mtimeMs ?? 0,
     }));
     const newestFirst = dated.sort((a, b) => b.atMs - a.atMs);
-    for (const { entry } of newestFirst.slice(entriesMax)) fs.rmSync(entry, { recursive: true, force: true });
+    for (const { entry } of newestFirst.slice(entriesMax)) removeOwned(entry, 'private');
   }
 }

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { execaSync } from 'execa';
 import { bundlePrograms } from '../lab/targets/bundle.ts';
 import { projectRoot } from '../lab/run/project-root.ts';
+import { removeOwned } from '../lab/machine/ownership.ts';
 
 // dist/ is the project again, with JavaScript in place of TypeScript, and without what only its developers need:
 //   tools, steps, reference-impl   a module each, with the types of tools/api
@@ -21,7 +22,7 @@ const data = [
   'tools/bench/java/**',
 ];
 
-rmSync(dist, { recursive: true, force: true });
+removeOwned(dist, 'private');
 execaSync('tsc', ['--project', 'tsconfig.build.json'], { cwd: projectRoot, preferLocal: true, stdio: 'inherit' });
 for (const file of globSync('**/*.d.ts', { cwd: dist, exclude: ['tools/api/**'] })) rmSync(path.join(dist, file));
 bundlePrograms(path.join(dist, 'programs'));

@@ -1,5 +1,5 @@
 import { appendFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { access } from 'node:fs/promises';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { ControllerRecord } from '../assertions/controller-record.ts';
 import { IdentityFile } from '../assertions/identity-file.ts';
@@ -13,6 +13,7 @@ import type { Trial } from '../trial/trial.ts';
 import { followingControllers, serversOf } from '../trial/who.ts';
 import { hit, isAlive } from './faults.ts';
 import { LonelyWrites } from './lonely-writes.ts';
+import { removeOwnedAsync } from '../machine/ownership.ts';
 
 type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promise<void> | void;
 
@@ -99,7 +100,8 @@ async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
   const { controllerStorePath, kvConfigPath } = cluster.configOf(server);
   const data = server.role === 'controller' ? controllerStorePath : kvConfigPath;
   if (typeof data !== 'string') throw new ConditionFailure(`${server.name} has no data of its own that could be lost.`);
-  await rm(data, { recursive: true, force: server.role === 'namesrv' });
+  if (server.role === 'controller') await access(data);
+  await removeOwnedAsync(data, 'private');
   if (server.role === 'controller' && cluster.running('controller').length === 0) trial.epochsSinceMs = Date.now();
 }
 

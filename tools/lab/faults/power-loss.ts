@@ -3,6 +3,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { copyTree, filesOfTree } from '../machine/sparse-copy.ts';
 import type { FaultyProcess } from './faulty-server.ts';
+import { removeOwned } from '../machine/ownership.ts';
 
 /** Longer than any test runs. */
 const neverMs = 24 * 60 * 60_000;
@@ -26,5 +27,5 @@ export async function losePower(process: FaultyProcess, folder: string): Promise
   for (const { name } of await filesOfTree(folder)) if (!names.includes(name)) rmSync(path.join(folder, name));
   // Into the same files: a log in new ones would look as if it had been copied from another broker.
   await copyTree(names.map((name) => [path.join(kept, name), path.join(folder, name)]));
-  rmSync(kept, { recursive: true });
+  removeOwned(kept, 'private');
 }

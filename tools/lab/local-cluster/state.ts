@@ -1,11 +1,12 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../run/errors.ts';
 import { ownCommand } from '../run/own-command.ts';
 import type { Role } from '../settings/role.ts';
 import type { Signals } from '../machine/processes.ts';
+import { removeOwned } from '../machine/ownership.ts';
+import { stateRoot } from '../run/own-folders.ts';
 
 /** Something that a process of a standing cluster serves. */
 export interface StandingServer {
@@ -60,17 +61,12 @@ export type ClusterName = string | null;
 
 const nameForm = /^[A-Za-z0-9][\w.-]{0,63}$/;
 
-function stateFolder(): string {
-  const base = process.env.XDG_STATE_HOME || path.join(homedir(), '.local', 'state');
-  return path.join(base, 'rocketmq-switchlab');
-}
-
 /** The folder of a standing cluster of this user, with its state, its logs and the homes of its processes. */
 export function standingFolder(name: ClusterName = null): string {
-  if (name === null) return path.join(stateFolder(), 'cluster');
+  if (name === null) return path.join(stateRoot(), 'cluster');
   if (!nameForm.test(name))
     throw new SetupError(`"${name}" cannot name a cluster: use up to 64 letters, digits, dots, _ and -.`);
-  return path.join(stateFolder(), 'clusters', name);
+  return path.join(stateRoot(), 'clusters', name);
 }
 
 const stateFile = (name: ClusterName) => path.join(standingFolder(name), 'cluster.json');
@@ -82,8 +78,8 @@ export function nameOption(name: ClusterName): string {
 
 /** Of all that stand, without a name first. */
 export function standingNames(): ClusterName[] {
-  const named = existsSync(path.join(stateFolder(), 'clusters'))
-    ? readdirSync(path.join(stateFolder(), 'clusters'))
+  const named = existsSync(path.join(stateRoot(), 'clusters'))
+    ? readdirSync(path.join(stateRoot(), 'clusters'))
     : [];
   return [...(existsSync(standingFolder(null)) ? [null] : []), ...named.sort()];
 }
@@ -130,5 +126,5 @@ export function writeStanding(name: ClusterName, cluster: StandingCluster): void
 }
 
 export function removeStandingFolder(name: ClusterName): void {
-  rmSync(standingFolder(name), { recursive: true, force: true });
+  removeOwned(standingFolder(name), 'private');
 }

@@ -1,9 +1,11 @@
-import { homedir } from 'node:os';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { mkdir } from 'node:fs/promises';
 import { dir } from 'tmp-promise';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../run/errors.ts';
+import { cacheRoot } from '../run/own-folders.ts';
+import { registerScratch, removeOwnedAsync } from './ownership.ts';
 
 export interface Folder extends AsyncDisposable {
   readonly path: string;
@@ -11,14 +13,20 @@ export interface Folder extends AsyncDisposable {
 
 /** A new empty folder under the system's temporary folder; disposal removes it with all it holds. */
 export async function temporaryFolder(): Promise<Folder> {
-  const { path, cleanup } = await dir({ prefix: 'switchlab', unsafeCleanup: true });
-  return { path, [Symbol.asyncDispose]: cleanup };
+  const { path } = await dir({ prefix: 'switchlab' });
+  const registration = registerScratch(path);
+  return {
+    path,
+    async [Symbol.asyncDispose]() {
+      if (existsSync(path)) await removeOwnedAsync(path, 'private');
+      registration[Symbol.dispose]();
+    },
+  };
 }
 
 /** A folder that outlives runs: downloads and what is built from them. Created when missing. */
 export async function cacheFolder(...parts: string[]): Promise<string> {
-  const base = process.env.XDG_CACHE_HOME || path.join(homedir(), '.cache');
-  const folder = path.join(base, 'rocketmq-switchlab', ...parts);
+  const folder = path.join(cacheRoot(), ...parts);
   try {
     await mkdir(folder, { recursive: true });
   } catch (thrown) {

@@ -1,23 +1,149 @@
 import assert from 'node:assert/strict';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { SetupError } from '../run/errors.ts';
 import { temporaryFolder } from './folders.ts';
-import { holdEmptied } from './held-folder.ts';
+import { holdCampaign, holdResults } from './held-folder.ts';
+import { filesBelow } from './results-contents.ts';
+import { markerFile } from './results-marker.ts';
 
-test('a folder that somebody works in is neither given out again nor emptied', async () => {
+type Files = Readonly<Record<string, string>>;
+
+function put(folder: string, files: Files): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    writeFileSync(path.join(folder, name), text);
+  }
+}
+
+/** A run that replaces what is in the folder with these files. */
+async function run(folder: string, files: Files = {}, inputs: readonly string[] = []): Promise<void> {
+  await using held = await holdResults(folder, inputs);
+  held.empty();
+  put(folder, files);
+}
+
+async function assertRefused(folder: string, why: RegExp, inputs: readonly string[] = []): Promise<void> {
+  const before = filesBelow(folder);
+  await assert.rejects(run(folder, {}, inputs), { name: 'SetupError', message: why });
+  assert.deepEqual(filesBelow(folder), before);
+}
+
+const report = '{\n "schema": 2,\n "run": "x"}';
+const runbook =
+  '<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="">\n<title>x</title><style>';
+const rehearsal = {
+  'runbook.html': runbook,
+  'runbook.md': '# x',
+  'broker-a.conf': 'storePathRootDir=/results/x/site-41/broker-a/files/store',
+  'broker-a.log': 'started',
+};
+
+/** What versions without a marker wrote. */
+const unmarked: Record<string, Files> = {
+  conformance: {
+    'report.json': report,
+    'junit.xml': '<testsuites>\n  <testsuite name="conformance reference"',
+    'toxiproxy.log': 'x',
+    'scenarios/table-7-x/broker-a-0.log': 'x',
+    'scenarios/table-7-x/again/broker-a-0-logs/rocketmqlogs/store.log': 'x',
+  },
+  'conformance that could not start': { lock: 'lock' },
+  matrix: { 'matrix.json': report, '1-reference-old/report.json': report, '2-x/scenarios/s/attempts.jsonl': 'x' },
+  drill: { 'cluster.json': '{\n "seed": 1,\n "versions": {', 'CrashDrillPop.jsonl': 'x' },
+  rehearse: { ...rehearsal, 'hosts/mq.html': runbook, 'hosts/mq.md': 'x', 'new-conf/broker-a.conf': 'x' },
+  'rehearse that was killed': { 'timeline.ndjson': '{"atMs":1,', 'site-41/broker-a/files/store/commitlog/0': 'x' },
+  campaign: { 'played.ndjson': '{"schedule":', 'run-a1.feature': 'x', 'violation-1/report.md': 'x' },
+};
+
+for (const [command, files] of Object.entries(unmarked))
+  test(`the results of ${command} are replaced without a marker too, unless a file was added`, async () => {
+    await using parent = await temporaryFolder();
+    const added = ['NOTES.txt', 'prod.conf', 'out.log', 'scenarios/s/notes.md', 'store/commitlog/0', 'record.md'];
+    for (const [i, name] of added.entries()) {
+      put(path.join(parent.path, `${i}`), { ...files, [name]: 'mine' });
+      await assertRefused(path.join(parent.path, `${i}`), /which Switchlab did not write/);
+    }
+    const folder = path.join(parent.path, 'run');
+    put(folder, files);
+    await run(folder);
+    assert.deepEqual(readdirSync(folder).sort(), [markerFile, 'lock']);
+  });
+
+test("a user's folder is refused, even if its files have the names of results", async () => {
+  await using parent = await temporaryFolder();
+  const folders: Files[] = [
+    { 'broker-a.conf': 'storePathRootDir=/data/site-1/broker-a/store' },
+    { 'report.json': '{"tests": 3}', 'junit.xml': '<testsuites>' },
+    { 'report.json': report, 'junit.xml': '<testsuites><testsuite name="shop"' },
+    { 'scenarios/a/b.json': '{}' },
+    { lock: 'lock', 'commitlog/0': 'x' },
+  ];
+  for (const [i, files] of folders.entries()) {
+    const folder = path.join(parent.path, `${i}`);
+    put(folder, files);
+    await assertRefused(folder, /which Switchlab did not write\. Nothing was changed: choose another --name/);
+    await assert.rejects(holdCampaign(folder), /Nothing was changed/);
+  }
+});
+
+test('a file that was added after a run is noticed whatever its name', async () => {
+  await using parent = await temporaryFolder();
+  for (const [i, name] of ['new-conf/mine.conf', 'scenarios/s/mine.log', 'verdict.json'].entries()) {
+    const folder = path.join(parent.path, `${i}`);
+    await run(folder, { ...rehearsal, 'scenarios/s/anything': 'x' });
+    put(folder, { '.DS_Store': 'x' });
+    await run(folder, rehearsal);
+    put(folder, { [name]: 'mine' });
+    await assertRefused(folder, new RegExp(`holds ${name}, which`));
+  }
+});
+
+test('the progress of a follow is kept', async () => {
+  await using parent = await temporaryFolder();
+  await run(parent.path, { ...rehearsal, 'steps.json': '{}', 'progress.json': '{}' });
+  await assertRefused(parent.path, /holds the progress of a `follow`/);
+});
+
+test('results that are an input are kept, also when a link leads to them', async () => {
+  await using parent = await temporaryFolder();
+  const [folder, link] = [path.join(parent.path, 'run'), path.join(parent.path, 'link')];
+  await run(folder, { 'new-conf/a.conf': 'x' });
+  symlinkSync(folder, link);
+  await assertRefused(folder, /holds an input of this command/, [path.join(link, 'new-conf')]);
+  await assertRefused(link, /holds an input of this command/, [path.join(folder, 'new-conf/a.conf')]);
+  await run(link, {}, [parent.path, `${folder}-2`]);
+  assert.ok(!existsSync(path.join(folder, 'new-conf')));
+});
+
+test("a link among the results is the user's", async () => {
   await using parent = await temporaryFolder();
   const folder = path.join(parent.path, 'run');
-  const file = path.join(folder, 'report.json');
+  put(folder, { 'report.json': report });
+  symlinkSync(parent.path, path.join(folder, 'settings.json'));
+  await assertRefused(folder, /holds settings\.json, which/);
+});
+
+test('a folder that is in use is neither given out again nor emptied, nor is the one around it', async () => {
+  await using parent = await temporaryFolder();
+  const folder = path.join(parent.path, 'a/b');
+  const inUse = new RegExp(`is in use by process ${process.pid}\\. Wait`);
   {
-    await using _held = await holdEmptied(folder, '');
-    writeFileSync(file, '');
-    const isRefused = (thrown: unknown) =>
-      thrown instanceof SetupError && thrown.message.endsWith(`run is in use by process ${process.pid}. Wait.`);
-    await assert.rejects(holdEmptied(folder, 'Wait.'), isRefused);
-    assert.ok(existsSync(file));
+    await using _held = await holdResults(folder);
+    put(folder, { 'report.json': report });
+    await assertRefused(folder, inUse);
+    await assertRefused(path.dirname(folder), inUse);
   }
-  await using _next = await holdEmptied(folder, '');
-  assert.ok(!existsSync(file));
+  await run(path.dirname(folder));
+  assert.ok(!existsSync(folder));
+});
+
+test('a campaign goes on beside the notes of its user, but not in the results of another command', async () => {
+  await using parent = await temporaryFolder();
+  const [campaign, other] = [path.join(parent.path, 'campaign'), path.join(parent.path, 'other')];
+  put(campaign, { ...unmarked.campaign, 'NOTES.txt': 'mine' });
+  await using _held = await holdCampaign(campaign);
+  await assert.rejects(holdCampaign(campaign), /is in use/);
+  await run(other, rehearsal);
+  await assert.rejects(holdCampaign(other), /results of another command/);
 });

@@ -1,27 +1,103 @@
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
-import { lockFolder } from '../../../reference-impl/base/folder-lock.ts';
+import { folderHolder, type FolderLock, lockFolder } from '../../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../run/errors.ts';
+import { shownPath } from '../run/user-folder.ts';
+import { assertOwned, emptyOwned } from './ownership.ts';
+import { realPath } from './real-path.ts';
+import { filesBelow, isResultFolder } from './results-contents.ts';
+import { isCampaignFolder } from './results-layout.ts';
+import { markerFile, readMarker, writeMarker } from './results-marker.ts';
 
-/** By this file the folder is held; it stays while everything else goes. */
 const lockFile = 'lock';
+const otherName = 'Nothing was changed: choose another --name or --output.';
+
+/** A result folder that no other process can use until disposal, which records its files in the marker. */
+export interface HeldFolder extends AsyncDisposable {
+  readonly path: string;
+  /**
+   * Deletes the results of the former run. Throws `SetupError`, and deletes nothing, if an input is among them.
+   * @param kept names of entries that stay
+   */
+  empty(inputs?: readonly string[], kept?: readonly string[]): void;
+}
 
 /**
- * Makes a folder, or empties it, and keeps it for this process until disposal or its end. Throws `SetupError` when another
- * process has it, whose files then stay.
- * @param otherwise what to do instead, a sentence
+ * Creates or takes over a result folder. Throws `SetupError`, and changes nothing, if another process uses it or it holds
+ * anything but results.
+ * @param inputs absolute paths of what the command reads
  */
-export async function holdEmptied(folder: string, otherwise: string): Promise<AsyncDisposable> {
-  mkdirSync(folder, { recursive: true });
-  const lock = await lockFolder(folder).catch((thrown: unknown) => {
-    if (!(thrown instanceof SwitchlabError) || thrown.code !== 'STORE_LOCKED') throw thrown;
-    const holder = /held by (.*)\.$/.exec(thrown.message)?.[1] ?? 'another process';
-    throw new SetupError(`${path.relative(process.cwd(), folder)} is in use by ${holder}. ${otherwise}`, {
-      cause: thrown,
-    });
-  });
-  for (const name of readdirSync(folder))
-    if (name !== lockFile) rmSync(path.join(folder, name), { recursive: true, force: true });
+export async function holdResults(folder: string, inputs: readonly string[] = []): Promise<HeldFolder> {
+  const real = realPath(folder);
+  const refuseIfUsed = async (find: typeof userOf) => {
+    const holder = isFolder(real) ? await find(real) : null;
+    if (holder !== null) throw inUse(folder, holder);
+  };
+  // The files of a run in progress come and go, so its lock is asked for before they are examined.
+  await refuseIfUsed(folderHolder);
+  assertOwned(real, { results: folder, inputs }, otherName);
+  await refuseIfUsed(userOf);
+  const lock = await lockMarked(folder);
+  const record = () => writeMarker(real, filesBelow(real));
+  return {
+    path: folder,
+    empty(moreInputs = [], kept = []) {
+      // Entries that stay were written since the folder was taken.
+      if (kept.length > 0) record();
+      emptyOwned(real, { results: folder, inputs: moreInputs }, [lockFile, markerFile, ...kept], otherName);
+      writeMarker(real, null);
+    },
+    async [Symbol.asyncDispose]() {
+      try {
+        record();
+      } catch {
+        // The disk is full or the folder is gone. Without the list, the next run goes by names and contents.
+      }
+      await lock.release();
+    },
+  };
+}
+
+/**
+ * Creates or takes over the folder of a campaign, which is added to and never emptied: the user may keep other files in it. Throws
+ * `SetupError` if another process uses it, or it has files and is not that of a campaign.
+ */
+export async function holdCampaign(folder: string): Promise<AsyncDisposable> {
+  const real = realPath(folder);
+  if (!isFolder(real) || !isResultFolder(real)) assertOwned(real, { results: folder }, otherName);
+  else if (!isCampaignFolder(real))
+    throw new SetupError(`${shownPath(folder)} holds the results of another command. ${otherName}`);
+  const lock = await lockMarked(folder);
+  writeMarker(real, null);
   return { [Symbol.asyncDispose]: () => lock.release() };
+}
+
+/** The process that uses a result folder or a run below it, null when there is none. */
+export async function userOf(folder: string): Promise<string | null> {
+  for (const lock of filesBelow(folder).filter((name) => path.basename(name) === lockFile)) {
+    const holder = await folderHolder(path.join(folder, path.dirname(lock)));
+    if (holder !== null) return holder;
+  }
+  return null;
+}
+
+/** The marker comes first: a folder with only a lock file could be anyone's. */
+async function lockMarked(folder: string): Promise<FolderLock> {
+  mkdirSync(folder, { recursive: true });
+  if (readMarker(folder) === null) writeMarker(folder, null);
+  return await lockFolder(folder).catch((thrown: unknown) => {
+    if (!(thrown instanceof SwitchlabError) || thrown.code !== 'STORE_LOCKED') throw thrown;
+    throw inUse(folder, /held by (.*)\.$/.exec(thrown.message)?.[1] ?? 'another process');
+  });
+}
+
+function inUse(folder: string, holder: string): SetupError {
+  return new SetupError(
+    `${shownPath(folder)} is in use by ${holder}. Wait until that has ended, or take another --name.`,
+  );
+}
+
+function isFolder(place: string): boolean {
+  return existsSync(place) && statSync(place).isDirectory();
 }

@@ -13,6 +13,8 @@ async function runner(folder: string, end: string): Promise<number> {
   const program = `
     import { spawn } from 'node:child_process';
     import { startWatcher } from ${moduleUrl};
+    import { registerScratch } from ${JSON.stringify(new URL('ownership.ts', import.meta.url))};
+    registerScratch(${JSON.stringify(folder)});
     const watcher = startWatcher([${JSON.stringify(folder)}]);
     // The shell's own child is one that the program never hears of.
     const child = spawn('sh', ['-c', 'sleep 1000; true'], { detached: true, stdio: 'ignore' });

@@ -4,15 +4,17 @@ import path from 'node:path';
 import { temporaryFolder } from './folders.ts';
 import { runVariable } from './marked-processes.ts';
 import { moduleExtension } from '../run/project-root.ts';
+import { assertOwned } from './ownership.ts';
 
 const program = path.join(import.meta.dirname, `watcher-program${moduleExtension}`);
 
 /**
  * Starts a small process that outlives this one by a moment. However this one ends, by SIGKILL too, it then ends everything
- * that was started from here and removes the folders. Call it before anything is started; disposal has the same done at once,
+ * that was started from here and removes the scratch folders. Call it before anything is started; disposal has the same done at once,
  * and resolves when it is.
  */
 export function startWatcher(folders: readonly string[]): AsyncDisposable {
+  for (const folder of folders) assertOwned(folder, 'private');
   const run = `${process.pid}-${Date.now()}`;
   const environment = process.env;
   const watcher = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program, run, ...folders], {

@@ -11,6 +11,12 @@ export function fromUser(typed: string): string {
   return path.resolve(userFolder(), typed);
 }
 
+/** A path for a message: relative when it lies below where the user stands, otherwise absolute. */
+export function shownPath(place: string): string {
+  const relative = path.relative(userFolder(), place);
+  return relative.split(path.sep)[0] === '..' ? path.resolve(place) : relative || '.';
+}
+
 /**
  * The folder that has the runs: `--output` of any command, which its processes are told by the environment, or `test-results` in
  * the checkout, or in the folder where the user of the package stands.

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Release } from '../../../reference-impl/base/release.ts';
 import { cacheFolder } from '../machine/folders.ts';
@@ -9,6 +9,7 @@ import { isOffline } from '../run/offline.ts';
 import { type MavenAnswer, requireMaven, runMaven } from './maven.ts';
 import { type Dependency, parentPomText, pomText } from './pom.ts';
 import { type Part, refusedLately, rememberRefusal } from './refused-parts.ts';
+import { removeOwnedAsync } from '../machine/ownership.ts';
 
 const wanted: Record<Release, readonly Part[]> = {
   old: ['namesrv', 'broker', 'tools', 'client'],
@@ -37,7 +38,7 @@ export async function completeLibrary(folder: string, version: string, release: 
   await requireMaven();
   const scratch = path.join(folder, 'fetch');
   // Of a run that was killed: the caller holds the folder, so nobody else fetches.
-  await rm(scratch, { recursive: true, force: true });
+  await removeOwnedAsync(scratch, 'private');
   await mkdir(scratch, { recursive: true });
   try {
     if (!(await fetchTogether(scratch, version, hoped.map(dependencyOn(version))))) {
@@ -47,7 +48,7 @@ export async function completeLibrary(folder: string, version: string, release: 
     }
     await moveInto(lib, path.join(scratch, 'lib'), version);
   } finally {
-    await rm(scratch, { recursive: true, force: true });
+    await removeOwnedAsync(scratch, 'private');
   }
   return partsNotIn(lib, version, release);
 }
@@ -56,7 +57,7 @@ export async function completeLibrary(folder: string, version: string, release: 
 async function fetchTogether(scratch: string, version: string, dependencies: readonly Dependency[]): Promise<boolean> {
   const pom = path.join(scratch, 'pom.xml');
   const lib = path.join(scratch, 'lib');
-  await rm(lib, { recursive: true, force: true });
+  await removeOwnedAsync(lib, 'private');
   await writeFile(pom, pomText('release', dependencies, lib));
   const answer = await runMaven(['--quiet', '--file', pom, 'dependency:copy-dependencies'], fetchMs);
   return answer.succeeded || !isRefusal(answer, version);
@@ -110,12 +111,12 @@ export async function jarsOfArtifact(artifact: string, version: string): Promise
       throw new SetupError(`${artifact} ${version} is not in the cache, and nothing may be fetched (--offline).`);
     await requireMaven();
     const scratch = path.join(folder, 'fetch');
-    await rm(scratch, { recursive: true, force: true });
+    await removeOwnedAsync(scratch, 'private');
     await mkdir(scratch, { recursive: true });
     if (!(await fetchTogether(scratch, version, [{ artifact, version }])))
       throw new SetupError(`${artifact} ${version} is not in the repository that \`mvn\` uses.`);
     await rename(path.join(scratch, 'lib'), lib);
-    await rm(scratch, { recursive: true, force: true });
+    await removeOwnedAsync(scratch, 'private');
     return lib;
   });
 }

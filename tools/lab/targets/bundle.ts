@@ -1,19 +1,10 @@
 import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import type * as esbuild from 'esbuild';
 import { projectRoot } from '../run/project-root.ts';
+import { removeOwned } from '../machine/ownership.ts';
 
 const programs = ['mqnamesrv', 'mqcontroller', 'mqbroker'];
 const keptMs = 24 * 60 * 60_000;
@@ -77,7 +68,7 @@ function keepIn(cache: string, files: readonly esbuild.OutputFile[]): string {
     try {
       renameSync(own, folder);
     } catch {
-      rmSync(own, { recursive: true });
+      removeOwned(own, 'private');
     }
   }
   utimesSync(folder, new Date(), new Date());
@@ -90,6 +81,6 @@ function prune(cache: string): void {
   for (const name of readdirSync(cache)) {
     const folder = path.join(cache, name);
     const { mtimeMs } = statSync(folder, { throwIfNoEntry: false }) ?? { mtimeMs: Infinity };
-    if (mtimeMs < Date.now() - keptMs) rmSync(folder, { recursive: true, force: true });
+    if (mtimeMs < Date.now() - keptMs) removeOwned(folder, 'private');
   }
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdir, rename, rm, symlink } from 'node:fs/promises';
+import { mkdir, rename, symlink } from 'node:fs/promises';
 import path from 'node:path';
 import { execa } from 'execa';
 import { processRegistry } from '../machine/process-registry.ts';
@@ -7,6 +7,7 @@ import { ConditionFailure } from '../run/errors.ts';
 import { moduleExtension, projectRoot } from '../run/project-root.ts';
 import type { SiteMember } from './site.ts';
 import { placeOfStopped } from './store-files.ts';
+import { removeOwnedAsync } from '../machine/ownership.ts';
 
 const program = path.join(projectRoot, `tools/cli/convert${moduleExtension}`);
 /** Begins what the command says of its proof. */
@@ -38,7 +39,7 @@ export async function convertStores(members: readonly SiteMember[]): Promise<str
 export async function unconvertStore(member: SiteMember): Promise<void> {
   const { root } = placeOfStopped(member);
   const log = logApart(member);
-  for (const folder of [root, ...(log === null ? [] : [log])]) await rm(folder, { recursive: true, force: true });
+  for (const folder of [root, ...(log === null ? [] : [log])]) await removeOwnedAsync(folder, 'private');
   await rename(root + oldMark, root);
   if (log !== null && existsSync(log + oldMark)) await rename(log + oldMark, log);
 }

@@ -1,0 +1,92 @@
+import { existsSync, lstatSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import path from 'node:path';
+import { SetupError } from '../run/errors.ts';
+import { cacheRoot, stateRoot } from '../run/own-folders.ts';
+import { projectRoot } from '../run/project-root.ts';
+import { shownPath } from '../run/user-folder.ts';
+import { isWithin, realPath, realPathOfEntry } from './real-path.ts';
+import { foreignEntry } from './results-contents.ts';
+
+// Switchlab deletes or overwrites only what it can show that it wrote. `whyNotOwned` is that rule, and this file has the only
+// recursive deletes in `tools`; `ownership.test.ts` fails on any other.
+
+/** The evidence that a path is Switchlab's to delete. */
+export type Proof =
+  /** It lies in a scratch folder that this process created, in Switchlab's cache or state folder, or in the build output. */
+  | 'private'
+  /** It lies in this result folder, which holds none of the command's inputs, and a run wrote every file at or below it. */
+  | { readonly results: string; readonly inputs?: readonly string[] }
+  /** It lies in a folder that the user gave `convert` to write to, and `convert` has checked or recorded that it is its own. */
+  | { readonly conversion: string };
+
+/** Real paths of the scratch folders of this thread. */
+const scratchFolders = new Set<string>();
+
+/** Null when Switchlab may delete or overwrite `target`; otherwise the reason, a sentence without its full stop. */
+export function whyNotOwned(target: string, proof: Proof): string | null {
+  const real = realPathOfEntry(target);
+  const outside = `${shownPath(target)} is outside the folders that Switchlab created`;
+  if (proof === 'private') return privateRoots().some((root) => isWithin(real, root)) ? null : outside;
+  if ('conversion' in proof) return isWithin(path.dirname(real), realPath(proof.conversion)) ? null : outside;
+  const folder = realPath(proof.results);
+  if (!isWithin(real, folder)) return outside;
+  const isInside = (input: string) => [realPath(input), realPathOfEntry(input)].some((one) => isWithin(one, folder));
+  const input = proof.inputs?.find(isInside);
+  const shown = shownPath(proof.results);
+  if (input !== undefined) return `${shown} holds an input of this command, ${shownPath(input)}`;
+  if (!existsSync(folder)) return null;
+  if (!lstatSync(folder).isDirectory()) return `${shown} is a file`;
+  if (real === folder && hasFollowProgress(folder)) return `${shown} holds the progress of a \`follow\`, progress.json`;
+  const foreign = foreignEntry(folder, real);
+  return foreign === null ? null : `${shown} holds ${path.relative(folder, foreign)}, which Switchlab did not write`;
+}
+
+/** Deletes a file or a tree, if it exists. Symbolic links are removed, not followed. Throws `SetupError` if it is not ours. */
+export function removeOwned(target: string, proof: Proof): void {
+  assertOwned(target, proof);
+  rmSync(target, { recursive: true, force: true });
+}
+
+/** The same without blocking, for trees that can be large. */
+export async function removeOwnedAsync(target: string, proof: Proof): Promise<void> {
+  assertOwned(target, proof);
+  await rm(target, { recursive: true, force: true });
+}
+
+/** Deletes the entries of a folder but for those named. It is checked as a whole first, so that a refusal deletes nothing. */
+export function emptyOwned(folder: string, proof: Proof, kept: readonly string[], remedy?: string): void {
+  assertOwned(folder, proof, remedy);
+  for (const name of readdirSync(folder))
+    if (!kept.includes(name)) rmSync(path.join(folder, name), { recursive: true, force: true });
+}
+
+/** Creates a scratch folder that only this user can read. Throws `SetupError` if someone else's files are there already. */
+export function createScratch(folder: string): void {
+  if (existsSync(folder) && readdirSync(folder).length > 0 && !scratchFolders.has(realPath(folder)))
+    throw new SetupError(`${shownPath(folder)} is needed for temporary files and is not empty. Move it away.`);
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  registerScratch(folder);
+}
+
+/** For a folder that this process has just created, or that its parent created and has handed over. */
+export function registerScratch(folder: string): Disposable {
+  const real = realPath(folder);
+  scratchFolders.add(real);
+  return { [Symbol.dispose]: () => void scratchFolders.delete(real) };
+}
+
+/** Throws `SetupError` unless Switchlab may delete or overwrite `target`. */
+export function assertOwned(target: string, proof: Proof, remedy = 'It is left as it is.'): void {
+  const reason = whyNotOwned(target, proof);
+  if (reason !== null) throw new SetupError(`${reason}. ${remedy}`);
+}
+
+function privateRoots(): string[] {
+  const fixed = [cacheRoot(), stateRoot(), path.join(projectRoot, '.cache'), path.join(projectRoot, 'dist')];
+  return [...scratchFolders, ...fixed.map(realPath)];
+}
+
+function hasFollowProgress(folder: string): boolean {
+  return ['progress.json', 'steps.json'].every((name) => existsSync(path.join(folder, name)));
+}

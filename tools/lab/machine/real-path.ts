@@ -1,0 +1,24 @@
+import { realpathSync } from 'node:fs';
+import path from 'node:path';
+
+/** The absolute path with all symbolic links resolved. Components that do not exist are kept as they are. */
+export function realPath(file: string): string {
+  const absolute = path.resolve(file);
+  try {
+    return realpathSync(absolute);
+  } catch {
+    // Missing or inaccessible: whoever uses the path gets that error.
+    return absolute === path.dirname(absolute) ? absolute : realPathOfEntry(absolute);
+  }
+}
+
+/** The same, but a symbolic link in the last component is not followed: the directory entry that a delete removes. */
+export function realPathOfEntry(file: string): string {
+  const absolute = path.resolve(file);
+  return path.join(realPath(path.dirname(absolute)), path.basename(absolute));
+}
+
+/** Whether an absolute path is a folder itself or lies below it. */
+export function isWithin(file: string, folder: string): boolean {
+  return file === folder || file.startsWith(path.join(folder, path.sep));
+}

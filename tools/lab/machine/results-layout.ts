@@ -1,0 +1,126 @@
+import { existsSync, lstatSync, readdirSync } from 'node:fs';
+import path from 'node:path';
+import { textFrom } from './file-part.ts';
+import { markerFile } from './results-marker.ts';
+
+// The files that Switchlab writes into a result folder, in this version and in all earlier ones. A command that writes a new
+// kind of file must add it here, or a second run with the same name is refused.
+
+const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})$`);
+
+/** A run of a matrix, a campaign or a bisection, or the second run of failed scenarios: it has the layout of a run itself. */
+const nestedRun = /^(?:(?:\d+-[\w.-]+|run-\w+|[\w.-]+-seed-\d+|again)\/)+/;
+
+/** Left by file managers in any folder that was opened; they hold nothing of the user's. */
+const metadata = /(?:^|\/)(?:\.DS_Store|Thumbs\.db)$/;
+
+const fixedNames = anyOf(
+  /lock|\.switchlab-results\.json/,
+  /report\.(?:json|html|sarif)|junit\.xml|matrix\.(?:json|html)/,
+  /settings(?:-\d+)?\.json|messages(?:-again)?(?:-\d+)?\.ndjson|(?:links|toxiproxy)\.log/,
+  /(?:cluster|recovery|violations)\.json|timeline\.ndjson|(?:attempts|deliveries|progress|CrashDrill\w+)\.jsonl/,
+  /runbook\.(?:md|html)|(?:steps|verdict)\.json|error\.txt/,
+  /played\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
+);
+
+/** Named after servers, hosts and scenarios. */
+const variableNames = anyOf(
+  /[^/]+\.(?:conf|log)/,
+  /(?:scenarios|hosts|new-conf|new-controllers|site-\d+|[^/]+-logs)\/.+/,
+);
+
+/** Those of them that count as ours by name alone, when there is no list of files. */
+const typicalNames = anyOf(
+  /scenarios\/.+\.(?:conf|log|json|jsonl|ndjson)/,
+  /scenarios\/.+\/(?:hosts|logback\.xml|mqadmin-[^/]+\.txt|(?:stock-client|mqadmin|[^/]+-logs)\/.+)/,
+  /new-conf\/.+\.(?:conf|ya?ml|json)/,
+  /new-controllers\/[^/]+\/(?:controller\.conf|docker-compose\.yml)/,
+  /(?:site-\d+|[^/]+-logs)\/.+/,
+);
+
+const page = /^<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport"[^]*<\/title><style>/;
+
+/** How files begin that only Switchlab writes like this. One of them identifies a result folder that has no marker. */
+const signatures: Readonly<Record<string, RegExp>> = {
+  'report.json': /^\{\s*"schema": ?\d+,\s*"run":/,
+  'matrix.json': /^\{\s*"schema": ?\d+,\s*"run":/,
+  'settings.json': /^\{\s*"target":[^]*"runFolder":/,
+  'cluster.json': /^\{\s*"seed": \d+,\s*"versions":/,
+  'timeline.ndjson': /^\{"atMs":\d+,/,
+  'steps.json': /^\{\s*"version": \d+,\s*"title":[^]*"servers":/,
+  'runbook.html': page,
+  'played.ndjson': /^\{"schedule":/,
+  'outcome.txt': /\nTo go on:\n/,
+};
+
+/** Also for common names, which other programs use too. */
+const beginnings: Readonly<Record<string, RegExp>> = {
+  ...signatures,
+  'report.html': /^<!doctype html>\n<html lang="en"><head>.*Content-Security-Policy/,
+  'junit.xml': /<testsuite name="conformance /,
+  'report.sarif': /"switchlab conformance"/,
+};
+
+const temporaryHome = /\/(?:site-\d+|switchlab-\d+-\w+)\//;
+
+const beginningBytes = 16 * 1024;
+
+/** Whether a run can have written a file of this name, relative to its folder. */
+export function isResultName(name: string): boolean {
+  return [name, name.replace(nestedRun, '')].some((own) => fixedNames.test(own) || variableNames.test(own));
+}
+
+export function isMetadata(name: string): boolean {
+  return metadata.test(name);
+}
+
+/** Whether a file of a result folder is ours by its name and content, for folders without a list of their files. */
+export function looksLikeResult(folder: string, name: string): boolean {
+  const file = path.join(folder, name);
+  const own = isResultName(name.replace(nestedRun, '')) ? name.replace(nestedRun, '') : name;
+  if (typicalNames.test(own)) return true;
+  // A full disk leaves empty files.
+  if (fixedNames.test(own)) return beginnings[own]?.test(beginningOf(file)) !== false || lstatSync(file).size === 0;
+  const [stem, extension] = [file.replace(/\.\w+$/, ''), path.extname(file)];
+  if (/^hosts\/[^/]+\.(?:md|html)$/.test(own)) return page.test(beginningOf(`${stem}.html`));
+  if (own.includes('/') || !['.conf', '.log'].includes(extension)) return false;
+  // A server's configuration and log: the lab gives every server a temporary home.
+
+  return temporaryHome.test(beginningOf(`${stem}.conf`)) || lstatSync(file).size === 0;
+}
+
+/** Whether a folder without a marker was written by a version of Switchlab that wrote none. */
+export function isUnmarkedResultFolder(folder: string): boolean {
+  if (Object.entries(signatures).some(([name, begins]) => begins.test(beginningOf(path.join(folder, name)))))
+    return true;
+  // Runs that ended before they wrote any of those.
+  const names = readdirSync(folder);
+  const begins = (name: string) => beginningOf(path.join(folder, name));
+  const controllers = names.includes('new-controllers') ? subfoldersOf(path.join(folder, 'new-controllers')) : [];
+  return (
+    (names.includes('lock') && begins('lock') === 'lock' && names.every(isLeftByEarlyExit)) ||
+    names.some((name) => name.endsWith('.conf') && begins(name).includes(`${folder}/site-`)) ||
+    names.some((name) => /^run-\w+\.feature$/.test(name) && begins(name).startsWith('Feature: Campaign\n')) ||
+    controllers.some((host) => /^controllerDLegerGroup=controllers$/m.test(begins(`new-controllers/${host}/controller.conf`)))
+  );
+}
+
+/** Whether a result folder is that of a campaign, or of a run that wrote nothing. */
+export function isCampaignFolder(folder: string): boolean {
+  const names = readdirSync(folder);
+  const isOfCampaign = (name: string) => /^(?:played\.ndjson|outcome\.txt|run-\w+\.feature)$/.test(name);
+  return names.some(isOfCampaign) || names.every((name) => name === 'lock' || name === markerFile || isMetadata(name));
+}
+
+function isLeftByEarlyExit(name: string): boolean {
+  return /^(?:lock|(?:links|toxiproxy)\.log)$/.test(name) || nestedRun.test(`${name}/`);
+}
+
+function subfoldersOf(folder: string): string[] {
+  return lstatSync(folder).isDirectory() ? readdirSync(folder) : [];
+}
+
+/** Empty for anything but a regular file. */
+function beginningOf(file: string): string {
+  return existsSync(file) && lstatSync(file).isFile() ? textFrom(file, 0, beginningBytes) : '';
+}

@@ -1,0 +1,30 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+
+// <result folder>/.switchlab-results.json: { "version": 1, "files": null | ["report.json", "scenarios/…", …] }
+//
+// It is written before anything else, with null. When the run ends, `files` lists what the folder holds, relative to it.
+
+export const markerFile = '.switchlab-results.json';
+
+export interface Marker {
+  /** Null: the run is in progress, was killed, or is a campaign, which can always be resumed. */
+  readonly files: ReadonlySet<string> | null;
+}
+
+/** Null when the folder has none. */
+export function readMarker(folder: string): Marker | null {
+  try {
+    const marker = JSON.parse(readFileSync(path.join(folder, markerFile), 'utf8')) as { files?: unknown } | null;
+    return { files: Array.isArray(marker?.files) ? new Set(marker.files as string[]) : null };
+  } catch (thrown) {
+    // Truncated by a kill or a full disk.
+    if (thrown instanceof SyntaxError) return { files: null };
+    if ((thrown as NodeJS.ErrnoException).code === 'ENOENT') return null;
+    throw thrown;
+  }
+}
+
+export function writeMarker(folder: string, files: readonly string[] | null): void {
+  writeFileSync(path.join(folder, markerFile), `${JSON.stringify({ version: 1, files })}\n`);
+}
