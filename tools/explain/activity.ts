@@ -1,15 +1,21 @@
+import { firstIndex } from './timed.ts';
+
+const secondsPerHour = 3600;
+
 /** In which seconds a server wrote to its logs: a bit for each, so that months take little memory. */
 export class Activity {
   readonly #hours = new Map<number, Uint8Array>();
+  /** Keys of `#hours`, ascending. Searches skip the hours between them: a damaged date can be millennia away. */
+  #sortedHours: readonly number[] = [];
   #firstMs = Infinity;
   #lastMs = -Infinity;
 
   note(atMs: number): void {
     const second = Math.floor(atMs / 1000);
-    const hour = Math.floor(second / 3600);
+    const hour = Math.floor(second / secondsPerHour);
     let bits = this.#hours.get(hour);
-    if (bits === undefined) this.#hours.set(hour, (bits = new Uint8Array(450)));
-    const within = second - hour * 3600;
+    if (bits === undefined) this.#hours.set(hour, (bits = new Uint8Array(secondsPerHour / 8)));
+    const within = second - hour * secondsPerHour;
     bits[within >> 3]! |= 1 << (within & 7);
     this.#firstMs = Math.min(this.#firstMs, atMs);
     this.#lastMs = Math.max(this.#lastMs, atMs);
@@ -21,17 +27,18 @@ export class Activity {
 
   /** Whether it wrote a line between two times. */
   isIn(fromMs: number, toMs: number): boolean {
-    for (let atMs = fromMs; atMs <= toMs; atMs += 1000) if (this.#has(atMs)) return true;
-    return false;
+    const next = this.#nearest(Math.max(fromMs, this.#firstMs), 1);
+    return next !== null && next <= toMs;
   }
 
   /** The longest time without a line that touches this span; null when it is shorter than `leastMs`, or no log is from then. */
   silence(fromMs: number, toMs: number, leastMs: number): { readonly fromMs: number; readonly toMs: number } | null {
     if (fromMs > this.#lastMs || toMs < this.#firstMs) return null;
     let longest: { fromMs: number; toMs: number } | null = null;
-    let last = this.#before(fromMs);
-    for (let atMs = Math.floor(fromMs / 1000) * 1000; atMs <= this.#lastMs; atMs += 1000) {
-      if (!this.#has(atMs)) continue;
+    const first = this.#nearest(Math.max(fromMs, this.#firstMs), 1);
+    if (first === null) return null;
+    let last = this.#nearest(first - 1000, -1) ?? first;
+    for (let atMs: number | null = first; atMs !== null; atMs = this.#nearest(atMs + 1000, 1)) {
       if (atMs - last >= leastMs && (longest === null || atMs - last > longest.toMs - longest.fromMs))
         longest = { fromMs: last, toMs: atMs };
       last = atMs;
@@ -40,18 +47,21 @@ export class Activity {
     return longest;
   }
 
-  /** The last second with a line before a time, or the first one of all. */
-  #before(fromMs: number): number {
-    const firstMs = Math.floor(this.#firstMs / 1000) * 1000;
-    let atMs = Math.floor(fromMs / 1000) * 1000 - 1000;
-    while (atMs > firstMs && !this.#has(atMs)) atMs -= 1000;
-    return Math.max(atMs, firstMs);
-  }
-
-  #has(atMs: number): boolean {
-    const second = Math.floor(atMs / 1000);
-    const hour = Math.floor(second / 3600);
-    const within = second - hour * 3600;
-    return ((this.#hours.get(hour)?.[within >> 3] ?? 0) & (1 << (within & 7))) !== 0;
+  /** The beginning of the nearest second with a line, from that of `fromMs` on, forwards or backwards. */
+  #nearest(fromMs: number, step: 1 | -1): number | null {
+    if (this.#sortedHours.length !== this.#hours.size)
+      this.#sortedHours = [...this.#hours.keys()].sort((a, b) => a - b);
+    const hours = this.#sortedHours;
+    const second = Math.floor(fromMs / 1000);
+    const own = Math.floor(second / secondsPerHour);
+    const start = step === 1 ? firstIndex(hours, (hour) => hour >= own) : firstIndex(hours, (hour) => hour > own) - 1;
+    for (let i = start; i >= 0 && i < hours.length; i += step) {
+      const begin = hours[i]! * secondsPerHour;
+      const bits = this.#hours.get(hours[i]!)!;
+      const from = Math.min(Math.max(second - begin, 0), secondsPerHour - 1);
+      for (let within = from; within >= 0 && within < secondsPerHour; within += step)
+        if ((bits[within >> 3]! & (1 << (within & 7))) !== 0) return (begin + within) * 1000;
+    }
+    return null;
   }
 }

@@ -1,4 +1,5 @@
 import type { Fact, Findings } from './read-log.ts';
+import { firstAfter, firstIndex, lastUpTo } from './timed.ts';
 
 /** How far the clock of some logs is ahead of that of the others. */
 export interface ClockError {
@@ -18,7 +19,7 @@ const roundingMs = 1500;
 export function clockErrors({ facts }: Findings): ClockError[] {
   const turnOf = ({ words }: Fact) => `${words.group} ${words.epoch} ${words.address}`;
   const elections = Map.groupBy(
-    facts.filter(({ what }) => what === 'elected'),
+    facts.filter(({ what }) => what === 'elected').sort((a, b) => a.atMs - b.atMs),
     turnOf,
   );
   const apartMs = new Map<string, number[]>();
@@ -26,11 +27,13 @@ export function clockErrors({ facts }: Findings): ClockError[] {
     const { what, source, atMs } = fact;
     if (what !== 'becomesMaster') continue;
     // Controllers that have lost their data give the same epochs again.
-    const [election] = (elections.get(turnOf(fact)) ?? []).toSorted(
-      (a, b) => Math.abs(atMs - a.atMs) - Math.abs(atMs - b.atMs),
-    );
+    const same = elections.get(turnOf(fact)) ?? [];
+    const [election] = [lastUpTo(same, atMs) ?? [], firstAfter(same, atMs) ?? []]
+      .flat()
+      .sort((a, b) => Math.abs(atMs - a.atMs) - Math.abs(atMs - b.atMs));
     if (election === undefined || election.source === source) continue;
-    apartMs.set(source, [...(apartMs.get(source) ?? []), atMs - election.atMs]);
+    if (!apartMs.has(source)) apartMs.set(source, []);
+    apartMs.get(source)!.push(atMs - election.atMs);
   }
   return [...apartMs]
     .map(([source, each]) => ({ source, aheadMs: mostLikely(each) }))
@@ -39,7 +42,9 @@ export function clockErrors({ facts }: Findings): ClockError[] {
 
 /** By most of the turns: the right election of one can be missing, when only a later one with its epoch was logged. */
 function mostLikely(apartMs: readonly number[]): number {
-  const fitting = (aheadMs: number) => apartMs.filter((ms) => ms >= aheadMs && ms <= aheadMs + usualMs).length;
+  const sorted = apartMs.toSorted((a, b) => a - b);
+  const fitting = (aheadMs: number) =>
+    firstIndex(sorted, (ms) => ms > aheadMs + usualMs) - firstIndex(sorted, (ms) => ms >= aheadMs);
   const [best] = apartMs
     .map((aheadMs) => ({ aheadMs, turns: fitting(aheadMs) }))
     .sort((a, b) => b.turns - a.turns || Math.abs(a.aheadMs) - Math.abs(b.aheadMs));

@@ -2,6 +2,7 @@ import type { ClockError } from './clocks.ts';
 import type { Fact, Findings, Place } from './read-log.ts';
 import type { Broker } from './servers.ts';
 import type { LineName } from './known-lines.ts';
+import { lastUpTo } from './timed.ts';
 
 /** Something that happened, and the lines that show it. */
 export interface Told {
@@ -12,38 +13,53 @@ export interface Told {
 
 /** What all logs say, on one clock, with questions that several parts ask. */
 export class ClusterLogs {
-  readonly brokers: readonly Broker[];
   readonly #facts: Map<LineName, Fact[]>;
-  readonly #found = new Map<string, readonly Fact[]>();
+  /** By the kind of question, then by the values asked for. Each index is built when it is first needed. */
+  readonly #indexes = new Map<string, Map<string, Fact[]>>();
+  readonly #bySource = new WeakMap<readonly Fact[], readonly (readonly Fact[])[]>();
   readonly #activity: Findings['activity'];
-  readonly #sources: ReadonlySet<string>;
+  /** Of each source, by its first fact. */
+  readonly #rank: ReadonlyMap<string, number>;
   readonly #aheadMs: ReadonlyMap<string, number>;
+  readonly #brokersByGroup: ReadonlyMap<string, readonly Broker[]>;
+  readonly #brokersBySource: ReadonlyMap<string | null, readonly Broker[]>;
+  readonly #brokerByAddress: ReadonlyMap<string, Broker>;
 
   /** @param facts in the order of their time */
   constructor(findings: Findings, facts: readonly Fact[], brokers: readonly Broker[], errors: readonly ClockError[]) {
     this.#activity = findings.activity;
-    this.#sources = new Set(facts.map(({ source }) => source));
+    this.#rank = new Map([...new Set(facts.map(({ source }) => source))].map((source, i) => [source, i]));
     this.#facts = Map.groupBy(facts, ({ what }) => what);
     this.#aheadMs = new Map(errors.map(({ source, aheadMs }) => [source, aheadMs]));
-    this.brokers = brokers;
+    this.#brokersByGroup = Map.groupBy(brokers, ({ group }) => group);
+    this.#brokersBySource = Map.groupBy(brokers, ({ source }) => source);
+    this.#brokerByAddress = new Map(brokers.map((broker) => [broker.address, broker]));
   }
 
-  /** In the order of their time. Kept, since each change of a master asks for the same. */
+  /** In the order of their time. */
   of(what: LineName, words: Readonly<Record<string, string>> = {}, source: string | null = null): readonly Fact[] {
-    const wanted = Object.entries(words);
-    const key = [what, source, ...wanted.flat()].join('\n');
-    const known = this.#found.get(key);
-    if (known !== undefined) return known;
-    const isIt = (fact: Fact) =>
-      (source === null || fact.source === source) && wanted.every(([name, word]) => fact.words[name] === word);
-    const found = (this.#facts.get(what) ?? []).filter(isIt);
-    this.#found.set(key, found);
-    return found;
+    const names = Object.keys(words);
+    const keyOf = (fact: Pick<Fact, 'words'>, its: string | null) =>
+      [source === null ? '' : its, ...names.map((name) => fact.words[name])].join('\n');
+    const question = [what, source === null, ...names].join();
+    let index = this.#indexes.get(question);
+    if (index === undefined) {
+      index = Map.groupBy(this.#facts.get(what) ?? [], (fact) => keyOf(fact, fact.source));
+      this.#indexes.set(question, index);
+    }
+    return index.get(keyOf({ words }, source)) ?? [];
   }
 
   /** The last line up to a time that each server has of it. */
   lastOfEach(what: LineName, words: Readonly<Record<string, string>>, toMs: number): Fact[] {
-    return [...this.#sources].flatMap((source) => lastUpTo(this.of(what, words, source), toMs) ?? []);
+    const facts = this.of(what, words);
+    let ofEach = this.#bySource.get(facts);
+    if (ofEach === undefined) {
+      const rankOf = ([fact]: readonly Fact[]) => this.#rank.get(fact!.source)!;
+      ofEach = [...Map.groupBy(facts, ({ source }) => source).values()].sort((a, b) => rankOf(a) - rankOf(b));
+      this.#bySource.set(facts, ofEach);
+    }
+    return ofEach.flatMap((own) => lastUpTo(own, toMs) ?? []);
   }
 
   /** Lines that a broker writes without its name; none when several brokers share its logs. */
@@ -51,17 +67,20 @@ export class ClusterLogs {
     // After a restart a broker can have another address, and has its id still.
     const isOther = (broker: Broker) =>
       broker.address !== address && (id === null || broker.id !== id || broker.group !== group);
-    const isShared = this.brokers.some((broker) => broker.source === source && isOther(broker));
-    return source === null || isShared ? [] : this.of(what, {}, source);
+    return source === null || this.#brokersBySource.get(source)?.some(isOther) ? [] : this.of(what, {}, source);
+  }
+
+  membersOf(group: string): readonly Broker[] {
+    return this.#brokersByGroup.get(group) ?? [];
   }
 
   /** By the last address that it had. */
   byId(group: string, id: string): Broker | undefined {
-    return this.brokers.findLast((broker) => broker.group === group && broker.id === id);
+    return this.membersOf(group).findLast((broker) => broker.id === id);
   }
 
   byAddress(address: string): Broker | undefined {
-    return this.brokers.find((broker) => broker.address === address);
+    return this.#brokerByAddress.get(address);
   }
 
   /** The first line of the process that wrote one. */
@@ -83,17 +102,6 @@ export class ClusterLogs {
     const found = this.#activity.get(source)?.silence(fromMs + aheadMs, toMs + aheadMs, leastMs) ?? null;
     return found && { fromMs: found.fromMs - aheadMs, toMs: found.toMs - aheadMs };
   }
-}
-
-/** Of facts in the order of their time. */
-export function lastUpTo(facts: readonly Fact[], toMs: number): Fact | undefined {
-  let [low, high] = [0, facts.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (facts[middle]!.atMs <= toMs) low = middle + 1;
-    else high = middle;
-  }
-  return facts[low - 1];
 }
 
 /** `16:35:43`, as the logs have it. */

@@ -1,6 +1,7 @@
-import { type ClusterLogs, clock, lastUpTo, seconds, type Told } from './cluster-logs.ts';
+import { type ClusterLogs, clock, seconds, type Told } from './cluster-logs.ts';
 import type { Fact } from './read-log.ts';
 import type { Broker } from './servers.ts';
+import { firstAfter, firstFrom, lastUpTo } from './timed.ts';
 
 /** Why the controllers, or a NameServer, missed a broker. */
 export interface Departure {
@@ -61,9 +62,8 @@ export function ended(logs: ClusterLogs, broker: Broker, missed: Fact): Departur
   const stopped = stoppedBy(logs, broker, missed);
   if (stopped !== null) return stopped;
   // Its next start finds out that nobody had stopped it.
-  const isLater = (fact: Fact) => fact.atMs >= atMs - togetherMs;
-  const crash = logs.ownOf('killed', broker).find(isLater);
-  const start = logs.ownOf('started', broker).find((fact) => fact.atMs > atMs);
+  const crash = firstFrom(logs.ownOf('killed', broker), atMs - togetherMs);
+  const start = firstAfter(logs.ownOf('started', broker), atMs);
   if (crash !== undefined && (start === undefined || crash.atMs <= start.atMs))
     return { cause: 'ended', did: 'was killed or crashed', places: [place, crash.place] };
   return { cause: 'ended', did: 'ended, or lost its connection', places: [place] };
@@ -72,6 +72,7 @@ export function ended(logs: ClusterLogs, broker: Broker, missed: Fact): Departur
 function stoppedBy(logs: ClusterLogs, broker: Broker, { atMs, place }: Fact): Departure | null {
   const stop = lastUpTo(logs.ownOf('stopped', broker), atMs + togetherMs);
   if (stop === undefined || stop.atMs < atMs - stoppingMs) return null;
-  const isAgain = logs.ownOf('begins', broker).some((start) => isBefore(stop, start) && start.atMs <= atMs);
+  const start = lastUpTo(logs.ownOf('begins', broker), atMs);
+  const isAgain = start !== undefined && isBefore(stop, start);
   return isAgain ? null : { cause: 'ended', did: 'was stopped', places: [stop.place, place] };
 }

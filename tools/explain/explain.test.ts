@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import path from 'node:path';
@@ -10,6 +10,7 @@ import { projectRoot } from '../lab/run/project-root.ts';
 import { explain } from './explain.ts';
 import { findLogs } from './log-files.ts';
 import { type KnownLine, knownLines } from './known-lines.ts';
+import { lineMax } from './read-log.ts';
 import { answer, tell } from './tell.ts';
 import { assertAsSeen } from './truth.fixture.ts';
 
@@ -315,4 +316,39 @@ test('a damaged file is read as far as it goes, and files without logs are named
   const shown = tell(await explain([damaged.path]));
   assert.match(shown, /controller\.log\.gz can be read only up to line \d+: /);
   assert.match(shown, /no line as RocketMQ writes them: notes\.txt\n/);
+});
+
+test('of a very long line only the beginning is read, and that is told if the line matters', async () => {
+  await using logs = await changed((file, text) => {
+    const padding = 'x'.repeat(lineMax);
+    const cut = `2026-12-22 16:38:20 INFO main - local epoch entries is ${padding} endOffset=1}]`;
+    if (file.includes('broker-a-0') && file.endsWith('store.log'))
+      writeFileSync(file, `2026-12-22 16:38:20 INFO main - ${padding.repeat(9)}\n${cut}\n${text}`);
+  });
+  const { problems, groups } = await explain([logs.path]);
+  assert.deepEqual(problems, [
+    'broker-a-0/rocketmqlogs/store.log:2 is longer than 262144 characters: only its beginning was read',
+  ]);
+  assert.deepEqual(groups.map(answer), [told]);
+});
+
+test('a folder that cannot be read is named, and the others are read', async (t) => {
+  await using logs = await changed(() => undefined);
+  chmodSync(logs.path, 0o755);
+  mkdirSync(path.join(logs.path, 'lost+found'), { mode: 0 });
+  symlinkSync('lost+found/broker.log', path.join(logs.path, 'linked.log'));
+  // Root reads everything.
+  const isRoot = process.geteuid?.() === 0;
+  if (isRoot) process.seteuid!(65_534);
+  const restore = () => isRoot && process.seteuid!(0);
+  t.after(restore);
+  const found = findLogs([logs.path]);
+  assert.throws(() => findLogs([path.join(logs.path, 'lost+found')]), /^SetupError: .*this user may not read it/);
+  restore();
+  chmodSync(path.join(logs.path, 'lost+found'), 0o700);
+  assert.deepEqual(found.unread, [
+    'linked.log was not read: this user may not read it',
+    'lost+found was not read: this user may not read it',
+  ]);
+  assert.equal(found.logs.length, findLogs([folder]).logs.length);
 });

@@ -2,6 +2,7 @@ import type { ClusterLogs, Told } from './cluster-logs.ts';
 import { type Departure, ended } from './departures.ts';
 import type { Fact } from './read-log.ts';
 import type { Broker } from './servers.ts';
+import { firstAfter, lastUpTo } from './timed.ts';
 
 /** A time without the master of a group whose configuration files give the roles: no slave takes over. */
 export interface Absence extends Told, Departure {
@@ -19,7 +20,7 @@ const startingMs = 5000;
 
 /** Null when no line says who the master is, or when there were several. */
 export function fixedMaster(logs: ClusterLogs, group: string): FixedMaster | null {
-  const members = logs.brokers.filter((broker) => broker.group === group);
+  const members = logs.membersOf(group);
   // They elect among themselves, and the file of each has the role of a master.
   if (members.some((broker) => logs.ownOf('dledgerMode', broker).length > 0)) return null;
   const isMaster = (broker: Broker) => {
@@ -35,7 +36,7 @@ export function fixedMaster(logs: ClusterLogs, group: string): FixedMaster | nul
 /** Kept, since each change of a master asks for them. */
 const known = new WeakMap<Broker, readonly Absence[]>();
 
-/** By the NameServers; without their logs by its own next start. */
+/** By the NameServers; without their logs by its own next start. In the order of their time. */
 export function absencesOf(logs: ClusterLogs, master: Broker): readonly Absence[] {
   const absences = known.get(master) ?? findAbsences(logs, master);
   known.set(master, absences);
@@ -48,8 +49,9 @@ function findAbsences(logs: ClusterLogs, master: Broker): Absence[] {
   const returns = [...logs.ownOf('started', master), ...logs.of('routeChanged', { address })].sort(
     (a, b) => a.atMs - b.atMs,
   );
-  return (missed.length > 0 ? missed : crashes(logs, master)).map((loss) => {
-    const back = returns.find(({ atMs }) => atMs > loss.atMs);
+  const losses = (missed.length > 0 ? missed : crashes(logs, master)).sort((a, b) => a.atMs - b.atMs);
+  return losses.map((loss) => {
+    const back = firstAfter(returns, loss.atMs);
     const departure = ended(logs, master, loss);
     const places = back === undefined ? departure.places : [...departure.places, back.place];
     const text = `${address} ${departure.did}`;
@@ -61,7 +63,7 @@ function findAbsences(logs: ClusterLogs, master: Broker): Absence[] {
 function crashes(logs: ClusterLogs, master: Broker): Fact[] {
   const begins = logs.ownOf('begins', master);
   return logs.ownOf('killed', master).map((fact) => {
-    const start = begins.findLast((begin) => begin.atMs <= fact.atMs) ?? fact;
+    const start = lastUpTo(begins, fact.atMs) ?? fact;
     const pause = logs.silence(master, start.atMs - startingMs, start.atMs, 1000);
     return Object.assign({}, fact, { atMs: pause?.fromMs ?? start.atMs });
   });

@@ -16,6 +16,8 @@ export interface FoundFiles {
   readonly logs: readonly LogFile[];
   /** Names of files that have to be unpacked first. */
   readonly archives: readonly string[];
+  /** A sentence for each file or folder that could not be examined. */
+  readonly unread: readonly string[];
 }
 
 /** `broker.log`, `broker.3.log.gz`, `broker.log.2026-12-22.gz`, `kubectl.out` */
@@ -36,12 +38,16 @@ export function findLogs(paths: readonly string[]): FoundFiles {
   );
   const logs: LogFile[] = [];
   const archives: string[] = [];
-  for (const file of new Set(paths.flatMap((asked) => (isFolder(asked) ? logsBelow(asked) : [path.resolve(asked)])))) {
+  const unread: string[] = [];
+  const skip: Skip = (place, reason) => unread.push(`${path.relative(base, place) || place} was not read: ${reason}`);
+  const files = paths.flatMap((asked) => (isFolder(asked) ? logsBelow(asked, skip) : [path.resolve(asked)]));
+  for (const file of new Set(files)) {
     const name = path.relative(base, file);
     if (archive.test(path.basename(file))) archives.push(name);
     else logs.push({ path: file, name, ...writerOf(base, name) });
   }
-  if (logs.length > 0) return { logs, archives };
+  if (logs.length > 0) return { logs, archives, unread };
+  if (unread.length > 0) throw new SetupError(`No log was found, and ${unread[0]}.`);
   throw new SetupError(
     archives.length > 0
       ? `There are only archives, such as ${archives[0]}: unpack them first. Single logs can stay packed with gzip.`
@@ -55,26 +61,29 @@ function isFolder(asked: string): boolean {
   return found.isDirectory();
 }
 
+type Skip = (place: string, reason: string) => void;
+
 /** Links are followed. Each file and folder counts once. */
-function logsBelow(folder: string, known = new Set<string>()): string[] {
-  return readdirSync(folder)
-    .sort()
-    .flatMap((name) => {
-      const place = path.resolve(folder, name);
-      const real = realPathOf(place);
-      if (real === null || known.has(real)) return [];
-      known.add(real);
-      const found = statSync(real);
-      if (found.isDirectory()) return logsBelow(place, known);
-      return found.isFile() && (logName.test(name) || archive.test(name)) ? [place] : [];
-    });
+function logsBelow(folder: string, skip: Skip, known = new Set<string>()): string[] {
+  const names = unlessRefused(folder, skip, () => readdirSync(folder)) ?? [];
+  return names.sort().flatMap((name) => {
+    const place = path.resolve(folder, name);
+    const found = unlessRefused(place, skip, () => ({ real: realpathSync(place), stats: statSync(place) }));
+    if (found === null || known.has(found.real)) return [];
+    known.add(found.real);
+    if (found.stats.isDirectory()) return logsBelow(place, skip, known);
+    return found.stats.isFile() && (logName.test(name) || archive.test(name)) ? [place] : [];
+  });
 }
 
-/** Null for a link that leads nowhere. */
-function realPathOf(place: string): string | null {
+/** Null when the system refuses. That is reported, except for a link that leads nowhere. */
+function unlessRefused<T>(place: string, skip: Skip, read: () => T): T | null {
   try {
-    return realpathSync(place);
-  } catch {
+    return read();
+  } catch (thrown) {
+    const { code, message } = thrown as NodeJS.ErrnoException;
+    if (code === 'EACCES' || code === 'EPERM') skip(place, 'this user may not read it');
+    else if (code !== 'ENOENT' && code !== 'ELOOP') skip(place, message);
     return null;
   }
 }

@@ -1,13 +1,12 @@
 import type { ClusterLogs, Told } from './cluster-logs.ts';
-import { isBefore } from './departures.ts';
+import { isBefore, togetherMs } from './departures.ts';
 import type { Broker } from './servers.ts';
 import { storedSets } from './sync-sets.ts';
+import { findLastUpTo } from './timed.ts';
 
 /** What a replica threw away when it joined a new master: nobody else has it. */
 export function lossesOf(logs: ClusterLogs, group: string): Told[] {
-  const brokers = logs.brokers.filter(
-    (broker) => broker.group === group && (broker.id === null || logs.byId(group, broker.id) === broker),
-  );
+  const brokers = logs.membersOf(group).filter((broker) => broker.id === null || logs.byId(group, broker.id) === broker);
   return [...brokers.flatMap((broker) => cutsOf(logs, broker)), ...uncleanElections(logs, group)].sort(
     (a, b) => a.atMs - b.atMs,
   );
@@ -16,7 +15,7 @@ export function lossesOf(logs: ClusterLogs, group: string): Told[] {
 function cutsOf(logs: ClusterLogs, broker: Broker): Told[] {
   const ends = logs.ownOf('logEnds', broker);
   return logs.ownOf('cutAt', broker).flatMap((cut) => {
-    const end = ends.findLast((fact) => isBefore(fact, cut));
+    const end = findLastUpTo(ends, cut.atMs + togetherMs, (fact) => isBefore(fact, cut));
     const bytes = end === undefined ? 0 : Number(end.words.end) - Number(cut.words.offset);
     if (bytes <= 0) return [];
     const text = `${broker.address} cut ${bytes} bytes off its log, which the new master did not have: it can have acknowledged messages in there, unless allAckInSyncStateSet was true`;

@@ -1,8 +1,9 @@
-import { type ClusterLogs, clock, lastUpTo, type Told } from './cluster-logs.ts';
+import { type ClusterLogs, clock, type Told } from './cluster-logs.ts';
 import { departureOf, isBefore, togetherMs } from './departures.ts';
-import { type Absence, absencesOf } from './fixed-roles.ts';
+import { absencesOf } from './fixed-roles.ts';
 import type { Fact } from './read-log.ts';
 import type { Broker } from './servers.ts';
+import { findBetween, firstFrom, firstIndex, lastUpTo } from './timed.ts';
 
 /** Why the controllers, or somebody else, made a broker master. */
 export type Cause = 'first' | 'silent' | 'ended' | 'asked' | 'new controller' | 'no master' | 'unknown';
@@ -30,8 +31,9 @@ export function reignsOf(logs: ClusterLogs, group: string): Reign[] {
   const elections = logs.of('elected', { group });
   const turns = [...logs.of('becomesMaster', { group }), ...dledgerLeaders(logs, group)];
   const epochOf = ({ words }: Fact) => Number(words.epoch);
-  const isDecided = (turn: Fact) =>
-    elections.some((one) => epochOf(one) === epochOf(turn) && one.atMs <= turn.atMs + togetherMs);
+  const electionsByEpoch = Map.groupBy(elections, epochOf);
+  const turnsByEpoch = Map.groupBy(turns.toSorted((a, b) => a.atMs - b.atMs), epochOf);
+  const isDecided = (turn: Fact) => (electionsByEpoch.get(epochOf(turn))?.[0]!.atMs ?? Infinity) <= turn.atMs + togetherMs;
   const told = [...elections, ...turns.filter((turn) => !isDecided(turn))];
   // Epochs are right where clocks are not, unless controllers have lost their data: then they begin anew.
   const isAnew = new Set(told.map((fact) => `${epochOf(fact)} ${fact.atMs}`)).size > new Set(told.map(epochOf)).size;
@@ -51,7 +53,7 @@ export function reignsOf(logs: ClusterLogs, group: string): Reign[] {
         : isElection
           ? reasonFor(logs, group, last, fact)
           : withoutControllers(logs, last, fact);
-    const turn = isElection ? turns.find((one) => epochOf(one) === epoch && one.atMs >= atMs - togetherMs) : undefined;
+    const turn = isElection ? firstFrom(turnsByEpoch.get(epoch) ?? [], atMs - togetherMs) : undefined;
     const places = [...reason.places, place, ...(turn === undefined ? [] : [turn.place])];
     const id = isElection ? words.id! : (logs.byAddress(words.address!)?.id ?? null);
     reigns.push({ master: words.address!, id, epoch, atMs, ...reason, places });
@@ -61,8 +63,7 @@ export function reignsOf(logs: ClusterLogs, group: string): Reign[] {
 
 /** Members of a DLedger group elect among themselves, and log no address. */
 function dledgerLeaders(logs: ClusterLogs, group: string): Fact[] {
-  const members = logs.brokers.filter((broker) => broker.group === group);
-  return members.flatMap((broker) => {
+  return logs.membersOf(group).flatMap((broker) => {
     const { address } = broker;
     return logs
       .ownOf('leadsDledger', broker)
@@ -72,8 +73,9 @@ function dledgerLeaders(logs: ClusterLogs, group: string): Fact[] {
 
 /** Who was master already, by what servers say of a master that no line here elects. */
 function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Reign[] {
-  const members = new Set(logs.brokers.filter((broker) => broker.group === group).map(({ address }) => address));
-  const seen = [...logs.of('onRecord'), ...logs.of('becomesSlave', { group })]
+  const members = new Set(logs.membersOf(group).map(({ address }) => address));
+  const onRecord = [...members].flatMap((address) => logs.of('onRecord', { address }));
+  const seen = [...onRecord, ...logs.of('becomesSlave', { group })]
     .map((fact) => ({ fact, master: fact.words.address ?? fact.words.master!, epoch: Number(fact.words.epoch) }))
     .filter(({ master, epoch }) => members.has(master) && epoch < firstEpoch)
     .sort((a, b) => b.epoch - a.epoch || a.fact.atMs - b.fact.atMs)[0];
@@ -98,7 +100,7 @@ function reasonFor(logs: ClusterLogs, group: string, last: Reign | undefined, el
   if (last === undefined) return tooLate;
   // Nobody knows when a master began that was there before the logs.
   const sinceMs = last.cause === null ? 0 : last.atMs;
-  const gone = logs.of('unelected', { group }).find((fact) => fact.atMs >= sinceMs && isBefore(fact, election));
+  const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + togetherMs, (fact) => isBefore(fact, election));
   const neededMs = gone?.atMs ?? atMs;
   const former = logs.byAddress(last.master);
   const asKnown = former && { ...former, id: last.id ?? former.id };
@@ -116,9 +118,9 @@ function reasonFor(logs: ClusterLogs, group: string, last: Reign | undefined, el
   // Controllers can have dropped the line that says so, or have begun when it was gone.
   const absence = former === undefined ? null : absenceAt(logs, former, atMs);
   if (absence !== null) return absence;
-  const isNear = (fact: Fact) => fact.atMs >= sinceMs && fact.atMs <= atMs && atMs - fact.atMs < electionMs;
-  const leader = logs.of('leads').findLast(isNear);
-  if (leader !== undefined && !hasHeardOf(logs, leader, group, asKnown?.id ?? last.id, atMs)) {
+  const leader = lastUpTo(logs.of('leads'), atMs);
+  const isNear = leader !== undefined && leader.atMs >= sinceMs && atMs - leader.atMs < electionMs;
+  if (isNear && !hasHeardOf(logs, leader, group, asKnown?.id ?? last.id, atMs)) {
     const why = `controller ${leader.words.controller} had just begun to lead, and had no heartbeat of ${last.master}`;
     return { cause: 'new controller', why, places: [leader.place] };
   }
@@ -130,12 +132,8 @@ function reasonFor(logs: ClusterLogs, group: string, last: Reign | undefined, el
 /** Whether a controller had heartbeats of a broker since its own start: brokers send them to those that follow, too. */
 function hasHeardOf(logs: ClusterLogs, { source }: Fact, group: string, id: string | null, atMs: number): boolean {
   const begin = lastUpTo(logs.of('begins', {}, source), atMs);
-  return (
-    id !== null &&
-    logs
-      .of('heard', { group, id }, source)
-      .some((fact) => fact.atMs <= atMs && (begin === undefined || isBefore(begin, fact)))
-  );
+  const last = id === null ? undefined : lastUpTo(logs.of('heard', { group, id }, source), atMs);
+  return last !== undefined && (begin === undefined || isBefore(begin, last));
 }
 
 function withoutControllers(logs: ClusterLogs, last: Reign | undefined, { atMs, what }: Fact): Reason {
@@ -148,7 +146,7 @@ function withoutControllers(logs: ClusterLogs, last: Reign | undefined, { atMs, 
 
 /** Whether a master was gone at a time by its own logs, or those of NameServers. */
 function absenceAt(logs: ClusterLogs, master: Broker, atMs: number): Reason | null {
-  const isThen = ({ atMs: fromMs, backMs }: Absence) => fromMs <= atMs + togetherMs && (backMs ?? Infinity) >= atMs;
-  const absence = absencesOf(logs, master).find(isThen);
-  return absence === undefined ? null : { cause: absence.cause, why: absence.text, places: absence.places };
+  const absences = absencesOf(logs, master);
+  const absence = absences[firstIndex(absences, ({ backMs }) => (backMs ?? Infinity) >= atMs)];
+  return absence === undefined || absence.atMs > atMs + togetherMs ? null : { cause: absence.cause, why: absence.text, places: absence.places };
 }

@@ -59,8 +59,8 @@ const byBegin = Map.groupBy(Object.entries(knownLines) as [LineName, KnownLine][
   begins.slice(0, keyLength),
 );
 
-/** A line is cut off here: nothing that counts is longer, and a damaged file may have no end of line. */
-const lineMax = 64 * 1024;
+/** Characters of a line that are read: a damaged file may have no end of line. A list of 3000 epochs is shorter. */
+export const lineMax = 256 * 1024;
 /** Sorts of errors that are told apart; a log with more of them says nothing by them. */
 const errorsMax = 500;
 /** Of a line that is kept. */
@@ -118,6 +118,7 @@ class LogReader {
   readonly #changedMs: number;
   #rest = '';
   #timed = false;
+  #hasTruncated = false;
   #time = '';
   #atMs = 0;
   /** A warning or an error whose next line is still to come. */
@@ -135,7 +136,8 @@ class LogReader {
 
   take(text: string): void {
     const lines = (this.#rest + text).split('\n');
-    this.#rest = lines.pop()!.slice(0, lineMax);
+    // One character more than is read shows that the line is longer.
+    this.#rest = lines.pop()!.slice(0, lineMax + 1);
     for (const line of lines) this.#read(line);
   }
 
@@ -145,8 +147,9 @@ class LogReader {
     if (!this.#timed && this.line > 0) this.#findings.strange.push(this.#file.name);
   }
 
-  #read(text: string): void {
+  #read(whole: string): void {
     this.line++;
+    const text = whole.slice(0, lineMax);
     // Lines of a stack trace begin with a tab.
     if (text.length < 20 || text.charCodeAt(0) === 9) return;
     const dated = ofRelease.exec(text);
@@ -157,9 +160,19 @@ class LogReader {
     if (!this.#setTime(time!, Number(ms ?? 0))) return;
     this.#timed = true;
     const message = text.slice(head.length).trimEnd();
+    if (whole.length > lineMax) this.#noteTruncated(message);
     const isKnown = this.#learn(message);
     if (level === 'ERROR' || level === 'WARN')
       this.#complaint = { message, place: this.#place(message), isUnknown: level === 'ERROR' && !isKnown };
+  }
+
+  /** Once for a file, and only for a kind of line that `explain` reads: servers log whole tables in one line too. */
+  #noteTruncated(message: string): void {
+    const matters = byBegin.get(message.slice(0, keyLength))?.some(([, { begins }]) => message.startsWith(begins));
+    if (!matters || this.#hasTruncated) return;
+    this.#hasTruncated = true;
+    const where = `${this.#file.name}:${this.line}`;
+    this.#findings.problems.push(`${where} is longer than ${lineMax} characters: only its beginning was read`);
   }
 
   /** False: there is no such time. */

@@ -2,6 +2,7 @@ import { costs, rangeText } from '../known-issues/known-issue.ts';
 import { oneLine } from '../doctor/shown.ts';
 import { clock, day, seconds, type Told } from './cluster-logs.ts';
 import type { FixedMaster } from './fixed-roles.ts';
+import type { Reign } from './masters.ts';
 import type { Place } from './read-log.ts';
 import type { GroupStory, IssueSeen, Story } from './story.ts';
 
@@ -46,10 +47,9 @@ export function answer({ name, reigns, fixed }: GroupStory): string {
   if (first === undefined) return `${oneLine(name)}: these logs do not say who was master.`;
   if (masters.length === 1) return oneLine(`${name} had one master: ${first.master}.`);
   const many = numbers[masters.length] ?? String(masters.length);
-  const names = masters.map(({ master }, i) =>
-    masters.slice(0, i).some((one) => one.master === master) ? `${master} again` : master,
-  );
-  const listed = masters.length > listedMax ? '' : `: ${names.join(', ')}`;
+  const nameOf = ({ master }: Reign, i: number) =>
+    masters.slice(0, i).some((one) => one.master === master) ? `${master} again` : master;
+  const listed = masters.length > listedMax ? '' : `: ${masters.map(nameOf).join(', ')}`;
   const isOneDay = day(first.atMs) === day(masters.at(-1)!.atMs);
   const turns = masters.slice(1).map(({ atMs, master, cause, why }) => {
     return `${isOneDay ? '' : `on ${day(atMs)} `}at ${clock(atMs)} ${master} took over${cause === 'unknown' ? `: ${why}` : ` because ${why}`}`;
