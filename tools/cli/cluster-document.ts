@@ -3,10 +3,11 @@ import { toolsFile } from '../lab/access/tools-account.ts';
 import { ownCommand } from '../lab/run/own-command.ts';
 import { type ClusterName, nameOption, type StandingCluster, standingFolder } from '../lab/local-cluster/state.ts';
 import { groupsOf, serversOf } from '../lab/local-cluster/status.ts';
+import { unfinishedStart } from '../lab/local-cluster/claim.ts';
 
 /** What `--json` prints of a cluster as it is now; `cluster` is null, and there is no address, when none stands. */
 export async function clusterDocument(name: ClusterName, cluster: StandingCluster | null) {
-  if (cluster === null) return { name, cluster, servers: [], groups: [] };
+  if (cluster === null) return { name, cluster, servers: [], groups: [], unfinishedStart: null };
   const [servers, groups] = await Promise.all([serversOf(cluster), groupsOf(cluster)]);
   const addresses = (wanted: string) => servers.filter(({ role }) => role === wanted).map(({ address }) => address);
   const masters = groups.map(({ master }) => master);
@@ -21,6 +22,8 @@ export async function clusterDocument(name: ClusterName, cluster: StandingCluste
     master: masters[0] ?? null,
     groups,
     servers,
+    /** Null when `up` has finished. */
+    unfinishedStart: await unfinishedStart(name, cluster),
     folder: standingFolder(name),
     /** Has what clients sign with, as mqadmin reads it; null: nobody checks that. */
     account: existsSync(toolsFile(standingFolder(name))) ? toolsFile(standingFolder(name)) : null,

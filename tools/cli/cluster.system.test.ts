@@ -130,6 +130,23 @@ test('an interrupted start leaves nothing', async (t) => {
   assert.deepEqual(readdirSync(state), []);
 });
 
+test('what a killed start leaves is not healthy, and the next start replaces it', async (t) => {
+  const { cluster } = await user(t);
+  const starting = cluster('up', '--name', 'x');
+  const look = () => readStanding('x')?.processes ?? [];
+  const some = await until('some process was started', look, ({ length }) => length > 0, { deadlineMs: 15_000 });
+  starting.kill('SIGKILL');
+  await starting;
+  const status = await cluster('status', '--name', 'x');
+  assert.match(status.stdout, /^The start of this cluster did not finish\./);
+  for (const broker of ['broker-a-0', 'broker-a-1']) assert.ok(status.stdout.includes(broker), status.stdout);
+  assert.equal(status.exitCode, 1);
+  const again = await cluster('up', '--name', 'x', '--json');
+  assert.equal(again.exitCode, 0, again.stderr);
+  assert.equal((JSON.parse(again.stdout) as { unfinishedStart: unknown }).unfinishedStart, null);
+  assert.deepEqual(some.filter(isAlive), []);
+});
+
 test('what cannot start says why', async (t) => {
   const { cluster, state } = await user(t);
   const unknown = await cluster('up', 'pear');

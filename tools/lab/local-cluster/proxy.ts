@@ -13,6 +13,8 @@ import { requireJava } from '../targets/java.ts';
 import { launchAlone } from './launch.ts';
 import type { ClusterName, Launch, StandingProcess } from './state.ts';
 
+export const proxyName = 'proxy-0';
+
 const version = '5.3.3';
 
 /** What `--proxy` opens, for whoever starts it. */
@@ -48,7 +50,7 @@ export async function launchProxy(
   { processes, account }: Pick<ClusterPlan, 'processes' | 'account'>,
   ports: PortSource,
 ): Promise<StandingProcess> {
-  const process = 'proxy-0';
+  const process = proxyName;
   const home = path.join(folder, process);
   const logs = path.join(folder, 'logs');
   const [configFile, hosts, logback] = [`${process}.json`, 'hosts', 'logback.xml'].map((file) => path.join(home, file));
@@ -104,7 +106,7 @@ function proxyConfig(processes: readonly PlannedProcess[], account: Account | nu
   const config = {
     rocketMQClusterName,
     proxyClusterName: rocketMQClusterName,
-    proxyName: 'proxy-0',
+    proxyName,
     proxyMode: 'CLUSTER',
     namesrvAddr: namesrvs.map(addressOf).join(';'),
     localServeAddr: '127.0.0.1',

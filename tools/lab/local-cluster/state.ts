@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../run/errors.ts';
@@ -54,6 +54,8 @@ export interface StandingCluster {
   readonly stopMs: number;
   /** Those that were started so far. */
   readonly processes: readonly StandingProcess[];
+  /** Present until `up` has finished: the names of all processes that it is to start, as far as it knows them. */
+  readonly starting?: readonly string[];
 }
 
 /** Null: the one without a name. */
@@ -84,30 +86,13 @@ export function standingNames(): ClusterName[] {
   return [...(existsSync(standingFolder(null)) ? [null] : []), ...named.sort()];
 }
 
-/** Makes the folder, which whoever has it holds alone. Throws `SetupError` while a cluster of that name stands. */
-export function claimStandingFolder(name: ClusterName): string {
-  const folder = standingFolder(name);
-  mkdirSync(path.dirname(folder), { recursive: true });
-  try {
-    // With access control it has secrets.
-    mkdirSync(folder, { mode: 0o700 });
-  } catch (thrown) {
-    if ((thrown as NodeJS.ErrnoException).code !== 'EEXIST') throw thrown;
-    const [status, down] = ['status', 'down'].map((verb) => ownCommand('cluster', `${verb}${nameOption(name)}`));
-    const which = name === null ? 'A cluster' : `A cluster named ${name}`;
-    const beside = name === null ? ' `--name <name>` starts another one beside it.' : '';
-    throw new SetupError(`${which} is up already: \`${status}\` shows it, \`${down}\` ends it.${beside}`);
-  }
-  return folder;
-}
-
 /** Null when no cluster of that name stands. Throws `SetupError` when its file cannot be read. */
 export function readStanding(name: ClusterName = null): StandingCluster | null {
   if (!existsSync(standingFolder(name))) return null;
   const file = stateFile(name);
   // Whoever claimed the folder may have been killed before it started anything.
   if (!existsSync(file))
-    return { topology: [], target: '', profile: '', since: new Date(0).toISOString(), stopMs: 0, processes: [] };
+    return { topology: [], target: '', profile: '', since: new Date(0).toISOString(), stopMs: 0, processes: [], starting: [] };
   try {
     const cluster = JSON.parse(readFileSync(file, 'utf8')) as Partial<StandingCluster> | null;
     if (!Array.isArray(cluster?.processes)) throw new Error('it lists no processes');

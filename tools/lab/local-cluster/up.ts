@@ -15,7 +15,7 @@ import { until } from '../run/until.ts';
 import { endAll, isLiving } from './life.ts';
 import { launchAlone } from './launch.ts';
 import {
-  claimStandingFolder,
+  standingFolder,
   type ClusterName,
   removeStandingFolder,
   type StandingCluster,
@@ -23,9 +23,10 @@ import {
   type StandingServer,
   writeStanding,
 } from './state.ts';
-import { launchProxy } from './proxy.ts';
+import { launchProxy, proxyName } from './proxy.ts';
 import { groupsOf, serversOf } from './status.ts';
 import { isComplete } from '../cluster/group-state.ts';
+import { claimStandingFolder } from './claim.ts';
 
 export interface UpOptions {
   /** With a name it takes free ports, without one those that RocketMQ takes by itself. */
@@ -55,7 +56,8 @@ const noLinks = 'a standing cluster has no proxies on its links.';
 export async function standUp(options: UpOptions): Promise<StandingCluster> {
   const { name, topology, target, targets, profile, proxy, interrupted } = options;
   const parts = readTopology(...topology);
-  const folder = claimStandingFolder(name);
+  const folder = standingFolder(name);
+  await using _claim = await claimStandingFolder(name, options.say);
   let cluster: StandingCluster = {
     topology,
     target,
@@ -63,6 +65,7 @@ export async function standUp(options: UpOptions): Promise<StandingCluster> {
     since: new Date().toISOString(),
     stopMs: profile.deadlines.stop,
     processes: [],
+    starting: [],
   };
   const record = (started: StandingProcess) => {
     cluster = { ...cluster, processes: [...cluster.processes, started] };
@@ -82,6 +85,9 @@ export async function standUp(options: UpOptions): Promise<StandingCluster> {
       noToxiproxy: noLinks,
       mayEnter: false,
     });
+    const planned = plan.processes.map((process) => process.name);
+    cluster = { ...cluster, starting: proxy === null ? planned : [...planned, proxyName] };
+    writeStanding(name, cluster);
     if (plan.account !== null) writeToolsAccount(plan.account, folder);
     for (const wave of startWaves(plan.processes)) await startWave(wave, folder, options, record);
     const look = () => groupsOf(cluster);
@@ -93,7 +99,9 @@ export async function standUp(options: UpOptions): Promise<StandingCluster> {
       record(started);
       await proxyServes(started, options);
     }
-    return cluster;
+    const { starting: _, ...finished } = cluster;
+    writeStanding(name, finished);
+    return finished;
   } catch (thrown) {
     await endAll(cluster.processes, profile.deadlines.stop);
     removeStandingFolder(name);

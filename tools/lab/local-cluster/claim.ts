@@ -1,0 +1,73 @@
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
+import { folderHolder, lockFolder } from '../../../reference-impl/base/folder-lock.ts';
+import { killMarked } from '../machine/marked-processes.ts';
+import { emptyOwned } from '../machine/ownership.ts';
+import { SetupError } from '../run/errors.ts';
+import { ownCommand } from '../run/own-command.ts';
+import { until } from '../run/until.ts';
+import { markOf } from './launch.ts';
+import { type ClusterName, nameOption, readStanding, type StandingCluster, standingFolder } from './state.ts';
+
+// `up` holds the lock of the cluster's folder while it works. A cluster that is marked as starting, and whose folder nobody holds,
+// was left by an `up` that was killed.
+
+/** How long killed servers may take to be gone. */
+const killedDeadlineMs = 10_000;
+
+/** A start that has not come to its end. */
+export interface UnfinishedStart {
+  /** False: `up` was killed. */
+  readonly inProgress: boolean;
+  /** Processes that were not started. */
+  readonly missing: readonly string[];
+}
+
+/**
+ * Makes the empty folder of a cluster and holds it until disposal; what a killed `up` left there is ended and removed. Throws
+ * `SetupError` while a cluster of that name is up or starting.
+ */
+export async function claimStandingFolder(name: ClusterName, say: (line: string) => void): Promise<AsyncDisposable> {
+  const folder = standingFolder(name);
+  mkdirSync(path.dirname(folder), { recursive: true });
+  // With access control it has secrets.
+  const isNew = mkdirSync(folder, { recursive: true, mode: 0o700 }) !== undefined;
+  const lock = await lockFolder(folder).catch((thrown: unknown) => {
+    throw thrown instanceof SwitchlabError && thrown.code === 'STORE_LOCKED' ? taken(name) : thrown;
+  });
+  try {
+    if (readStanding(name)!.starting === undefined) throw taken(name);
+    if (!isNew) {
+      say('An earlier start of this cluster did not finish: replacing what it left.');
+      await killServersOf(name);
+      emptyOwned(folder, 'private', ['lock']);
+    }
+  } catch (thrown) {
+    await lock.release();
+    throw thrown;
+  }
+  return { [Symbol.asyncDispose]: () => lock.release() };
+}
+
+/** Null when `up` has finished. */
+export async function unfinishedStart(name: ClusterName, cluster: StandingCluster): Promise<UnfinishedStart | null> {
+  if (cluster.starting === undefined) return null;
+  const missing = cluster.starting.filter((planned) => !cluster.processes.some((one) => one.name === planned));
+  return { inProgress: (await folderHolder(standingFolder(name))) !== null, missing };
+}
+
+/** Kills the servers of a cluster, also those that its file does not name, and returns how many there were. */
+export async function killServersOf(name: ClusterName): Promise<number> {
+  const found = killMarked(markOf(name));
+  const left = () => killMarked(markOf(name));
+  await until('its servers have ended', left, (count) => count === 0, { deadlineMs: killedDeadlineMs });
+  return found;
+}
+
+function taken(name: ClusterName): SetupError {
+  const [status, down] = ['status', 'down'].map((verb) => ownCommand('cluster', `${verb}${nameOption(name)}`));
+  const which = name === null ? 'A cluster' : `A cluster named ${name}`;
+  const beside = name === null ? ' `--name <name>` starts another one beside it.' : '';
+  return new SetupError(`${which} is up already: \`${status}\` shows it, \`${down}\` ends it.${beside}`);
+}
