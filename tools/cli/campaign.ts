@@ -17,6 +17,7 @@ import { durationOf, positiveInteger } from './arguments.ts';
 import { ownProgram, tellError } from './program.ts';
 import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../conformance/finish.ts';
+import { outputArguments } from '../lab/run/user-folder.ts';
 
 interface Options {
   readonly target: string;
@@ -92,9 +93,8 @@ async function settleOrigin(typed: string, target: string): Promise<string> {
 /** The options as they are typed. */
 function commandLine(options: Options): string {
   const asked = { ...options, for: `${options.for}s` };
-  return Object.entries(asked)
-    .map(([name, value]) => `--${name} ${quoted(String(value))}`)
-    .join(' ');
+  const words = Object.entries(asked).flatMap(([name, value]) => [`--${name}`, String(value)]);
+  return [...words, ...outputArguments()].map(quoted).join(' ');
 }
 
 program.action(async (options: Options) => {

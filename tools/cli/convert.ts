@@ -57,7 +57,7 @@ program.action((stores: string[], options: Options) =>
         throw new SetupError('Name the store folders of the group, or one of them: --help has examples.');
       return await run(roots, { ...options, lines: others });
     } catch (thrown) {
-      if (!(thrown instanceof ProofFailure)) throw explained(thrown);
+      if (!(thrown instanceof ProofFailure)) throw explained(thrown, options.to ?? 'the new store');
       console.error(`${thrown.message} Do not use the new store.`);
       return 1;
     }

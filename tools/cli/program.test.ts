@@ -11,7 +11,7 @@ test('a folder that cannot be made is a matter of set-up, told without a stack',
   await attempt(() => mkdirSync(path.join(import.meta.filename, 'run')) ?? 0);
   assert.match(
     String(printed.mock.calls[0]!.arguments[0]),
-    /^ENOTDIR: not a directory, mkdir '.*program\.test\.ts\/run'$/,
+    /^A file is in the way of the folder .*program\.test\.ts\/run: move that file/,
   );
   assert.equal(process.exitCode, 3);
 });

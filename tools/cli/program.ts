@@ -1,7 +1,8 @@
 import { Command } from 'commander';
-import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported } from '../lab/run/errors.ts';
+import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported, errorText } from '../lab/run/errors.ts';
 import { ownCommand } from '../lab/run/own-command.ts';
 import { takeBack } from './taken-by-npm.ts';
+import { fullDiskText, systemErrorText } from '../lab/run/system-errors.ts';
 
 class OwnProgram extends Command {
   override parseAsync(): Promise<this> {
@@ -59,12 +60,19 @@ export async function attempt(work: () => number | Promise<number>): Promise<voi
   }
 }
 
-/** What the disk refuses, or who may write to it: the message of Node says what and where. */
-const refusals = new Set(['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'EDQUOT', 'ENOTDIR', 'EEXIST']);
-
 /** Prints what ended the work of a command, and sets the exit code for it. */
 export function tellError(thrown: unknown): void {
-  const isRefused = refusals.has((thrown as NodeJS.ErrnoException | undefined)?.code ?? '');
-  console.error(isRefused || told.some((kind) => thrown instanceof kind) ? (thrown as Error).message : thrown);
-  process.exitCode = isRefused || thrown instanceof SetupError ? 3 : 2;
+  const environment = environmentText(thrown);
+  console.error(environment ?? (told.some((kind) => thrown instanceof kind) ? (thrown as Error).message : thrown));
+  process.exitCode = environment !== null || thrown instanceof SetupError ? 3 : 2;
+}
+
+/** What to say if the environment caused an error, directly or by ending a child process; null if it did not. */
+export function environmentText(thrown: unknown): string | null {
+  if (thrown instanceof SetupError) return null;
+  const text = systemErrorText(thrown);
+  if (text !== null) return text;
+  // The full disk is only the likely cause, so the error is shown too.
+  const full = fullDiskText();
+  return full === null ? null : `${full}\nThe command ended with: ${errorText(thrown)}`;
 }

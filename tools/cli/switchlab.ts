@@ -6,6 +6,7 @@ import { moduleExtension } from '../lab/run/project-root.ts';
 import { commandGroups, commands, renderExamples, type SwitchlabCommand } from './commands.ts';
 import { refuseTaken } from './taken-by-npm.ts';
 import { versionText } from './version.ts';
+import { exitOnSystemErrors } from '../lab/machine/uncaught-errors.ts';
 
 /** The one entry behind the npm scripts: `npm run <command> -- …` and `switchlab <command> …` are the same. */
 outliveReaders();
@@ -34,6 +35,8 @@ async function dispatch(command: SwitchlabCommand, args: readonly string[]): Pro
     });
   }
   if (command.script.includes('/reference-impl/bin/')) refuseTaken(command.name);
+  // The servers have exit codes of their own.
+  else exitOnSystemErrors();
   process.argv.splice(1, process.argv.length, script, ...(command.mute ? args : withoutCommonOptions(args)));
   await import(script);
 }

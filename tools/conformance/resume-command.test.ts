@@ -4,6 +4,7 @@ import { reportSchema, type RunReport } from '../report/types.ts';
 import { overall, sentence } from '../report/verdict.ts';
 import { restCommand } from './resume-command.ts';
 import { scenarioAt } from './scenario.fixture.ts';
+import { withEnv } from '../lab/run/with-env.fixture.ts';
 
 const report: RunReport = {
   schema: reportSchema,
@@ -47,4 +48,10 @@ test('the report of an interrupted run is not taken for one of everything', () =
   const interrupted = { ...report, left: 3 };
   assert.equal(sentence(interrupted), 'Interrupted after 1 of 4 scenarios. The scenario passed.');
   assert.equal(overall(interrupted), 'inconclusive');
+});
+
+test('the rest goes into the same --output', async () => {
+  await withEnv({ SWITCHLAB_OUTPUT: 'my results' }, async () => {
+    assert.match(restCommand(report, left), / --output 'my results'$/);
+  });
 });

@@ -3,6 +3,8 @@ import { replayRunCommand } from '../report/replay.ts';
 import type { NamedScenario } from '../report/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
 import { pathsOf } from './select-scenarios.ts';
+import { outputArguments } from '../lab/run/user-folder.ts';
+import { quoted } from '../lab/run/own-command.ts';
 
 /** The command line that runs what an interrupted run has left. */
 export function restCommand(report: RunReport, left: readonly NamedScenario[]): string {
@@ -14,7 +16,8 @@ export function restCommand(report: RunReport, left: readonly NamedScenario[]): 
     if (isAskedFor(folder) && !isBegun(folder)) return [folder];
     return [...Map.groupBy(within, ({ uri }) => uri)].flatMap(([uri, own]) => (isBegun(uri) ? pathsOf(own) : [uri]));
   });
-  return replayRunCommand({ ...report, shard: null, selection: { features, tags: selection.tags } });
+  const command = replayRunCommand({ ...report, shard: null, selection: { features, tags: selection.tags } });
+  return [command, ...outputArguments().map(quoted)].join(' ');
 }
 
 function isWithin(place: string, folder: string): boolean {

@@ -23,4 +23,6 @@ export type Told =
   | { readonly what: 'checked'; readonly wrong: readonly WrongStep[]; readonly asked: readonly Asked[] }
   /** A scenario begins, or has ended. */
   | { readonly what: 'begins' | 'ended'; readonly scenario: ScenarioResult }
-  | { readonly what: 'played' };
+  | { readonly what: 'played' }
+  /** A full disk or a missing permission ends the runner. */
+  | { readonly what: 'cannot go on'; readonly text: string };

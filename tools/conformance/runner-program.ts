@@ -10,6 +10,7 @@ import type { Order, Told } from './runner-messages.ts';
 import { silent } from './silent.ts';
 import { environment, loadSteps, runConfigurationOf } from './step-library.ts';
 import { findWrongSteps } from './wrong-steps.ts';
+import { systemErrorText } from '../lab/run/system-errors.ts';
 
 // Loads the steps once, then does what it is told: checks the texts of features, and plays scenarios in worker threads.
 // Played again, they need no other process; whoever told it what to do tells it by closing the channel that it is over.
@@ -50,5 +51,11 @@ async function obey(order: Order): Promise<void> {
 }
 
 // An error ends the process, which whoever waits for an answer is told.
+process.on('uncaughtException', (thrown) => {
+  const text = systemErrorText(thrown);
+  if (text !== null) return void process.send!({ what: 'cannot go on', text } satisfies Told, () => process.exit(3));
+  console.error(thrown);
+  process.exit(1);
+});
 process.on('message', (order: Order) => void obey(order));
 process.once('disconnect', () => process.exit());

@@ -6,6 +6,7 @@ import { programsVariable } from '../lab/targets/reference-programs.ts';
 import type { Order, Told } from './runner-messages.ts';
 import type { Selected } from './step-library.ts';
 import { moduleExtension } from '../lab/run/project-root.ts';
+import { SetupError } from '../lab/run/errors.ts';
 
 /** What is told while scenarios are played. */
 export type Played = Extract<Told, { what: 'begins' | 'ended' }>;
@@ -65,7 +66,8 @@ export class Runner implements AsyncDisposable {
       const runner = this.#process;
       const hear = (told: Told) => {
         listen(told);
-        if (told.what === last) leave(() => resolve(told as Extract<Told, { what: W }>));
+        if (told.what === 'cannot go on') leave(() => reject(new SetupError(told.text)));
+        else if (told.what === last) leave(() => resolve(told as Extract<Told, { what: W }>));
       };
       const end = (code: number | null, signal: string | null) =>
         leave(() => reject(new Error(`The feature runner ended with ${signal ?? code}; see its output above.`)));

@@ -4,6 +4,7 @@ import { systemDisk } from '../../reference-impl/base/disk.ts';
 import { SwitchlabError } from '../../reference-impl/base/errors.ts';
 import { folderHolder } from '../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../lab/run/errors.ts';
+import { systemErrorText } from '../lab/run/system-errors.ts';
 
 /** Throws `SetupError` for a store that is in use, or has something that would be lost: nothing was written by then. */
 export async function refuseStore(root: string): Promise<void> {
@@ -51,12 +52,12 @@ function rocksDbData(folder: string): string | undefined {
   return undefined;
 }
 
-/** What the system or a reader of files refused, for people. */
-export function explained(thrown: unknown): unknown {
+/** What the system or a reader of files refused, for people. @param target where the new stores go */
+export function explained(thrown: unknown, target: string): unknown {
   if (thrown instanceof SwitchlabError) return new SetupError(thrown.describe());
   const { code, path: file = 'the disk' } = thrown as NodeJS.ErrnoException;
   if (code === 'ENOSPC')
-    return new SetupError('The disk is full. Make room: then the same command goes on where it was.');
+    return new SetupError(`${systemErrorText(thrown, target)} Then the same command goes on where it was.`);
   if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS') {
     return new SetupError(
       `${file} may not be read or written by this user: run the command as the user of the broker.`,

@@ -1,10 +1,25 @@
+import { systemErrorText } from '../run/system-errors.ts';
+
 /**
  * Whoever reads the output may stop, as `head` does after its lines. From now on that is no error: what is written then is lost,
- * and the work goes on to its end.
+ * and the work goes on to its end. It also goes on when the output is a file on a full disk, but that is reported, and the exit
+ * code is 3.
  */
 export function outliveReaders(): void {
-  for (const stream of [process.stdout, process.stderr])
+  let isReported = false;
+  for (const [stream, name] of [
+    [process.stdout, 'standard output'],
+    [process.stderr, 'standard error'],
+  ] as const)
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EPIPE') throw error;
+      if (error.code === 'EPIPE' || isReported) return;
+      const text = systemErrorText(error, name);
+      if (text === null) throw error;
+      isReported = true;
+      console.error(text);
+      process.on('exit', (code) => {
+        // An interruption keeps its code.
+        if (code < 128) process.exitCode = 3;
+      });
     });
 }

@@ -26,6 +26,12 @@ export function resultsFolder(): string {
   return asked ? fromUser(asked) : path.join(isPackage ? process.cwd() : projectRoot, 'test-results');
 }
 
+/** `--output` as it was given, for a printed command that continues this one: the dispatcher takes it out of the arguments. */
+export function outputArguments(): string[] {
+  const { SWITCHLAB_OUTPUT: asked } = process.env;
+  return asked ? ['--output', asked] : [];
+}
+
 /** A folder of our sample configurations, as the user can type it. */
 export function shownSample(name: string): string {
   return path.relative(userFolder(), path.join(projectRoot, 'configs/samples', name));
