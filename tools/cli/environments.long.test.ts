@@ -15,27 +15,50 @@ function run([command, ...args]: readonly string[], env: NodeJS.ProcessEnv = {})
 }
 
 /** With a file system of 8 KiB at `folder`, which no other process sees. */
-const onSmallDisk = (folder: string) => ['unshare', '--mount', 'sh', '-c', 'mount -t tmpfs -o size=8k none "$0" && exec "$@"', folder];
+const onSmallDisk = (folder: string) => [
+  'unshare',
+  '--mount',
+  'sh',
+  '-c',
+  'mount -t tmpfs -o size=8k none "$0" && exec "$@"',
+  folder,
+];
 
 const works = async (command: readonly string[]) => (await run(command)).exitCode === 0;
 const canMount = await works([...onSmallDisk(path.join(projectRoot, 'docs')), 'true']);
 const canBeNobody = process.getuid?.() === 0 && (await works([...asNobody, ...switchlab, '--version']));
 
 test('output to a full disk is reported', { skip: !existsSync('/dev/full') && 'needs /dev/full' }, async () => {
-  const { exitCode, stderr } = await run(['sh', '-c', '"$@" > /dev/full', '', ...switchlab, 'explain', 'golden/logs/5.3.3']);
+  const { exitCode, stderr } = await run([
+    'sh',
+    '-c',
+    '"$@" > /dev/full',
+    '',
+    ...switchlab,
+    'explain',
+    'golden/logs/5.3.3',
+  ]);
   assert.deepEqual([exitCode, stderr], [3, 'The disk of standard output is full: free some space.']);
 });
 
 test('a full --output is one sentence', { skip: !canMount && 'needs root, to mount a small disk' }, async () => {
   await using output = await temporaryFolder();
-  const { exitCode, stderr } = await run([...onSmallDisk(output.path), ...switchlab, ...dryRun, '--output', output.path]);
+  const { exitCode, stderr } = await run([
+    ...onSmallDisk(output.path),
+    ...switchlab,
+    ...dryRun,
+    '--output',
+    output.path,
+  ]);
   assert.match(stderr, /^The disk of \S+ is full: free some space, or name another folder with --output\.$/);
   assert.equal(exitCode, 3);
 });
 
 const skip = !canBeNobody && 'needs root, and a checkout that others can read';
 
-test("in another user's checkout, results need --output, and servers are built in the user's cache", { skip }, async () => {
+test("in another user's checkout, results need --output, and servers are built in the user's cache", {
+  skip,
+}, async () => {
   await using home = await temporaryFolder();
   chmodSync(home.path, 0o777);
   const env = { HOME: home.path, XDG_CACHE_HOME: '', XDG_STATE_HOME: '', TMPDIR: home.path, SWITCHLAB_OUTPUT: '' };
@@ -43,6 +66,9 @@ test("in another user's checkout, results need --output, and servers are built i
   assert.match(refused.stderr, /^This user has no permission for \S+test-results\S*: .*with --output\.$/);
   assert.equal(refused.exitCode, 3);
   const build = "console.log((await import('./tools/lab/targets/reference-programs.ts')).referencePrograms().broker)";
-  const built = await run([...asNobody, process.execPath, '--input-type=module', '--eval', build], { ...env, NODE_V8_COVERAGE: '' });
+  const built = await run([...asNobody, process.execPath, '--input-type=module', '--eval', build], {
+    ...env,
+    NODE_V8_COVERAGE: '',
+  });
   assert.ok(built.stdout.startsWith(home.path), built.stderr);
 });

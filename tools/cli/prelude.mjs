@@ -7,13 +7,21 @@ import { fileURLToPath } from 'node:url';
 import { install, signals } from './install.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..');
-const notWritable = 'this user cannot write there. Run the command once as the owner of the checkout, or use a copy of your own';
+const notWritable =
+  'this user cannot write there. Run the command once as the owner of the checkout, or use a copy of your own';
 /** This file runs before TypeScript can, so it cannot use `tools/lab/run/system-errors.ts`. */
-const remedies = { ENOSPC: 'its disk is full. Free some space', EACCES: notWritable, EPERM: notWritable, EROFS: notWritable };
+const remedies = {
+  ENOSPC: 'its disk is full. Free some space',
+  EACCES: notWritable,
+  EPERM: notWritable,
+  EROFS: notWritable,
+};
 const [script, ...args] = process.argv.slice(2);
 const node = await install(root, [script, ...args]).catch((error) => {
   const remedy = remedies[error.code];
-  console.error(`Set-up failed: ${remedy === undefined ? error.message : `packages cannot be installed in ${root}: ${remedy}.`}`);
+  console.error(
+    `Set-up failed: ${remedy === undefined ? error.message : `packages cannot be installed in ${root}: ${remedy}.`}`,
+  );
   process.exit(3);
 });
 

@@ -1,5 +1,13 @@
 import { Command } from 'commander';
-import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported, errorText } from '../lab/run/errors.ts';
+import {
+  ConditionFailure,
+  Inconclusive,
+  NotYet,
+  ProcessExit,
+  SetupError,
+  Unsupported,
+  errorText,
+} from '../lab/run/errors.ts';
 import { ownCommand } from '../lab/run/own-command.ts';
 import { takeBack } from './taken-by-npm.ts';
 import { fullDiskText, systemErrorText } from '../lab/run/system-errors.ts';
@@ -74,5 +82,5 @@ export function environmentText(thrown: unknown): string | null {
   if (text !== null) return text;
   // The full disk is only the likely cause, so the error is shown too.
   const full = fullDiskText();
-  return full === null ? null : `${full}\nThe command ended with: ${errorText(thrown)}`;
+  return full === null ? null : `${full}\nThe command ended with: ${errorText(thrown).split('\n')[0]}`;
 }

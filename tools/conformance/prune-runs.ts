@@ -20,7 +20,8 @@ export async function pruneRuns(folder: string): Promise<void> {
 async function removeIfOurs(run: string): Promise<void> {
   try {
     const proof = { results: run };
-    if (isResultFolder(run) && whyNotOwned(run, proof) === null && (await userOf(run)) === null) removeOwned(run, proof);
+    if (isResultFolder(run) && whyNotOwned(run, proof) === null && (await userOf(run)) === null)
+      removeOwned(run, proof);
   } catch (thrown) {
     // Another user's run, or another process is pruning it: neither is a failure of the run that has just ended.
     if (!['EACCES', 'EPERM', 'ENOENT'].includes((thrown as NodeJS.ErrnoException).code ?? '')) throw thrown;

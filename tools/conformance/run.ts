@@ -196,7 +196,10 @@ export async function runConformance(
 /** The feature files, target files and distributions of a run. */
 function inputsOf({ features, target, guest, roles }: Request): string[] {
   const lists = [target, ...(guest === null ? [] : [guest]), ...Object.values(roles)];
-  return [...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))), ...lists.flatMap(pathsOfTargets)];
+  return [
+    ...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
+    ...lists.flatMap(pathsOfTargets),
+  ];
 }
 
 function ownName(startedMs: number, target: string): string {

@@ -53,9 +53,11 @@ async function obey(order: Order): Promise<void> {
 // An error ends the process, which whoever waits for an answer is told.
 process.on('uncaughtException', (thrown) => {
   const text = systemErrorText(thrown);
-  if (text !== null) return void process.send!({ what: 'cannot go on', text } satisfies Told, () => process.exit(3));
-  console.error(thrown);
-  process.exit(1);
+  if (text === null) {
+    console.error(thrown);
+    process.exit(1);
+  }
+  process.send!({ what: 'cannot go on', text } satisfies Told, () => process.exit(3));
 });
 process.on('message', (order: Order) => void obey(order));
 process.once('disconnect', () => process.exit());

@@ -139,7 +139,9 @@ export class MemberConversion {
   assertOwnWorkFolder(): void {
     if (!existsSync(this.workFolder)) return;
     const isOwn = (name: string) => workFiles.test(name) || (this.plan !== null && name.startsWith('store/'));
-    const foreign = statSync(this.workFolder).isDirectory() ? filesBelow(this.workFolder).find((name) => !isOwn(name)) : '';
+    const foreign = statSync(this.workFolder).isDirectory()
+      ? filesBelow(this.workFolder).find((name) => !isOwn(name))
+      : '';
     if (foreign === undefined && (this.#kept === null || this.plan !== null)) return;
     const file = path.join(this.workFolder, foreign ?? 'progress.json');
     throw new SetupError(`${file} was not written by a conversion, which needs ${this.workFolder}: move it away.`);

@@ -42,9 +42,11 @@ const damage = fc.oneof(
   number.map((other) => (line: string) => line.slice(0, 19) + line.slice(19).replaceAll(/\d+/g, other)),
   number.map((other) => (line: string) => line.replace(/\d+(?=\D*$)/, other)),
   fc.nat(400).map((end) => (line: string) => line.slice(0, end)),
-  fc
-    .tuple(fc.nat(400), fc.string({ unit: 'binary' }))
-    .map(([at, text]) => (line: string) => line.slice(0, at) + text + line.slice(at)),
+  fc.tuple(fc.nat(400), fc.string({ unit: 'binary' })).map(
+    ([at, text]) =>
+      (line: string) =>
+        line.slice(0, at) + text + line.slice(at),
+  ),
   fc.constantFrom<(line: string) => string>(
     () => '',
     (line) => `${line}\n${line}`,

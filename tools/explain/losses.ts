@@ -6,7 +6,9 @@ import { findLastUpTo } from './timed.ts';
 
 /** What a replica threw away when it joined a new master: nobody else has it. */
 export function lossesOf(logs: ClusterLogs, group: string): Told[] {
-  const brokers = logs.membersOf(group).filter((broker) => broker.id === null || logs.byId(group, broker.id) === broker);
+  const brokers = logs
+    .membersOf(group)
+    .filter((broker) => broker.id === null || logs.byId(group, broker.id) === broker);
   return [...brokers.flatMap((broker) => cutsOf(logs, broker)), ...uncleanElections(logs, group)].sort(
     (a, b) => a.atMs - b.atMs,
   );

@@ -32,8 +32,12 @@ export function reignsOf(logs: ClusterLogs, group: string): Reign[] {
   const turns = [...logs.of('becomesMaster', { group }), ...dledgerLeaders(logs, group)];
   const epochOf = ({ words }: Fact) => Number(words.epoch);
   const electionsByEpoch = Map.groupBy(elections, epochOf);
-  const turnsByEpoch = Map.groupBy(turns.toSorted((a, b) => a.atMs - b.atMs), epochOf);
-  const isDecided = (turn: Fact) => (electionsByEpoch.get(epochOf(turn))?.[0]!.atMs ?? Infinity) <= turn.atMs + togetherMs;
+  const turnsByEpoch = Map.groupBy(
+    turns.toSorted((a, b) => a.atMs - b.atMs),
+    epochOf,
+  );
+  const isDecided = (turn: Fact) =>
+    (electionsByEpoch.get(epochOf(turn))?.[0]!.atMs ?? Infinity) <= turn.atMs + togetherMs;
   const told = [...elections, ...turns.filter((turn) => !isDecided(turn))];
   // Epochs are right where clocks are not, unless controllers have lost their data: then they begin anew.
   const isAnew = new Set(told.map((fact) => `${epochOf(fact)} ${fact.atMs}`)).size > new Set(told.map(epochOf)).size;
@@ -100,7 +104,9 @@ function reasonFor(logs: ClusterLogs, group: string, last: Reign | undefined, el
   if (last === undefined) return tooLate;
   // Nobody knows when a master began that was there before the logs.
   const sinceMs = last.cause === null ? 0 : last.atMs;
-  const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + togetherMs, (fact) => isBefore(fact, election));
+  const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + togetherMs, (fact) =>
+    isBefore(fact, election),
+  );
   const neededMs = gone?.atMs ?? atMs;
   const former = logs.byAddress(last.master);
   const asKnown = former && { ...former, id: last.id ?? former.id };
@@ -148,5 +154,7 @@ function withoutControllers(logs: ClusterLogs, last: Reign | undefined, { atMs, 
 function absenceAt(logs: ClusterLogs, master: Broker, atMs: number): Reason | null {
   const absences = absencesOf(logs, master);
   const absence = absences[firstIndex(absences, ({ backMs }) => (backMs ?? Infinity) >= atMs)];
-  return absence === undefined || absence.atMs > atMs + togetherMs ? null : { cause: absence.cause, why: absence.text, places: absence.places };
+  return absence === undefined || absence.atMs > atMs + togetherMs
+    ? null
+    : { cause: absence.cause, why: absence.text, places: absence.places };
 }

@@ -80,9 +80,7 @@ export function nameOption(name: ClusterName): string {
 
 /** Of all that stand, without a name first. */
 export function standingNames(): ClusterName[] {
-  const named = existsSync(path.join(stateRoot(), 'clusters'))
-    ? readdirSync(path.join(stateRoot(), 'clusters'))
-    : [];
+  const named = existsSync(path.join(stateRoot(), 'clusters')) ? readdirSync(path.join(stateRoot(), 'clusters')) : [];
   return [...(existsSync(standingFolder(null)) ? [null] : []), ...named.sort()];
 }
 
@@ -92,7 +90,15 @@ export function readStanding(name: ClusterName = null): StandingCluster | null {
   const file = stateFile(name);
   // Whoever claimed the folder may have been killed before it started anything.
   if (!existsSync(file))
-    return { topology: [], target: '', profile: '', since: new Date(0).toISOString(), stopMs: 0, processes: [], starting: [] };
+    return {
+      topology: [],
+      target: '',
+      profile: '',
+      since: new Date(0).toISOString(),
+      stopMs: 0,
+      processes: [],
+      starting: [],
+    };
   try {
     const cluster = JSON.parse(readFileSync(file, 'utf8')) as Partial<StandingCluster> | null;
     if (!Array.isArray(cluster?.processes)) throw new Error('it lists no processes');

@@ -101,7 +101,9 @@ export function isUnmarkedResultFolder(folder: string): boolean {
     (names.includes('lock') && begins('lock') === 'lock' && names.every(isLeftByEarlyExit)) ||
     names.some((name) => name.endsWith('.conf') && begins(name).includes(`${folder}/site-`)) ||
     names.some((name) => /^run-\w+\.feature$/.test(name) && begins(name).startsWith('Feature: Campaign\n')) ||
-    controllers.some((host) => /^controllerDLegerGroup=controllers$/m.test(begins(`new-controllers/${host}/controller.conf`)))
+    controllers.some((host) =>
+      /^controllerDLegerGroup=controllers$/m.test(begins(`new-controllers/${host}/controller.conf`)),
+    )
   );
 }
 

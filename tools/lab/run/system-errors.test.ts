@@ -14,7 +14,14 @@ test('a system error is one sentence with its place, and the way to move that pl
     `The disk of ${result} is full: free some space, or name another folder with --output.`,
   );
   assert.match(systemErrorText(failed('EACCES', state))!, /no permission for .*cluster: .*set XDG_STATE_HOME/);
-  assert.equal(systemErrorText(failed('EROFS', '/srv/x')), '/srv/x is on a read-only file system: mount it for writing.');
+  assert.equal(
+    systemErrorText(failed('EROFS', '/srv/x')),
+    '/srv/x is on a read-only file system: mount it for writing.',
+  );
+});
+
+test('a failed write without a path names the folder with the least space', () => {
+  assert.match(systemErrorText(failed('ENOSPC'))!, /(?:disk|that) of \/.*: free some space, or /);
 });
 
 test('it is found behind a failed disposal, and other errors are left alone', () => {

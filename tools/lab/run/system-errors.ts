@@ -34,9 +34,12 @@ export function systemErrorText(thrown: unknown, place?: string): string | null 
   if (error === null) return null;
   if (notOfFiles.test(error.syscall ?? '')) return error.message;
   const named = place ?? error.dest ?? error.path;
-  // A write to an open file has no path: the folder is found by its free space.
-  const where = named ?? places().find(({ folder }) => isFull(folder))?.folder;
-  return sentence(error.code, where ?? 'a file that was being written');
+  if (named !== undefined) return sentence(error.code, named);
+  // A write to an open file has no path, and temporary files may have been deleted since: free space is the best hint.
+  const fullest = error.code === 'ENOSPC' ? fullestPlace() : undefined;
+  if (fullest === undefined) return sentence(error.code, 'a file that was being written');
+  if (fullest.freeBytes < fullBelowBytes) return sentence(error.code, fullest.folder);
+  return `A disk was full, probably that of ${fullest.folder}: free some space, or ${fullest.move}.`;
 }
 
 /**
@@ -44,8 +47,8 @@ export function systemErrorText(thrown: unknown, place?: string): string | null 
  * left. Null when all have some.
  */
 export function fullDiskText(): string | null {
-  const full = places().find(({ folder }) => isFull(folder));
-  return full === undefined ? null : sentence('ENOSPC', full.folder);
+  const fullest = fullestPlace();
+  return fullest !== undefined && fullest.freeBytes < fullBelowBytes ? sentence('ENOSPC', fullest.folder) : null;
 }
 
 function sentence(code: string, where: string): string {
@@ -74,14 +77,21 @@ const temporaryRoot = tmpdir();
 /** Less than a run writes in a moment; what failed to be written has often been freed again. */
 const fullBelowBytes = 256 * 1024;
 
-function isFull(folder: string): boolean {
+function fullestPlace(): (Place & { readonly freeBytes: number }) | undefined {
+  const measured = places().map(({ folder, move }) => ({ folder, move, freeBytes: freeBytesOf(folder) }));
+  return measured.filter(({ freeBytes }) => freeBytes < Infinity).sort((a, b) => a.freeBytes - b.freeBytes)[0];
+}
+
+/** 0 also when no inodes are left. */
+function freeBytesOf(folder: string): number {
   try {
     // A read-only file system has no free space either.
     accessSync(folder, constants.W_OK);
     const { bavail, bsize, blocks, ffree, files } = statfsSync(folder);
-    return (blocks > 0 && bavail * bsize < fullBelowBytes) || (files > 0 && ffree === 0);
+    if (files > 0 && ffree === 0) return 0;
+    return blocks > 0 ? bavail * bsize : Infinity;
   } catch {
-    return false; // it does not exist or is not writable, so nothing was being written to it
+    return Infinity; // it does not exist or is not writable, so nothing was being written to it
   }
 }
 
