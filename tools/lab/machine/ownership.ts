@@ -25,9 +25,9 @@ const scratchFolders = new Set<string>();
 
 /** Null when Switchlab may delete or overwrite `target`; otherwise the reason, a sentence without its full stop. */
 export function whyNotOwned(target: string, proof: Proof): string | null {
-  const real = realPathOfEntry(target);
   const outside = `${shownPath(target)} is outside the folders that Switchlab created`;
-  if (proof === 'private') return privateRoots().some((root) => isWithin(real, root)) ? null : outside;
+  if (proof === 'private') return isPrivate(target) ? null : outside;
+  const real = realPathOfEntry(target);
   if ('conversion' in proof) return isWithin(path.dirname(real), realPath(proof.conversion)) ? null : outside;
   const folder = realPath(proof.results);
   if (!isWithin(real, folder)) return outside;
@@ -82,9 +82,12 @@ export function assertOwned(target: string, proof: Proof, remedy = 'It is left a
   if (reason !== null) throw new SetupError(`${reason}. ${remedy}`);
 }
 
-function privateRoots(): string[] {
+function isPrivate(target: string): boolean {
   const fixed = [cacheRoot(), stateRoot(), path.join(projectRoot, '.cache'), path.join(projectRoot, 'dist')];
-  return [...scratchFolders, ...fixed.map(realPath)];
+  // Users move parts of a cache to another disk with a link. Scratch folders hold copies of their files, whose links lead out.
+  if (fixed.some((root) => isWithin(path.resolve(target), path.resolve(root)))) return true;
+  const real = realPathOfEntry(target);
+  return [...scratchFolders, ...fixed.map(realPath)].some((root) => isWithin(real, root));
 }
 
 function hasFollowProgress(folder: string): boolean {
