@@ -36,6 +36,7 @@ const rehearsal = {
   'runbook.html': runbook,
   'runbook.md': '# x',
   'broker-a.conf': 'storePathRootDir=/results/x/site-41/broker-a/files/store',
+  'broker-a.conf.bak': 'x',
   'broker-a.log': 'started',
 };
 
@@ -45,6 +46,7 @@ const unmarked: Record<string, Files> = {
     'report.json': report,
     'junit.xml': '<testsuites>\n  <testsuite name="conformance reference"',
     'toxiproxy.log': 'x',
+    'scenarios/table-7-x/broker-a-0.conf.bak': 'x',
     'scenarios/table-7-x/broker-a-0.log': 'x',
     'scenarios/table-7-x/again/broker-a-0-logs/rocketmqlogs/store.log': 'x',
   },

@@ -11,6 +11,9 @@ const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ sourc
 /** A run of a matrix, a campaign or a bisection, or the second run of failed scenarios: it has the layout of a run itself. */
 const nestedRun = /^(?:(?:\d+-[\w.-]+|run-\w+|[\w.-]+-seed-\d+|again)\/)+/;
 
+/** A server that is given new settings rewrites its configuration file, and leaves these beside it. */
+const backupSuffix = /(?<=\.conf)\.(?:bak|tmp)$/;
+
 /** Left by file managers in any folder that was opened; they hold nothing of the user's. */
 const metadata = /(?:^|\/)(?:\.DS_Store|Thumbs\.db)$/;
 
@@ -67,7 +70,8 @@ const beginningBytes = 16 * 1024;
 
 /** Whether a run can have written a file of this name, relative to its folder. */
 export function isResultName(name: string): boolean {
-  return [name, name.replace(nestedRun, '')].some((own) => fixedNames.test(own) || variableNames.test(own));
+  const original = name.replace(backupSuffix, '');
+  return [original, original.replace(nestedRun, '')].some((own) => fixedNames.test(own) || variableNames.test(own));
 }
 
 export function isMetadata(name: string): boolean {
@@ -76,17 +80,18 @@ export function isMetadata(name: string): boolean {
 
 /** Whether a file of a result folder is ours by its name and content, for folders without a list of their files. */
 export function looksLikeResult(folder: string, name: string): boolean {
+  if (backupSuffix.test(name)) return looksLikeResult(folder, name.replace(backupSuffix, ''));
   const file = path.join(folder, name);
   const own = isResultName(name.replace(nestedRun, '')) ? name.replace(nestedRun, '') : name;
   if (typicalNames.test(own)) return true;
   // A full disk leaves empty files.
-  if (fixedNames.test(own)) return beginnings[own]?.test(beginningOf(file)) !== false || lstatSync(file).size === 0;
+  if (fixedNames.test(own)) return beginnings[own]?.test(beginningOf(file)) !== false || isEmpty(file);
   const [stem, extension] = [file.replace(/\.\w+$/, ''), path.extname(file)];
   if (/^hosts\/[^/]+\.(?:md|html)$/.test(own)) return page.test(beginningOf(`${stem}.html`));
   if (own.includes('/') || !['.conf', '.log'].includes(extension)) return false;
   // A server's configuration and log: the lab gives every server a temporary home.
 
-  return temporaryHome.test(beginningOf(`${stem}.conf`)) || lstatSync(file).size === 0;
+  return temporaryHome.test(beginningOf(`${stem}.conf`)) || isEmpty(file);
 }
 
 /** Whether a folder without a marker was written by a version of Switchlab that wrote none. */
@@ -116,6 +121,10 @@ export function isCampaignFolder(folder: string): boolean {
 
 function isLeftByEarlyExit(name: string): boolean {
   return /^(?:lock|(?:links|toxiproxy)\.log)$/.test(name) || nestedRun.test(`${name}/`);
+}
+
+function isEmpty(file: string): boolean {
+  return lstatSync(file, { throwIfNoEntry: false })?.size === 0;
 }
 
 function subfoldersOf(folder: string): string[] {
