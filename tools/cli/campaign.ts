@@ -15,6 +15,9 @@ import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
 import { durationOf, positiveInteger } from './arguments.ts';
 import { ownProgram, tellError } from './program.ts';
+import { holdCampaign } from '../lab/machine/held-folder.ts';
+import { runFolderOf } from '../conformance/finish.ts';
+import { outputArguments } from '../lab/run/user-folder.ts';
 
 interface Options {
   readonly target: string;
@@ -57,6 +60,7 @@ async function campaign(options: Options): Promise<number> {
   // Their time-outs are those of production, and so is what they cost.
   const profile = options.profile ?? (conf === undefined ? null : 'documented');
   const name = options.name ?? campaignName(new Date());
+  await using _held = await holdCampaign(runFolderOf(name));
   await using _scratch = await watchedScratch();
   const screen = screenOf(process.stdout);
   const stage = { target, profile, parallel, seed, screen };
@@ -89,9 +93,8 @@ async function settleOrigin(typed: string, target: string): Promise<string> {
 /** The options as they are typed. */
 function commandLine(options: Options): string {
   const asked = { ...options, for: `${options.for}s` };
-  return Object.entries(asked)
-    .map(([name, value]) => `--${name} ${quoted(String(value))}`)
-    .join(' ');
+  const words = Object.entries(asked).flatMap(([name, value]) => [`--${name}`, String(value)]);
+  return [...words, ...outputArguments()].map(quoted).join(' ');
 }
 
 program.action(async (options: Options) => {

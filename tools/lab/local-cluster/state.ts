@@ -1,11 +1,12 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../run/errors.ts';
 import { ownCommand } from '../run/own-command.ts';
 import type { Role } from '../settings/role.ts';
 import type { Signals } from '../machine/processes.ts';
+import { removeOwned } from '../machine/ownership.ts';
+import { stateRoot } from '../run/own-folders.ts';
 
 /** Something that a process of a standing cluster serves. */
 export interface StandingServer {
@@ -53,6 +54,8 @@ export interface StandingCluster {
   readonly stopMs: number;
   /** Those that were started so far. */
   readonly processes: readonly StandingProcess[];
+  /** Present until `up` has finished: the names of all processes that it is to start, as far as it knows them. */
+  readonly starting?: readonly string[];
 }
 
 /** Null: the one without a name. */
@@ -60,17 +63,12 @@ export type ClusterName = string | null;
 
 const nameForm = /^[A-Za-z0-9][\w.-]{0,63}$/;
 
-function stateFolder(): string {
-  const base = process.env.XDG_STATE_HOME || path.join(homedir(), '.local', 'state');
-  return path.join(base, 'rocketmq-switchlab');
-}
-
 /** The folder of a standing cluster of this user, with its state, its logs and the homes of its processes. */
 export function standingFolder(name: ClusterName = null): string {
-  if (name === null) return path.join(stateFolder(), 'cluster');
+  if (name === null) return path.join(stateRoot(), 'cluster');
   if (!nameForm.test(name))
     throw new SetupError(`"${name}" cannot name a cluster: use up to 64 letters, digits, dots, _ and -.`);
-  return path.join(stateFolder(), 'clusters', name);
+  return path.join(stateRoot(), 'clusters', name);
 }
 
 const stateFile = (name: ClusterName) => path.join(standingFolder(name), 'cluster.json');
@@ -82,27 +80,8 @@ export function nameOption(name: ClusterName): string {
 
 /** Of all that stand, without a name first. */
 export function standingNames(): ClusterName[] {
-  const named = existsSync(path.join(stateFolder(), 'clusters'))
-    ? readdirSync(path.join(stateFolder(), 'clusters'))
-    : [];
+  const named = existsSync(path.join(stateRoot(), 'clusters')) ? readdirSync(path.join(stateRoot(), 'clusters')) : [];
   return [...(existsSync(standingFolder(null)) ? [null] : []), ...named.sort()];
-}
-
-/** Makes the folder, which whoever has it holds alone. Throws `SetupError` while a cluster of that name stands. */
-export function claimStandingFolder(name: ClusterName): string {
-  const folder = standingFolder(name);
-  mkdirSync(path.dirname(folder), { recursive: true });
-  try {
-    // With access control it has secrets.
-    mkdirSync(folder, { mode: 0o700 });
-  } catch (thrown) {
-    if ((thrown as NodeJS.ErrnoException).code !== 'EEXIST') throw thrown;
-    const [status, down] = ['status', 'down'].map((verb) => ownCommand('cluster', `${verb}${nameOption(name)}`));
-    const which = name === null ? 'A cluster' : `A cluster named ${name}`;
-    const beside = name === null ? ' `--name <name>` starts another one beside it.' : '';
-    throw new SetupError(`${which} is up already: \`${status}\` shows it, \`${down}\` ends it.${beside}`);
-  }
-  return folder;
 }
 
 /** Null when no cluster of that name stands. Throws `SetupError` when its file cannot be read. */
@@ -111,7 +90,15 @@ export function readStanding(name: ClusterName = null): StandingCluster | null {
   const file = stateFile(name);
   // Whoever claimed the folder may have been killed before it started anything.
   if (!existsSync(file))
-    return { topology: [], target: '', profile: '', since: new Date(0).toISOString(), stopMs: 0, processes: [] };
+    return {
+      topology: [],
+      target: '',
+      profile: '',
+      since: new Date(0).toISOString(),
+      stopMs: 0,
+      processes: [],
+      starting: [],
+    };
   try {
     const cluster = JSON.parse(readFileSync(file, 'utf8')) as Partial<StandingCluster> | null;
     if (!Array.isArray(cluster?.processes)) throw new Error('it lists no processes');
@@ -130,5 +117,5 @@ export function writeStanding(name: ClusterName, cluster: StandingCluster): void
 }
 
 export function removeStandingFolder(name: ClusterName): void {
-  rmSync(standingFolder(name), { recursive: true, force: true });
+  removeOwned(standingFolder(name), 'private');
 }

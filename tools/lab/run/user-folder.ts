@@ -11,6 +11,12 @@ export function fromUser(typed: string): string {
   return path.resolve(userFolder(), typed);
 }
 
+/** A path for a message: relative when it lies below where the user stands, otherwise absolute. */
+export function shownPath(place: string): string {
+  const relative = path.relative(userFolder(), place);
+  return relative.split(path.sep)[0] === '..' ? path.resolve(place) : relative || '.';
+}
+
 /**
  * The folder that has the runs: `--output` of any command, which its processes are told by the environment, or `test-results` in
  * the checkout, or in the folder where the user of the package stands.
@@ -18,6 +24,12 @@ export function fromUser(typed: string): string {
 export function resultsFolder(): string {
   const { SWITCHLAB_OUTPUT: asked } = process.env;
   return asked ? fromUser(asked) : path.join(isPackage ? process.cwd() : projectRoot, 'test-results');
+}
+
+/** `--output` as it was given, for a printed command that continues this one: the dispatcher takes it out of the arguments. */
+export function outputArguments(): string[] {
+  const { SWITCHLAB_OUTPUT: asked } = process.env;
+  return asked ? ['--output', asked] : [];
 }
 
 /** A folder of our sample configurations, as the user can type it. */
