@@ -22,6 +22,8 @@ export interface MessageInit {
   readonly bornTimestamp?: number;
   /** Further properties; names of RocketMQ's own are the caller's risk. */
   readonly properties?: Readonly<Record<string, string>>;
+  /** The template from which a broker creates the topic if it lacks it. Default: TBW102. Ignored in a batch. */
+  readonly defaultTopic?: string;
 }
 
 export interface SendContext {
@@ -66,7 +68,7 @@ export function sendBatchRequest(
 
 function headerOf(
   queue: MessageQueue,
-  message: Pick<MessageInit, 'flag' | 'bornTimestamp'>,
+  message: Pick<MessageInit, 'flag' | 'bornTimestamp' | 'defaultTopic'>,
   properties: string,
   batch: boolean,
   context: SendContext,
@@ -74,7 +76,7 @@ function headerOf(
   return {
     producerGroup: context.producerGroup,
     topic: queue.topic,
-    defaultTopic: 'TBW102',
+    defaultTopic: message.defaultTopic ?? 'TBW102',
     defaultTopicQueueNums: 4,
     queueId: queue.queueId,
     sysFlag: 0,

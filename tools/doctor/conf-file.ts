@@ -42,6 +42,8 @@ export interface ConfFacts {
   readonly begins?: number;
   /** A script adds settings that nobody knows: that one is missing says nothing. */
   readonly isPartial?: boolean;
+  /** Values of a running server that are not in `pairs`: its file may set them, or they may be defaults. */
+  readonly possibleDefaults?: ReadonlyMap<string, string>;
   /** The container that runs it, where a file tells of one. */
   readonly workload?: Workload | null;
   /** The command that runs it, where a script has one. */

@@ -20,10 +20,11 @@ export function coverageText(clusters: readonly Deployment[]): string {
   const files = clusters.flatMap((cluster) => cluster.files);
   const containers = clusters.flatMap((cluster) => cluster.workloads);
   // A running cluster says of every other part whether it is there.
-  const lacks = clusters.some(({ running }) => running !== null)
+  const isLive = clusters.some(({ running }) => running !== null);
+  const lacks = isLive
     ? ['Not checked: stores, accounts and certificates.']
     : missing(files, containers);
-  return [...apart(clusters), assumed(files, containers), ...lacks].map(oneLine).join('\n');
+  return [...apart(clusters), assumed(files, containers, isLive), ...lacks].map(oneLine).join('\n');
 }
 
 /** Where each of several clusters is. */
@@ -41,7 +42,7 @@ function apart(clusters: readonly Deployment[]): string[] {
   return [`Clusters: ${shown.join(', ')}${more}.`];
 }
 
-function assumed(files: readonly ConfFile[], containers: readonly Workload[]): string {
+function assumed(files: readonly ConfFile[], containers: readonly Workload[], isLive: boolean): string {
   if (files.length === 0)
     return `Checked: what is said of ${containers.length} containers, whose settings are not known.`;
   const byVersion = Map.groupBy(files, ({ version }) => version);
@@ -56,7 +57,8 @@ function assumed(files: readonly ConfFile[], containers: readonly Workload[]): s
   const untold = files.filter(({ facts }) => !facts.versionGiven);
   const [image] = untold.flatMap(({ facts: { workload } }) => workload?.docker?.image ?? workload?.pods?.image ?? []);
   const why = image ? `: the image ${image} names none` : '';
-  return `Checked: ${parts.join('; ')}${untold.length > 0 ? ` (the default${why}; --version names yours)` : ''}.`;
+  const note = isLive ? `assumed for ${untold.length} of them` : `the default${why}; --version names yours`;
+  return `Checked: ${parts.join('; ')}${untold.length > 0 ? ` (${note})` : ''}.`;
 }
 
 function missing(files: readonly ConfFile[], containers: readonly Workload[]): string[] {

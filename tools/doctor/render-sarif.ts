@@ -1,15 +1,17 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Log, ReportingDescriptor, Result } from 'sarif';
+import type { Location, Log, ReportingDescriptor, Result } from 'sarif';
 import { type Finding, placesOf, remedyOf } from './diagnose.ts';
 import { isServer } from './place-text.ts';
+import type { LeftOut } from './read-deployment.ts';
 import { basisOf, proofText, type References } from './references.ts';
 import { rules } from './rules/index.ts';
+import type { Place } from './sources/workload.ts';
 
 const schema = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
 /** Findings as a SARIF 2.1.0 log: each case of a rule is a rule of its own there, `D4/commas`. */
-export function renderSarif(findings: readonly Finding[], references: References): string {
+export function renderSarif(findings: readonly Finding[], references: References, leftOut: readonly LeftOut[] = []): string {
   const descriptors = rules.flatMap((rule) =>
     Object.entries(rule.cases).map(([name, about]): ReportingDescriptor => {
       const basis = basisOf(about, references);
@@ -33,6 +35,16 @@ export function renderSarif(findings: readonly Finding[], references: References
     runs: [
       {
         tool: { driver: { name: 'switchlab doctor', rules: descriptors } },
+        invocations: [
+          {
+            executionSuccessful: true,
+            toolExecutionNotifications: leftOut.map((one) => ({
+              level: 'warning',
+              message: { text: `Not checked: ${one.path} (${one.why})` },
+              locations: [locationOf(one)],
+            })),
+          },
+        ],
         results: findings.map((finding): Result => {
           const ruleId = `${finding.rule.id}/${finding.caseName}`;
           return {
@@ -40,12 +52,7 @@ export function renderSarif(findings: readonly Finding[], references: References
             ruleIndex: places.get(ruleId)!,
             level: finding.severity,
             message: { text: `${finding.text}. ${finding.about.consequence} ${remedyOf(finding)}` },
-            locations: placesOf(finding).map(({ path: file, line }) => ({
-              physicalLocation: {
-                artifactLocation: { uri: uriOf(file) },
-                ...(isServer(file) ? {} : { region: { startLine: line } }),
-              },
-            })),
+            locations: placesOf(finding).map(locationOf),
           };
         }),
       },
@@ -54,8 +61,17 @@ export function renderSarif(findings: readonly Finding[], references: References
   return JSON.stringify(log, null, 1);
 }
 
+/** GitHub's code scanning requires a physical location without a scheme other than `file`, so a server gets a relative path. */
+function locationOf({ path: file, line }: Place): Location {
+  if (!isServer(file))
+    return { physicalLocation: { artifactLocation: { uri: uriOf(file) }, region: { startLine: line } } };
+  return {
+    physicalLocation: { artifactLocation: { uri: `servers/${encodeURIComponent(file)}` } },
+    logicalLocations: [{ name: file, kind: 'resource' }],
+  };
+}
+
 function uriOf(file: string): string {
-  if (isServer(file)) return `tcp://${file}`;
   return path.isAbsolute(file) ? pathToFileURL(file).href : file.split(path.sep).map(encodeURIComponent).join('/');
 }
 

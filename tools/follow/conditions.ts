@@ -42,19 +42,27 @@ const looks: Partial<Record<Condition, (question: Question) => readonly string[]
   online: ({ now, groups }) =>
     groups.flatMap((name) => {
       const group = now.groups.get(name);
-      return group === undefined ? [`no NameServer lists ${name}`] : unlisted(name, group, now);
+      return group === undefined || group.listings.length === 0 ? [`no NameServer lists ${name}`] : unlisted(name, group, now);
     }),
   'not online': ({ now, groups }) =>
-    groups
-      .filter((name) => now.groups.get(name)?.listings.some(({ brokers }) => brokers.length > 0))
-      .map((name) => `a NameServer still lists ${name}`),
+    groups.flatMap((name) => {
+      const listings = now.groups.get(name)?.listings;
+      if (listings?.length === 0) return [`no NameServer reports whether ${name} is listed`];
+      return listings?.some(({ brokers }) => brokers.length > 0) ? [`a NameServer still lists ${name}`] : [];
+    }),
   'writes forbidden': ({ now, servers }) =>
-    servers.filter((name) => now.servers.get(name)?.takesWrites !== false).map((name) => `${name} takes writes`),
+    servers.flatMap((name) => {
+      const takesWrites = now.servers.get(name)?.takesWrites ?? null;
+      if (takesWrites === null) return [`${name} has not reported its brokerPermission`];
+      return takesWrites ? [`${name} takes writes`] : [];
+    }),
   aligned: ({ now, last, servers }) => {
     const ends = new Set(
       [last, now].flatMap((sight) => servers.map((name) => sight.servers.get(name)?.logEnd ?? null)),
     );
     if (ends.has(null)) return null;
+    const stale = servers.filter((name) => now.servers.get(name)?.isLogEndStale);
+    if (stale.length > 0) return stale.map((name) => `${name} has not reported where its commit log ends`);
     return ends.size === 1 ? [] : [`the commit logs of ${servers.join(' and ')} do not end at the same offset`];
   },
   acknowledged: ({ now, typed, groups, isEarly }) => {
@@ -69,9 +77,11 @@ const looks: Partial<Record<Condition, (question: Question) => readonly string[]
     if (ends.includes(null)) return null;
     return groups.flatMap((name, i) => {
       const slaves = now.groups.get(name)?.replicas.filter((one) => answers(now, one)) ?? [];
-      return slaves
-        .filter((one) => (now.servers.get(one)?.logEnd ?? 0) < ends[i]!)
-        .map((one) => `${one} lacks messages of its master`);
+      return slaves.flatMap((one) => {
+        const { logEnd } = now.servers.get(one)!;
+        if (logEnd === null) return [`${one} has not reported where its commit log ends`];
+        return logEnd < ends[i]! ? [`${one} lacks messages of its master`] : [];
+      });
     });
   },
   elected: ({ now, servers, groups }) =>

@@ -126,3 +126,26 @@ test('the way back begins with the last step that is done', () => {
   assert.equal(others.length, 2);
   assert.equal(wayBack(runbook, { done: 0 }).length, 1);
 });
+
+test('the upgrade of a controller that reports no release is left to the operator, and is never inferred', () => {
+  const [first, second] = runbook.steps
+    .filter(({ verb }) => verb === 'start')
+    .flatMap(({ servers }) => runbook.servers.filter(({ name, role }) => role === 'controller' && servers.includes(name)))
+    .map(({ name }) => name);
+  const beginUpTo = (number: number) => {
+    const begun = begin(runbook);
+    begun.cluster.withoutRelease.add(first!).add(second!);
+    begun.typeUpTo(number);
+    return begun;
+  };
+  const started = beginUpTo(numberOf(runbook, 'stop', first!));
+  started.cluster.start(first!);
+  const lines = [...started.look(), ...started.look()].join('\n');
+  assert.match(lines, new RegExp(`See for yourself that ${first} runs 5\\.3\\.3: it does not report its release`));
+
+  const done = numberOf(runbook, 'stop', first!) - 1;
+  const skipping = beginUpTo(done);
+  skipping.cluster.stop(second!);
+  skipping.look();
+  assert.equal(skipping.course.progress.done, done);
+});

@@ -3,7 +3,7 @@ import type { StepsFile } from '../rehearse/steps-file.ts';
 import { isSeen, lackingFor, type Question } from './conditions.ts';
 import { event, type Line } from './line.ts';
 import { early, ended, skipped, type Standing } from './out-of-turn.ts';
-import { isCommand, permissions, placeOfCluster, type Step } from './places.ts';
+import { expectedAfter, hidesRelease, isCommand, permissions, placeOfCluster, type Step } from './places.ts';
 import type { Progress } from './progress.ts';
 import { answers, type Sight } from './sight.ts';
 
@@ -180,7 +180,8 @@ export class Course {
     const own = steps.map(({ number }) => ({ number, typedMs, heldMs: now.atMs }));
     this.#progress = { ...this.#progress, done: done + steps.length, times: [...times, ...own] };
     const waits = steps.flatMap(({ condition }) => condition ?? []);
-    const look = this.#unseen(step, [...waits, ...step.after], now).map((one) => ` See for yourself that ${one}.`);
+    const unseen = [...this.#unseen(step, [...waits, ...step.after], now), ...this.#unseenReleases(step, now)];
+    const look = unseen.map((one) => ` See for yourself that ${one}.`);
     [this.#begun, this.#typed, this.#isReady] = [null, null, false];
     if (!isShown(step)) return [...this.#next(turn, now), { kind: 'next', text: 'Nobody can see that from here.' }];
     const then = step.ms === null ? '' : `; ${seconds(step.ms)} in the rehearsal`;
@@ -192,6 +193,14 @@ export class Course {
   #unseen(step: Step, conditions: readonly Condition[], now: Sight): string[] {
     const question = this.#question(step, this.#last ?? now, now);
     return conditions.filter((one) => lackingFor(one, question) === null).map((one) => conditionMeanings[one]);
+  }
+
+  #unseenReleases({ verb, number, servers }: Step, now: Sight): string[] {
+    if (verb !== 'start') return [];
+    const expected = expectedAfter(this.#runbook, number);
+    return servers
+      .filter((name) => hidesRelease(now, name) && expected.get(name)!.release !== null)
+      .map((name) => `${name} runs ${expected.get(name)!.release}: it does not report its release`);
   }
 
   #question({ servers, groups }: Step, last: Sight, now: Sight): Question {

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { oneLine } from '../doctor/shown.ts';
 import { SetupError } from '../lab/run/errors.ts';
 import type { Asker } from '../live/asker.ts';
 import { lookAt } from '../live/look.ts';
@@ -56,6 +57,8 @@ export async function follow(options: FollowOptions): Promise<Progress> {
     });
     const now: Sight = await sightOf(running, names, last);
     if (before === null) assertSame(runbook, running, now);
+    const reported = before === null ? [] : refusalsIn(before);
+    for (const text of refusalsIn(running)) if (!reported.includes(text)) say(now.atMs, { kind: 'waits', text });
     [before, last] = [running, now];
     const { progress } = course;
     for (const line of course.see(now)) say(now.atMs, line);
@@ -63,6 +66,12 @@ export async function follow(options: FollowOptions): Promise<Progress> {
     if (!course.isOver) await delay(everyMs, undefined, { signal }).catch(() => undefined);
   }
   return course.progress;
+}
+
+function refusalsIn({ namesrvs, controllers, brokers }: RunningCluster): string[] {
+  return [...namesrvs, ...controllers, ...brokers].flatMap(({ address, refusals }) =>
+    refusals.map((refusal) => oneLine(`Not checked: ${address} (${refusal})`)),
+  );
 }
 
 /** A runbook for another cluster, or for other releases, would lead astray. */

@@ -60,7 +60,7 @@ export function placeOfCluster(runbook: StepsFile, done: number, now: Sight): nu
     const isProven = restarted.every(({ servers }) =>
       servers.every((name) => {
         const [was, is] = [before.get(name)!, expected.get(name)!];
-        return was.release !== is.release || (!was.runs && is.runs);
+        return (was.release !== is.release && !hidesRelease(now, name)) || (!was.runs && is.runs);
       }),
     );
     return isProven && isAs(expected, now);
@@ -77,6 +77,11 @@ function isAs(expected: Expectation, now: Sight): boolean {
     if (answers(now, name) !== runs || !canBe(takesWrites, seen?.takesWrites ?? null)) return false;
     return !runs || canBe(release, seen!.release);
   });
+}
+
+/** The server answers without its release, as standalone controllers do. */
+export function hidesRelease(now: Sight, name: string): boolean {
+  return answers(now, name) && now.servers.get(name)!.release === null;
 }
 
 /** What nobody said is nothing else. */

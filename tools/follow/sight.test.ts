@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { RunningBroker, RunningCluster } from '../live/running.ts';
-import { lackingFor } from './conditions.ts';
-import { sightOf } from './sight.ts';
+import type { HaStatus, RunningBroker, RunningCluster } from '../live/running.ts';
+import { lackingFor, type Question } from './conditions.ts';
+import { type Sight, sightOf } from './sight.ts';
 
 const names = new Map([
   ['127.0.0.1:10911', 'broker-a-0'],
@@ -63,4 +63,40 @@ test('a restart is seen though the broker was too busy to say its start when its
   const [servers, groups] = [['broker-a-0'], ['broker-a']];
   const question = { servers, groups, peers: [], isEarly: false, begun, typed: begun, last: begun, now };
   assert.deepEqual(lackingFor('stopped', question), []);
+});
+
+/** The question about both brokers, with the same poll at every earlier point. */
+function questionWith(last: Sight, now: Sight): Question {
+  const about = { servers: [...names.values()], groups: ['broker-a'], peers: [], isEarly: false };
+  return { ...about, begun: last, typed: last, last, now };
+}
+
+test('logs are not aligned on the strength of offsets from an earlier poll', async () => {
+  const first = await sightOf(cluster(2000, 2000), names, null);
+  const busy = await sightOf(cluster(null, 2000), names, first);
+  assert.deepEqual(lackingFor('aligned', questionWith(first, busy)), [
+    'broker-a-0 has not reported where its commit log ends',
+  ]);
+});
+
+test('a slave that has not reported its offset is not said to lack messages', async () => {
+  const now = await sightOf(cluster(2000, null), names, null);
+  assert.match(lackingFor('caught up', questionWith(now, now))!.join(), /has not reported/);
+});
+
+test('a group is neither online nor offline while no NameServer reports on it', async () => {
+  const running = cluster(2000, 2000);
+  const now = await sightOf({ ...running, namesrvs: [{ ...running.namesrvs[0]!, groups: null }] }, names, null);
+  assert.equal(lackingFor('online', questionWith(now, now))!.length, 1);
+  assert.equal(lackingFor('not online', questionWith(now, now))!.length, 1);
+});
+
+test('without runtime information the end of a log comes from the replication status', async () => {
+  const running = cluster(null, null);
+  const brokers = running.brokers.map((one, i) => {
+    const ha = { master: i === 0, masterCommitLogMaxOffset: 2000, haClientRuntimeInfo: { maxOffset: 1000 } };
+    return Object.assign({}, one, { ha: ha as HaStatus });
+  });
+  const { servers } = await sightOf({ ...running, brokers }, names, null);
+  assert.deepEqual([servers.get('broker-a-0')!.logEnd, servers.get('broker-a-1')!.logEnd], [2000, 1000]);
 });

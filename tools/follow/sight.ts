@@ -18,6 +18,8 @@ export interface SeenServer {
   readonly bootMs: number | null;
   /** Where the commit log of a broker ends, or did when it last answered; null: it does not say. */
   readonly logEnd: number | null;
+  /** The broker answers, but did not report `logEnd` in this poll: it may have moved. */
+  readonly isLogEndStale?: boolean;
   /** Whether the `brokerPermission` of a broker lets producers write, or did; null: it does not say. */
   readonly takesWrites: boolean | null;
 }
@@ -71,16 +73,19 @@ function sightWith(running: RunningCluster, nameOf: (address: string) => string,
   const servers = new Map<string, SeenServer>();
   for (const { address, silence, release } of [...namesrvs, ...controllers])
     servers.set(nameOf(address), { silence, release, bootMs: null, logEnd: null, takesWrites: null });
-  for (const { address, silence, release, runtime, settings } of brokers) {
+  for (const { address, silence, release, runtime, ha, settings } of brokers) {
     const name = nameOf(address);
     const kept = last?.servers.get(name);
     const figure = (key: string) => (runtime?.[key] === undefined ? null : Number(runtime[key]));
     const permission = settings?.get('brokerPermission');
+    const replicated = ha?.master ? ha.masterCommitLogMaxOffset : ha?.haClientRuntimeInfo.maxOffset;
+    const logEnd = figure('commitLogMaxOffset') ?? replicated ?? null;
     servers.set(name, {
       silence,
       release,
       bootMs: figure('bootTimestamp') ?? kept?.bootMs ?? null,
-      logEnd: figure('commitLogMaxOffset') ?? kept?.logEnd ?? null,
+      logEnd: logEnd ?? kept?.logEnd ?? null,
+      isLogEndStale: silence === null && logEnd === null,
       takesWrites: permission === undefined ? (kept?.takesWrites ?? null) : (Number(permission) & writable) !== 0,
     });
   }

@@ -18,6 +18,8 @@ export class SimulatedCluster {
   readonly behind = new Set<string>();
   /** Servers that run and do not answer in time. */
   readonly late = new Set<string>();
+  /** Servers that report no release, as Apache's standalone controllers. */
+  readonly withoutRelease = new Set<string>();
   readonly #runbook: StepsFile;
   readonly #processes: Map<string, Process>;
   readonly #masters = new Map<string, string>();
@@ -78,13 +80,15 @@ export class SimulatedCluster {
       const kept = { bootMs, takesWrites, logEnd };
       if (runs && this.late.has(name))
         return [name, { silence: 'takes connections and does not answer', release: null, ...kept }];
-      if (runs) return [name, { silence: null, release, ...kept }];
+      if (runs) return [name, { silence: null, release: this.withoutRelease.has(name) ? null : release, ...kept }];
       return [name, { silence: 'does not run: nobody listens there', release: null, ...kept }];
     });
     const groups = Array.from(this.#masters, ([group, name]): [string, SeenGroup] => {
       const running = this.#replicas(group).filter((one) => this.#runs(one));
       const master = running.includes(name) ? name : null;
-      const listings = this.#running('namesrv').map((namesrv) => ({ namesrv, master, brokers: running }));
+      // A runbook that leaves the NameServers alone does not have them.
+      const hasNamesrvs = this.#runbook.servers.some(({ role }) => role === 'namesrv');
+      const listings = (hasNamesrvs ? this.#running('namesrv') : ['namesrv']).map((namesrv) => ({ namesrv, master, brokers: running }));
       const record = this.#fixed.has(group) ? null : { master, inSync: this.#inSync(group) };
       return [group, { replicas: this.#replicas(group), master, record, listings }];
     });

@@ -1,12 +1,16 @@
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import type { TestContext } from 'node:test';
 import { silentLog } from '../../reference-impl/base/log.ts';
 import { RequestCode } from '../../reference-impl/remoting/codes.ts';
 import { createRemotingServer } from '../../reference-impl/remoting/server.ts';
-import type { ResponseInit } from '../../reference-impl/remoting/types.ts';
+import type { ExtFields, ResponseInit } from '../../reference-impl/remoting/types.ts';
 import { Asker, type AskerOptions } from './asker.ts';
 
-/** What a made-up server answers to each request; null: nothing ever. Any other request is refused. */
-export type Answers = Map<number, ResponseInit | null>;
+/**
+ * What a made-up server answers to each request. Any other request is refused. `null`: nothing ever; `close`: it closes the connection.
+ */
+export type Answers = Map<number, ResponseInit | 'close' | null>;
 
 /** An answer with this text, or with an object as JSON. */
 export function told(body: string | object): ResponseInit {
@@ -18,21 +22,40 @@ export interface Answering {
   readonly answers: Answers;
   /** The requests that reached it, in their order. */
   readonly reached: number[];
+  /** The header fields of the latest request with each code. */
+  readonly fields: Map<number, ExtFields | null>;
 }
 
 /** A server on a free port that answers as a test tells it. */
 export async function answering(t: TestContext, answers: Answers = new Map()): Promise<Answering> {
   const reached: number[] = [];
+  const fields = new Map<number, ExtFields | null>();
   const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
   for (const code of Object.values(RequestCode))
-    server.handle(code, () => {
+    server.handle(code, ({ extFields }, connection) => {
       reached.push(code);
+      fields.set(code, extFields);
       const answer = answers.get(code);
+      if (answer === 'close') return void connection.close();
       return answer === null ? undefined : (answer ?? { code: 1 });
     });
   await server.start();
   t.after(() => server.stop());
-  return { address: `127.0.0.1:${server.port}`, answers, reached };
+  return { address: `127.0.0.1:${server.port}`, answers, reached, fields };
+}
+
+/** The address of a relay to `address` that replaces each answer containing `marker` with the start of a frame of 18 MB. */
+export async function oversizing(t: TestContext, address: string, marker: string): Promise<string> {
+  const relay = createServer((client) => {
+    const server = connect(Number(address.split(':')[1]), '127.0.0.1');
+    client.pipe(server);
+    server.on('data', (chunk) => client.write(chunk.includes(marker) ? Buffer.from([1, 27, 162, 126]) : chunk));
+    for (const socket of [client, server]) socket.on('error', () => undefined);
+    client.on('close', () => server.destroy());
+  });
+  await once(relay.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => void relay.close());
+  return `127.0.0.1:${(relay.address() as AddressInfo).port}`;
 }
 
 export function askerFor(t: TestContext, options: Partial<AskerOptions> = {}): Asker {

@@ -33,6 +33,7 @@ export class Asker implements AsyncDisposable {
   readonly #turns = new Map<string, Promise<unknown>>();
   /** `MQVersion` in the answers of each server. */
   readonly #versions = new Map<string, number>();
+  readonly #connectionIds = new Map<string, number>();
   readonly #gapMs: number;
   #nextMs = 0;
 
@@ -50,7 +51,10 @@ export class Asker implements AsyncDisposable {
         assert(isHarmless(request.code), `request ${request.code} is not among those that only read`);
         assert(this.#admitted.has(address), `neither the user nor the cluster named ${address}`);
         return await this.#inTurn(address, async () => {
-          const answer = await this.#client.invoke(address, request, Math.min(timeoutMs, answerMs));
+          const limitMs = Math.min(timeoutMs, answerMs);
+          const { id } = await this.#client.connect(address, limitMs);
+          const answer = await this.#client.invoke(address, request, limitMs);
+          this.#connectionIds.set(address, id);
           this.#versions.set(address, answer.version);
           return answer;
         });
@@ -66,6 +70,11 @@ export class Asker implements AsyncDisposable {
   /** Undefined before the first answer. */
   versionOf(address: string): number | undefined {
     return this.#versions.get(address);
+  }
+
+  /** The connection of the last answer. As long as it is the same, the server has not restarted. */
+  connectionIdOf(address: string): number | undefined {
+    return this.#connectionIds.get(address);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

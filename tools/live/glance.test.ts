@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import { addressBook } from '../../reference-impl/base/address.ts';
 import { RequestCode } from '../../reference-impl/remoting/codes.ts';
 import { answering, askerFor, brokerAnswers, clusterInfo, leaderAnswers } from './answering.fixture.ts';
@@ -58,4 +58,33 @@ test('a replica that came back with another address is there once, and the addre
   assert.deepEqual(await seenWith(...both), both);
   assert.deepEqual(await seenWith(master.address), [master.address]);
   assert.deepEqual(await seenWith(...both), both);
+});
+
+/** A watcher after its first poll of a NameServer with one master. */
+async function watching(t: TestContext) {
+  const broker = await answering(t, brokerAnswers({ enableControllerMode: 'false' }));
+  const listed = clusterInfo({ 'broker-a': [broker.address] });
+  const namesrv = await answering(t, new Map([[RequestCode.GET_BROKER_CLUSTER_INFO, listed]]));
+  const watcher = new Watcher(askerFor(t), silently);
+  await watcher.add([namesrv.address]);
+  await watcher.look();
+  return { broker, namesrv, watcher };
+}
+
+test('a group keeps its master while no NameServer lists any brokers because of an error', async (t) => {
+  const { broker, namesrv, watcher } = await watching(t);
+  namesrv.answers.clear();
+  const { groups, unchecked } = await watcher.look();
+  assert.equal(groups[0]!.master, broker.address);
+  assert.equal(unchecked[0]!.subject, namesrv.address);
+});
+
+test('the settings of a broker are read again after it did not answer', async (t) => {
+  const { broker, watcher } = await watching(t);
+  const controller = await answering(t, leaderAnswers({ 'broker-a': [broker.address, 3] }));
+  broker.answers.set(RequestCode.GET_BROKER_HA_STATUS, 'close');
+  await watcher.look();
+  for (const [code, answer] of brokerAnswers({ enableControllerMode: 'true', controllerAddr: controller.address }))
+    broker.answers.set(code, answer);
+  assert.equal((await watcher.look()).groups[0]!.epoch, 3);
 });

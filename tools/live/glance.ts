@@ -1,17 +1,15 @@
-import { createBrokerCalls, type HaStatus } from '../../reference-impl/client/broker-calls.ts';
-import { call, jsonBody } from '../../reference-impl/client/call.ts';
 import { createConfigCalls } from '../../reference-impl/client/config-calls.ts';
 import { createControllerCalls } from '../../reference-impl/client/controller-calls.ts';
 import { createNamesrvCalls } from '../../reference-impl/client/namesrv-calls.ts';
-import { refusalCode } from '../../reference-impl/client/refused.ts';
-import { viewBrokerStatsData } from '../../reference-impl/remoting/commands/view-broker-stats-data.ts';
 import { withoutAliases } from './aliases.ts';
 import type { Asker } from './asker.ts';
+import { replicationStatus, sendRate } from './broker-state.ts';
 import { listOf, peersOf } from './look.ts';
-import { Questions } from './questions.ts';
 import { recordsOf } from './records.ts';
 import type { ControllerMetadata, ReplicasInfo } from './running.ts';
-import { Addresses } from './same-server.ts';
+import { Addresses, invalidAddressesIn } from './same-server.ts';
+import { refusalText, silenceOf } from './silence.ts';
+import { type Unchecked, uncheckedKey } from './unchecked.ts';
 
 /** Whether a server answers now. */
 export interface ServerNow {
@@ -32,6 +30,8 @@ export interface GroupNow {
   readonly epoch: number | null;
   /** Addresses in the SyncStateSet; null: no controller tells. */
   readonly inSync: readonly string[] | null;
+  /** `inSync` is null although controllers manage the group, or may do so. */
+  readonly isSyncUnknown: boolean;
   /** Also those that were there before and are silent now. */
   readonly brokers: readonly BrokerNow[];
   /** Messages that the master took, by its last minute; null: it does not say. */
@@ -46,6 +46,8 @@ export interface Glance {
   /** Each cluster can have controllers of its own. */
   readonly leaders: readonly string[];
   readonly namesrvs: readonly ServerNow[];
+  /** What servers that do answer have refused, or answered unusably. */
+  readonly unchecked: readonly Unchecked[];
 }
 
 interface Listed {
@@ -57,9 +59,20 @@ interface Listed {
 interface Member extends Listed {
   /** It says how far it is: from 5.0.0 on, outside of DLedger mode. Null: it has not told its settings yet. */
   hasHa: boolean | null;
-  /** Why it has not. */
+  /** Why it has not, if it does not answer at all. */
   silence?: string | null;
+  /** `enableControllerMode`; undefined until it has reported its settings. */
+  isElected?: boolean;
 }
+
+/** The result of one request. `told` is null unless both `silence` and `refusal` are. */
+interface Reply<T> extends ServerNow {
+  readonly told: T | null;
+  readonly refusal: string | null;
+}
+
+/** `what` of a NameServer that answers without a list of brokers. */
+export const brokerList = 'its brokers';
 
 /** The counters of a broker move every 10 s. */
 const countEveryMs = 5000;
@@ -74,7 +87,10 @@ export class Watcher {
   readonly #namedNamesrvs = new Set<string>();
   readonly #controllers: string[] = [];
   #members: Member[] = [];
-  readonly #sends = new Map<string, { readonly atMs: number; readonly perSecond: number | null }>();
+  readonly #sends = new Map<string, { readonly atMs: number; readonly reply: Reply<number> }>();
+  #masters: ReadonlyMap<string, string> = new Map();
+  /** Of the poll in progress. */
+  #unchecked: Unchecked[] = [];
 
   /** @param say told whom it is about to ask */
   constructor(asker: Asker, say: (line: string) => void) {
@@ -92,13 +108,19 @@ export class Watcher {
   async look(): Promise<Glance> {
     const atMs = Date.now();
     const { remoting } = this.#asker;
-    const asked = await this.#each(this.#namesrvs, (address) => createNamesrvCalls(remoting, [address]).clusterInfo());
+    this.#unchecked = [];
+    const asked = await each(this.#namesrvs, (address) => createNamesrvCalls(remoting, [address]).clusterInfo());
     const namesrvs = withoutAliases(
       asked.map((one) => Object.assign(one, { groups: one.told?.brokerAddrTable ?? null })),
       this.#namedNamesrvs,
     );
     this.#namesrvs = namesrvs.map(({ address }) => address);
-    const masters = new Map<string, string>();
+    for (const namesrv of namesrvs) {
+      this.#noteRefusal(brokerList, namesrv);
+      this.#noteRefusal('some of its brokers', { ...namesrv, refusal: invalidAddressesIn(namesrv.groups) });
+    }
+    // That no NameServer answers is no evidence that a master is gone.
+    const masters = new Map(namesrvs.every(({ groups }) => groups === null) ? this.#masters : []);
     const listed = namesrvs.flatMap(({ groups }) => [...(groups ?? [])]);
     for (const [group, { brokerAddrs }] of listed) {
       const master = brokerAddrs.get(0);
@@ -110,12 +132,16 @@ export class Watcher {
       ),
     );
     const calls = createControllerCalls(remoting);
-    const controllers = await this.#each(this.#controllers, (address) => calls.controllerMetadata(address));
+    const controllers = await each(this.#controllers, (address) => calls.controllerMetadata(address));
+    for (const controller of controllers) this.#noteRefusal('its leader', controller);
     await this.#meetControllers(controllers.flatMap(({ told }) => (told === null ? [] : peersOf(asController(told)))));
     const leaders = controllers.filter(({ told }) => told?.isLeader).map(({ address }) => address);
     const names = [...new Set(this.#members.map(({ group }) => group))];
-    const records = (await recordsOf(this.#asker, leaders, names)) ?? new Map<string, ReplicasInfo>();
+    const recorded = await recordsOf(this.#asker, leaders, names);
+    const records = recorded.records ?? new Map<string, ReplicasInfo>();
+    this.#unchecked.push(...recorded.unchecked);
     for (const [group, { masterAddress }] of records) if (masterAddress) masters.set(group, masterAddress);
+    this.#masters = masters;
     await this.#meet(
       [...records].flatMap(([group, { inSyncReplicas, notInSyncReplicas }]) => {
         const { cluster } = this.#members.find((member) => member.group === group)!;
@@ -126,7 +152,8 @@ export class Watcher {
     const groups = await Promise.all(
       names.map((name) => this.#group(name, masters.get(name) ?? null, records.get(name))),
     );
-    return { atMs, groups, controllers: controllers.map(bare), leaders, namesrvs: namesrvs.map(bare) };
+    const unchecked = [...new Map(this.#unchecked.map((one) => [uncheckedKey(one), one])).values()];
+    return { atMs, groups, controllers: controllers.map(bare), leaders, namesrvs: namesrvs.map(bare), unchecked };
   }
 
   async #group(name: string, master: string | null, record: ReplicasInfo | undefined): Promise<GroupNow> {
@@ -141,42 +168,43 @@ export class Watcher {
       const behind = broker.address === master ? 0 : end === null || own === null ? null : Math.max(0, end - own);
       return Object.assign(bare(broker), { behind });
     });
+    if (record === undefined && members.some(({ isElected }) => isElected))
+      this.#unchecked.push({ subject: name, what: 'its SyncStateSet', reason: 'no leading controller reports it' });
     return {
       name,
       master,
       epoch: record?.masterEpoch ?? null,
       inSync: record?.inSyncReplicas.map(({ brokerAddress }) => brokerAddress) ?? null,
+      isSyncUnknown: record === undefined && !members.some(({ isElected }) => isElected === false),
       brokers,
       sendsPerSecond: first[0]?.silence === null ? await this.#sendsOf(members.find(isMaster)!) : null,
     };
   }
 
   /** Of one that has no replication to tell of, only whether it answers. */
-  async #state({ address, hasHa, cluster, silence = null }: Member) {
+  async #state(member: Member) {
+    const { address, hasHa, cluster, silence = null } = member;
     if (hasHa === null) return { address, silence, told: null };
-    const calls = createBrokerCalls(this.#asker.remoting);
-    const ask = hasHa ? () => calls.haStatus(address) : () => this.#count(address, cluster).then(() => null);
-    return await answerOf<HaStatus | null>(this.#asker, address, ask);
+    const { remoting } = this.#asker;
+    const reply = hasHa
+      ? await replyOf(address, () => replicationStatus(remoting, address))
+      : await replyOf(address, () => sendRate(remoting, address, cluster).then(() => null));
+    if (hasHa) this.#noteRefusal('its replication', reply);
+    // It may come back with another release or in another mode.
+    if (reply.silence !== null) member.hasHa = null;
+    return reply;
   }
 
   async #sendsOf({ address, cluster }: Member): Promise<number | null> {
-    const last = this.#sends.get(address);
-    if (last !== undefined && Date.now() - last.atMs < countEveryMs) return last.perSecond;
-    const { told } = await answerOf(this.#asker, address, () => this.#count(address, cluster));
-    this.#sends.set(address, { atMs: Date.now(), perSecond: told });
-    return told;
-  }
-
-  async #count(address: string, cluster: string): Promise<number> {
-    const key = { statsName: 'BROKER_PUT_NUMS', statsKey: cluster };
-    try {
-      const { body } = await call(this.#asker.remoting, address, viewBrokerStatsData, key);
-      return (jsonBody(body) as { statsMinute: { tps: number } }).statsMinute.tps;
-    } catch (thrown) {
-      // A broker without messages has no such counter.
-      if (refusalCode(thrown) !== null) return 0;
-      throw thrown;
+    let last = this.#sends.get(address);
+    if (last === undefined || Date.now() - last.atMs >= countEveryMs) {
+      const reply = await replyOf(address, () => sendRate(this.#asker.remoting, address, cluster));
+      last = { atMs: Date.now(), reply };
+      this.#sends.set(address, last);
     }
+    const { told, refusal, silence } = last.reply;
+    this.#noteRefusal('its send rate', { address, refusal: refusal ?? silence });
+    return told;
   }
 
   async #meet(listed: readonly Listed[]): Promise<void> {
@@ -203,17 +231,19 @@ export class Watcher {
     this.#members = this.#members.filter((member) => !gone.has(member));
   }
 
-  /** The settings of a broker name more servers. One that is silent is asked again at the next look. */
+  /** The settings of a broker name more servers. One that does not report them is asked again in the next poll. */
   async #learn(member: Member): Promise<void> {
     const { address } = member;
     const config = createConfigCalls(this.#asker.remoting);
-    const { silence, told } = await answerOf(this.#asker, address, () => config.config('broker', address));
+    const reply = await replyOf(address, () => config.config('broker', address));
+    const { silence, told } = reply;
+    this.#noteRefusal('its settings', reply);
     member.silence = silence;
-    if (silence !== null) return;
-    const isDledger = told?.get('enableDLegerCommitLog') === 'true';
-    member.hasHa = told?.has('enableControllerMode') === true && !isDledger;
-    if (told?.get('enableControllerMode') === 'true') await this.#meetControllers(listOf(told.get('controllerAddr')));
-    const namesrvAddrs = listOf(told?.get('namesrvAddr'));
+    if (told === null) return;
+    member.hasHa = told.has('enableControllerMode') && told.get('enableDLegerCommitLog') !== 'true';
+    member.isElected = told.get('enableControllerMode') === 'true';
+    if (member.isElected) await this.#meetControllers(listOf(told.get('controllerAddr')));
+    const namesrvAddrs = listOf(told.get('namesrvAddr'));
     for (const namesrvAddr of namesrvAddrs) this.#namedNamesrvs.add(namesrvAddr);
     await this.add(namesrvAddrs);
   }
@@ -229,15 +259,22 @@ export class Watcher {
     this.#asker.admit(addresses);
   }
 
-  async #each<T>(addresses: readonly string[], ask: (address: string) => Promise<T>) {
-    return await Promise.all(addresses.map((address) => answerOf(this.#asker, address, () => ask(address))));
+  #noteRefusal(what: string, { address, refusal }: Pick<Reply<unknown>, 'address' | 'refusal'>): void {
+    if (refusal !== null) this.#unchecked.push({ subject: address, what, reason: refusal });
   }
 }
 
-async function answerOf<T>(asker: Asker, address: string, ask: () => Promise<T>) {
-  const questions = new Questions(asker, address);
-  const told = await questions.ask('', ask);
-  return { address, silence: questions.answered.silence, told };
+async function each<T>(addresses: readonly string[], ask: (address: string) => Promise<T>): Promise<Reply<T>[]> {
+  return await Promise.all(addresses.map((address) => replyOf(address, () => ask(address))));
+}
+
+async function replyOf<T>(address: string, ask: () => Promise<T>): Promise<Reply<T>> {
+  try {
+    return { address, told: await ask(), silence: null, refusal: null };
+  } catch (thrown) {
+    const silence = silenceOf(thrown);
+    return { address, told: null, silence, refusal: silence === null ? refusalText(thrown) : null };
+  }
 }
 
 const bare = ({ address, silence }: ServerNow): ServerNow => ({ address, silence });

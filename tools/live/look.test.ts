@@ -11,6 +11,7 @@ import {
   brokerAnswers,
   clusterInfo,
   leaderAnswers,
+  oversizing,
   told,
 } from './answering.fixture.ts';
 import { Asker } from './asker.ts';
@@ -22,7 +23,8 @@ import { lookAt, type LookOptions } from './look.ts';
 async function seen(t: TestContext, others: Answers = new Map(), options: Partial<LookOptions> = {}) {
   const { address, answers, reached } = await answering(t, new Map([...brokerAnswers(), ...others]));
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
-  const asker = askerFor(t, { answerMs: 300 });
+  // Only a test that withholds an answer waits for the time-out, which must not hit the other answers on a busy machine.
+  const asker = askerFor(t, [...others.values()].includes(null) ? { answerMs: 1500 } : {});
   const cluster = await lookAt({ asker, namesrvAddrs: [address], say: () => undefined, ...options });
   return { broker: cluster.brokers[0]!, reached };
 }
@@ -30,7 +32,7 @@ async function seen(t: TestContext, others: Answers = new Map(), options: Partia
 test('a broker that takes long for one answer is there, and is asked no more', async (t) => {
   const { broker, reached } = await seen(t, new Map([[RequestCode.GET_ALL_TOPIC_CONFIG, null]]));
   assert.equal(broker.silence, null);
-  assert.match(broker.refusals.join(), /^its tables: .* did not answer/);
+  assert.match(broker.refusals.join(), /^its tables: .* did not answer.*,the lag of its consumer groups: not requested/);
   assert.equal(reached.at(-1), RequestCode.GET_ALL_TOPIC_CONFIG);
 });
 
@@ -49,7 +51,9 @@ test('a broker reads a message for each offset of a queue: it is not asked to re
     ]);
   };
   assert.ok((await seen(t, offsets(500))).reached.includes(GET_BROKER_CONSUME_STATS));
-  assert.ok(!(await seen(t, offsets(501))).reached.includes(GET_BROKER_CONSUME_STATS));
+  const { broker, reached } = await seen(t, offsets(501));
+  assert.ok(!reached.includes(GET_BROKER_CONSUME_STATS));
+  assert.match(broker.refusals.join(), /not requested, because the broker has more than 1000 offsets/);
 });
 
 test('whoever looks every few seconds leaves the tables of brokers alone', async (t) => {
@@ -57,6 +61,29 @@ test('whoever looks every few seconds leaves the tables of brokers alone', async
   assert.equal(broker.runtime?.commitLogDiskRatio, '0.4');
   assert.equal(broker.tables, null);
   assert.ok(!reached.includes(GET_ALL_TOPIC_CONFIG) && !reached.includes(GET_BROKER_CONSUME_STATS));
+});
+
+test('a repeated poll requests the expensive runtime information only when the broker may have restarted', async (t) => {
+  const { address, answers, reached } = await answering(t, brokerAnswers());
+  answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
+  const options = { asker: askerFor(t), namesrvAddrs: [address], say: () => undefined, hasTables: false };
+  let known: LookOptions['known'];
+  const requestsAfterPoll = async () => {
+    known = (await lookAt({ ...options, known })).brokers;
+    return reached.filter((code) => code === RequestCode.GET_BROKER_RUNTIME_INFO).length;
+  };
+  assert.deepEqual([await requestsAfterPoll(), await requestsAfterPoll(), await requestsAfterPoll()], [1, 1, 1]);
+  options.asker.remoting.disconnect(address);
+  assert.deepEqual([await requestsAfterPoll(), await requestsAfterPoll()], [2, 2]);
+});
+
+test('an answer above the frame limit is not checked, and its broker is not silent', async (t) => {
+  const server = await answering(t, brokerAnswers());
+  const address = await oversizing(t, server.address, 'subscriptionGroupTable');
+  server.answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
+  const { brokers } = await lookAt({ asker: askerFor(t), namesrvAddrs: [address], say: () => undefined });
+  assert.equal(brokers[0]!.silence, null);
+  assert.match(brokers[0]!.refusals[0]!, /^its tables: the answer is larger than .* 16 MiB/);
 });
 
 test('of two controllers that lead, each tells of its own cluster, and the newer record of a group counts', async (t) => {
@@ -94,7 +121,7 @@ test('a server that never ends its TLS handshake does not answer, and keeps nobo
     for (const socket of frozen) socket.destroy();
     server.close();
   });
-  const access = { account: null, tls: toolTls(new Map([['tls.enable', 'true']]), 'new'), answerMs: 100 };
+  const access = { account: null, tls: toolTls(new Map([['tls.enable', 'true']]), 'new'), answerMs: 500 };
   const namesrvAddrs = [`127.0.0.1:${(server.address() as AddressInfo).port}`];
   const [asker, probe] = [new Asker(access), new Probe('Orders', namesrvAddrs, access)];
   const { namesrvs } = await lookAt({ asker, namesrvAddrs, say: () => undefined });

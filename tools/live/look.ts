@@ -1,9 +1,9 @@
-import { createBrokerCalls } from '../../reference-impl/client/broker-calls.ts';
 import { createConfigCalls } from '../../reference-impl/client/config-calls.ts';
 import { createControllerCalls } from '../../reference-impl/client/controller-calls.ts';
 import { createNamesrvCalls } from '../../reference-impl/client/namesrv-calls.ts';
 import { withoutAliases } from './aliases.ts';
 import type { Asker } from './asker.ts';
+import { replicationStatus, runtimeInfo } from './broker-state.ts';
 import { copiedTables, settledTables } from './copied-tables.ts';
 import { Questions } from './questions.ts';
 import { recordsOf } from './records.ts';
@@ -15,7 +15,8 @@ import type {
   RunningNamesrv,
   ReplicasInfo,
 } from './running.ts';
-import { Addresses } from './same-server.ts';
+import { Addresses, invalidAddressesIn } from './same-server.ts';
+import type { Unchecked } from './unchecked.ts';
 import { unreadMessages } from './unread-messages.ts';
 
 export interface LookOptions {
@@ -26,7 +27,10 @@ export interface LookOptions {
   readonly say: (line: string) => void;
   /** The look before this one, if it is to tell what lasts. */
   readonly before?: RunningCluster;
-  /** Brokers that are asked even if nobody lists them any more. Default: none. */
+  /**
+   * The brokers of the previous poll. They are asked even if nobody lists them any more, and their expensive `runtime` is requested
+   * only if they may have restarted or do not report their replication. Default: none.
+   */
   readonly known?: readonly RunningBroker[];
   /** False: brokers are not asked for their tables and consumer groups, which cost them the most. Default: true. */
   readonly hasTables?: boolean;
@@ -50,16 +54,27 @@ export async function lookAt(options: LookOptions): Promise<RunningCluster> {
   const controllers = await controllersFrom(asker, [...listed, ...controllerAddrs], say);
   const names = [...new Set(brokers.map(({ brokerName }) => brokerName))];
   const leaders = controllers.filter(({ metadata }) => metadata?.isLeader).map(({ address }) => address);
-  const records = await recordsOf(asker, leaders, names);
+  const { records, unchecked } = await recordsOf(asker, leaders, names);
   const unlisted = replicasBeyond(records, brokers);
   if (unlisted.length > 0) say(`Asks brokers that only the controllers know: ${addressesOf(unlisted)}.`);
   asker.admit(unlisted.map(({ address }) => address));
   const others = await Promise.all(unlisted.map((one) => brokerAt(asker, one)));
   const earlier = new Map(before?.brokers.map((broker) => [broker.address, broker]));
+  const connectionIds = new Map(known.map((broker) => [broker.address, broker.runtimeConnectionId]));
   const all = await Promise.all(
-    [...brokers, ...others].map((broker) => stateOf(asker, broker, hasTables, earlier.get(broker.address))),
+    [...brokers, ...others].map(async (broker) => {
+      const questions = new Questions(asker, broker.address, broker);
+      const state = await stateOf(asker, questions, broker, connectionIds.get(broker.address));
+      const tables = hasTables ? await tablesOf(asker, questions, broker, earlier.get(broker.address)) : noTables;
+      return Object.assign({}, broker, questions.answered, state, tables);
+    }),
   );
-  return { atMs, namesrvs, controllers, brokers: all, records };
+  return { atMs, namesrvs, controllers: controllers.map((one) => withRefusals(one, unchecked)), brokers: all, records };
+}
+
+function withRefusals(controller: RunningController, unchecked: readonly Unchecked[]): RunningController {
+  const own = unchecked.filter(({ subject }) => subject === controller.address);
+  return { ...controller, refusals: [...controller.refusals, ...own.map(({ what, reason }) => `${what}: ${reason}`)] };
 }
 
 /** NameServers name brokers, and the settings of brokers name more NameServers. */
@@ -131,7 +146,10 @@ async function namesrvAt(asker: Asker, address: string): Promise<RunningNamesrv>
   const settings = await questions.ask('its settings', () =>
     createConfigCalls(asker.remoting).config('namesrv', address),
   );
-  return { ...questions.answered, settings, groups: info?.brokerAddrTable ?? null };
+  const groups = info?.brokerAddrTable ?? null;
+  const invalid = invalidAddressesIn(groups);
+  if (invalid !== null) questions.skip('some of its brokers', invalid);
+  return { ...questions.answered, settings, groups };
 }
 
 async function controllerAt(asker: Asker, address: string): Promise<RunningController> {
@@ -153,33 +171,48 @@ async function brokerAt(asker: Asker, listed: Omit<Broker, keyof Running> & { ad
   return { ...listed, ...questions.answered, settings };
 }
 
+/** @param lastConnectionId on which an earlier poll received `runtime` */
 async function stateOf(
   asker: Asker,
+  questions: Questions,
+  { address, release, settings }: Broker,
+  lastConnectionId: number | undefined,
+): Promise<Pick<RunningBroker, 'runtime' | 'runtimeConnectionId' | 'ha'>> {
+  const hasHa = release?.startsWith('5.') && settings?.get('enableDLegerCommitLog') !== 'true';
+  const ha = hasHa ? await questions.ask('its replication', () => replicationStatus(asker.remoting, address)) : null;
+  const isCurrent = ha !== null && asker.connectionIdOf(address) === lastConnectionId;
+  const runtime = isCurrent ? null : await questions.ask('its state', () => runtimeInfo(asker.remoting, address));
+  return { ha, runtime, runtimeConnectionId: runtime === null ? lastConnectionId : asker.connectionIdOf(address) };
+}
+
+const noTables = { tables: null, settled: null, unread: null };
+
+async function tablesOf(
+  { remoting }: Asker,
+  questions: Questions,
   broker: Broker,
-  hasTables: boolean,
   before: RunningBroker | undefined,
-): Promise<RunningBroker> {
-  const questions = new Questions(asker, broker.address, broker);
-  const calls = createBrokerCalls(asker.remoting);
-  const runtime = await questions.ask('its state', () => calls.brokerRuntimeInfo(broker.address));
-  const hasHa = broker.release?.startsWith('5.') && broker.settings?.get('enableDLegerCommitLog') !== 'true';
-  const ha = hasHa ? await questions.ask('its replication', () => calls.haStatus(broker.address)) : null;
-  const copied = hasTables
-    ? await questions.ask('its tables', () => copiedTables(asker.remoting, broker.address))
-    : null;
+): Promise<Pick<RunningBroker, keyof typeof noTables>> {
+  const copied = await questions.ask('its tables', () => copiedTables(remoting, broker.address));
   const tables = copied?.tables ?? null;
-  const unread = isCheaplyCounted(broker, copied?.queueOffsets)
-    ? await questions.ask('its consumer groups', () => unreadMessages(asker.remoting, broker.address))
-    : null;
   const settled = settledTables(tables, before?.tables ?? tables);
-  return { ...broker, ...questions.answered, runtime, ha, unread, tables, settled };
+  if (broker.brokerId !== 0) return { tables, settled, unread: null };
+  const [what, cost] = ['the lag of its consumer groups', costOfLag(broker, copied?.queueOffsets)];
+  const unread =
+    cost === null
+      ? await questions.ask(what, () => unreadMessages(remoting, broker.address))
+      : questions.skip(what, `not requested, because ${cost}`);
+  return { tables, settled, unread };
 }
 
 /** For each of them the broker reads a message from its disk, or from wherever a tiered store has it. */
 const offsetsMax = 1000;
 
-function isCheaplyCounted({ brokerId, settings }: Broker, queueOffsets = Infinity): boolean {
-  return brokerId === 0 && !settings?.get('messageStorePlugIn') && queueOffsets <= offsetsMax;
+/** Why computing the lag of all consumer groups may be too expensive for the broker; null: it is not. */
+function costOfLag({ settings }: Broker, queueOffsets: number | undefined): string | null {
+  if (settings?.get('messageStorePlugIn')) return 'the broker may have to read from a tiered store';
+  if (queueOffsets === undefined) return 'the number of its offsets is unknown';
+  return queueOffsets > offsetsMax ? `the broker has more than ${offsetsMax} offsets` : null;
 }
 
 /** Addresses in a setting. */

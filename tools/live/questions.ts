@@ -1,8 +1,7 @@
 import { versionText } from '../../reference-impl/admin/version-text.ts';
-import { errorText } from '../../reference-impl/base/errors.ts';
 import type { Asker } from './asker.ts';
 import type { Running } from './running.ts';
-import { isLate, silenceOf } from './silence.ts';
+import { isLate, isTooLarge, refusalText, silenceOf } from './silence.ts';
 
 /** What is put to one server. Who gave no answer once is not asked again: it may still be at work on it. */
 export class Questions {
@@ -29,7 +28,8 @@ export class Questions {
 
   /** @param what for the sentence that it was not told */
   async ask<T>(what: string, question: () => Promise<T>): Promise<T | null> {
-    if (this.#silence !== null || this.#isBusy) return null;
+    if (this.#isBusy) return this.skip(what, 'not requested, because the previous request timed out');
+    if (this.#silence !== null) return null;
     try {
       const answer = await question();
       this.#hasAnswered = true;
@@ -37,13 +37,21 @@ export class Questions {
     } catch (thrown) {
       // Some answers take a server long that is well otherwise.
       this.#isBusy = this.#hasAnswered && isLate(thrown);
-      this.#silence = this.#isBusy ? null : silenceOf(thrown);
+      // The first bytes of another protocol also read as a huge frame length.
+      const isAlive = this.#isBusy || (this.#hasAnswered && isTooLarge(thrown));
+      this.#silence = isAlive ? null : silenceOf(thrown);
       if (this.#silence === null) {
         this.#hasAnswered = true;
-        this.#refusals.push(`${what}: ${errorText(thrown)}`);
+        this.skip(what, refusalText(thrown));
       }
       return null;
     }
+  }
+
+  /** Records that something stays unknown. For a server that does not answer at all, its silence is the reason. */
+  skip(what: string, reason: string): null {
+    if (this.#silence === null) this.#refusals.push(`${what}: ${reason}`);
+    return null;
   }
 }
 

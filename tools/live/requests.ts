@@ -16,12 +16,12 @@ export const harmless: readonly Harmless[] = [
   {
     code: RequestCode.CONTROLLER_GET_SYNC_STATE_DATA,
     because:
-      'The leading controller copies its record of the groups. With isProcessReadEvent its Raft log gets an empty entry, as with every read.',
+      'The leading controller copies its record of the groups. The Raft log of jRaft controllers gets an entry, as with every heartbeat of a broker; that of DLedger controllers gets an empty one with isProcessReadEvent.',
   },
   {
     code: RequestCode.GET_BROKER_RUNTIME_INFO,
     because:
-      'A broker reads counters and the space of its disks. 5.3.3 takes up to a second of one thread that serves tools: it is asked rarely.',
+      'A broker reads counters and the space of its disks. With a timer wheel (5.x) that takes up to a second of one thread that serves tools: watch never asks, and follow asks once per connection where the broker reports its replication.',
   },
   {
     code: RequestCode.VIEW_BROKER_STATS_DATA,

@@ -55,6 +55,8 @@ export interface RunningBroker extends Running {
   readonly brokerId: number | null;
   /** GET_BROKER_RUNTIME_INFO. */
   readonly runtime: Readonly<Record<string, string>> | null;
+  /** `Asker.connectionIdOf` when `runtime` was last received, which can be in an earlier poll. */
+  readonly runtimeConnectionId?: number;
   readonly ha: HaStatus | null;
   /** Of a master; null: it was not asked, or did not say. */
   readonly unread: readonly Unread[] | null;

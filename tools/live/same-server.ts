@@ -1,6 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { isIPv6 } from 'node:net';
 import { parseAddress, withoutBrackets } from '../../reference-impl/base/address.ts';
+import type { BrokerData } from './running.ts';
 
 const known = new Map<string, Promise<string>>();
 
@@ -43,6 +44,13 @@ export class Addresses {
   forget(address: string): void {
     for (const [place, known] of this.#byPlace) if (known === address) this.#byPlace.delete(place);
   }
+}
+
+/** Why some of the brokers that a NameServer lists cannot be queried; null: all have valid addresses. */
+export function invalidAddressesIn(groups: ReadonlyMap<string, BrokerData> | null): string | null {
+  const listed = [...(groups?.values() ?? [])].flatMap(({ brokerAddrs }) => Array.from(brokerAddrs.values()));
+  const invalid = listed.filter((address) => !isAddress(address));
+  return invalid.length === 0 ? null : `not a valid address: ${invalid.join(', ')}`;
 }
 
 export function isAddress(text: string): boolean {

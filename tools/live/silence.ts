@@ -5,6 +5,16 @@ export function isLate(thrown: unknown): boolean {
   return thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT';
 }
 
+/** This side closed the connection, because the answer exceeds the largest frame that it accepts. */
+export function isTooLarge(thrown: unknown): boolean {
+  return thrown instanceof SwitchlabError && (thrown.cause as SwitchlabError | undefined)?.code === 'FRAME_TOO_LARGE';
+}
+
+/** Why a request to a running server had no usable answer. */
+export function refusalText(thrown: unknown): string {
+  return isTooLarge(thrown) ? "the answer is larger than Switchlab's limit of 16 MiB" : errorText(thrown);
+}
+
 const outOfReach = 'cannot be reached from this machine';
 
 /** Others may reach it: containers and clouds have addresses of their own. */
@@ -18,7 +28,10 @@ export function silenceOf(thrown: unknown): string | null {
   // Without a cause the connection was there, and TLS did not begin.
   const isConnected = thrown.code === 'REMOTING_CONNECT_FAILED' && (thrown.cause === undefined || isLate(thrown.cause));
   if (isConnected || isLate(thrown)) return 'takes connections and does not answer';
-  if (thrown.code === 'REMOTING_CONNECTION_CLOSED') return 'closes the connection instead of an answer';
+  if (thrown.code === 'REMOTING_CONNECTION_CLOSED')
+    return thrown.cause === undefined
+      ? 'closes the connection instead of an answer'
+      : "does not answer in RocketMQ's protocol";
   if (thrown.code !== 'REMOTING_CONNECT_FAILED') return null;
   const reason = errorText(thrown.cause);
   if (reason.includes('ECONNREFUSED')) return 'does not run: nobody listens there';

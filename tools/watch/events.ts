@@ -1,12 +1,13 @@
 import { oneLine } from '../doctor/shown.ts';
 import type { Glance, GroupNow, ServerNow } from '../live/glance.ts';
+import { type Unchecked, uncheckedKey } from '../live/unchecked.ts';
 
 /** Something that became otherwise. */
 export interface WatchEvent {
   /** When it was seen, ms since the epoch. */
   readonly atMs: number;
-  readonly event: 'master' | 'sync-state-set' | 'server' | 'leader' | 'probe';
-  /** A group, `controllers` or `NameServers`. */
+  readonly event: 'master' | 'sync-state-set' | 'server' | 'leader' | 'probe' | 'unchecked';
+  /** A group, `controllers` or `NameServers`; for `unchecked`, a group or the address of a server. */
   readonly about: string;
   readonly text: string;
   /** The same in parts, for programs. */
@@ -14,7 +15,7 @@ export interface WatchEvent {
 }
 
 /** Before the first look: what is there then is told as events, too. */
-export const nothingYet: Glance = { atMs: 0, groups: [], controllers: [], leaders: [], namesrvs: [] };
+export const nothingYet: Glance = { atMs: 0, groups: [], controllers: [], leaders: [], namesrvs: [], unchecked: [] };
 
 /** What changed between two looks, in the order in which one thing leads to the next. */
 export function eventsBetween(before: Glance, now: Glance): WatchEvent[] {
@@ -28,6 +29,7 @@ export function eventsBetween(before: Glance, now: Glance): WatchEvent[] {
         group,
       ),
     ),
+    ...uncheckedEvents(before.unchecked, now.unchecked),
   ];
   return events.map((event) => Object.assign({ atMs: now.atMs }, event));
 }
@@ -42,6 +44,16 @@ function servers(about: string, before: readonly ServerNow[], now: readonly Serv
     const text = `${address} ${silence ?? 'answers again'}`;
     return [{ event: 'server', about, text, facts: { server: address, answers: silence === null } }];
   });
+}
+
+/** Each gap is reported when it opens, and not again while it lasts. */
+function uncheckedEvents(before: readonly Unchecked[], now: readonly Unchecked[]): Untimed[] {
+  const known = new Set(before.map(uncheckedKey));
+  return now
+    .filter((one) => !known.has(uncheckedKey(one)))
+    .map(({ subject, what, reason }) => {
+      return { event: 'unchecked', about: subject, text: `not checked: ${what}: ${reason}`, facts: { what, reason } };
+    });
 }
 
 function leaderEvents(before: Glance, now: Glance): Untimed[] {

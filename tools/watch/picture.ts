@@ -12,18 +12,29 @@ const heading = ['GROUP', 'BROKER', 'ROLE', 'BEHIND', 'SENDS/S'];
 const [nameColumns, nameMin] = [[1, 0], 16];
 
 /** How a cluster is, in lines that fit into `size`. Where brokers find no room, their number is told. */
-export function picture({ groups, controllers, leaders, namesrvs }: Glance, { columns, rows }: Size): string[] {
+export function picture(now: Glance, { columns, rows }: Size): string[] {
+  const { groups, controllers, leaders, namesrvs, unchecked } = now;
   const others = [
     ...(controllers.length === 0
       ? []
       : [`controllers  ${controllers.map((one) => serverText(one, leaders)).join(', ')}`]),
     `NameServers  ${namesrvs.map((one) => serverText(one)).join(', ')}`,
+    ...uncheckedLines(unchecked),
   ].flatMap((line) => folded(line, columns));
   const brokers = groups.flatMap(groupRows);
   const room = Math.max(1, rows - others.length - 2);
   const shown = brokers.length <= room ? brokers : brokers.slice(0, room - 1);
   const left = brokers.length - shown.length;
   return [...table([heading, ...shown], columns), ...(left === 0 ? [] : [`and ${left} more brokers`]), '', ...others];
+}
+
+/** The events with the reasons scroll away; this line stays. */
+function uncheckedLines(unchecked: Glance['unchecked']): string[] {
+  const parts = Array.from(
+    Map.groupBy(unchecked, ({ what }) => what),
+    ([what, [first, ...others]]) => `${first!.subject}${others.length === 0 ? '' : ` and ${others.length} more`} (${what})`,
+  );
+  return parts.length === 0 ? [] : [oneLine(`NOT CHECKED  ${parts.join(', ')}`)];
 }
 
 function table(rows: readonly (readonly string[])[], columns: number): string[] {
@@ -49,14 +60,15 @@ function shortened(text: string, length: number): string {
   return `${text.slice(0, length - end - 1)}…${text.slice(text.length - end)}`;
 }
 
-function groupRows({ name, master, epoch, inSync, brokers, sendsPerSecond }: GroupNow): string[][] {
+function groupRows({ name, master, epoch, inSync, isSyncUnknown, brokers, sendsPerSecond }: GroupNow): string[][] {
   if (brokers.length === 0) return [[oneLine(name), 'none', '', '', '']];
   return brokers.map(({ address, silence, behind }, i) => {
     const isMaster = address === master;
     const epochText = epoch === null ? '' : `, epoch ${epoch}`;
-    const follows = inSync === null ? 'slave' : inSync.includes(address) ? 'in sync' : 'NOT IN SYNC';
+    const unmanaged = isSyncUnknown ? 'sync unknown' : 'slave';
+    const follows = inSync === null ? unmanaged : inSync.includes(address) ? 'in sync' : 'NOT IN SYNC';
     const role = silence !== null ? 'SILENT' : isMaster ? `master${epochText}` : follows;
-    const sends = isMaster && sendsPerSecond !== null ? sendsPerSecond.toFixed(sendsPerSecond < 10 ? 1 : 0) : '';
+    const sends = isMaster ? (sendsPerSecond?.toFixed(sendsPerSecond < 10 ? 1 : 0) ?? '?') : '';
     return [i === 0 ? oneLine(name) : '', address, role, isMaster || behind === null ? '' : bytesText(behind), sends];
   });
 }

@@ -1,5 +1,6 @@
 import { oneLine } from '../doctor/shown.ts';
 import type { Glance } from '../live/glance.ts';
+import { type Unchecked, uncheckedKey } from '../live/unchecked.ts';
 import type { WatchEvent } from './events.ts';
 import { type Outage, secondsText } from './outages.ts';
 
@@ -8,6 +9,12 @@ export class Tally {
   events = 0;
   /** How often each group got a master. */
   readonly masters = new Map<string, number>();
+  /** What was not checked at some time, with the latest reason. */
+  readonly unchecked = new Map<string, Unchecked>();
+
+  addUnchecked(unchecked: readonly Unchecked[]): void {
+    for (const one of unchecked) this.unchecked.set(uncheckedKey(one), one);
+  }
 
   add(events: readonly WatchEvent[]): void {
     this.events += events.length;
@@ -20,7 +27,7 @@ export class Tally {
 export function summary(
   watchedMs: number,
   last: Glance,
-  { events, masters }: Tally,
+  { events, masters, unchecked }: Tally,
   outages: readonly Outage[] | null,
 ): string[] {
   const changes = last.groups.flatMap(({ name, master, epoch }) => {
@@ -32,17 +39,24 @@ export function summary(
   const silent = [...last.namesrvs, ...last.controllers, ...last.groups.flatMap(({ brokers }) => brokers)]
     .filter(({ silence }) => silence !== null)
     .map(({ address }) => address);
-  const stopped = (outages ?? []).map(({ group, what, times, ms, longestMs, isOpen }) => {
-    if (isOpen) return `${group}: ${what} has stopped for ${secondsText(ms)}.`;
+  const stopped = (outages ?? []).map(({ group, what, times, ms, longestMs, isOpen, isReadOnly }) => {
+    if (isOpen) return `${group}: ${what} has stopped for ${secondsText(ms)}${isReadOnly ? ': no writable queue' : ''}.`;
     const often = times === 1 ? '' : ` ${times} times,`;
     const longest = times === 1 ? '' : ` in all and ${secondsText(longestMs)} at most`;
     return `${group}: ${what} had stopped${often} for ${secondsText(ms)}${longest}.`;
   });
   const count = events === 0 ? 'nothing changed' : `${events} ${events === 1 ? 'event' : 'events'}`;
+  const lasting = new Set(last.unchecked.map(uncheckedKey));
+  const gaps = Array.from(unchecked, ([key, { subject, what, reason }]) => {
+    return `Not checked${lasting.has(key) ? '' : ' for part of the time'}: ${subject} (${what}: ${reason})`;
+  });
+  const incomplete = gaps.length + silent.length > 0 ? ' The check is incomplete.' : '';
+  const wasRead = ![...unchecked.values()].some(({ what }) => what === 'reading');
   return [
-    `Watched for ${secondsText(watchedMs)}: ${count}.`,
+    `Watched for ${secondsText(watchedMs)}: ${count}.${incomplete}`,
     ...changes,
     ...(silent.length === 0 ? [] : [`No answer from ${[...new Set(silent)].join(', ')}.`]),
-    ...(outages?.length === 0 ? ['Sending and reading never stopped.'] : stopped),
+    ...gaps,
+    ...(outages?.length === 0 ? [`Sending ${wasRead ? 'and reading ' : ''}never stopped.`] : stopped),
   ].map(oneLine);
 }

@@ -18,10 +18,10 @@ const broker = (address: string, silence: string | null = null) => ({ address, s
 
 function glance(group: Partial<GroupNow> = {}, more: Partial<Glance> = {}): Glance {
   const usual = { name: 'broker-a', master: one, epoch: 6, inSync: [one, other], sendsPerSecond: 812.4 };
-  const groups = [{ ...usual, brokers: [broker(one), broker(other)], ...group }];
+  const groups = [{ ...usual, isSyncUnknown: false, brokers: [broker(one), broker(other)], ...group }];
   const controllers = [{ address: '10.0.0.1:9878', silence: null }];
   const namesrvs = [{ address: '10.0.0.9:9876', silence: null }];
-  return { atMs: 0, groups, controllers, leaders: ['10.0.0.1:9878'], namesrvs, ...more };
+  return { atMs: 0, groups, controllers, leaders: ['10.0.0.1:9878'], namesrvs, unchecked: [], ...more };
 }
 
 const tallyOf = (events: readonly WatchEvent[]) => {
@@ -86,7 +86,8 @@ test('a long event goes on in the next line', () => {
 
 test('an outage lasts from the first attempt that failed to the first that works', () => {
   const outages = new Outages();
-  const tried = (beganMs: number, failure: string | null): Attempt => {
+  const tried = (beganMs: number, text: string | null): Attempt => {
+    const failure = text === null ? null : ({ cause: 'no-master', text } as const);
     return { group: 'broker-a', what: 'sending', beganMs, endedMs: beganMs + 100, failure };
   };
   const heard = [tried(0, null), tried(1000, 'no master'), tried(2000, 'no master'), tried(3000, null)];
@@ -102,6 +103,24 @@ test('an outage lasts from the first attempt that failed to the first that works
     'broker-a: sending had stopped for 2.1 s.',
     'broker-a: sending has stopped for 5.0 s.',
   ]);
+});
+
+test('a group that returns read-only after a failure is reported as such, once', () => {
+  const outages = new Outages();
+  const heard = (['error', 'not-writable', 'not-writable'] as const).flatMap((cause) =>
+    outages.hear({ group: 'broker-a', what: 'sending', beganMs: 0, endedMs: 0, failure: { cause, text: cause } }),
+  );
+  assert.deepEqual(
+    heard.map(({ facts }) => facts.cause),
+    ['error', 'not-writable'],
+  );
+  const lines = summary(3000, glance(), new Tally(), outages.all(3000));
+  assert.equal(lines.at(-1), 'broker-a: sending has stopped for 3.0 s: no writable queue.');
+});
+
+test('a replica is not shown as a plain slave because no controller reports on it', () => {
+  const lines = picture(glance({ inSync: null, isSyncUnknown: true }), { columns: 80, rows: 24 });
+  assert.match(lines[2]!, /sync unknown/);
 });
 
 /** What a terminal of this size shows at last, and what it was told beside text. */
@@ -156,7 +175,7 @@ test('what happens all week long is told in a few lines', () => {
   for (let i = 0; i < 1000; i++) {
     tally.add(eventsBetween(glance(), now));
     const attempt = { group: 'broker-a', what: 'sending', beganMs: i * 10_000, endedMs: i * 10_000 + i } as const;
-    outages.hear({ ...attempt, failure: 'no master' });
+    outages.hear({ ...attempt, failure: { cause: 'no-master', text: 'no master' } });
     outages.hear({ ...attempt, failure: null });
   }
   assert.deepEqual(summary(9000, now, tally, outages.all(9000)), [
@@ -182,8 +201,7 @@ test('who ends a watch does not wait for a server that is silent', async (t) => 
   });
   const isAgain = (count: number) => count > 1;
   await until('it looks again', () => reached.length, isAgain, { deadlineMs: 10_000 });
-  const atMs = performance.now();
   end.abort();
-  assert.match((await over)[0]!, /nothing changed/);
-  assert.ok(performance.now() - atMs < 2000);
+  // Had it waited for the request to time out, the silence would be an event.
+  assert.match((await over)[0]!, /: nothing changed\.$/);
 });

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { oneLine } from '../doctor/shown.ts';
 import { untilAborted } from '../lab/machine/interrupts.ts';
 import { errorText, SetupError } from '../lab/run/errors.ts';
 import type { Asker, AskerOptions } from '../live/asker.ts';
-import { type Glance, Watcher } from '../live/glance.ts';
+import { brokerList, type Glance, Watcher } from '../live/glance.ts';
 import { Probe } from '../live/probe.ts';
 import { eventsBetween, nothingYet, type WatchEvent } from './events.ts';
 import { Outages } from './outages.ts';
@@ -39,11 +40,14 @@ export async function watch({
   const outages = new Outages();
   await using probe = probeTopic === null ? null : new Probe(probeTopic, namesrvAddrs, access);
   let last: Glance = nothingYet;
-  let now = await watcher.look();
-  const silent = now.namesrvs.map(({ address, silence }) => (silence === null ? null : `${address} ${silence}`));
-  if (!silent.includes(null)) throw new SetupError(`No NameServer answers: ${silent.join('; ')}.`);
+  const poll = async (): Promise<Glance> => {
+    const glance = await watcher.look();
+    return { ...glance, unchecked: [...glance.unchecked, ...(probe?.unchecked ?? [])] };
+  };
+  let now = await poll();
+  assertListed(now);
   await probe?.findTopic().catch((thrown: unknown) => {
-    throw new SetupError(`--probe ${probeTopic}: ${errorText(thrown)} Name a topic that is there.`);
+    throw new SetupError(oneLine(`--probe ${probeTopic}: ${errorText(thrown)} Name an ordinary topic that exists.`));
   });
   const beganMs = Date.now();
   const tally = new Tally();
@@ -58,12 +62,13 @@ export async function watch({
       const events = [...probed.splice(0), ...eventsBetween(last, now)].toSorted((a, b) => a.atMs - b.atMs);
       // What is there at the beginning is no change.
       if (last !== nothingYet) tally.add(events);
+      tally.addUnchecked(now.unchecked);
       view.show(now, events);
       if (signal.aborted) break;
       await delay(Math.max(0, now.atMs + everyMs - Date.now()), undefined, { signal }).catch(() => undefined);
       last = now;
       if (signal.aborted) continue;
-      now = await untilAborted(watcher.look(), signal).catch((thrown: unknown) => {
+      now = await untilAborted(poll(), signal).catch((thrown: unknown) => {
         if (signal.aborted) return last;
         throw thrown;
       });
@@ -74,4 +79,16 @@ export async function watch({
   }
   const endMs = Date.now();
   return summary(endMs - beganMs, now, tally, probe === null ? null : outages.all(endMs));
+}
+
+/** Throws `SetupError` unless a NameServer has answered with its list of brokers. */
+function assertListed({ namesrvs, unchecked }: Glance): void {
+  const reasons = namesrvs.map(({ address, silence }) => {
+    if (silence !== null) return `${address} ${silence}`;
+    const refusal = unchecked.find(({ subject, what }) => subject === address && what === brokerList);
+    return refusal === undefined ? null : `${address}: ${refusal.reason.replace(/\.$/, '')}`;
+  });
+  if (reasons.includes(null)) return;
+  const problem = namesrvs.every(({ silence }) => silence !== null) ? 'answers' : 'lists its brokers';
+  throw new SetupError(oneLine(`No NameServer ${problem}: ${reasons.join('; ')}.`));
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import type { ResponseInit } from '../../../reference-impl/remoting/types.ts';
-import { type Answers, answering, askerFor, brokerAnswers, clusterInfo } from '../../live/answering.fixture.ts';
+import { type Answers, answering, askerFor, brokerAnswers, clusterInfo, leaderAnswers, told } from '../../live/answering.fixture.ts';
 import { Deployment } from '../deployment.ts';
 import { diagnose, kindsOf, placesOf } from '../diagnose.ts';
 import { examine, patienceMs } from './examine.ts';
@@ -67,4 +67,17 @@ test('what lasts at one of several places is told of it', () => {
   assert.equal(places(running).length, 2);
   const copied = { ...first!, tables: master!.tables };
   assert.deepEqual(places({ ...running, brokers: [master!, copied, second!] }), [{ path: second!.address, line: 1 }]);
+});
+
+test('a refusal of the leading controller, a malformed answer and a missing figure are listed as not checked', async (t) => {
+  const { address, answers } = await answering(t, leaderAnswers({}));
+  answers.set(RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, { code: 16, remark: 'no permission' });
+  const reasonsWith = async (others: Answers) =>
+    (await examined(t, 'broker-a', others)).read.leftOut.map(({ why }) => why).join();
+  const elected = brokerAnswers({ enableControllerMode: 'true', controllerAddr: address });
+  assert.match(await reasonsWith(elected), /its SyncStateSets: .*no permission/);
+  const runtime = (table: unknown): Answers => new Map([[RequestCode.GET_BROKER_RUNTIME_INFO, told({ table })]]);
+  assert.match(await reasonsWith(runtime(7)), /its state: .* without a table/);
+  assert.match(await reasonsWith(runtime({})), /its disk usage/);
+  assert.match(await reasonsWith(new Map([[RequestCode.GET_BROKER_CONFIG, 'close']])), /it closes the connection/);
 });

@@ -6,8 +6,9 @@ import { SetupError } from '../../lab/run/errors.ts';
 import type { ConfFile } from '../conf-file.ts';
 import { Deployment } from '../deployment.ts';
 import { diagnose, type Finding, kindsOf, placesOf } from '../diagnose.ts';
-import type { LeftOut, Read } from '../read-deployment.ts';
+import type { Read } from '../read-deployment.ts';
 import { oneLine } from '../shown.ts';
+import { notChecked } from './not-checked.ts';
 import { isElected } from './seen.ts';
 import { confOf, type RunningFile, runningFiles } from './running-files.ts';
 
@@ -83,22 +84,16 @@ export async function examine(options: ExamineOptions): Promise<Examined> {
   }
   const deployment = deploymentOf(seen, options);
   return {
-    read: { deployment, clusters: [deployment], leftOut: untold(seen) },
+    read: { deployment, clusters: [deployment], leftOut: notChecked(seen) },
     findings: diagnose(deployment),
   };
 }
 
 function deploymentOf(running: RunningCluster, { save, to, kept }: ExamineOptions): Deployment {
-  const files = runningFiles(running);
+  const files = runningFiles(running, kept);
   const places = save?.(files);
   const confs = files.map((file) => confOf(file, places?.get(file) ?? file.server.address, to));
   return new Deployment(confs, [], [], [], running, kept);
 }
 
 const isRefusing = ({ silence, settings }: RunningBroker) => silence === null && settings === null;
-
-function untold({ namesrvs, controllers, brokers }: RunningCluster): LeftOut[] {
-  return [...namesrvs, ...controllers, ...brokers].flatMap(({ address, refusals }) =>
-    refusals.length === 0 ? [] : [{ path: address, line: 1, why: oneLine(refusals.join('; ')) }],
-  );
-}

@@ -28,12 +28,18 @@ export function saveSite(
       const hasSecret = file.lines.some(([key]) => isSecret(key));
       writeFileSync(
         path.join(folder, name),
-        propertiesText(Object.fromEntries(file.lines)),
+        `${propertiesText(Object.fromEntries(file.lines))}${possibleDefaultsText(file)}`,
         hasSecret ? secretFile : {},
       );
       return [file, path.join(shown, name)];
     }),
   );
+}
+
+/** As comments, so that other commands do not take them for configured. */
+function possibleDefaultsText({ possibleDefaults }: RunningFile): string {
+  const advice = "# This may be a default that an upgrade moves. Uncomment it once the server's own file has the line.";
+  return Array.from(possibleDefaults, ([key, value]) => `${advice}\n#${propertiesText({ [key]: value })}`).join('');
 }
 
 /** `broker-a-10.0.1.1`: the role is in it, for whoever reads the folder. */

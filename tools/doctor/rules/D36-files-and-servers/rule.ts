@@ -1,7 +1,8 @@
-import type { Running, RunningCluster } from '../../../live/running.ts';
+import type { Running } from '../../../live/running.ts';
 import type { ConfFile } from '../../conf-file.ts';
 import type { Deployment } from '../../deployment.ts';
 import { at, type Rule, type Sighting } from '../../rule.ts';
+import { serversIn, serversOf } from '../../running/servers-of.ts';
 import { settingsLines } from '../../running/settings-lines.ts';
 import { shown } from '../../shown.ts';
 
@@ -20,24 +21,6 @@ function judge({ running, kept }: Deployment): Sighting[] {
     const isSure = serversIn(running)[file.role].every(({ settings }) => settings !== null);
     return isSure && file.role !== 'proxy' ? [at('no-server', file, '', 'no server that runs has this file')] : [];
   });
-}
-
-function serversIn({ brokers, controllers, namesrvs }: RunningCluster): Record<ConfFile['role'], readonly Running[]> {
-  return { broker: brokers, controller: controllers, namesrv: namesrvs, proxy: [] };
-}
-
-/** Those that can have been started with the file. */
-function serversOf(file: ConfFile, running: RunningCluster): Running[] {
-  const keys = {
-    broker: ['brokerClusterName', 'brokerName', 'brokerIP1', 'listenPort'],
-    controller: ['controllerDLegerSelfId', 'controllerDLegerPeers', 'jRaftServerId'],
-    namesrv: ['listenPort', 'bindAddress', 'controllerDLegerSelfId'],
-    proxy: [],
-  }[file.role];
-  const told = keys.flatMap((key) => file.given(key) ?? []);
-  return serversIn(running)[file.role].filter(({ settings }) =>
-    told.every(({ key }) => settings?.get(key) === file.text(key).trim()),
-  );
 }
 
 /** Lines whose value the server does not have. */

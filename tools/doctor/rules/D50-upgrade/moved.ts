@@ -2,7 +2,7 @@ import { gte, lt } from 'semver';
 import type { ConfFile } from '../../conf-file.ts';
 import { isEmbedded } from '../../deployment.ts';
 import { at, type Sighting } from '../../rule.ts';
-import { shown } from '../../shown.ts';
+import { oneLine, shown } from '../../shown.ts';
 
 /** The store folder of a release before 4.9.4 that has everything in one place anyway. */
 const isHome = /^(~|\/root|\/home\/[^/]+)\/store$/;
@@ -20,14 +20,17 @@ export function leftBehind(file: ConfFile, from: string): Sighting[] {
   const root = file.role === 'broker' && !isUnset('storePathRootDir') ? file.text('storePathRootDir') : '~/store';
   const folder = root.replace(/(.)\/+$/, '$1');
   const found: Sighting[] = [];
-  const add = (name: string, key: string, text: string) => found.push(at(name, file, key, text));
-  const isMoved = !isHome.test(folder) && !file.flag('enableDLegerCommitLog');
+  const add = (name: string, unsetKey: string, text: string) =>
+    found.push(orPossiblyUnset(at(name, file, 'storePathRootDir', text), file, unsetKey));
+  // A running broker has shown that its paths are elsewhere, whatever its root directory looks like.
+  const isElsewhere = !isHome.test(folder) || (file.facts.possibleDefaults?.size ?? 0) > 0;
+  const isMoved = file.role === 'broker' && isElsewhere && !file.flag('enableDLegerCommitLog');
   // A store that was given and has its commit log keeps it.
   const hasLog = file.facts.store?.sizes.mappedFileSizeCommitLog !== undefined;
   if (isMoved && crosses('4.9.4') && isUnset('storePathCommitLog') && !hasLog)
     add(
       'queues-deleted',
-      'storePathRootDir',
+      'storePathCommitLog',
       `storePathRootDir = ${folder}, and no storePathCommitLog: ${from} has the commit log in ~/store/commitlog, and ${file.version} looks for it in ${folder}/commitlog`,
     );
   // Releases before 5.0.0 have no epochs.
@@ -40,7 +43,7 @@ export function leftBehind(file: ConfFile, from: string): Sighting[] {
   )
     add(
       'epochs-left',
-      'storePathRootDir',
+      'storePathEpochFile',
       `no storePathEpochFile: ${from} has it in ~/store, and ${file.version} looks for it in ${folder}`,
     );
   for (const [former, now] of file.role === 'broker' && crosses(sizesRenamed) ? sizes : []) {
@@ -67,5 +70,17 @@ export function controllerLeftBehind(file: ConfFile, from: string): Sighting[] {
   const isController = file.role === 'controller' || isEmbedded(file);
   if (!isOver || !isController || (file.given(key)?.value.trim() ?? '') !== '') return [];
   const text = `no ${key}: ${from} has the data in ~/DledgerController, and ${file.version} looks for it in ~/DLedgerController`;
-  return [at('controller-left', file, key, text)];
+  return [orPossiblyUnset(at('controller-left', file, key, text), file, key)];
+}
+
+/** A running server does not show whether its file sets `key`: then the finding asks the user to check that. */
+function orPossiblyUnset(sighting: Sighting, file: ConfFile, key: string): Sighting {
+  const value = file.facts.possibleDefaults?.get(key);
+  if (value === undefined) return sighting;
+  const line = shown(key, value);
+  return {
+    ...sighting,
+    text: oneLine(`${line} may be the default of ${file.facts.from}, and ${file.version} has another default`),
+    remedy: `Check that the configuration file of this server sets ${key} to the path shown, and add the line before the upgrade if it does not. Name that file beside --live to have it checked.`,
+  };
 }
