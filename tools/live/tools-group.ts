@@ -2,7 +2,7 @@ import type { GroupCalls } from '../../reference-impl/client/group-calls.ts';
 import { TOOLS_CONSUMER } from '../../reference-impl/client/pull.ts';
 import { isTooLarge, refusalText, silenceOf } from './silence.ts';
 
-/** How long an answer is reused. A broker with up to 50 consumer groups is asked before every pull, one with 1000 every 10 s. */
+/** How long an answer is reused. A broker with a few dozen consumer groups is asked before every pull, one with 1000 every 10 s. */
 const reuseMsPerGroup = 10;
 const reuseRefusalMs = 60_000;
 
