@@ -86,7 +86,9 @@ function assertListed({ namesrvs, unchecked }: Glance): void {
   const reasons = namesrvs.map(({ address, silence }) => {
     if (silence !== null) return `${address} ${silence}`;
     const refusal = unchecked.find(({ subject, what }) => subject === address && what === brokerList);
-    return refusal === undefined ? null : `${address}: ${refusal.reason.replace(/\.$/, '')}`;
+    if (refusal === undefined) return null;
+    const reason = refusal.reason.replace(/\.$/, '');
+    return reason.startsWith(address) ? reason : `${address}: ${reason}`;
   });
   if (reasons.includes(null)) return;
   const problem = namesrvs.every(({ silence }) => silence !== null) ? 'answers' : 'lists its brokers';
