@@ -21,9 +21,7 @@ export function coverageText(clusters: readonly Deployment[]): string {
   const containers = clusters.flatMap((cluster) => cluster.workloads);
   // A running cluster says of every other part whether it is there.
   const isLive = clusters.some(({ running }) => running !== null);
-  const lacks = isLive
-    ? ['Not checked: stores, accounts and certificates.']
-    : missing(files, containers);
+  const lacks = isLive ? ['Not checked: stores, accounts and certificates.'] : missing(files, containers);
   return [...apart(clusters), assumed(files, containers, isLive), ...lacks].map(oneLine).join('\n');
 }
 

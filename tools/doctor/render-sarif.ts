@@ -11,7 +11,11 @@ import type { Place } from './sources/workload.ts';
 const schema = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
 /** Findings as a SARIF 2.1.0 log: each case of a rule is a rule of its own there, `D4/commas`. */
-export function renderSarif(findings: readonly Finding[], references: References, leftOut: readonly LeftOut[] = []): string {
+export function renderSarif(
+  findings: readonly Finding[],
+  references: References,
+  leftOut: readonly LeftOut[] = [],
+): string {
   const descriptors = rules.flatMap((rule) =>
     Object.entries(rule.cases).map(([name, about]): ReportingDescriptor => {
       const basis = basisOf(about, references);

@@ -42,7 +42,9 @@ const looks: Partial<Record<Condition, (question: Question) => readonly string[]
   online: ({ now, groups }) =>
     groups.flatMap((name) => {
       const group = now.groups.get(name);
-      return group === undefined || group.listings.length === 0 ? [`no NameServer lists ${name}`] : unlisted(name, group, now);
+      return group === undefined || group.listings.length === 0
+        ? [`no NameServer lists ${name}`]
+        : unlisted(name, group, now);
     }),
   'not online': ({ now, groups }) =>
     groups.flatMap((name) => {

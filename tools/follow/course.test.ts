@@ -130,7 +130,9 @@ test('the way back begins with the last step that is done', () => {
 test('the upgrade of a controller that reports no release is left to the operator, and is never inferred', () => {
   const [first, second] = runbook.steps
     .filter(({ verb }) => verb === 'start')
-    .flatMap(({ servers }) => runbook.servers.filter(({ name, role }) => role === 'controller' && servers.includes(name)))
+    .flatMap(({ servers }) =>
+      runbook.servers.filter(({ name, role }) => role === 'controller' && servers.includes(name)),
+    )
     .map(({ name }) => name);
   const beginUpTo = (number: number) => {
     const begun = begin(runbook);

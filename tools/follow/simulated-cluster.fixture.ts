@@ -88,7 +88,11 @@ export class SimulatedCluster {
       const master = running.includes(name) ? name : null;
       // A runbook that leaves the NameServers alone does not have them.
       const hasNamesrvs = this.#runbook.servers.some(({ role }) => role === 'namesrv');
-      const listings = (hasNamesrvs ? this.#running('namesrv') : ['namesrv']).map((namesrv) => ({ namesrv, master, brokers: running }));
+      const listings = (hasNamesrvs ? this.#running('namesrv') : ['namesrv']).map((namesrv) => ({
+        namesrv,
+        master,
+        brokers: running,
+      }));
       const record = this.#fixed.has(group) ? null : { master, inSync: this.#inSync(group) };
       return [group, { replicas: this.#replicas(group), master, record, listings }];
     });

@@ -32,7 +32,10 @@ async function seen(t: TestContext, others: Answers = new Map(), options: Partia
 test('a broker that takes long for one answer is there, and is asked no more', async (t) => {
   const { broker, reached } = await seen(t, new Map([[RequestCode.GET_ALL_TOPIC_CONFIG, null]]));
   assert.equal(broker.silence, null);
-  assert.match(broker.refusals.join(), /^its tables: .* did not answer.*,the lag of its consumer groups: not requested/);
+  assert.match(
+    broker.refusals.join(),
+    /^its tables: .* did not answer.*,the lag of its consumer groups: not requested/,
+  );
   assert.equal(reached.at(-1), RequestCode.GET_ALL_TOPIC_CONFIG);
 });
 

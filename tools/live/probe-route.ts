@@ -1,6 +1,11 @@
 import { errorText } from '../../reference-impl/base/errors.ts';
 import type { NamesrvCalls } from '../../reference-impl/client/namesrv-calls.ts';
-import { brokerAddress, type MessageQueue, publishQueues, subscribeQueues } from '../../reference-impl/client/queues.ts';
+import {
+  brokerAddress,
+  type MessageQueue,
+  publishQueues,
+  subscribeQueues,
+} from '../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../reference-impl/remoting/codes.ts';
 import type { TopicRouteData } from '../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';

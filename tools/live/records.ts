@@ -24,7 +24,9 @@ export async function recordsOf(
   const told = await Promise.allSettled(leaders.map((address) => calls.ownSyncStateSet(address, brokerNames)));
   const records = told.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
   const unchecked = told.flatMap((one, i) =>
-    one.status === 'rejected' ? [{ subject: leaders[i]!, what: 'its SyncStateSets', reason: refusalText(one.reason) }] : [],
+    one.status === 'rejected'
+      ? [{ subject: leaders[i]!, what: 'its SyncStateSets', reason: refusalText(one.reason) }]
+      : [],
   );
   const oldestFirst = records
     .flatMap((record) => Array.from(record))

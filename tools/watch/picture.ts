@@ -32,7 +32,8 @@ export function picture(now: Glance, { columns, rows }: Size): string[] {
 function uncheckedLines(unchecked: Glance['unchecked']): string[] {
   const parts = Array.from(
     Map.groupBy(unchecked, ({ what }) => what),
-    ([what, [first, ...others]]) => `${first!.subject}${others.length === 0 ? '' : ` and ${others.length} more`} (${what})`,
+    ([what, [first, ...others]]) =>
+      `${first!.subject}${others.length === 0 ? '' : ` and ${others.length} more`} (${what})`,
   );
   return parts.length === 0 ? [] : [oneLine(`NOT CHECKED  ${parts.join(', ')}`)];
 }

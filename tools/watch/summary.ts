@@ -40,7 +40,8 @@ export function summary(
     .filter(({ silence }) => silence !== null)
     .map(({ address }) => address);
   const stopped = (outages ?? []).map(({ group, what, times, ms, longestMs, isOpen, isReadOnly }) => {
-    if (isOpen) return `${group}: ${what} has stopped for ${secondsText(ms)}${isReadOnly ? ': no writable queue' : ''}.`;
+    if (isOpen)
+      return `${group}: ${what} has stopped for ${secondsText(ms)}${isReadOnly ? ': no writable queue' : ''}.`;
     const often = times === 1 ? '' : ` ${times} times,`;
     const longest = times === 1 ? '' : ` in all and ${secondsText(longestMs)} at most`;
     return `${group}: ${what} had stopped${often} for ${secondsText(ms)}${longest}.`;

@@ -2,7 +2,15 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import type { ResponseInit } from '../../../reference-impl/remoting/types.ts';
-import { type Answers, answering, askerFor, brokerAnswers, clusterInfo, leaderAnswers, told } from '../../live/answering.fixture.ts';
+import {
+  type Answers,
+  answering,
+  askerFor,
+  brokerAnswers,
+  clusterInfo,
+  leaderAnswers,
+  told,
+} from '../../live/answering.fixture.ts';
 import { Deployment } from '../deployment.ts';
 import { diagnose, kindsOf, placesOf } from '../diagnose.ts';
 import { examine, patienceMs } from './examine.ts';

@@ -10,7 +10,13 @@ import { assertEmpty, saveSite } from './save-site.ts';
 
 const fileOf = (address: string, ...lines: readonly Setting[]): RunningFile => {
   const named: Setting[] = [['brokerName', 'orders'], ...lines];
-  return { role: 'broker', server: replica(0, { address }), release: '5.3.3', lines: named, possibleDefaults: new Map() };
+  return {
+    role: 'broker',
+    server: replica(0, { address }),
+    release: '5.3.3',
+    lines: named,
+    possibleDefaults: new Map(),
+  };
 };
 
 test('each server has a file named after it, and only its owner reads one with a secret', async () => {

@@ -1,7 +1,11 @@
 import type { Running, RunningCluster } from '../../live/running.ts';
 import type { ConfFile } from '../conf-file.ts';
 
-export function serversIn({ brokers, controllers, namesrvs }: RunningCluster): Record<ConfFile['role'], readonly Running[]> {
+export function serversIn({
+  brokers,
+  controllers,
+  namesrvs,
+}: RunningCluster): Record<ConfFile['role'], readonly Running[]> {
   return { broker: brokers, controller: controllers, namesrv: namesrvs, proxy: [] };
 }
 

@@ -67,5 +67,7 @@ test('the release of a standalone controller is inferred from its keys, and repo
   assert.match(notChecked(running)[0]!.why, /^its release: it reports none; its settings fit 5\.1\.\d/);
   assert.match(coverageText([deploymentOf(running, null)]), /controller as release 5\.1\.\d \(assumed for 1 of/);
   assert.match(upgradeErrors(running).join(), /^controller-left: .* may be the default/);
+  const folder = diagnose(deploymentOf(running, null)).find(({ rule }) => rule.id === 'D15');
+  assert.match(folder!.text, /may be a default/);
   assert.deepEqual(upgradeErrors(withController('5.3.3')), []);
 });

@@ -2,6 +2,7 @@ import { gte } from 'semver';
 import type { ConfFile } from '../../conf-file.ts';
 import { temporaryFolder } from '../../host-folders.ts';
 import { at, type Rule } from '../../rule.ts';
+import { shown } from '../../shown.ts';
 
 const key = 'controllerStorePath';
 
@@ -9,6 +10,11 @@ function judge(file: ConfFile) {
   const folder = file.given(key)?.value.trim() ?? '';
   const version = file.version;
   const isRenamed = gte(file.version, '5.2.0');
+  const running = file.facts.possibleDefaults?.get(key);
+  if (running !== undefined) {
+    const text = `${shown(key, running)} may be a default: check that the configuration file sets it`;
+    return [at(isRenamed ? 'default' : 'renamed', file, key, text)];
+  }
   if (folder === '') {
     if (!isRenamed) return [at('renamed', file, key, `no ${key}: ${version} keeps its log in ~/DledgerController`)];
     return [at('default', file, key, `no ${key}: the log is in ~/${file.text('controllerType')}Controller`)];
