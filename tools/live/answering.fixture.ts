@@ -36,8 +36,8 @@ export async function answering(t: TestContext, answers: Answers = new Map()): P
       reached.push(code);
       fields.set(code, extFields);
       const answer = answers.get(code);
-      if (answer === 'close') return void connection.close();
-      return answer === null ? undefined : (answer ?? { code: 1 });
+      if (answer === 'close') connection.close();
+      return answer === null || answer === 'close' ? undefined : (answer ?? { code: 1 });
     });
   await server.start();
   t.after(() => server.stop());
