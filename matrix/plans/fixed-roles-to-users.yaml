@@ -117,7 +117,8 @@ stages:
       - do: { wait: offsets copied }
         requirement: CTL-ACC-01
         hand: >-
-          Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for a minute: its master lets it in.
+          Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for two minutes: its master lets it in.
+          A slave asks once a minute.
       - &rights
         do: { check: serves }
         requirement: CTL-ACC-02
@@ -158,7 +159,8 @@ stages:
         on: slaves
         requirement: CTL-ACC-01
         hand: >-
-          Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for a minute: its master lets it in.
+          Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for two minutes: its master lets it in.
+          A slave asks once a minute.
       - *rights
   - title: End the migration
     for: once

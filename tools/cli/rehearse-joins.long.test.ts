@@ -49,10 +49,13 @@ interface Played {
   readonly files: Readonly<Record<string, Settings>>;
   readonly from?: string;
   readonly says: readonly RegExp[];
+  /** The plan has a point of no return, so it is not rolled back. */
+  readonly isIrreversible?: true;
 }
 
 /** Plays the plan on real processes: every step holds, nothing is lost, and the originals stay as they were. */
-async function played(t: TestContext, { plan, files, from = 'reference:new', says }: Played): Promise<void> {
+async function played(t: TestContext, options: Played): Promise<void> {
+  const { plan, files, from = 'reference:new', says, isIrreversible } = options;
   await using folder = await temporaryFolder();
   for (const [file, config] of Object.entries(files)) {
     const place = path.join(folder.path, file);
@@ -65,7 +68,8 @@ async function played(t: TestContext, { plan, files, from = 'reference:new', say
   const { exitCode, all } = await run;
   assert.equal(exitCode, 0, all);
   assert.match(all, /^All \d+ steps succeeded\.$/m);
-  assert.match(all, /^The way back: all \d+ steps were taken back in .* no acknowledged message was lost\.$/m);
+  if (isIrreversible) assert.doesNotMatch(all, /^The way back/m);
+  else assert.match(all, /^The way back: all \d+ steps were taken back in .* no acknowledged message was lost\.$/m);
   const runbook = readFileSync(path.join(results, 'runbook.md'), 'utf8');
   for (const text of says) assert.match(runbook, text);
   assert.doesNotMatch(runbook, /127\.0\.0\.1/);
@@ -91,6 +95,7 @@ test('a group under controllers takes the place of a DLedger group', (t) =>
   played(t, {
     plan: 'dledger-beside',
     from: 'reference:old',
+    isIrreversible: true,
     files: {
       ...namesrvs(),
       ...Object.fromEntries([0, 1, 2].map((i) => [`broker-a-${i}.conf`, brokerOf('broker-a', i, dledger(i))])),
@@ -98,7 +103,7 @@ test('a group under controllers takes the place of a DLedger group', (t) =>
       'added/new-0.conf': brokerOf('broker-n', 0, electedBy(['ctl-1'])),
       'added/new-1.conf': brokerOf('broker-n', 1, electedBy(['ctl-1'])),
     },
-    says: [/On broker-n-0, start new-0 under its new broker name: .* -c added\/new-0\.conf/],
+    says: [/On broker-n-0, start new-0 under its new broker name: .* -c added\/new-0\.conf/, /No way back from here:\*\* The new group takes messages/],
   }));
 
 test('controllers leave their NameServers', (t) => {

@@ -1,6 +1,6 @@
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { type ConditionContext, type Look, lookWith } from './condition-context.ts';
-import { isConfiguredMaster, isRunning, type Site, type SiteMember } from './site.ts';
+import { isConfiguredMaster, isRunning, rolesBy, type Site, type SiteMember } from './site.ts';
 import { logEndsOnDisk } from './stores.ts';
 
 /**
@@ -38,6 +38,14 @@ export async function copyingOffsets({ site, groups, load, memory }: ConditionCo
     }
   }
   return lookWith(behind.join(', '));
+}
+
+/**
+ * How long these brokers may take to copy consumer offsets, beyond the deadlines of a profile. From 5.0.0 on, a slave with a fixed
+ * role copies them once a minute, the first time a minute after its start, and no setting shortens that (`BrokerController`, 5.3.3).
+ */
+export function offsetsCopyPeriodMs(members: readonly SiteMember[]): number {
+  return members.some(({ role, prepared }) => role === 'broker' && rolesBy(prepared.config) === 'fixed') ? 60_000 : 0;
 }
 
 /** Messages that the consumers of the load have behind them, as a broker knows it. */
