@@ -80,6 +80,14 @@ stages:
               - innerClientAuthenticationCredentials
               - migrateAuthFromV1Enabled
           hand: 'On {host}, {undo}'
+      - &synchronous
+        do: keep synchronous
+        requirement: CTL-BRK-19
+        hand: >-
+          On {host}, {change}. Without it, a master of the new release can acknowledge messages that no slave has.
+        rollback:
+          do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
+          hand: 'On {host}, {undo}'
       - &start
         do: start
         requirement: CTL-ACC-01
@@ -109,6 +117,7 @@ stages:
           hand: 'On {host}, start {name}: {start}'
       - *upgrade
       - *set
+      - *synchronous
       - *start
       - *rights
   - title: End the migration

@@ -85,6 +85,11 @@ stages:
         requirement: CTL-UPG-11
         before: [stopped]
         hand: On {host}, {install}. The store {store} stays where it is.
+      - do: keep synchronous
+        on: replicas
+        requirement: CTL-BRK-19
+        hand: >-
+          On {host}, {change}. Without it, a master of the new release can acknowledge messages that no slave has.
       - do: start
         on: slaves
         requirement: CTL-UPG-15

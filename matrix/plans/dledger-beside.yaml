@@ -29,6 +29,14 @@ stages:
           On {host}, copy config/topics.json and config/subscriptionGroup.json of {master.name} ({master.store}) into
           {store}/config.
         rollback: { do: { clear: { except: [] } }, hand: 'On {host}, empty {store}.' }
+      - do: keep synchronous
+        on: joining brokers
+        requirement: CTL-BRK-14
+        hand: >-
+          On {host}, {change}. This makes the new group synchronous, as the DLedger group is.
+        rollback:
+          do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
+          hand: 'On {host}, {undo}'
       - do: start
         on: first joining broker
         requirement: CTL-UPG-07

@@ -45,6 +45,14 @@ stages:
         rollback:
           do: { restore: [enableControllerMode, controllerAddr] }
           hand: 'On {host}, {undo}'
+      - do: keep synchronous
+        on: replicas
+        requirement: CTL-BRK-14
+        hand: >-
+          On {host}, {change}. This keeps the group synchronous, as it was with DLedger.
+        rollback:
+          do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
+          hand: 'On {host}, {undo}'
       - do: start
         on: replicas
         requirement: CTL-UPG-05

@@ -82,16 +82,21 @@ stages:
           set:
             enableControllerMode: true
             controllerAddr: '{controllers}'
-            allAckInSyncStateSet: true
-            minInSyncReplicas: '{majority}'
             brokerPermission: 4
         on: replicas
         requirement: CTL-BRK-02
         hand: >-
-          On {host}, {change}. With allAckInSyncStateSet and minInSyncReplicas a message is acknowledged when a majority has it, as
-          before. brokerPermission=4 stays until the last step: without new messages there is a way back.
+          On {host}, {change}. brokerPermission=4 stays until the last step: without new messages there is a way back.
         rollback:
-          do: { restore: [enableControllerMode, controllerAddr, allAckInSyncStateSet, minInSyncReplicas] }
+          do: { restore: [enableControllerMode, controllerAddr] }
+          hand: 'On {host}, {undo}'
+      - do: keep synchronous
+        on: replicas
+        requirement: CTL-BRK-14
+        hand: >-
+          On {host}, {change}. This keeps the group synchronous, as it was with DLedger.
+        rollback:
+          do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: 'On {host}, {undo}'
       - do: { check: data in DLedger form }
         on: replicas

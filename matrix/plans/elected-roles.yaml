@@ -33,6 +33,14 @@ stages:
         requirement: CTL-DSN-20
         hand: On {host}, {install}. The store {store} stays where it is.
         rollback: { do: { upgrade: from }, hand: 'On {host}, {leave}.' }
+      - &synchronous
+        do: keep synchronous
+        requirement: CTL-BRK-19
+        hand: >-
+          On {host}, {change}. Without it, a master of the new release can acknowledge messages that no slave has.
+        rollback:
+          do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
+          hand: 'On {host}, {undo}'
       - &start
         do: start
         requirement: CTL-DSN-20
@@ -59,4 +67,5 @@ stages:
         after: [acknowledged]
         hand: Wait until mqadmin getSyncStateSet -a {controller} -b {group} names another master than {master.address}.
       - *upgrade
+      - *synchronous
       - *start

@@ -107,6 +107,15 @@ stages:
         rollback:
           do: { restore: [slaveReadEnable] }
           hand: 'On {host}, {undo}'
+      - &synchronous
+        do: keep synchronous
+        requirement: CTL-PAR-01
+        hand: >-
+          On {host}, {change}. This keeps the group synchronous: from 5.0.0 on, a SYNC_MASTER waits for no slave without
+          inSyncReplicas=2. The old release ignores these settings.
+        rollback:
+          do: { restore: [inSyncReplicas, totalReplicas] }
+          hand: 'On {host}, {undo}'
       - do: start
         requirement: CTL-CMP-15
         after: [serves, online, caught up, read from slaves]
@@ -129,6 +138,7 @@ stages:
   - title: Upgrade each master
     for: each master
     steps:
+      - *synchronous
       - do: stop
         requirement: CTL-CMP-15
         before: [online, caught up, read from slaves]

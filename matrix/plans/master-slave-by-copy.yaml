@@ -87,6 +87,14 @@ stages:
         rollback:
           do: { restore: [brokerRole, brokerId] }
           hand: 'On {host}, {undo}'
+      - do: keep synchronous
+        on: replicas
+        requirement: CTL-BRK-14
+        hand: >-
+          On {host}, {change}. This keeps the group synchronous: SYNC_MASTER has no effect in controller mode.
+        rollback:
+          do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
+          hand: 'On {host}, {undo}'
       - do: start
         on: master
         requirement: CTL-UPG-03

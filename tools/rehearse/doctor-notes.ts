@@ -8,6 +8,7 @@ import type { Target } from '../lab/targets/target.ts';
 import type { SiteMember } from '../lab/upgrade/site.ts';
 import type { Upgrade } from './fit.ts';
 import { type Lines, linesAfter, type PlannedFiles } from './new-files.ts';
+import { isUpgraded } from './steps-on.ts';
 
 /** How notes begin about errors with which the cluster may not even come up. */
 export const alreadyBefore = 'Already before the upgrade';
@@ -28,10 +29,8 @@ function deploymentsOf({ members, from, to, script, serverOf, companions }: User
   // What a plan expects to be upgraded already runs the new release from the beginning.
   const before = given.map(({ file, member }) => readBy(file, begins(member), file.facts.pairs));
   const after = given.map(({ file, member }) => {
-    const steps = script.filter((step) => step.members.includes(member));
-    const isUpgraded = member.joins || steps.some(({ action: { verb, of } }) => verb === 'upgrade' && of === 'to');
     const pairs = linesAfter(script, member, file);
-    if (!isUpgraded) return readBy(file, begins(member), pairs);
+    if (!member.joins && !isUpgraded(script, member)) return readBy(file, begins(member), pairs);
     return readBy(file, to, pairs, member.joins ? null : from.rocketmq);
   });
   return { before: new Deployment(before, [], [], companions), after: new Deployment(after, [], [], companions) };

@@ -5,6 +5,7 @@ import { hostOf } from '../lab/upgrade/sentence.ts';
 import { isConfiguredMaster, type SiteMember } from '../lab/upgrade/site.ts';
 import type { PlannedFiles } from './new-files.ts';
 import type { Server } from './server.ts';
+import { isUpgraded, stepsOn } from './steps-on.ts';
 
 /** A process that steps stop or start, and that keeps data. */
 interface Keeper {
@@ -17,7 +18,7 @@ function keepersIn({ members, script, serverOf }: PlannedFiles): Keeper[] {
   return members.flatMap((member) => {
     const server = serverOf(member);
     const store = member.words.store ?? '';
-    const isTouched = script.some((step) => step.members.includes(member));
+    const isTouched = stepsOn(script, member).length > 0;
     return server === null || store === '' || !isTouched ? [] : [{ member, server, store }];
   });
 }
@@ -35,11 +36,8 @@ const foldersOf: Readonly<Record<Server['role'], readonly string[]>> = {
 
 /** Folders below the one that a process is started in. The commands of the distribution start each release in its own. */
 function leftBehind(files: PlannedFiles): string[] {
-  const upgraded = files.script.flatMap(({ action, members }) =>
-    action.verb === 'upgrade' && action.of === 'to' ? members : [],
-  );
   const places = keepersIn(files).flatMap(({ member, server: { file, role } }) => {
-    if (!upgraded.includes(member) || member.words.install !== undefined) return [];
+    if (!isUpgraded(files.script, member) || member.words.install !== undefined) return [];
     return foldersOf[role].flatMap((key) =>
       foldersIn(file.given(key)?.value)
         // An absolute path of any system.

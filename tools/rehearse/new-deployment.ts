@@ -6,6 +6,7 @@ import type { Upgrade } from './fit.ts';
 import { type Lines, linesAfter, linesToStart, type PlannedFiles } from './new-files.ts';
 import { type Edit, releaseEdits } from './release-edits.ts';
 import type { Server } from './server.ts';
+import { isUpgraded } from './steps-on.ts';
 
 /** What a plan makes of one file that starts containers. */
 interface Changes {
@@ -54,10 +55,7 @@ function changesIn({ members, script, serverOf, to }: PlannedFiles & Pick<Upgrad
     const server = serverOf(member);
     const { workload } = server?.container ?? {};
     if (server === null || workload === undefined || workload.kind === 'operator' || member.joins) continue;
-    const isUpgraded = script.some(
-      ({ action, members: own }) => action.verb === 'upgrade' && action.of === 'to' && own.includes(member),
-    );
-    if (isUpgraded) for (const edit of releaseEdits(workload, server.file, to)) of(edit.path).edits.push(edit);
+    if (isUpgraded(script, member)) for (const edit of releaseEdits(workload, server.file, to)) of(edit.path).edits.push(edit);
     if (server.file.facts.within == null) continue;
     // Manifests are shown as they are in the end, and Compose files are copied before their containers start.
     const linesOf = workload.pods === undefined ? linesToStart : linesAfter;

@@ -8,6 +8,7 @@ import type { ScriptStep } from '../lab/upgrade/script.ts';
 import { fillSettings } from '../lab/upgrade/sentence.ts';
 import type { SiteMember } from '../lab/upgrade/site.ts';
 import type { Server } from './server.ts';
+import { stepsOn } from './steps-on.ts';
 
 /** The files of the user's servers, and the steps that change them. */
 export interface PlannedFiles {
@@ -20,14 +21,18 @@ export type Lines = ConfFile['facts']['pairs'];
 
 /** The lines of a member's file as a plan leaves them. Those that it does not change are the same objects. */
 export function linesAfter(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): Lines {
-  const steps = script.filter(({ members }) => members.includes(member));
-  return steps.reduce((lines, step) => changedBy(step, member, file, lines), file.facts.pairs);
+  return linesBy(stepsOn(script, member), member, file);
 }
 
 /** The lines that a member has at its last start: a step behind that may remove some again. */
 export function linesToStart(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): Lines {
-  const last = script.findLastIndex(({ action, members }) => action.verb === 'start' && members.includes(member));
-  return linesAfter(last === -1 ? script : script.slice(0, last), member, file);
+  const steps = stepsOn(script, member);
+  const last = steps.findLastIndex(({ action }) => action.verb === 'start');
+  return linesBy(last === -1 ? steps : steps.slice(0, last), member, file);
+}
+
+function linesBy(steps: readonly ScriptStep[], member: SiteMember, file: ConfFile): Lines {
+  return steps.reduce((lines, step) => changedBy(step, member, file, lines), file.facts.pairs);
 }
 
 /** A step sets or removes keys, or does neither. */

@@ -68,7 +68,7 @@ test('every plan says both ways of a change by the same description', () => {
         if (verb === 'forbid writes') assert.match(hand, /Keep a copy of \{conf\}/, place);
         if (verb === 'forbid writes' && rollback !== undefined)
           assert.match(rollback.hand, /put the copy of \{conf\} back/, place);
-        if (verb === 'set' || verb === 'unset') assert.match(hand, /\{change\}/, place);
+        if (verb === 'set' || verb === 'unset' || verb === 'keep synchronous') assert.match(hand, /\{change\}/, place);
         for (const [forward, back] of pairs)
           if (rollback !== undefined) assert.equal(forward.test(hand), back.test(rollback.hand), place);
       }

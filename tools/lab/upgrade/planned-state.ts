@@ -1,0 +1,67 @@
+import type { Settings } from '../settings/settings-file.ts';
+import type { Target } from '../targets/target.ts';
+import type { Action } from './action.ts';
+import { changedSettings, type KeyChange, keyChanges } from './key-changes.ts';
+import type { UpgradePlan } from './plan-file.ts';
+import { rolesBy, type Site, type SiteMember } from './site.ts';
+import { replicasNeeded, synchronousSettings } from './synchronous-replication.ts';
+
+interface MemberState {
+  readonly settings: Settings;
+  readonly target: Target;
+  readonly runs: boolean;
+}
+
+/** The configuration, release and run state of every member, as the steps of a plan change them on paper. */
+export class PlannedState {
+  readonly #site: Site;
+  readonly #initial: ReadonlyMap<SiteMember, MemberState>;
+  readonly #current: Map<SiteMember, MemberState>;
+
+  constructor({ start }: UpgradePlan, site: Site) {
+    const initial = (member: SiteMember): MemberState => ({
+      settings: member.settings ?? member.prepared.config,
+      target: start[member.role] === 'from' && !member.joins ? site.from : site.to,
+      runs: !member.joins,
+    });
+    this.#site = site;
+    this.#initial = new Map(site.members.map((member) => [member, initial(member)]));
+    this.#current = new Map(this.#initial);
+  }
+
+  /** Applies an action to a member, and returns the changes to its configuration. */
+  apply(action: Action, member: SiteMember): KeyChange[] {
+    const { settings, target, runs } = this.#current.get(member)!;
+    const changes = keyChanges(action, settings);
+    this.#current.set(member, {
+      settings: changes.length === 0 ? settings : changedSettings(settings, changes),
+      target: action.verb === 'upgrade' ? this.#site[action.of] : target,
+      runs: action.verb === 'start' || (runs && action.verb !== 'stop'),
+    });
+    return changes;
+  }
+
+  /** The settings that a broker lacks for its group to stay synchronous on the new release. A value that it has is kept. */
+  missingForSynchronous(member: SiteMember): Settings {
+    if (member.group === null) return {};
+    const site = this.#site;
+    const old = site.replicas(member.replaces ?? member.group).map((replica) => this.#initial.get(replica)!);
+    const now = site.replicas(member.group).map((replica) => this.#current.get(replica)!);
+    const wanted = synchronousSettings(
+      { replicas: old.map(({ settings }) => settings), target: old[0]!.target },
+      { replicas: now.map(({ settings }) => settings), target: site.to },
+    );
+    const { settings } = this.#current.get(member)!;
+    return Object.fromEntries(Object.entries(wanted).filter(([key]) => settings[key] === undefined));
+  }
+
+  /** Whether a group has a running master that cannot acknowledge messages until more of its replicas run. */
+  lacksReplicas(group: string): boolean {
+    const replicas = this.#site.replicas(group).map((replica) => this.#current.get(replica)!);
+    const running = replicas.filter(({ runs }) => runs);
+    return running.some(
+      ({ settings, target }) =>
+        rolesBy(settings) !== 'dledger' && replicasNeeded(settings, target, replicas.length) > running.length,
+    );
+  }
+}

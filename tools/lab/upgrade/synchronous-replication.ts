@@ -1,0 +1,92 @@
+// The settings that make a master wait for a slave differ between releases and modes:
+//   fixed roles, 4.x    brokerRole=SYNC_MASTER
+//   fixed roles, 5.x    brokerRole=SYNC_MASTER and inSyncReplicas=2
+//   DLedger             none: a majority always acknowledges
+//   controller mode     allAckInSyncStateSet=true, or inSyncReplicas=2; brokerRole has no effect
+import { satisfies } from 'semver';
+import { type KnownIssue, knownIssues } from '../../known-issues/known-issue.ts';
+import { isOn, type Settings } from '../settings/settings-file.ts';
+import type { Target } from '../targets/target.ts';
+import { rolesBy } from './site.ts';
+
+/** The configurations of the replicas of one broker group, and the release that they run. */
+export interface GroupSettings {
+  readonly replicas: readonly Settings[];
+  readonly target: Target;
+}
+
+/** Whether every possible master of a group waits for another replica before it acknowledges a message. */
+export function isSynchronous({ replicas, target }: GroupSettings): boolean {
+  const masters = electable(replicas).filter((config) => rolesBy(config) !== 'fixed' || roleOf(config) !== 'SLAVE');
+  return replicas.length > 1 && masters.length > 0 && masters.every((config) => waitsForSlave(config, target));
+}
+
+function waitsForSlave(config: Settings, target: Target): boolean {
+  if (rolesBy(config) !== 'elected') return replicasNeeded(config, target, 2) > 1;
+  return isOn(config.allAckInSyncStateSet) || Number(config.inSyncReplicas) > 1;
+}
+
+/**
+ * How many replicas must run for a master with this configuration to acknowledge a message.
+ * @param size number of replicas in the group
+ */
+export function replicasNeeded(config: Settings, { release }: Target, size: number): number {
+  const count = (key: string) => Number(config[key]) || 1;
+  switch (rolesBy(config)) {
+    case 'dledger':
+      return majorityOf(size);
+    case 'elected':
+      return Math.max(count('minInSyncReplicas'), isOn(config.allAckInSyncStateSet) ? 1 : count('inSyncReplicas'));
+    default:
+      if (roleOf(config) !== 'SYNC_MASTER') return 1;
+      return release === 'old' ? 2 : count('inSyncReplicas');
+  }
+}
+
+/**
+ * The settings that keep a synchronous group synchronous in its new mode and release; none for an asynchronous group. The caller
+ * leaves out those that a broker has a value for.
+ * @param before the group before the upgrade, or the one that it replaces
+ */
+export function synchronousSettings(before: GroupSettings, after: GroupSettings): Settings {
+  const size = electable(after.replicas).length;
+  if (!isSynchronous(before) || after.replicas.length < 2 || after.target.release === 'old') return {};
+  const [oldMode, newMode] = [before, after].map(({ replicas }) => rolesBy(replicas[0]!));
+  if (newMode === 'dledger') return {};
+  if (newMode === 'fixed')
+    return before.target.release === 'old' ? { inSyncReplicas: 2, totalReplicas: after.replicas.length } : {};
+  // A group that is in controller mode already, or whose files turn the setting off, keeps its way of waiting.
+  const waitsForAll = ({ allAckInSyncStateSet = oldMode !== 'elected' }: Settings) => isOn(allAckInSyncStateSet);
+  if (!electable(after.replicas).some(waitsForAll)) return {};
+  if (oldMode === 'elected' && !electable(after.replicas).every(waitsForAll)) return {};
+  // With a minimum of 2, a pair accepts no writes after a failover: that is left to the user.
+  const minimum =
+    size < 3 ? 1 : Math.max(oldMode === 'dledger' ? majorityOf(size) : 1, minimumInSync(after.target)?.replicas ?? 1);
+  return { allAckInSyncStateSet: true, ...(minimum > 1 ? { minInSyncReplicas: minimum } : {}) };
+}
+
+/** The `minInSyncReplicas` without which a release loses messages despite `allAckInSyncStateSet`; null if it needs none. */
+export function minimumInSync({ rocketmq }: Target): { readonly replicas: number; readonly issue: KnownIssue } | null {
+  if (rocketmq === null) return null;
+  const issue = knownIssues().find(
+    ({ harm, hits, affected, avoid }) =>
+      harm === 'lost' &&
+      hits.modes.includes('controller') &&
+      avoid?.settings?.minInSyncReplicas !== undefined &&
+      satisfies(rocketmq, affected),
+  );
+  return issue === undefined ? null : { replicas: Number(issue.avoid!.settings!.minInSyncReplicas), issue };
+}
+
+/** Learners neither become master nor count for an acknowledgement. */
+export function electable(replicas: readonly Settings[]): Settings[] {
+  return replicas.filter(({ asyncLearner }) => !isOn(asyncLearner));
+}
+
+function roleOf({ brokerRole = 'ASYNC_MASTER' }: Settings): string {
+  return String(brokerRole).trim();
+}
+
+function majorityOf(size: number): number {
+  return Math.floor(size / 2) + 1;
+}
