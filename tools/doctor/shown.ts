@@ -1,18 +1,16 @@
 import { javaTrim } from '../../reference-impl/config/convert.ts';
+import { blankedFields, isSecret } from '../lab/access/blanked.ts';
+import { printable } from '../lab/run/printable.ts';
 import type { ConfFile } from './conf-file.ts';
 import { readable } from './text/readable.ts';
 
-/** Keys whose values never leave the machine. */
-const secret =
-  /secret|password|passwd|pwd|accesskey|credential|token|initAuthenticationUser|privatekey|exporterHeader|socksProxyConfig/i;
+export { isSecret };
 
-export function isSecret(key: string): boolean {
-  return secret.test(key);
-}
+const mask = '****';
 
 /** `key = value` as a finding shows it: as its writer sees it, on one line, secrets masked. */
 export function shown(key: string, value: string): string {
-  return `${readable(key)} = ${isSecret(key) ? '****' : oneLine(readable(value))}`;
+  return `${readable(key)} = ${isSecret(key) ? mask : oneLine(readable(value))}`;
 }
 
 /**
@@ -32,22 +30,10 @@ export function legibly(files: readonly ConfFile[]): (sentence: string) => strin
 
 /** Without blanks around it, and with a sign or an escape for everything that cannot be seen. */
 export function oneLine(text: string): string {
-  const signs: Readonly<Record<string, string>> = { '\n': '⏎', '\t': '⇥' };
-  return javaTrim(text).replaceAll(
-    /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?! )\p{Zs}/gu,
-    (it) => signs[it] ?? `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+  return printable(javaTrim(text));
 }
-
-const secretField =
-  /((?:password|passwd|pwd|secret\w*|accesskey|token)["'“”/\\\s]*[:=＝]\s*)(?:([/\\]*["'“”])(?![…*])[^"'“”]*|(?![…*"'“”/\\])[^\s,;}]+)/gi;
-
-/** `http://user:password@host` */
-const passwordInAddress = /(:\/\/[^\s/:@]+:)[^\s/@]+(?=@)/g;
 
 /** A sentence without passwords and secret keys, however their line is damaged: `"password":"****"`. */
 export function withoutSecrets(sentence: string): string {
-  return sentence
-    .replaceAll(passwordInAddress, '$1****')
-    .replaceAll(secretField, (_, name: string, quote = '') => `${name}${quote}****`);
+  return blankedFields(sentence, mask);
 }

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { isSecret } from '../doctor/shown.ts';
+import { blankedFields, blankedValue, isSecret } from '../lab/access/blanked.ts';
 import { fromUser } from '../lab/run/user-folder.ts';
 import type { Upgrade } from './fit.ts';
 import { type Lines, linesAfter, linesToStart, type PlannedFiles } from './new-files.ts';
@@ -55,7 +55,8 @@ function changesIn({ members, script, serverOf, to }: PlannedFiles & Pick<Upgrad
     const server = serverOf(member);
     const { workload } = server?.container ?? {};
     if (server === null || workload === undefined || workload.kind === 'operator' || member.joins) continue;
-    if (isUpgraded(script, member)) for (const edit of releaseEdits(workload, server.file, to)) of(edit.path).edits.push(edit);
+    if (isUpgraded(script, member))
+      for (const edit of releaseEdits(workload, server.file, to)) of(edit.path).edits.push(edit);
     if (server.file.facts.within == null) continue;
     // Manifests are shown as they are in the end, and Compose files are copied before their containers start.
     const linesOf = workload.pods === undefined ? linesToStart : linesAfter;
@@ -70,14 +71,16 @@ function changeText({ file }: Server, lines: Lines, { removed, added }: Changes)
   for (const pair of own) if (!lines.includes(pair)) removed.add(pair.line);
   const last = Math.max(...own.map(({ line }) => line));
   const after = added.get(last) ?? new Set();
-  for (const line of lines) if (!file.facts.pairs.includes(line)) after.add(`${line.key}=${line.value}`);
+  for (const line of lines)
+    if (!file.facts.pairs.includes(line)) after.add(`${line.key}=${blankedValue(line.key, line.value)}`);
   if (after.size > 0) added.set(last, after);
 }
 
 /** Null where it cannot be written. */
 function changedText(text: string, { edits, removed, added }: Changes): string | null {
   const lines = text.split('\n');
-  if (edits.length + removed.size + added.size === 0 || lines.some(isSecret)) return null;
+  const hasSecrets = isSecret(text) || blankedFields(text) !== text;
+  if (edits.length + removed.size + added.size === 0 || hasSecrets) return null;
   for (const { line, from, to } of new Map(edits.map((edit) => [`${edit.line} ${edit.from}`, edit])).values()) {
     const [old, next] = [from, to].map((one) => one.replace(/^image: /, ''));
     const now = lines[line - 1] ?? '';

@@ -1,8 +1,9 @@
+import { isUtf8 } from 'node:buffer';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ConfFile } from '../doctor/conf-file.ts';
 import { fromUser } from '../lab/run/user-folder.ts';
-import { blank, blanked } from '../lab/access/blanked.ts';
+import { blank, blankedWithComments } from '../lab/access/blanked.ts';
 import { propertiesText } from '../lab/settings/properties-text.ts';
 import type { ScriptStep } from '../lab/upgrade/script.ts';
 import { fillSettings } from '../lab/upgrade/sentence.ts';
@@ -66,10 +67,13 @@ export function writeNewFiles(
     lines.some((line) => !file.facts.pairs.includes(line) && line.value.startsWith('~/')),
   );
   for (const { name, file, lines } of changed) {
-    const text = textOf(file, lines);
-    const safe = blanked(text);
+    const bytes = /\.(conf|properties)$/.test(file.path) ? readFileSync(fromUser(file.path)) : null;
+    // A file in another encoding, such as GBK, keeps its bytes.
+    const encoding = bytes === null || isUtf8(bytes) ? 'utf8' : 'latin1';
+    const text = textOf(file, lines, bytes?.toString(encoding) ?? null);
+    const safe = blankedWithComments(text);
     hasSecrets ||= safe !== text || lines.some(({ value }) => value.includes(blank));
-    writeFileSync(path.join(folder, `${name}.conf`), safe);
+    writeFileSync(path.join(folder, `${name}.conf`), safe, encoding);
   }
   const missing = hasSecrets ? ` Secrets are left out: write yours where they have ${blank}.` : '';
   const home = isBelowHome ? ' Write the home folder of the user in place of ~ in them.' : '';
@@ -79,14 +83,14 @@ export function writeNewFiles(
 }
 
 /** With the comments of the old file, where that is a file of its own. */
-function textOf(file: ConfFile, lines: Lines): string {
+function textOf(file: ConfFile, lines: Lines, oldText: string | null): string {
   const settings = (some: Lines) => propertiesText(Object.fromEntries(some.map(({ key, value }) => [key, value])));
-  if (!/\.(conf|properties)$/.test(file.path)) return settings(lines);
+  if (oldText === null) return settings(lines);
   const old = file.facts.pairs;
   const gone = new Set(old.filter((line) => !lines.includes(line)).map(({ line }) => line));
   let isGone = false;
-  const kept = readFileSync(fromUser(file.path), 'utf8')
-    .trimEnd()
+  const kept = oldText
+    .replace(/[\r\n]+$/, '')
     .split('\n')
     .filter((_, i, all) => {
       if (!continues(all[i - 1])) isGone = gone.has(i + 1);

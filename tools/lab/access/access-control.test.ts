@@ -78,7 +78,7 @@ test('secrets are blank in files and in JSON, however deep, and nothing else is'
   assert.equal(
     text,
     `initAuthenticationUser={"username":"a","password":"***"}
-innerClientAuthenticationCredentials={"accessKey":"b", "secretKey" : "***"}
+innerClientAuthenticationCredentials={"accessKey":"***", "secretKey" : "***"}
 objectStoreSecretKey=***
 brokerName=secretKey
 listenPort=10911

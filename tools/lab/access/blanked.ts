@@ -1,20 +1,96 @@
-// Secrets in configurations of RocketMQ:
-//   initAuthenticationUser={"username":"..","password":".."}    innerClientAuthenticationCredentials={"accessKey":"..","secretKey":".."}
-//   objectStoreSecretKey=..    tls.server.keyPassword=..
-// In JSON each quote of such a value has a backslash more. The last quote is missing where a line was cut.
-const quoted = /((?:password|secretKey|secret)(\\*)"\s*:\s*\2")(.*?)((?<!\\)\2"|$)/gim;
-const bare = /((?:password|secretKey|secret)(\\*)"\s*:\s*)[^\s"\\,}]+/gi;
-const line = /^([\w.-]*(?:password|passwd|secretKey|secret|token|exporterHeader)\s*[=:]\s*)\S.*$/gim;
+// The one place that masks secrets. A value is masked by its key, whatever its syntax:
+//   objectStoreSecretKey=***    initAuthenticationUser={"username":"operator","password":"***"}
+// Patterns catch what has no key of its own: fields in log lines, damaged lines, passwords in URLs.
 
 /** Stands for a secret in whatever is kept or shown. */
 export const blank = '***';
 
-/** A configuration, or JSON with one in it, as it may be kept and shown: passwords and secret keys are blank. */
-export function blanked(text: string): string {
-  return text.replaceAll(quoted, `$1${blank}$4`).replaceAll(bare, `$1$2"${blank}$2"`).replaceAll(line, `$1${blank}`);
+const secretKey =
+  /secret|password|passwd|pwd|accesskey|credential|token|initAuthenticationUser|privatekey|exporterHeader|socksProxyConfig/i;
+
+/** Whether the value of a key must not leave the machine. */
+export function isSecret(key: string): boolean {
+  return secretKey.test(key);
 }
 
-/** The value of one setting, likewise. */
+/** The value of one setting as it may be kept and shown. */
 export function blankedValue(key: string, value: string): string {
-  return blanked(`${key}=${value}`).slice(key.length + 1);
+  if (!isSecret(key)) return blanked(value);
+  return value.trim() === '' ? value : (blankedObject(value) ?? blank);
+}
+
+/** A properties file, a JSON document or free text as it may be kept and shown. JSON stays valid. */
+export function blanked(text: string): string {
+  if (isJson(text)) return text.replaceAll(jsonMember, blankedMember);
+  const byKey = text.replaceAll(setting, (whole, start: string, key: string, separator: string, value: string) =>
+    isSecret(key) ? `${start}${key}${separator}${blankedProperty(key, value)}` : whole,
+  );
+  return blankedFields(byKey);
+}
+
+/** The same for a properties file that a person wrote: a comment in free words that mentions a secret is masked as a whole. */
+export function blankedWithComments(text: string): string {
+  const withoutComments = text.replaceAll(/^([ \t]*[#!]+[ \t]*)(.*)$/gm, (whole, mark: string, words: string) => {
+    const key = /^([\w.-]+)[ \t]*=/.exec(words)?.[1] ?? '';
+    return !isSecret(key) && (isSecret(words) || /密码|口令|密钥|秘钥/.test(words)) ? `${mark}${blank}` : whole;
+  });
+  return blanked(withoutComments);
+}
+
+/** A line of a properties file, also one that is commented out, with its continuation lines. */
+const setting =
+  /^([ \t\f]*(?:[#!]+[ \t]*)?(?:export[ \t]+)?)([\w.-]+)([ \t\f]*[=:][ \t\f]*|[ \t\f]+)((?:\\(?:\r\n|[^])|[^\\\r\n])*)/gm;
+
+/** A properties file doubles each backslash. */
+function blankedProperty(key: string, value: string): string {
+  return blankedValue(key, value.replaceAll('\\\\', '\\')).replaceAll('\\', '\\\\');
+}
+
+const string = String.raw`"(?:[^"\\]|\\.)*"`;
+const scalar = String.raw`${string}|'(?:[^'\\]|\\.)*'|[\w.+-]+`;
+const member = String.raw`("\w+"|'\w+'|\w+)(\s*:\s*)(${scalar})`;
+const flatObject = new RegExp(String.raw`^\s*\{\s*${member}(?:\s*,\s*${member})*\s*\}\s*$`);
+
+/** An object as fastjson reads it keeps its shape and its user name, so that it can be filled in again; null for any other value. */
+function blankedObject(value: string): string | null {
+  if (!flatObject.test(value)) return null;
+  return value.replaceAll(new RegExp(member, 'g'), (whole, name: string, colon: string, field: string) => {
+    const quote = field.startsWith("'") ? "'" : '"';
+    return /^\W?username\W?$/.test(name) ? whole : `${name}${colon}${quote}${blank}${quote}`;
+  });
+}
+
+/** A string, or a member whose value is a string or a number. */
+const jsonMember = new RegExp(String.raw`(?:(${string})(\s*:\s*))?(${string}|(?<=:\s*)-?\d[\d.eE+-]*)`, 'g');
+
+function blankedMember(whole: string, name = '""', colon = '', json = ''): string {
+  const value = String(JSON.parse(json));
+  const safe = blankedValue(String(JSON.parse(name)), value);
+  return safe === value ? whole : `${colon === '' ? '' : name}${colon}${JSON.stringify(safe)}`;
+}
+
+function isJson(text: string): boolean {
+  if (!/^\s*[{[]/.test(text)) return false;
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false; // it is masked as free text
+  }
+}
+
+const fieldName = String.raw`(?:password|passwd|pwd|secret\w*|accesskey|token|privatekey|exporterHeader)["'“”/\\\s]*[:=＝]\s*`;
+/** The closing quote is missing where a line was cut. */
+const quotedValue = String.raw`(?<escape>[/\\]*)(?<quote>["'“”])(?<inner>.*?)(?=(?<!\\)\k<escape>(?:\k<quote>|[“”])|$)`;
+const field = new RegExp(String.raw`(?<name>${fieldName})(?:${quotedValue}|(?<bare>[^\s,;}]+))`, 'gim');
+/** `http://user:password@host` */
+const passwordInUrl = /(:\/\/[^\s/:@]+:)[^\s/@]+(?=@)/g;
+
+/** Free text with the values of secret fields masked, however their line is damaged: `"password":"***"`. */
+export function blankedFields(text: string, mask = blank): string {
+  return text.replaceAll(passwordInUrl, `$1${mask}`).replaceAll(field, (whole: string, ...rest: unknown[]) => {
+    const { name, escape = '', quote = '', inner, bare } = rest.at(-1) as Record<string, string | undefined>;
+    const isMasked = /^(?:\*{3,4}|…)\W*$/.test(inner ?? bare!) || inner === '';
+    return isMasked ? whole : `${name}${escape}${quote}${mask}`;
+  });
 }

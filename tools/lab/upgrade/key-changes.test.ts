@@ -49,7 +49,7 @@ test('secrets are not in a sentence', () => {
     { [key]: '{"accessKey":"a","secretKey":"geheim"}' },
   );
   assert.equal(keysText(changes), `write into {conf}: ${key}={"accessKey":"…","secretKey":"…"}`);
-  assert.equal(keysText(undone(changes)), `write into {conf}: ${key}={"accessKey":"a","secretKey":"***"}`);
+  assert.equal(keysText(undone(changes)), `write into {conf}: ${key}={"accessKey":"***","secretKey":"***"}`);
 });
 
 test('every plan says both ways of a change by the same description', () => {

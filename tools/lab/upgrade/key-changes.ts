@@ -45,7 +45,7 @@ export function keysText(changes: readonly KeyChange[]): string {
 
 /** Secrets of the user, and of the rehearsal, are not shown. */
 function shown(key: string, value: string): string {
-  return blankedValue(key, value).replaceAll('{credentials}', '{"accessKey":"…","secretKey":"…"}');
+  return value === '{credentials}' ? '{"accessKey":"…","secretKey":"…"}' : blankedValue(key, value);
 }
 
 function listed(words: readonly string[]): string {

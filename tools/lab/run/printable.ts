@@ -1,0 +1,9 @@
+const signs: Readonly<Record<string, string>> = { '\n': '⏎', '\t': '⇥' };
+
+/** Characters that cannot be seen, or that a terminal obeys. */
+export const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?! )\p{Zs}/gu;
+
+/** The text on one line, with a sign or an escape for each unprintable character. */
+export function printable(text: string): string {
+  return text.replaceAll(unprintable, (it) => signs[it] ?? `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
