@@ -64,14 +64,14 @@ test('a slave that would come first with a shorter log is not started, which JSO
     plan: 'master-slave-slave-first',
     more: ['--json'],
     exitCode: 1,
-    says: [/^The rehearsal stopped before step 7 of 8, /m, slaveFirst, /replicas end at the same offset/],
+    says: [/^The rehearsal stopped before step 8 of 9, /m, slaveFirst, /replicas end at the same offset/],
   });
   const { exitCode, lines, steps } = JSON.parse(stdout) as Verdict;
   assert.equal(exitCode, 1);
-  assert.match(lines[0]!, /^The rehearsal stopped before step 7 of 8, /);
+  assert.match(lines[0]!, /^The rehearsal stopped before step 8 of 9, /);
   assert.deepEqual(
     steps.map(({ outcome }) => outcome),
-    [...Array<string>(6).fill('held'), 'refused'],
+    [...Array<string>(7).fill('held'), 'refused'],
   );
 });
 
@@ -95,7 +95,7 @@ test('a learner that would come first is not started', repeated, async (t) => {
     plan: 'master-slave-aligned',
     more: ['--set', 'asyncLearner=true'],
     exitCode: 1,
-    says: [/^The rehearsal stopped before step 9 of 11, .*learner.*broker-a-0 is one/m],
+    says: [/^The rehearsal stopped before step 10 of 12, .*learner.*broker-a-0 is one/m],
   });
 });
 
@@ -123,11 +123,11 @@ test('a cluster that does not come up is told with the end of the log, and no pl
 });
 
 test('a dry run has its steps as JSON', async (t) => {
-  const says = [/^\[1\/11\] /m, /^runbook: /m];
+  const says = [/^\[1\/12\] /m, /^runbook: /m];
   const stdout = await guarded(t, { plan: 'master-slave-aligned', more: ['--dry-run', '--json'], exitCode: 0, says });
   const { plan, steps } = JSON.parse(stdout) as Verdict;
   assert.equal(plan, 'master-slave-aligned');
-  assert.equal(steps.length, 11);
+  assert.equal(steps.length, 12);
   assert.ok(steps.every(({ action, hand }) => action !== '' && hand.length > 0));
 });
 

@@ -80,7 +80,7 @@ test('writes that are forbidden in another group are out of turn', () => {
   cluster.type(runbook.steps[numberOf(runbook, 'forbid writes', 'broker-b-0') - 1]!);
   assert.match(
     look().join('\n'),
-    /^Step 20 was typed for broker-b-0, and it is not its turn\. Before you go on: mqadmin updateBrokerConfig .* -v 6\./,
+    /^Step 21 was typed for broker-b-0, and it is not its turn\. Before you go on: mqadmin updateBrokerConfig .* -v 6\./,
   );
 });
 
@@ -94,7 +94,7 @@ for (const [what, verb] of [
     cluster.start('broker-a-1');
     assert.match(
       look().join('\n'),
-      /^Step 19 was typed for broker-a-1, and it is not its turn\. Before you go on: On mq-a-1\.example\.com, stop /,
+      /^Step 20 was typed for broker-a-1, and it is not its turn\. Before you go on: On mq-a-1\.example\.com, stop /,
     );
     cluster.stop('broker-a-1');
     assert.match(look().join('\n'), new RegExp(`^Step ${done + 1} of `));

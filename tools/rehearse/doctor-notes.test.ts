@@ -56,7 +56,8 @@ async function notesAfter({ plan: name, to, line = '' }: Asked): Promise<string[
 }
 
 test('what the new release makes of the files is told as the plan leaves them', async () => {
-  const notes = await notesAfter({ plan: 'fixed-roles-to-users', to: '5.3.3', line: 'aclEnable = true' });
+  const line = 'aclEnable = true\ninSyncReplicas = 1';
+  const notes = await notesAfter({ plan: 'fixed-roles-to-users', to: '5.3.3', line });
   const text = notes.join('\n');
   assert.match(text, /^After the upgrade, .*broker-a-0\.conf:5 and 2 more: SYNC_MASTER with inSyncReplicas 1\./m);
   // The plan sets them.
@@ -75,8 +76,8 @@ test('settings that the new release still heeds are not told', async () => {
 
 test('a plan that enters controller mode is judged with the keys that it writes', async () => {
   const text = (await notesAfter({ plan: 'cluster-to-controller-mode', to: '5.5.1' })).join('\n');
-  assert.match(text, /broker-a-0\.conf:\d+ and 5 more: no allAckInSyncStateSet/);
-  assert.doesNotMatch(text, /does not come online|controllerAddr/);
+  assert.match(text, /5\.5\.1: A master that loses its last slave goes on to acknowledge/);
+  assert.doesNotMatch(text, /no allAckInSyncStateSet|does not come online|controllerAddr/);
 });
 
 test('a commit log that the new release would not find stops the rehearsal', () => {

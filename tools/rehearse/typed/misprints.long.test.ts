@@ -19,7 +19,7 @@ test('a way back without the mounts is found out: the broker becomes another one
       await operator.back(ofLastMaster);
     },
   });
-  await assert.rejects(typed, /^Error: Rollback of step 18: .* lists no master of broker-b that runs/);
+  await assert.rejects(typed, /^Error: Rollback of step 22: .* lists no master of broker-b that runs/);
 });
 
 /** What is left out of a runbook, and the first process that its steps are about. */
