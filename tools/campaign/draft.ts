@@ -2,6 +2,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { arch, release as systemRelease, type as systemType } from 'node:os';
 import path from 'node:path';
 import { blanked, blankedValue } from '../lab/access/blanked.ts';
+import { quoted } from '../lab/run/own-command.ts';
+import { projectRoot } from '../lab/run/project-root.ts';
 import { type AskedSetting, askedSettings } from '../lab/settings/asked-settings.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import { javaVersion } from '../lab/targets/java.ts';
@@ -76,7 +78,7 @@ export async function writeDraft(folder: string, violation: Violation): Promise<
 /** Whoever reads it has the folder of Switchlab elsewhere. */
 function commandOf(report: RunReport, feature: string): string {
   const line = feature.split('\n').findIndex((text) => text.startsWith('  Scenario:')) + 1;
-  return replayCommand(report, { uri: featureFile, line }).replace(/ --prefix ('[^']*'|\S+)/, '');
+  return replayCommand(report, { uri: featureFile, line }).replace(` --prefix ${quoted(projectRoot)}`, '');
 }
 
 /** Of the releases of a run those whose servers took part; without evidence all. */

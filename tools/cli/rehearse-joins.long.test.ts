@@ -103,7 +103,10 @@ test('a group under controllers takes the place of a DLedger group', (t) =>
       'added/new-0.conf': brokerOf('broker-n', 0, electedBy(['ctl-1'])),
       'added/new-1.conf': brokerOf('broker-n', 1, electedBy(['ctl-1'])),
     },
-    says: [/On broker-n-0, start new-0 under its new broker name: .* -c added\/new-0\.conf/, /No way back from here:\*\* The new group takes messages/],
+    says: [
+      /On broker-n-0, start new-0 under its new broker name: .* -c added\/new-0\.conf/,
+      /No way back from here:\*\* The new group takes messages/,
+    ],
   }));
 
 test('controllers leave their NameServers', (t) => {

@@ -1,3 +1,4 @@
+import { printable } from '../lab/run/printable.ts';
 import { type Finding, placesOf, remedyOf } from './diagnose.ts';
 import { isServer } from './place-text.ts';
 import type { Read } from './read-deployment.ts';
@@ -73,7 +74,7 @@ export function renderGithub(findings: readonly Finding[]): string {
 }
 
 function data(text: string): string {
-  return text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
+  return printable(text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A'));
 }
 
 function property(text: string): string {

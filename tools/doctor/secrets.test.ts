@@ -4,6 +4,7 @@ import { parseProperties } from '../../reference-impl/config/properties.ts';
 import { file } from './cluster.fixture.ts';
 import { Deployment } from './deployment.ts';
 import { diagnose } from './diagnose.ts';
+import { renderGithub } from './render-machine.ts';
 import { shown, withoutSecrets } from './shown.ts';
 
 const settings = {
@@ -44,4 +45,10 @@ test('accounts in options of Java, in addresses and under other names are secret
   assert.equal(withoutSecrets('-Da.accessKey=hidden-word -Db=1'), '-Da.accessKey=**** -Db=1');
   assert.equal(withoutSecrets('= http://me:hidden-word@10.0.0.1:9876'), '= http://me:****@10.0.0.1:9876');
   assert.equal(shown('db.pwd', 'hidden-word'), 'db.pwd = ****');
+});
+
+test('annotations for GitHub have no control characters', () => {
+  const findings = diagnose(new Deployment([file('broker\x1b[31m.conf', 'broker', { listenPort: 'x' })]));
+  assert.match(renderGithub(findings), /file=broker\\u001b\[31m\.conf/);
+  assert.doesNotMatch(renderGithub(findings), /(?!\n)\p{Cc}/u);
 });

@@ -9,7 +9,7 @@ import { until } from '../lab/run/until.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import { parseOneTarget } from '../lab/targets/targets.ts';
 import { readPlan } from '../lab/upgrade/plan-file.ts';
-import { commandsIn } from '../rehearse/commands-in.ts';
+import { commandsIn } from '../lab/upgrade/commands-in.ts';
 import { plannedFor } from '../rehearse/planned.fixture.ts';
 import { sampleServers } from '../rehearse/samples.fixture.ts';
 import { type StepsFile, stepsFileName, stepsOf } from '../rehearse/steps-file.ts';

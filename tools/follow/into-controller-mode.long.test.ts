@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../lab/machine/folders.ts';
-import { commandsIn } from '../rehearse/commands-in.ts';
+import { commandsIn } from '../lab/upgrade/commands-in.ts';
 import type { Machines } from '../rehearse/typed/machines.fixture.ts';
 import type { Operator } from '../rehearse/typed/operator.fixture.ts';
 import { onDistributions } from '../rehearse/typed/samples.fixture.ts';
@@ -84,13 +84,13 @@ async function followedUpgrade(plan: string, work: (follower: Follower, machines
 
 test('the whole way from 4.9.7 into controller mode is followed, and nothing is out of turn', async () => {
   const { events, done } = await followedUpgrade('cluster-to-controller-mode', (follower) =>
-    follower.typeInTurn(1, 19),
+    follower.typeInTurn(1, 20),
   );
-  assert.deepEqual([events, done], [[], 19]);
+  assert.deepEqual([events, done], [[], 20]);
 });
 
 test('a master that dies, a wrong step and skipped ones are noticed before the next one', async () => {
-  const [forbid, stopSlave, stopMaster, install, startMaster, allow, startSlave] = [3, 6, 7, 8, 11, 12, 13];
+  const [forbid, stopSlave, stopMaster, install, startMaster, allow, startSlave] = [3, 6, 7, 8, 12, 13, 14];
   const { events } = await followedUpgrade('master-slave-beside-old-nameservers', async (follower, { standIn }) => {
     await follower.typeInTurn(1, forbid - 1);
     await follower.following.says(/^Step 3 of /m);
@@ -106,9 +106,9 @@ test('a master that dies, a wrong step and skipped ones are noticed before the n
     await follower.following.says(/^broker-a-0 runs 4\.9\.7, not 5\.3\.3: step 8 was skipped\./m);
     for (const number of [stopMaster, install, startMaster]) await follower.type(number);
 
-    await follower.following.says(/^Step 12 of /m);
+    await follower.following.says(/^Step 13 of /m);
     await follower.typeBlindly(startSlave);
-    await follower.mend(/^Step 13 was typed for broker-a-1, and it is not its turn\. /m);
+    await follower.mend(/^Step 14 was typed for broker-a-1, and it is not its turn\. /m);
     await follower.typeInTurn(allow, startSlave);
   });
   assert.equal(events.length, 4, JSON.stringify(events));

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { parseAddress } from '../doctor/host.ts';
+import { quoted } from '../lab/run/own-command.ts';
 import { fromUser } from '../lab/run/user-folder.ts';
 import type { Target } from '../lab/targets/target.ts';
 import type { UpgradePlan } from '../lab/upgrade/plan-file.ts';
@@ -25,7 +26,7 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
   const isPods = first.container!.workload.pods !== undefined;
   const shell = isPods
     ? 'a pod that mounts its volume claim'
-    : `docker compose run --rm --no-deps --entrypoint sh ${first.container!.workload.name}`;
+    : `docker compose run --rm --no-deps --entrypoint sh ${quoted(first.container!.workload.name)}`;
   const copy = isPods
     ? 'give the pod a second volume for it'
     : 'mount a folder of the machine for it, as in --user root -v /srv/kept:/home/rocketmq/store.kept';
@@ -73,12 +74,12 @@ function mqadminOf({ container, address }: Server, to: Target): string {
   const { pods, docker, path: file, onHostNetwork } = container!.workload;
   const image = imageOf(pods?.image ?? docker?.image ?? '', to) ?? `apache/rocketmq:${to.rocketmq ?? 'latest'}`;
   if (pods !== undefined) {
-    const namespace = pods.namespace === null ? '' : ` -n ${pods.namespace}`;
-    return `kubectl${namespace} run mqadmin --rm -it --restart=Never --image=${image} -- sh mqadmin …`;
+    const namespace = pods.namespace === null ? '' : ` -n ${quoted(pods.namespace)}`;
+    return `kubectl${namespace} run mqadmin --rm -it --restart=Never --image=${quoted(image)} -- sh mqadmin …`;
   }
   const isNamed = !onHostNetwork && docker!.names.includes(parseAddress(address).host);
   const network = docker!.network?.replace(/^_/, `${projectOf(file)}_`) ?? `container:${container!.name}`;
-  return `docker run --rm --network ${isNamed ? network : 'host'} ${image} sh mqadmin …`;
+  return `docker run --rm --network ${isNamed ? quoted(network) : 'host'} ${quoted(image)} sh mqadmin …`;
 }
 
 /** Docker Compose calls a project by its folder. */

@@ -52,13 +52,10 @@ function folderOf({ container, machine }: Server, joins: boolean, all: readonly 
  * @param joins only the plan starts it, and so its way back removes it: Docker may start what is merely stopped
  * @param folder to be named, null when there is only one
  */
-function dockerCommands(
-  { workload, name, count }: Container,
-  role: Server['role'],
-  joins: boolean,
-  folder: string | null,
-): Commands {
-  const { path: file, line, name: service } = workload;
+function dockerCommands(container: Container, role: Server['role'], joins: boolean, folder: string | null): Commands {
+  const { workload, count } = container;
+  const { path: file, line } = workload;
+  const [name, service] = [quoted(container.name), quoted(workload.name)];
   const ended = shutdown(role);
   if (!/\.ya?ml$/.test(file)) {
     const stopped =

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { parseOneTarget } from '../lab/targets/targets.ts';
 import { readPlan } from '../lab/upgrade/plan-file.ts';
 import type { ScriptStep } from '../lab/upgrade/script.ts';
-import { commandsIn } from './commands-in.ts';
+import { commandsIn } from '../lab/upgrade/commands-in.ts';
 import { composeFiles, configMap, electedFiles, kubernetesFiles, statefulSet } from './containers.fixture.ts';
 import { assertPlayable, runningRelease } from './image-release.ts';
 import { notesOf } from './notes.ts';

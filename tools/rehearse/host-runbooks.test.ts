@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hostsIn, runbookOfHost } from './host-runbooks.ts';
+import { hostRunbooks, hostsIn } from './host-runbooks.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 
 const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep => {
@@ -30,13 +30,15 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   ],
 });
 
+const runbookOfHost = (whole: Runbook, host: string) => new Map(hostRunbooks(whole)).get(host)!;
+
 test('each machine has its own steps, and says for whom they wait', () => {
   const whole = runbook(step(1, 'mq1'), step(2, 'mq2'), step(3, 'mq2'), step(4, 'mq1', 'mq2'), step(5, 'mq1'));
   assert.deepEqual(hostsIn(whole), ['mq1', 'mq2']);
   const { title, ready, stages } = runbookOfHost(whole, 'mq1');
   assert.deepEqual(
     ready.map(({ host }) => host),
-    [null, 'mq1'],
+    ['mq1', null],
   );
   assert.equal(title, 'Upgrade: mq1');
   assert.deepEqual(
@@ -66,4 +68,18 @@ test('nobody waits for the way back of a step that has none', () => {
 test('where one place serves for all, there is one runbook', () => {
   assert.deepEqual(hostsIn(runbook(step(1, null), step(2, null))), []);
   assert.deepEqual(hostsIn(runbook(step(1, 'mq1'), step(2, 'mq1'))), []);
+});
+
+test('the runbook of one machine does not grow with the cluster', () => {
+  const middleOf = (count: number) => {
+    const hosts = Array.from({ length: count }, (_, i) => `mq${i + 1}`);
+    const notes = [`Ports: ${hosts.join(' 10911; ')}`, ...hosts.map((host) => `${host} has no file of its own here.`)];
+    return runbookOfHost({ ...runbook(...hosts.map((host, i) => step(i + 1, host))), notes }, 'mq200');
+  };
+  const [small, large] = [middleOf(400), middleOf(800)];
+  assert.deepEqual(large, small);
+  const { before, rollbackBefore } = large.stages[0]!.steps[0]!;
+  assert.equal(before[0], 'all steps up to 199 are done on the other machines');
+  assert.deepEqual(rollbackBefore, ['all steps from 201 on are taken back on the other machines']);
+  assert.match(large.notes[0]!, /^Ports: mq1 .* … See the runbook of the whole cluster/);
 });

@@ -1,4 +1,5 @@
 import { inControllerMode } from '../doctor/deployment.ts';
+import { inQuotes, quoted } from '../lab/run/own-command.ts';
 import type { Target } from '../lab/targets/target.ts';
 import type { ContainerWords } from './container-commands.ts';
 import type { Container } from './containers.ts';
@@ -26,8 +27,8 @@ export function operatedWords(
   const words =
     role === 'broker'
       ? {
-          stop: `${kubectl} scale statefulset/${set} --replicas=0 && ${kubectl} exec ${pod} -- sh mqshutdown broker`,
-          start: `${applyCommand(server)} && ${kubectl} scale statefulset/${set} --replicas=1`,
+          stop: `${kubectl} scale statefulset/${quoted(set)} --replicas=0 && ${kubectl} exec ${quoted(pod)} -- sh mqshutdown broker`,
+          start: `${applyCommand(server)} && ${kubectl} scale statefulset/${quoted(set)} --replicas=1`,
           ready: `see that the nodes can pull ${next}`,
           install: type(next),
           leave: type(old),
@@ -62,7 +63,7 @@ function images({ workload }: Container, to: Target): [old: string, next: string
 
 function setImage(server: Server, image: string): string {
   const [set] = setAndPod(server);
-  return `${kubectlFor(server.container!.workload)} set image statefulset/${set} ${containerNames[server.role]}=${image}`;
+  return `${kubectlFor(server.container!.workload)} set image statefulset/${quoted(set)} ${containerNames[server.role]}=${quoted(image)}`;
 }
 
 /** Those that the operator found when it made the StatefulSet may have other addresses since. */
@@ -70,7 +71,7 @@ function setNamesrvs(server: Server, all: readonly Server[]): string {
   if (server.file.text('namesrvAddr') !== '') return '';
   const addresses = all.filter(({ role }) => role === 'namesrv').map(({ address }) => address);
   const [set] = setAndPod(server);
-  return ` && ${kubectlFor(server.container!.workload)} set env statefulset/${set} 'NAMESRV_ADDR=${addresses.join(';')}'`;
+  return ` && ${kubectlFor(server.container!.workload)} set env statefulset/${quoted(set)} ${inQuotes(`NAMESRV_ADDR=${addresses.join(';')}`)}`;
 }
 
 /** What to know beside the steps. @param isUpgraded whether the plan exchanges the release of a role */
@@ -110,6 +111,6 @@ function sharedText(server: Server, to: Target): string {
   const { workload } = server.container!;
   const [old, next] = images(server.container!, to);
   const strategy = (text: string) =>
-    `${kubectlFor(workload)} patch statefulset ${workload.pods!.owner} -p '{"spec":{"updateStrategy":${text}}}'`;
+    `${kubectlFor(workload)} patch statefulset ${quoted(workload.pods!.owner)} -p '{"spec":{"updateStrategy":${text}}}'`;
   return `Kubernetes restarts all pods of ${workload.pods!.owner} when their image changes. Before the first step, type ${strategy('{"type":"OnDelete","rollingUpdate":null}')} && ${setImage(server, next)}: each pod then takes the image when it is deleted. Before the first step back, type ${setImage(server, old)}. When nobody will go back any more, type ${strategy('{"type":"RollingUpdate"}')}.`;
 }

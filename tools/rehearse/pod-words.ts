@@ -11,7 +11,7 @@ export function applyCommand({ container, file }: Server): string {
 }
 
 export function kubectlFor({ pods }: Container['workload']): string {
-  return pods!.namespace === null ? 'kubectl' : `kubectl -n ${pods!.namespace}`;
+  return pods!.namespace === null ? 'kubectl' : `kubectl -n ${quoted(pods!.namespace)}`;
 }
 
 /**
@@ -23,7 +23,7 @@ export function podCommands(server: Server): Commands {
   const { resource, owner, size, names } = workload.pods!;
   const [kubectl, apply] = [kubectlFor(workload), applyCommand(server)];
   const ended = shutdown(server.role);
-  const asked = (pod: string) => (ended === null ? '' : ` && ${kubectl} exec ${pod} -- ${ended}`);
+  const asked = (pod: string) => (ended === null ? '' : ` && ${kubectl} exec ${quoted(pod)} -- ${ended}`);
   const sized = (replicas: number) =>
     `set replicas: ${replicas} of ${owner} in ${size.path}:${size.line}, then ${apply}`;
   // A StatefulSet ends the pods with the highest numbers first, and starts them last.
@@ -35,7 +35,8 @@ export function podCommands(server: Server): Commands {
 }
 
 /** Kubernetes starts a pod again that is deleted, with the image that its set has by then. */
-export function oneOfSeveral(kubectl: string, pod: string, role: Server['role']) {
+export function oneOfSeveral(kubectl: string, name: string, role: Server['role']) {
+  const pod = quoted(name);
   const ended = shutdown(role);
   const asked = ended === null ? '' : ` --wait=false && ${kubectl} exec ${pod} -- ${ended}`;
   const seen = (image: string) =>

@@ -1,11 +1,6 @@
 import { isOn } from '../lab/settings/settings-file.ts';
 import { rolesBy, type SiteMember } from '../lab/upgrade/site.ts';
-import {
-  electable,
-  type GroupSettings,
-  isSynchronous,
-  minimumInSync,
-} from '../lab/upgrade/synchronous-replication.ts';
+import { electable, type GroupSettings, isSynchronous, minimumInSync } from '../lab/upgrade/synchronous-replication.ts';
 import { settingsOf, type Upgrade } from './fit.ts';
 import { linesAfter, type PlannedFiles } from './new-files.ts';
 import { isUpgraded } from './steps-on.ts';

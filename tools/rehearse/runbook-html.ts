@@ -1,5 +1,5 @@
 import { escape } from '../report/html/text.ts';
-import { commandsIn } from './commands-in.ts';
+import { commandsIn } from '../lab/upgrade/commands-in.ts';
 import { patience } from './how-to-see.ts';
 import {
   howToRead,

@@ -3,7 +3,8 @@ import { actionText } from '../lab/upgrade/player.ts';
 import type { Instruction, ScriptStep } from '../lab/upgrade/script.ts';
 import { conditionMeanings } from '../lab/upgrade/condition.ts';
 import type { AroundSteps } from './around-steps.ts';
-import { commandsIn } from './commands-in.ts';
+import { commandsIn } from '../lab/upgrade/commands-in.ts';
+import { displayed } from './displayed.ts';
 import type { OwnServer } from './own-server.ts';
 import { type Look, looksFor, patience } from './how-to-see.ts';
 import type { RehearsalResult } from './rehearsal.ts';
@@ -80,14 +81,20 @@ export function runbookOf(
     stages.at(-1)!.steps.push(stepOf(step, result));
   }
   const { title, about, requirements } = plan;
-  return { title, about, requirements, ...facts, shown, looks: looksFor(script), stages };
+  return allDisplayed({ title, about, requirements, ...facts, shown, looks: looksFor(script), stages });
+}
+
+/** Any text of a runbook can have values from the user's files in it. */
+function allDisplayed(runbook: Runbook): Runbook {
+  const json = JSON.stringify(runbook, (_, value: unknown) => (typeof value === 'string' ? displayed(value) : value));
+  return JSON.parse(json) as Runbook;
 }
 
 /** The title of its stage, with the group when its brokers are of one. */
 export function stageTitle({ stage, members }: ScriptStep): string {
   const groups = new Set(members.map(({ group }) => group));
   const [group] = groups;
-  return groups.size === 1 && group ? `${stage} (${group})` : stage;
+  return groups.size === 1 && group ? `${stage} (${displayed(group)})` : stage;
 }
 
 function stepOf(step: ScriptStep, result: RehearsalResult | null): RunbookStep {
@@ -115,9 +122,9 @@ export function renderMarkdown(runbook: Runbook): string {
   const { title, dangers, advice, about, from, to, requirements, ownServer, looks, stages } = runbook;
   const { mendFirst, ready, notes, wayBack } = runbook;
   const [answer, ...figures] = runbook.shown;
-  const lines = [`# ${title}`, ''];
+  const lines = [`# ${asText(title)}`, ''];
   for (const verdict of [...dangers, advice ?? []].flat()) lines.push(`**${asText(verdict)}**`, '');
-  if (answer !== undefined) lines.push(`**${answer}**`, '', ...figures.map((text) => `- ${text}`), '');
+  if (answer !== undefined) lines.push(`**${asText(answer)}**`, '', ...figures.map((text) => `- ${asText(text)}`), '');
   if (ownServer !== null) lines.push(ownServer.said, '', `    ${ownServer.command}`, '');
   lines.push(`From ${from} to ${to}. ${about} (${requirements.join(', ')})`, '', howToRead, '');
   if (mendFirst.length > 0)
@@ -140,15 +147,15 @@ function stepLines(step: RunbookStep): string[] {
     rows.length === 1
       ? [`${step.number}. [ ] ${rows[0]}`]
       : [`${step.number}. On ${rows.length} machines:`, ...rows.map((text) => `   - [ ] ${text}`)];
-  if (step.before.length > 0) lines.push(`   - Before: ${step.before.join('; ')}.`);
+  if (step.before.length > 0) lines.push(`   - Before: ${asText(step.before.join('; '))}.`);
   if (step.after.length > 0) lines.push(`   - Go on when ${step.after.join('; ')}.`);
   if (step.noReturn !== null) lines.push(`   - **No way back from here:** ${step.noReturn}`);
   if (step.harm !== null) lines.push(`   - **Harm:** ${step.harm}`);
-  if (step.rollbackBefore?.length) lines.push(`   - Before the rollback: ${step.rollbackBefore.join('; ')}.`);
+  if (step.rollbackBefore?.length) lines.push(`   - Before the rollback: ${asText(step.rollbackBefore.join('; '))}.`);
   for (const { text } of step.rollback) lines.push(`   - Rollback: ${withCode(text)}`);
   if (step.rollbackAfter.length > 0)
     lines.push(`   - After the rollback, go on when ${step.rollbackAfter.join('; ')}.`);
-  if (step.rehearsed !== null) lines.push(`   - Rehearsed: ${step.rehearsed}`);
+  if (step.rehearsed !== null) lines.push(`   - Rehearsed: ${asText(step.rehearsed)}`);
   return lines;
 }
 
@@ -159,11 +166,18 @@ export function rowsOf({ hand, what }: RunbookStep): readonly string[] {
 
 function withCode(sentence: string): string {
   return commandsIn(sentence)
-    .map(({ text, isCommand }) => (isCommand ? `\`${text}\`` : asText(text)))
+    .map(({ text, isCommand }) => (isCommand ? asCode(text) : asText(text)))
     .join('');
 }
 
-/** Names of the user's with `<` in them are no tags. */
+/** A code span needs a longer run of backticks around it than any inside it. */
+function asCode(text: string): string {
+  const longest = Math.max(0, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
+  const [fence, space] = ['`'.repeat(longest + 1), longest === 0 ? '' : ' '];
+  return `${fence}${space}${text}${space}${fence}`;
+}
+
+/** Names of the user's start no tag, code span or escape. */
 function asText(text: string): string {
-  return text.replaceAll('<', String.raw`\<`);
+  return text.replaceAll(/[<`]|\\(?!\w)/g, String.raw`\$&`);
 }

@@ -7,7 +7,8 @@ import { condition } from '../lab/upgrade/condition.ts';
 import type { UpgradePlan } from '../lab/upgrade/plan-file.ts';
 import type { Instruction, ScriptStep } from '../lab/upgrade/script.ts';
 import type { SiteMember } from '../lab/upgrade/site.ts';
-import { commandsIn } from './commands-in.ts';
+import { commandsIn } from '../lab/upgrade/commands-in.ts';
+import { displayed } from './displayed.ts';
 import type { RehearsalResult } from './rehearsal.ts';
 import { stageTitle } from './runbook.ts';
 
@@ -138,5 +139,5 @@ const looking = / (?:Go on when|Wait until|It has caught up when) /;
 
 function typed({ host, text }: Instruction): StepsFile['steps'][number]['hand'][number] {
   const parts = commandsIn(text.split(looking)[0]!);
-  return { host, text, commands: parts.filter(({ isCommand }) => isCommand).map((part) => part.text) };
+  return { host, text: displayed(text), commands: parts.filter(({ isCommand }) => isCommand).map((part) => part.text) };
 }

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { blankedValue } from '../lab/access/blanked.ts';
 import type { PlayEvent } from '../lab/upgrade/player.ts';
 import type { ScriptStep } from '../lab/upgrade/script.ts';
+import { displayed } from './displayed.ts';
 import type { Change } from './rewrite.ts';
 import { stageTitle } from './runbook.ts';
 import type { Server } from './server.ts';
@@ -43,7 +44,7 @@ export function changesText(changes: ReadonlyMap<Server, readonly Change[]>, fol
       const shown = (value: string) => blankedValue(key, short(value));
       return `  ${where}: ${key} = ${from === null ? '' : `${shown(from)} → `}${shown(to)}`;
     });
-    return [file.path, ...lines].join('\n');
+    return [file.path, ...lines].map(displayed).join('\n');
   });
   return `Changed in the copies of your files, and nothing else (… is ${folder}):\n${files.join('\n')}`;
 }

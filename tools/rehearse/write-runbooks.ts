@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { hostsIn, runbookOfHost } from './host-runbooks.ts';
+import { hostRunbooks, hostsIn } from './host-runbooks.ts';
 import { renderMarkdown, type Runbook } from './runbook.ts';
 import { renderRunbookHtml } from './runbook-html.ts';
 
@@ -10,7 +10,7 @@ export function writeRunbooks(runbook: Runbook, folder: string, shown: (place: s
   const hosts = hostsIn(runbook);
   const own = path.join(folder, 'hosts');
   if (hosts.length > 0) mkdirSync(own, { recursive: true });
-  for (const host of hosts) write(runbookOfHost(runbook, host), path.join(own, host.replaceAll(/[^\w.-]+/g, '-')));
+  for (const [host, ofHost] of hostRunbooks(runbook)) write(ofHost, path.join(own, host.replaceAll(/[^\w.-]+/g, '-')));
   const more = hosts.length === 0 ? '' : `\none for each machine: ${shown(own)}${path.sep}`;
   return `runbook: ${shown(path.join(folder, 'runbook.html'))} and runbook.md${more}`;
 }

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { type JavaProperties, settleTls, type TlsOfProcesses } from '../../lab/access/tls.ts';
 import { nearest } from '../nearest.ts';
 import type { Server } from '../server.ts';
-import { tlsOptionsOf } from './tls-options.ts';
+import { type KnownFolders, tlsOptionsOf } from './tls-options.ts';
 
 /** How the servers of a rehearsal speak TLS, and the lab with them. */
 export interface SiteTls extends Pick<TlsOfProcesses<Server>, 'client' | 'optionsOf'> {
@@ -14,7 +14,8 @@ export const plainSite: SiteTls = { client: null, notes: [], optionsOf: () => []
 
 /** Starts the servers with the TLS settings of the user's own. @param folder takes certificates and settings */
 export function siteTlsOf(servers: readonly Server[], base: string, folder: string): SiteTls {
-  const options = servers.map((server) => [server, optionsHere(server, base)] as const);
+  const known: KnownFolders = new Map();
+  const options = servers.map((server) => [server, optionsHere(server, base, known)] as const);
   const given = new Map(options.filter(([, { size }]) => size > 0));
   if (given.size === 0) return plainSite;
   const { client, optionsOf, unusable } = settleTls(given, folder);
@@ -34,8 +35,8 @@ export function siteTlsOf(servers: readonly Server[], base: string, folder: stri
 const settingsFile = 'tls.config.file';
 
 /** The options of a server; the file that they name is mounted, or lies beside the configuration here. */
-function optionsHere(server: Server, base: string): JavaProperties {
-  const options = tlsOptionsOf(server, base);
+function optionsHere(server: Server, base: string, known: KnownFolders): JavaProperties {
+  const options = tlsOptionsOf(server, base, known);
   const named = options.get(settingsFile);
   if (named === undefined || existsSync(named)) return options;
   const mount = server.container?.workload.mounts.find(({ target }) => target === named);

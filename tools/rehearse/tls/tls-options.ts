@@ -8,12 +8,24 @@ import type { Server } from '../server.ts';
 /** No script is longer: a list of anything else may be. */
 const bytesMost = 1024 * 1024;
 
+export type KnownFolders = Map<string, JavaProperties | null>;
+
 /**
  * The `-Dtls.` options of a server's process: from its container, or from a script or list of options beside its configuration.
  * Empty where nothing has any.
+ * @param known options of the folders that were read already: many servers can share one
  */
-export function tlsOptionsOf({ container, file }: Server, base: string): JavaProperties {
-  if (container === null) return nearest(file.path, base, (folder) => inFiles(path.resolve(base, folder))) ?? new Map();
+export function tlsOptionsOf(
+  { container, file }: Server,
+  base: string,
+  known: KnownFolders = new Map(),
+): JavaProperties {
+  const inFolder = (folder: string) => {
+    if (!known.has(folder)) known.set(folder, inFiles(folder));
+    return known.get(folder) ?? null;
+  };
+  if (container === null)
+    return nearest(file.path, base, (folder) => inFolder(path.resolve(base, folder))) ?? new Map();
   const { environment, command } = container.workload;
   return optionsIn([...environment.map(({ value }) => value), ...(command?.words ?? [])].join(' ')) ?? new Map();
 }

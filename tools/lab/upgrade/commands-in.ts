@@ -4,13 +4,18 @@ export interface Part {
   readonly isCommand: boolean;
 }
 
-const part = String.raw`'[^']*'|\\'|[^\s']`;
+/** A quoted part of a word, as `quoted` writes it. */
+const inQuotes = String.raw`"\$\(printf '[^']*'\)"|'[^']*'`;
+const outside = String.raw`(?!"\$\(printf ')`;
+const part = String.raw`${inQuotes}|\\'|${outside}[^\s']`;
 /** A word of a command, with its quoted parts. */
 const word = String.raw`(?:${part})+`;
 /** One that may be the last, before the punctuation of the sentence around it. */
-const last = String.raw`(?:${part})*(?:'[^']*'|[^\s'.,;:])`;
+const last = String.raw`(?:${part})*(?:${inQuotes}|${outside}[^\s'.,;:])`;
 const command = new RegExp(
   [
+    // A quoted value in the prose is no command, whatever it contains.
+    String.raw`(?<value>(?<=^|\s)(?:'[^']*'|\\')+)`,
     String.raw`mqadmin \w+(?: -\w ${last})*`,
     String.raw`(?:nohup )?sh bin/\w+(?: -\w ${last})*(?: broker| namesrv| controller)?(?: &)?`,
     String.raw`docker (?:compose (?:-f ${last} )?)?(?:exec|stop|up|rm|run)(?: ${last})+`,
@@ -28,7 +33,8 @@ const command = new RegExp(
 export function commandsIn(sentence: string): Part[] {
   const parts: Part[] = [];
   let at = 0;
-  for (const { 0: text, index } of sentence.matchAll(command)) {
+  for (const { 0: text, index, groups } of sentence.matchAll(command)) {
+    if (groups!.value !== undefined) continue;
     parts.push({ text: sentence.slice(at, index), isCommand: false }, { text, isCommand: true });
     at = index + text.length;
   }
