@@ -70,7 +70,7 @@ test('no value of a file runs a command, controls the terminal or leaks a secret
 
   const { steps } = stepsFile.parse(JSON.parse(textOf('steps.json')));
   const commands = steps
-    .flatMap(({ hand, back }) => [...hand, ...(back?.hand ?? [])])
+    .flatMap(({ hand, back }) => hand.concat(back?.hand ?? []))
     .flatMap(({ text }) => commandsIn(text).filter(({ isCommand }) => isCommand))
     .map(({ text }) => text.replaceAll(/ (?:&&|>) | &$/g, ' '));
   await using empty = await temporaryFolder();

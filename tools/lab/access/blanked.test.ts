@@ -38,7 +38,7 @@ test('every form of a line of a properties file is masked, and the next line sta
     `${key}=a\\\r\n  hidden`,
   ];
   for (const line of lines) assert.match(blanked(`${line}\nbrokerName=a\n`), /^[^\n]*\*\*\*\nbrokerName=a\n$/, line);
-  for (const line of lines) assert.doesNotMatch(blanked(line), /hidden/, line);
+  for (const line of [...lines, `# in C:\\\n${key}=hidden`]) assert.doesNotMatch(blanked(line), /hidden/, line);
 });
 
 test('patterns catch secrets that have no key of their own', () => {

@@ -22,8 +22,10 @@ export function blankedValue(key: string, value: string): string {
 /** A properties file, a JSON document or free text as it may be kept and shown. JSON stays valid. */
 export function blanked(text: string): string {
   if (isJson(text)) return text.replaceAll(jsonMember, blankedMember);
-  const byKey = text.replaceAll(setting, (whole, start: string, key: string, separator: string, value: string) =>
-    isSecret(key) ? `${start}${key}${separator}${blankedProperty(key, value)}` : whole,
+  const byKey = text.replaceAll(
+    secretSetting,
+    (_, start: string, key: string, separator: string, value: string) =>
+      `${start}${key}${separator}${blankedProperty(key, value)}`,
   );
   return blankedFields(byKey);
 }
@@ -37,9 +39,12 @@ export function blankedWithComments(text: string): string {
   return blanked(withoutComments);
 }
 
-/** A line of a properties file, also one that is commented out, with its continuation lines. */
-const setting =
-  /^([ \t\f]*(?:[#!]+[ \t]*)?(?:export[ \t]+)?)([\w.-]+)([ \t\f]*[=:][ \t\f]*|[ \t\f]+)((?:\\(?:\r\n|[^])|[^\\\r\n])*)/gm;
+/** A secret in a properties file, also one that is commented out, with its continuation lines. */
+const secretSetting = new RegExp(
+  String.raw`^([ \t\f]*(?:[#!]+[ \t]*)?(?:export[ \t]+)?)([\w.-]*(?:${secretKey.source})[\w.-]*)` +
+    String.raw`([ \t\f]*[=:][ \t\f]*|[ \t\f]+)([^\\\r\n]*(?:\\(?:\r\n|[^])[^\\\r\n]*)*)`,
+  'gim',
+);
 
 /** A properties file doubles each backslash. */
 function blankedProperty(key: string, value: string): string {
