@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { gte } from 'semver';
 import { tabledReleases } from '../../reference-impl/config/keys/tabled-releases.ts';
-import { ownCommand } from '../lab/run/own-command.ts';
+import { ownCommand, quoted } from '../lab/run/own-command.ts';
 import { fromUser, userFolder } from '../lab/run/user-folder.ts';
 import { costs, type KnownIssue } from '../known-issues/known-issue.ts';
 import { listedReleases } from '../lab/targets/apache-releases.ts';
@@ -82,11 +82,11 @@ export const unsavedFolder = 'site/';
 function folderOf({ files }: Deployment): string {
   if (files.some((file) => isServer(file.path))) return unsavedFolder;
   const [first, ...others] = files.map((file) => file.path);
-  if (others.length === 0) return first!;
+  if (others.length === 0) return quoted(first!);
   const parts = [first!, ...others].map((file) => path.dirname(fromUser(file)).split(path.sep));
   const differs = parts[0]!.findIndex((part, i) => parts.some((own) => own[i] !== part));
   const folder = parts[0]!.slice(0, differs === -1 ? undefined : differs).join(path.sep) || path.sep;
-  return path.relative(userFolder(), folder) || '.';
+  return quoted(path.relative(userFolder(), folder) || '.');
 }
 
 /** The one with the least harm once its settings are made; of equals the newest. */

@@ -47,3 +47,16 @@ test('a file with secrets, or with an image that a variable names, is not writte
   const files = { ...composeFiles, 'compose.yaml': compose.replaceAll('rocketmq:4.9.7', 'rocketmq:${TAG:-4.9.7}') };
   assert.deepEqual((await written(files, 'fixed-roles', '')).notes, []);
 });
+
+test('credentials that a plan adds to a manifest are masked', async () => {
+  await using folder = await temporaryFolder();
+  const manifest = path.join(folder.path, 'mq.yaml');
+  writeFiles(folder.path, { 'mq.yaml': kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=', 'aclEnable=') });
+  const files = await plannedFor(sampleServers([manifest]), 'fixed-roles-to-users');
+  for (const { words } of files.members)
+    Object.assign(words, { credentials: '{"accessKey":"a","secretKey":"hidden"}' });
+  writeNewDeployment(files, path.join(folder.path, 'new'), String);
+  const text = readFileSync(path.join(folder.path, 'new/mq.yaml'), 'utf8');
+  assert.match(text, /innerClientAuthenticationCredentials=/);
+  assert.doesNotMatch(text, /hidden/);
+});

@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
+import { cpSync } from 'node:fs';
+import path from 'node:path';
 import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { temporaryFolder } from '../machine/folders.ts';
 import { ownCommand } from './own-command.ts';
 import { projectRoot } from './project-root.ts';
 import { withEnv } from './with-env.fixture.ts';
@@ -16,6 +20,19 @@ test('from elsewhere it names the checkout', () =>
   withEnv({ ...none, INIT_CWD: '/' }, async () => {
     assert.equal(ownCommand('doctor', 'conf/'), `npm --prefix ${projectRoot} run doctor -- conf/`);
   }));
+
+test('a checkout with a quote in its path is one word', async () => {
+  await using folder = await temporaryFolder();
+  const checkout = path.join(folder.path, "a b/it's");
+  for (const file of ['package.json', 'tools/lab/run'])
+    cpSync(path.join(projectRoot, file), path.join(checkout, file), { recursive: true });
+  const moved = (await import(pathToFileURL(path.join(checkout, 'tools/lab/run/own-command.ts')).href)) as {
+    readonly ownCommand: typeof ownCommand;
+  };
+  await withEnv({ ...none, INIT_CWD: '/' }, async () => {
+    assert.match(moved.ownCommand('doctor'), /^npm --prefix '[^']*\/a b\/it'\\''s' run doctor$/);
+  });
+});
 
 test('by its own name where the user called it so', async () => {
   await withEnv({ ...none, SWITCHLAB_BIN: '1' }, async () => {
