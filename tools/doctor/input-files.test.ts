@@ -8,7 +8,7 @@ import { readReferences } from '../cli/doctor-references.ts';
 import { projectRoot } from '../lab/run/project-root.ts';
 import { inputLimits, limitText } from '../lab/settings/input-limits.ts';
 import { folderWith, read } from './folder.fixture.ts';
-import { renderJson } from './render-machine.ts';
+import { renderGithub, renderJson } from './render-machine.ts';
 import { renderText } from './render-text.ts';
 
 const namesrv = { 'namesrv.conf': 'listenPort=9876\n' };
@@ -79,6 +79,7 @@ test('the summary says that the check is incomplete', async () => {
   const found = read(folder.base, { paths: ['.'] });
   const text = renderText(found, [], readReferences(), { colour: false, columns: 120 });
   assert.match(text, /^Not checked: all\.yaml:5 .*\n1 file: no findings\. The check is incomplete: 1 item was not/);
+  assert.match(renderGithub([], found.leftOut), /^::warning title=The check is incomplete::Not checked: all\.yaml/);
   assert.equal((JSON.parse(renderJson(found, [], readReferences())) as { complete: boolean }).complete, false);
 });
 

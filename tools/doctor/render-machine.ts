@@ -1,4 +1,6 @@
+import { printable } from '../lab/run/printable.ts';
 import { type Finding, placesOf, remedyOf } from './diagnose.ts';
+import { notCheckedText } from './not-checked.ts';
 import { isServer } from './place-text.ts';
 import type { Read } from './read-deployment.ts';
 import { basisOf, type References } from './references.ts';
@@ -58,7 +60,8 @@ export function renderJson(
 const commands = { error: 'error', warning: 'warning', note: 'notice' } as const;
 
 /** Findings as workflow commands of GitHub Actions, which become annotations at their lines. */
-export function renderGithub(findings: readonly Finding[]): string {
+export function renderGithub(findings: readonly Finding[], leftOut: Read['leftOut'] = []): string {
+  const skipped = leftOut.map((one) => `::warning title=The check is incomplete::${data(notCheckedText(one))}`);
   return findings
     .flatMap((finding) => {
       const { rule, severity, text, about } = finding;
@@ -70,11 +73,12 @@ export function renderGithub(findings: readonly Finding[]): string {
         return `::${commands[severity]} ${place}::${data(`${where}${text}. ${about.consequence} ${remedyOf(finding)}${basis}`)}`;
       });
     })
+    .concat(skipped)
     .join('\n');
 }
 
 function data(text: string): string {
-  return text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
+  return printable(text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A'));
 }
 
 function property(text: string): string {

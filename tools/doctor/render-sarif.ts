@@ -2,11 +2,11 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Location, Log, ReportingDescriptor, Result } from 'sarif';
 import { type Finding, placesOf, remedyOf } from './diagnose.ts';
+import { notCheckedText } from './not-checked.ts';
 import { isServer } from './place-text.ts';
-import type { LeftOut } from './read-deployment.ts';
 import { basisOf, proofText, type References } from './references.ts';
 import { rules } from './rules/index.ts';
-import type { Place } from './sources/workload.ts';
+import type { LeftOut, Place } from './sources/workload.ts';
 
 const schema = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
@@ -44,7 +44,7 @@ export function renderSarif(
             executionSuccessful: true,
             toolExecutionNotifications: leftOut.map((one) => ({
               level: 'warning',
-              message: { text: `Not checked: ${one.path} (${one.why})` },
+              message: { text: notCheckedText(one) },
               locations: [locationOf(one)],
             })),
           },

@@ -1,6 +1,6 @@
 import type { Running, RunningCluster } from '../../live/running.ts';
-import type { LeftOut } from '../read-deployment.ts';
 import { oneLine } from '../shown.ts';
+import type { LeftOut } from '../sources/workload.ts';
 import { runningFiles } from './running-files.ts';
 
 /** One entry for each server of which something is unknown, with the reasons. */

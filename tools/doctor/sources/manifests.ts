@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { quoted } from '../../lab/run/own-command.ts';
 import type { Found, Place, SourceText } from './workload.ts';
 import { readYamlTrees, type YamlTree } from './yaml-tree.ts';
 
@@ -104,8 +105,4 @@ function chartOf(file: string): string {
   const folders = path.dirname(file).split(path.sep);
   const templates = folders.lastIndexOf('templates');
   return templates < 0 ? '<folder of Chart.yaml>' : quoted(folders.slice(0, templates).join(path.sep) || '.');
-}
-
-function quoted(text: string): string {
-  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
