@@ -1,4 +1,3 @@
-import { createServer } from 'node:http';
 import { errorText, SwitchlabError } from '../base/errors.ts';
 import { contentType } from './families.ts';
 
@@ -16,7 +15,8 @@ export interface Exporter {
  * @param host blank: every address
  */
 export async function startExporter(text: () => string, host: string, port: number): Promise<Exporter> {
-  const server = createServer((_, response) => {
+  // Loaded here, so that servers without an exporter start sooner.
+  const server = process.getBuiltinModule('node:http').createServer((_, response) => {
     try {
       response.setHeader('Content-Type', contentType).end(text());
     } catch (thrown) {

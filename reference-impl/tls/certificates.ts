@@ -1,8 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import type { SecureContextOptions } from 'node:tls';
 import { type Clock, systemClock } from '../base/clock.ts';
 import { errorText, SwitchlabError } from '../base/errors.ts';
 import type { Log } from '../base/log.ts';
+import { nodeTls } from './node-tls.ts';
 import { readPemFiles, stampOf } from './pem-files.ts';
 import type { TlsSettings } from './settings.ts';
 import { createCertificate } from './x509.ts';
@@ -41,7 +42,7 @@ export function certificateFiles(settings: TlsSettings, log: Log, clock: Clock =
     stamp = now;
     try {
       const read = readPemFiles(files);
-      createSecureContext(read);
+      nodeTls().createSecureContext(read);
       fitting = read;
     } catch (thrown) {
       failure = new SwitchlabError('TLS_ILLEGAL', `Certificate of the server: ${errorText(thrown)}.`, {

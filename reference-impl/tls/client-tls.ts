@@ -1,6 +1,7 @@
 import { once } from 'node:events';
-import { type ConnectionOptions, connect } from 'node:tls';
+import type { ConnectionOptions } from 'node:tls';
 import type { ClientTls } from '../remoting/types.ts';
+import { nodeTls } from './node-tls.ts';
 import { readPemFiles } from './pem-files.ts';
 import type { TlsSettings } from './settings.ts';
 
@@ -13,7 +14,7 @@ export function clientTls({ testMode, client }: TlsSettings): ClientTls {
     testMode ? { rejectUnauthorized: false } : { ...readPemFiles(client), rejectUnauthorized: client.authServer };
   return {
     async secure(socket) {
-      const secured = connect({ ...options(), socket, checkServerIdentity: () => undefined });
+      const secured = nodeTls().connect({ ...options(), socket, checkServerIdentity: () => undefined });
       await once(secured, 'secureConnect');
       return secured;
     },

@@ -1,8 +1,9 @@
 import type { Socket } from 'node:net';
-import { createServer, type SecureContextOptions, type TLSSocket } from 'node:tls';
+import type { SecureContextOptions, Server, TLSSocket } from 'node:tls';
 import type { Log } from '../base/log.ts';
 import type { ServerTls } from '../remoting/types.ts';
 import { certificateFiles, ownCertificate } from './certificates.ts';
+import { nodeTls } from './node-tls.ts';
 import type { TlsSettings } from './settings.ts';
 
 const handshakeMs = 10_000;
@@ -20,25 +21,30 @@ export function serverTls(settings: TlsSettings, log: Log): ServerTls | null {
   const checks = testMode || files.authClient;
   let used: SecureContextOptions | null = null;
   const waiting = new Map<string, (secured: TLSSocket) => void>();
+  let started: Server | undefined;
   // It never listens: it is given sockets of which the first byte is known.
-  const server = createServer({
-    requestCert: needs !== 'none',
-    rejectUnauthorized: needs === 'require' && checks,
-    handshakeTimeout: handshakeMs,
-  });
-  server.on('secureConnection', (secured) => {
-    const isKnown = secured.getPeerX509Certificate() !== undefined;
-    if (needs === 'none' || secured.authorized || (isKnown ? !checks : needs === 'optional'))
-      waiting.get(nameOf(secured))?.(secured);
-    else secured.destroy();
-  });
-  server.on('tlsClientError', (error, secured) => {
-    log.debug({ peer: nameOf(secured), error: error.message }, 'TLS handshake failed');
-    secured.destroy();
-  });
+  const start = (): Server => {
+    const server = nodeTls().createServer({
+      requestCert: needs !== 'none',
+      rejectUnauthorized: needs === 'require' && checks,
+      handshakeTimeout: handshakeMs,
+    });
+    server.on('secureConnection', (secured) => {
+      const isKnown = secured.getPeerX509Certificate() !== undefined;
+      if (needs === 'none' || secured.authorized || (isKnown ? !checks : needs === 'optional'))
+        waiting.get(nameOf(secured))?.(secured);
+      else secured.destroy();
+    });
+    server.on('tlsClientError', (error, secured) => {
+      log.debug({ peer: nameOf(secured), error: error.message }, 'TLS handshake failed');
+      secured.destroy();
+    });
+    return server;
+  };
   return {
     servesPlain: mode === 'permissive',
     async secure(socket) {
+      const server = (started ??= start());
       const now = certificate();
       if (now !== used) server.setSecureContext(now);
       used = now;
