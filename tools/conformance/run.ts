@@ -2,6 +2,7 @@ import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
+import { temporaryFolder } from '../lab/machine/folders.ts';
 import { untilAborted } from '../lab/machine/interrupts.ts';
 import { reapOrphans } from '../lab/machine/process-registry.ts';
 import { startLinkServer } from '../lab/network/link-server.ts';
@@ -129,7 +130,9 @@ export async function runConformance(
     {
       using progress = new Progress(scenarios, { screen, places: parallel, verbose, judge: judgeOne });
       screen.say(progress.plan());
-      await runner.play({ selected, parallel, settings, messages }, (told) => progress.hear(told));
+      await using endings = await temporaryFolder();
+      const shared = { ...settings, endingsFolder: endings.path };
+      await runner.play({ selected, parallel, settings: shared, messages }, (told) => progress.hear(told));
     }
     // Threads that have ended leave the processes of scenarios that hung.
     await reapOrphans();
@@ -159,7 +162,12 @@ export async function runConformance(
     screen.say(`Running again what has failed, each alone: ${counted(some.length, 'scenario')}`);
     {
       const expected = some.map(({ uri, line, durationMs }) => ({ uri, line, seconds: durationMs / 1000 }));
-      using progress = new Progress(expected, { screen, places: 1, verbose: true, judge: (one) => one });
+      using progress = new Progress(expected, {
+        screen,
+        places: 1,
+        verbose: true,
+        judge: (one) => judge([one], folder)[0]!,
+      });
       await runner.play({ ...order, messages: path.join(runFolder, messagesAgainFile) }, (told) => {
         progress.hear(told);
         if (told.what === 'ended') ended.push(told.scenario);

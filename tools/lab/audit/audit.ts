@@ -19,6 +19,7 @@ import { unfoundKeys } from '../assertions/found-by-key.ts';
 import { unfoundTimes } from './found-by-time.ts';
 import { givenByFormerFilter } from './changed-filter.ts';
 import { ChangedSettings } from './changed-settings.ts';
+import { claimEnding, traitsOf } from './ending-coverage.ts';
 import { type Ending, endings, endingsOf } from './endings.ts';
 import { answersWithheld } from './late-reader.ts';
 import { laggingControllers } from './raft-logs.ts';
@@ -34,6 +35,14 @@ import { sleptOn } from './woken-consumers.ts';
 const copyingMs = 1_000;
 /** A slave that does not answer in that time is not waited for. */
 const slaveAnswerMs = 900;
+
+/** What decides the endings of a scenario. */
+interface EndingOptions {
+  /** A campaign generated the scenario. */
+  readonly isDrawn: boolean;
+  /** See `RunSettings`. */
+  readonly endingsFolder: string | undefined;
+}
 
 /** What is true of a group whatever a scenario is about. It begins with the traffic, and is judged when the last step has passed. */
 export class Audit {
@@ -58,8 +67,8 @@ export class Audit {
     await this.#changes.begin();
   }
 
-  /** Throws `ConditionFailure` that names every broken promise. @param isDrawn see `endingOf` */
-  async judge(isDrawn: boolean): Promise<void> {
+  /** Throws `ConditionFailure` that names every broken promise. */
+  async judge(ending: EndingOptions): Promise<void> {
     const { options, hasTraffic } = this.#trial;
     const lasting = [...this.#inHistory, ...this.#logs.replaced(this.#logOwners), ...this.#stolenQueues];
     if (!hasTraffic || !(await this.#isServed())) return assertNone(lasting, options.evidenceFolder);
@@ -84,25 +93,31 @@ export class Audit {
         : []),
     ]);
     assertNone([...lasting, ...now.flat()], options.evidenceFolder);
-    await this.#end(isDrawn);
+    await this.#end(ending);
   }
 
   /** Does to the group what scenarios are not about, and looks again. */
-  async #end(isDrawn: boolean): Promise<void> {
+  async #end({ isDrawn, endingsFolder }: EndingOptions): Promise<void> {
     const { options, cluster, epochsSinceMs } = this.#trial;
     // Controllers that lost all of their data never elect a master of this group again, and who was removed from it does not come back.
     if (!this.#isReference || epochsSinceMs > 0 || this.#isRemoved)
       return this.#leavesOut('a restart of all servers, and further failovers');
+    const traits = traitsOf(this.#trial);
+    const own = endingsOf(options, isDrawn, cluster.faults.hasHitControllers).filter(
+      (ending) => isDrawn || endingsFolder === undefined || claimEnding(endingsFolder, ending, traits),
+    );
     await afterwards('everybody runs again', async () => {
       await this.#mend();
+      if (own.length === 0) return;
       const withheld = [...(await answersWithheld(this.#trial)), ...(await lostReplies(this.#trial))];
       assertNone(withheld, options.evidenceFolder);
     });
-    for (const ending of endingsOf(options, isDrawn, cluster.faults.hasHitControllers)) await this.#endBy(ending);
+    for (const ending of own) await this.#endBy(ending);
   }
 
   async #endBy(wanted: Ending): Promise<void> {
     const ending = wanted === 'succession' && !(await this.#hasHeir()) ? 'killed' : wanted;
+    this.#trial.observe('ending', ending, `after the last step ${endings[ending]}`);
     await afterwards(endings[ending], async () => {
       const found = await this.#ended(ending);
       assertNone([...this.#inHistory, ...found, ...(await this.#forgotten())], this.#trial.options.evidenceFolder);

@@ -36,6 +36,10 @@ export class FaultList {
     return open.map(({ name }) => name);
   }
 
+  get all(): readonly InjectedFault[] {
+    return this.#faults;
+  }
+
   /** The server that was hit last; none without a fault. */
   get last(): PlannedServer[] {
     return this.#faults.slice(-1).map(({ server }) => server);

@@ -21,6 +21,8 @@ export interface RunSettings {
   readonly labDefect: string | null;
   /** Scenarios that may compute at a time; places beyond are for those that mostly wait. */
   readonly computing: number;
+  /** Folder in which scenarios record the endings that they run, so that others need not repeat them. Absent: each runs its own. */
+  readonly endingsFolder?: string;
 }
 
 const variable = 'SWITCHLAB_RUN_SETTINGS';
