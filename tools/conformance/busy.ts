@@ -1,4 +1,5 @@
 import type { RunReport, ScenarioResult } from '../report/types.ts';
+import { wasOverloaded } from '../report/verdict-of-error.ts';
 import { counted } from '../report/verdict.ts';
 
 /** Its deadlines are the longest: they leave room for a machine that is slow. */
@@ -13,6 +14,7 @@ export function busyText({ scenarios, profile }: Pick<RunReport, 'scenarios' | '
 }
 
 /** A wait says so itself: see `starvation-samples.ts`. */
-function isStarved({ verdict, failure }: ScenarioResult): boolean {
-  return ['fail', 'inconclusive'].includes(verdict) && failure?.includes('the machine was busy') === true;
+function isStarved(result: ScenarioResult): boolean {
+  if (!['fail', 'inconclusive'].includes(result.verdict)) return false;
+  return wasOverloaded(result) || result.failure?.includes('the machine was busy') === true;
 }

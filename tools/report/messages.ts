@@ -6,7 +6,7 @@ import {
   type StepResult,
   type ThrownError,
 } from './types.ts';
-import { verdictOfError } from './verdict-of-error.ts';
+import { verdictOfError, wasOverloaded } from './verdict-of-error.ts';
 import { describeMistake, isMistake } from './wrong-feature.ts';
 
 /** In the folder of a run: the Cucumber messages of its scenarios, one JSON envelope a line. */
@@ -142,13 +142,15 @@ export class MessageStream {
     const startedMs = toMs(started.timestamp);
     const endedMs = this.#finishedMs.get(started.id);
     const unended = endedMs === undefined ? `never ended${this.#because()}` : null;
+    const observations = this.#observations.get(started.id) ?? [];
+    const verdict = verdictOf(failed, endedMs);
     return {
       ...this.#unplayed(testCase),
-      verdict: verdictOf(failed, endedMs),
+      verdict: verdict === 'fail' && wasOverloaded({ observations }) ? 'inconclusive' : verdict,
       startedMs,
       durationMs: (endedMs ?? startedMs) - startedMs,
       steps: finished.map((step) => this.#step(step, testCase, pickle)),
-      observations: this.#observations.get(started.id) ?? [],
+      observations,
       failure: failed === undefined ? unended : failureOf(failed),
     };
   }

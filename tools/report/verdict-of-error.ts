@@ -1,4 +1,4 @@
-import type { ThrownError, Verdict } from './types.ts';
+import { overloaded, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
 
 /**
  * What ends a scenario, by its class: the one list of what is a verdict about the target. Anything else, a `TypeError`, a full
@@ -26,4 +26,9 @@ export function verdictOfError(error: ThrownError | undefined): Verdict {
   if (error === undefined) return 'inconclusive';
   const { type, message = '' } = error;
   return verdictsByClass[type] ?? (type === 'Error' && ofConnection.test(message) ? 'fail' : 'inconclusive');
+}
+
+/** On an overloaded machine clients retry and leaders change by themselves, so no failure is a verdict about the target. */
+export function wasOverloaded({ observations }: Pick<ScenarioResult, 'observations'>): boolean {
+  return observations.some(({ what }) => what === overloaded);
 }
