@@ -1,4 +1,6 @@
-import { plainFailure, withoutData } from '../report/plain-failure.ts';
+import { type FailureParts, failureParts } from '../report/failure-parts.ts';
+import { capital, closed } from '../report/plain-failure.ts';
+import { withoutData } from '../report/readable.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
 /** What is told apart of failures: each is one finding, however often it shows. */
@@ -14,9 +16,16 @@ export function causeOf({ verdict, deviation, failure, broken }: ScenarioResult)
   if (verdict !== 'fail') return null;
   const [first] = broken;
   if (first !== undefined) return { text: `${first.check}: ${alike(withoutData(first.text)[0])}`, isKnown: false };
-  const { text, data } = plainFailure(failure ?? '');
-  const missing = /"missing":\["(.*?)"/.exec(data ?? '')?.[1];
-  return { text: [text, ...(missing === undefined ? [] : [missing])].map(alike).join(' '), isKnown: false };
+  const parts = failureParts(failure ?? '');
+  const missing = /"missing":\["(.*?)"/.exec(parts.message)?.[1];
+  return { text: [keyOf(parts), ...(missing === undefined ? [] : [missing])].map(alike).join(' '), isKnown: false };
+}
+
+/** Campaign folders store these texts and compare them when a campaign continues, so their wording must not change. */
+function keyOf({ wait, message }: FailureParts): string {
+  if (wait === null) return closed(capital(withoutData(message.split('\n')[0]!)[0]));
+  if (wait.seconds === null) return `This was so for a while, and then no longer: ${wait.what}.`;
+  return `This did not happen within ${wait.seconds} s: ${wait.what}.`;
 }
 
 /** The first sentence without what differs from one play to the next: which servers, when, and how many of everything. */

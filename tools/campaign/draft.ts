@@ -65,7 +65,7 @@ export async function writeDraft(folder: string, violation: Violation): Promise<
     `Save this scenario as \`${featureFile}\` in a checkout of Switchlab. It starts the servers and does the rest.`,
     asBlock(feature, 'gherkin'),
     asBlock(commandOf(report, feature), 'sh'),
-    ...promiseParts(failure, reason),
+    ...promiseParts(reason),
     '## Additional Context',
     ...timelineParts(scenario, evidence, failure),
     ...(evidence === null ? [] : evidenceParts(folder, evidence, failure)),
@@ -115,13 +115,12 @@ function settingsParts({ profile }: RunReport, { asked }: ScenarioResult): strin
     : ['Settings that differ from the defaults:', table(['Of', 'Key', 'Value', 'Default'], rows)];
 }
 
-function promiseParts({ step }: Failure, { text, data }: Reason): string[] {
-  const promised = step?.kind === 'Outcome' ? step.text : 'the servers keep what they have, and agree on it';
+function promiseParts({ expected, seen, data }: Reason): string[] {
   return [
     '## What Did You Expect to See?',
-    closed(capital(asText(promised))),
+    closed(capital(asText(expected ?? 'every step passes'))),
     '## What Did You See Instead?',
-    ...(text === '' ? [] : [closed(asText(text))]),
+    closed(capital(asText(seen))),
     ...(data === null ? [] : [asBlock(data.slice(0, dataMost))]),
   ];
 }

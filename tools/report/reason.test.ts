@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { type Attempt, violationsOf } from '../check/ledger.ts';
 import { afterwards } from '../lab/audit/afterwards.ts';
-import { ConditionFailure } from '../lab/run/errors.ts';
-import { contrary } from './contrary.ts';
+import { ConditionFailure, NotYet } from '../lab/run/errors.ts';
+import { briefly, failureOf, neverTrue, noLongerTrue } from '../lab/run/failed-wait.fixture.ts';
+import { until } from '../lab/run/until.ts';
+import { describeSends } from '../lab/traffic/descriptions.ts';
 import { plainFailure } from './plain-failure.ts';
 import { reasonFor } from './reason.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
@@ -26,27 +29,86 @@ function failing(promise: string, failure: string, broken: ScenarioResult['broke
   return { ...place, ...none, verdict: 'fail', startedMs: 0, durationMs: 0, steps, failure, broken };
 }
 
-test('a wait that failed says what did not happen, with what was seen apart', () => {
-  assert.deepEqual(
-    plainFailure(
-      'ConditionFailure: a master is elected: not within 15 s. Last seen: {"master":null}\n    at until (x.ts:1)',
-    ),
-    { text: 'This did not happen within 15 s: a master is elected.', data: 'Last seen: {"master":null}' },
+/** The same failure in the final audit, or in another kind of step. */
+function inStep(kind: string, scenario: ScenarioResult): ScenarioResult {
+  return { ...scenario, steps: [...scenario.steps.slice(0, -1), { ...scenario.steps.at(-1)!, kind }] };
+}
+
+test('a wait says what it expected and what it saw, and keeps the raw value apart', async () => {
+  const refusal = { outcome: 'refused', code: 2, remark: 'in-sync replicas not enough' } as Attempt;
+  const failure = await neverTrue('sends end with SEND_OK', [refusal, refusal], describeSends);
+  const scenario = failing('sends are acknowledged', failure);
+  assert.equal(
+    reasonOf(scenario),
+    'Expected that sends end with SEND_OK within 0.02 s when the master is killed, but the last 2 sends were refused with code 2 (in-sync replicas not enough). The step was “sends are acknowledged”.',
   );
-  const busy = 'a master is elected: not within 15 s, stretched to 31 s because the machine was busy. Last seen: null';
-  assert.match(plainFailure(busy).text, /\. The wait was extended to 31 s, because the machine was busy\.$/);
-  const told = plainFailure('online: not within 2 s. Last seen: No replica of broker-a is master');
-  assert.deepEqual(told, {
-    text: 'This did not happen within 2 s: online. No replica of broker-a is master.',
-    data: null,
-  });
+  assert.equal(reasonFor(scenario)!.data, `Last seen: ${JSON.stringify([refusal, refusal])}`);
+  assert.match(failure, /^ConditionFailure: sends end with SEND_OK: not within 0\.02 s\. Last seen: \[\{"outcome"/);
 });
 
-test('rows, logs and stacks are no part of the sentence', () => {
-  const ended = plainFailure('ProcessExit: broker-a-0 ended by itself: exit code 3.\nlast line\n    at x (y.ts:1)');
-  assert.deepEqual(ended, { text: 'broker-a-0 ended by itself: exit code 3.', data: 'last line' });
-  const rows = plainFailure('Error: 2 messages are lost: {"key":"1"}; {"key":"2"}');
-  assert.deepEqual(rows, { text: '2 messages are lost.', data: '{"key":"1"}; {"key":"2"}' });
+test('a condition that had to stay true is not negated', async () => {
+  const promise = 'no other replica becomes master';
+  const scenario = failing(promise, await noLongerTrue(promise, 'broker-a-1', (name) => `${name} did`));
+  assert.equal(reasonOf(scenario), `Expected that ${promise} when the master is killed, but broker-a-1 did.`);
+  assert.equal(
+    sentence({ scenarios: [scenario] }),
+    `The scenario failed: the step “${promise}” fails when the master is killed.`,
+  );
+});
+
+test('a wait without a description, as in earlier reports, shows its last value or error without JSON', async () => {
+  const seenOf = async (value: unknown) => plainFailure(await neverTrue('it is so', value)).seen;
+  assert.equal(await seenOf({ master: null, slaves: ['a', 'b'] }), 'the last poll returned master none, slaves [a, b]');
+  assert.equal(await seenOf(3), 'the last poll returned 3');
+  assert.equal(await seenOf(false), 'that was not so at the last poll');
+  const long = Array.from({ length: 100 }, (_, i) => ({ key: `k${i}` }));
+  assert.match(await seenOf(long), /^the last poll returned \[\(key k0\), [^"{]* …$/);
+  const throwing = () => Promise.reject(new NotYet('No controller is running.'));
+  assert.equal(
+    plainFailure(await failureOf(until('a master is elected', throwing, Boolean, briefly, () => 'unused'))).text,
+    'Expected that a master is elected within 0.02 s, but the last poll reported: No controller is running.',
+  );
+});
+
+test('a description that throws does not hide the failure', async () => {
+  const failure = await noLongerTrue('it is so', 3, () => assert.fail());
+  assert.equal(plainFailure(failure).text, 'Expected that it is so, but the last poll returned 3.');
+});
+
+test('a wait can word its condition for reports, and a busy machine comes second', async () => {
+  const machine = { stretch: () => 2, since: () => null };
+  const deadline = { ...briefly, machine, expected: 'the set contains a' };
+  const failure = await failureOf(
+    until(
+      'a in the set',
+      () => 'b',
+      () => false,
+      deadline,
+      (set) => `it was {${set}}`,
+    ),
+  );
+  assert.match(
+    plainFailure(failure).text,
+    /^Expected that the set contains a within 0\.02 s, but it was \{b\}\. The wait was extended to .* busy\.$/,
+  );
+});
+
+test('a message is not cut at a value, and logs and stacks are no part of it', () => {
+  const epochs = 'ConditionFailure: The epoch list should begin with [[1,0],[2,9]], and is [[1,0]].';
+  assert.equal(
+    reasonOf(failing('it keeps its epochs', epochs)),
+    'Expected that it keeps its epochs when the master is killed, but the check failed: The epoch list should begin with [[1, 0], [2, 9]], and is [[1, 0]].',
+  );
+  const exit = failing('x', 'ProcessExit: broker-a-0 ended by itself: exit code 3.\nlast line\n    at x (y.ts:1)');
+  assert.equal(
+    reasonOf(exit),
+    'Expected that every server keeps running when the master is killed, but broker-a-0 ended by itself: exit code 3.',
+  );
+  assert.equal(reasonFor(exit)!.data, 'last line');
+  assert.equal(
+    reasonOf(inStep('Action', failing('it restarts', 'NotYet: No NameServer is running.'))),
+    'Expected that the step “it restarts” succeeds, but it failed: No NameServer is running.',
+  );
   assert.equal(plainFailure('UNDEFINED').text, 'No such step exists.');
   const switched = plainFailure(
     'ConditionFailure: Nothing is served.\nBefore that came a master switch that no step asked for: b took over from a for epoch 2.',
@@ -57,56 +119,45 @@ test('rows, logs and stacks are no part of the sentence', () => {
   );
 });
 
-test('a promise that was not kept is told as what happened instead', () => {
-  const told = {
-    'no other replica becomes master': 'another replica becomes master',
-    'another replica becomes master and accepts writes': 'no other replica becomes master and accepts writes',
-    'no acknowledged message is lost': 'an acknowledged message is lost',
-    'the group is online': 'the group is not online',
-    'the old master comes back as a slave': 'the old master does not come back as a slave',
-    'the new master has these topics': 'the new master does not have these topics',
-    'every message is stored and was delivered': 'not every message is stored and was delivered',
-    'the controllers still have master 1, master epoch 3': 'the controllers no longer have master 1, master epoch 3',
-    'the slave stays a slave, and follows': '“the slave stays a slave, and follows” is not true',
-  };
-  for (const [promise, contrarily] of Object.entries(told)) assert.equal(contrary(promise), contrarily);
-});
-
 test('the answer of a run names the gravest failure, and when it happens', () => {
   const one = failing('no other replica becomes master', 'ConditionFailure: it did');
-  const broken = [{ check: 'no-acknowledged-loss', text: '2 acknowledged messages are not readable: {"key":"1"}' }];
+  const broken = violationsOf('no-acknowledged-loss', [{ key: 'a' }, { key: 'b' }], 'messages are not readable');
   const lost = failing('no message is lost', 'ConditionFailure: no-acknowledged-loss: 2 …', broken);
-  const answer = (...scenarios: ScenarioResult[]) => sentence({ scenarios });
-  assert.equal(answer(one), 'The scenario failed: another replica becomes master when the master is killed.');
   assert.equal(
-    answer(one, lost),
+    sentence({ scenarios: [one, lost] }),
     '2 of 2 scenarios failed, the most serious one because acknowledged messages are lost when the master is killed.',
   );
   assert.equal(
     reasonOf(lost),
-    'Acknowledged messages are lost when the master is killed. 2 acknowledged messages are not readable.',
+    'Expected that no acknowledged message is lost when the master is killed, but 2 messages are not readable (first: key a).',
   );
   assert.equal(reasonFor(lost)!.data, broken[0]!.text);
 });
 
 test('what breaks after the last step is told with its own moment', async () => {
-  const failure = async (message: string) => {
-    const act = () => Promise.reject(new ConditionFailure(message));
-    const thrown = await afterwards('all servers restart', act).then(assert.fail, (error: unknown) => error as Error);
-    return `${thrown.name}: ${thrown.message}`;
-  };
-  const ended = (message: string, broken?: ScenarioResult['broken']) => {
-    const scenario = failing('', message, broken);
-    const hook = { ...scenario.steps.at(-1)!, kind: 'Hook' };
-    return reasonOf({ ...scenario, steps: [...scenario.steps.slice(0, -1), hook] });
-  };
-  const late = await failure('the controllers still have master 1, master epoch 3: not within 15 s. Last seen: null');
-  const said = 'The controllers no longer have master 1, master epoch 3 when all servers restart. The lab waited 15 s.';
-  assert.equal(ended(late), said);
-  const lacking = await failure('stored-queues: 1 queues lack messages: {"queueId":1}');
-  const broken = [{ check: 'stored-queues', text: '1 queues lack messages: {"queueId":1}' }];
-  assert.equal(ended(lacking, broken), 'Queues lack messages when all servers restart.');
-  assert.equal(ended('Error: There was a storm.'), 'There was a storm.');
+  const inAudit = async (act: () => Promise<unknown>, broken?: ScenarioResult['broken']) =>
+    reasonOf(inStep('Hook', failing('', await failureOf(afterwards('all servers restart', act)), broken)));
+  assert.equal(
+    await inAudit(() =>
+      until(
+        'the group is online',
+        () => 0,
+        Boolean,
+        briefly,
+        () => 'it has no master',
+      ),
+    ),
+    'Expected that the group is online within 0.02 s when all servers restart, but it has no master.',
+  );
+  const storm = () => Promise.reject(new ConditionFailure('There was a storm.'));
+  assert.equal(
+    await inAudit(storm),
+    'Expected that the final audit passes when all servers restart, but the check failed: There was a storm.',
+  );
+  assert.equal(
+    await inAudit(storm, violationsOf('new-check', [{ atMs: Date.now(), queueId: 1 }], 'queue is wet')),
+    'Expected that the check “new-check” passes when all servers restart, but queue is wet (queueId 1).',
+  );
 });
 
 test('a regression that its release is known for is told by what is promised', () => {

@@ -1,63 +1,31 @@
-import { awaitedIn, capital, closed, momentAfterwards, plainFailure, withoutData } from './plain-failure.ts';
-import { contrary } from './contrary.ts';
+import { brokenRules } from './broken-rules.ts';
+import { failureParts } from './failure-parts.ts';
+import { capital, closed, expectedBut, type PlainFailure, plainFailure } from './plain-failure.ts';
+import { readableJson, valueLengthMax, withoutData } from './readable.ts';
 import { readRequirements } from './requirements.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
 /** Why a scenario did not pass, for people. */
-export interface Reason {
-  /** What goes wrong, and when: `acknowledged messages are lost when the master is killed`. Null where nothing is wrong. */
+export interface Reason extends PlainFailure {
+  /**
+   * What goes wrong, and when, without the details of one run: `acknowledged messages are lost when the master is killed`. Null where
+   * nothing is wrong.
+   */
   readonly symptom: string | null;
-  /** One or two sentences. */
-  readonly text: string;
-  /** What was received or logged, as it was; null when there is nothing more. */
-  readonly data: string | null;
 }
-
-/** What a broken rule of the message record means, the gravest first. */
-const brokenRules: Readonly<Record<string, string>> = {
-  'no-acknowledged-loss': 'acknowledged messages are lost',
-  'acknowledged-in-sync-replicas': 'an in-sync replica lacks acknowledged messages',
-  'given-out-stays': 'a consumer gets messages that are gone later',
-  'one-value-per-place': 'a queue offset returns two different messages',
-  'nothing-invented': 'a consumer gets messages that nobody sent',
-  'exactly-once': 'messages are stored twice or in the wrong place',
-  'order-within-queue': 'messages of a queue are out of order',
-  'consumed-in-order': 'a consumer in order gets messages behind later ones',
-  'queue-lock': 'two consumers in order work on the same queue',
-  filter: 'consumers do not get exactly the messages that they ask for',
-  'filter-position': 'consumers with a filter are sent back to messages that they have passed',
-  contents: 'messages do not come as they were sent',
-  'one-master-per-epoch': 'an epoch has two masters',
-  'master-epoch-monotone': 'the master epoch goes back',
-  'confirm-offset-monotone': 'the confirm offset goes back',
-  'epochs-equal': 'replicas have different epoch histories',
-  restart: 'messages are gone after a restart of all servers',
-  'operator-changes': 'what an operator changed is forgotten',
-  'group-progress': 'a consumer group is sent back to messages it has consumed',
-  'broker-ids': 'the id of a broker is given to another one',
-  'log-kept': 'a broker throws its whole log away and copies it anew',
-  'sync-state-set': 'the SyncStateSet is wrong',
-  routes: 'NameServers tell wrong routes',
-  'slave-ends': 'a slave in sync withholds messages from consumers',
-  'held-pull': 'consumers that wait for a message get it late',
-  index: 'messages are not found by key, id or time',
-};
 
 /** Null for a scenario that passed. */
 export function reasonFor(scenario: ScenarioResult): Reason | null {
   const { verdict, deviation, failure, broken } = scenario;
   if (verdict === 'pass') return null;
-  if (deviation !== null) return { symptom: null, text: knownIssue(deviation), data: failure };
-  const symptom = verdict === 'fail' ? symptomOf(scenario) : null;
-  const [first] = broken;
-  const told = symptom === null ? undefined : promiseIn(scenario);
-  if (first === undefined) return { symptom, ...plainFailure(failure ?? '', told) };
-  const isTold = symptom !== null && !(first.check in brokenRules);
-  return {
-    symptom,
-    text: isTold ? '' : closed(capital(whatBroke(first))),
-    data: broken.map((one) => one.text).join('\n'),
-  };
+  if (deviation !== null) {
+    const text = knownIssue(deviation);
+    return { symptom: null, expected: null, seen: text, text, data: failure };
+  }
+  if (broken.length > 0) return ofViolation(scenario);
+  const failed = failedStep(scenario);
+  if (verdict !== 'fail' || failed === null) return { symptom: null, ...plainFailure(failure ?? '') };
+  return ofStep(failed, failure ?? '', whenOf(scenario));
 }
 
 /** The step that decided: the first that neither passed nor was skipped. */
@@ -71,27 +39,51 @@ export function gravity({ broken }: Pick<ScenarioResult, 'broken'>): number {
   return Math.min(Object.keys(brokenRules).length, ...ranks);
 }
 
-/** A `When` reads on as it stands: it is a sentence in the present tense. */
-function symptomOf(scenario: ScenarioResult): string | null {
-  const { steps, broken } = scenario;
-  const failed = failedStep(scenario);
-  const before = failed === null ? steps : steps.slice(0, steps.indexOf(failed));
-  const moment = momentAfterwards(failed?.message ?? '') ?? before.findLast(({ kind }) => kind === 'Action')?.text;
-  const when = moment === undefined ? '' : ` when ${moment}`;
-  const [first] = broken;
-  if (first !== undefined) return `${brokenRules[first.check] ?? whatBroke(first)}${when}`;
-  if (failed?.message?.startsWith('ProcessExit: ') === true) return `a server process exits unexpectedly${when}`;
-  if (failed === null) return null;
-  const promise = promiseIn(scenario);
-  if (promise === undefined) return null;
-  if (failed.kind === 'Outcome' || failed.kind === 'Hook') return `${contrary(promise)}${when}`;
-  return `“${promise}” does not succeed`;
+function ofViolation(scenario: ScenarioResult): Reason {
+  const { verdict, broken } = scenario;
+  const first = broken[0]!;
+  const seen = whatBroke(first);
+  const data = broken.map(({ text }) => text).join('\n');
+  if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: closed(capital(seen)), data };
+  const [expected, symptom] = brokenRules[first.check] ?? [`the check “${first.check}” passes`, seen];
+  const when = whenOf(scenario);
+  return { symptom: symptom + when, expected, seen, text: expectedBut(expected + when, seen + exampleOf(first)), data };
 }
 
-/** What should have come true: the step, or what the lab waited for after the last one. */
-function promiseIn(scenario: ScenarioResult): string | undefined {
+function ofStep({ kind, text: step }: StepResult, failure: string, when: string): Reason {
+  if (failure.startsWith('ProcessExit: ')) {
+    const plain = plainFailure(failure, { expected: 'every server keeps running', when });
+    return { ...plain, symptom: `a server process exits unexpectedly${when}` };
+  }
+  const { wait, expected = wait?.what } = failureParts(failure);
+  const lead = 'the check failed: ';
+  if (kind === 'Hook') {
+    const plain = plainFailure(failure, { expected: 'the final audit passes', when, lead });
+    return { ...plain, symptom: `${wait === null ? 'the final audit' : `the check “${expected}”`} fails${when}` };
+  }
+  const context =
+    kind === 'Outcome'
+      ? { expected: step, when, lead }
+      : { expected: `the step “${step}” succeeds`, lead: 'it failed: ' };
+  const plain = plainFailure(failure, context);
+  const place = expected === undefined || expected === step ? '' : ` The step was “${step}”.`;
+  return { ...plain, text: plain.text + place, symptom: `the step “${step}” fails${context.when ?? ''}` };
+}
+
+/** The last action before the failure. A `When` reads on as it stands: it is a sentence in the present tense. */
+function whenOf(scenario: ScenarioResult): string {
+  const { steps } = scenario;
   const failed = failedStep(scenario);
-  return failed?.kind === 'Hook' ? awaitedIn(failed.message ?? '') : failed?.text;
+  const before = failed === null ? steps : steps.slice(0, steps.indexOf(failed));
+  const moment = failureParts(failed?.message ?? '').moment ?? before.findLast(({ kind }) => kind === 'Action')?.text;
+  return moment === undefined ? '' : ` when ${moment}`;
+}
+
+/** The first row of a violation, if it is short enough for a sentence. */
+function exampleOf({ text }: ScenarioResult['broken'][number]): string {
+  const [row = '', ...others] = withoutData(text)[1]?.split(/(?<=\}); (?=\{)/) ?? [];
+  const example = readableJson(row);
+  return example === '' || example.length > valueLengthMax ? '' : ` (${others.length > 0 ? 'first: ' : ''}${example})`;
 }
 
 /** Rules count what breaks them; one alone is told without its number. */

@@ -91,7 +91,7 @@ test('the answer comes first, then each failure with its reason and the line tha
   assert.match(text, /^3 of 5 scenarios failed, the most serious one because /);
   assert.match(
     text,
-    /\n\nFAILED {2}a step that fails \(CTL-CMP-02, .*\n {2}“a step fails” does not succeed\. 2 < 3 & "lost"\.\n {2}run it again: npm run .*--seed 7 tools\/report\/fixture\/verdicts.feature:17\n/,
+    /\n\nFAILED {2}a step that fails \(CTL-CMP-02, .*\n {2}Expected that the step “a step fails” succeeds, but it failed: 2 < 3 & "lost"\.\n {2}run it again: npm run .*--seed 7 tools\/report\/fixture\/verdicts.feature:17\n/,
   );
   assert.match(text, /NOT SUPPORTED\n {2}1 scenario: The target has no such thing\./);
   assert.match(text, /\n6 scenarios: 1 passed, 3 failed, 1 inconclusive, 1 not supported; Switchlab.*, 1\.5 s$/);

@@ -1,4 +1,4 @@
-import { capital, closed } from './plain-failure.ts';
+import { shortened } from './readable.ts';
 import { gravity, reasonFor } from './reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
@@ -85,14 +85,13 @@ export function wordOf(scenario: ScenarioResult): string {
   return isUnsteady(scenario) ? 'flaky' : verdictWords[scenario.verdict];
 }
 
-const reasonLengthMax = 400;
+const reasonLengthMax = 600;
 
-/** Why it did not pass, in a few sentences: what goes wrong, and what was seen of it. Empty when it passed. */
+/** Why it did not pass, in a few sentences: the first says what was expected and what was seen instead. Empty when it passed. */
 export function reasonOf(scenario: ScenarioResult): string {
-  const { symptom = null, text = '' } = reasonFor(scenario) ?? {};
-  const found = symptom === null ? text : `${closed(capital(symptom))} ${text}`.trim();
+  const found = reasonFor(scenario)?.text ?? '';
   const all = isUnsteady(scenario) ? `It failed once, and not when run again alone. The first time: ${found}` : found;
-  return all.length > reasonLengthMax ? `${all.slice(0, reasonLengthMax)} …` : all;
+  return shortened(all, reasonLengthMax);
 }
 
 /** `1 scenario`, `2 scenarios`. */

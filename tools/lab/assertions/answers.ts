@@ -5,6 +5,7 @@ import { jitterMs, slowFlushMs } from '../faults/faults.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../run/errors.ts';
 import { tooEarly } from '../run/too-early.ts';
 import { throughout, until } from '../run/until.ts';
+import { describeKeys, describeSends } from '../traffic/descriptions.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 import { removalMs } from './intervals.ts';
@@ -18,11 +19,24 @@ function since({ traffic, faults }: Trial, sinceMs = faults.lastMs): Attempt[] {
   return sentSince(traffic.ledger.attempts, sinceMs);
 }
 
+/** Describes how the last sends ended, for a wait whose own value does not show that. */
+function lastSends(trial: Trial, sinceMs?: number): () => string {
+  return () => describeSends(since(trial, sinceMs).slice(-proofAnswers));
+}
+
+const describeSend = (row: Attempt | null) => describeSends(row === null ? [] : [row]);
+
 /** Sends come to end like this: so many in a row do. Returns them. */
 export async function become(trial: Trial, outcome: OutcomeKind): Promise<readonly Attempt[]> {
   const look = () => since(trial).slice(-proofAnswers);
   const all = (rows: readonly Attempt[]) => endAlike(rows, outcome);
-  return await until(`sends end with ${outcome}`, look, all, trial.within('switch'));
+  return await until(
+    `sends end with ${outcome}`,
+    look,
+    all,
+    { ...trial.within('switch'), expected: outcome === 'refused' ? 'sends are refused' : undefined },
+    describeSends,
+  );
 }
 
 /** No send ends with another outcome, for as long as the profile looks; at least one ends. */
@@ -30,16 +44,22 @@ export async function stay(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const sinceMs = Date.now();
   const strange = () => since(trial, sinceMs).find((row) => row.outcome !== outcome) ?? null;
   const span = { ...trial.within('quiet'), needsHeartbeats: true };
-  await throughout(`sends end with ${outcome}`, strange, (row) => row === null, span);
+  await throughout(`sends end with ${outcome}`, strange, (row) => row === null, span, describeSend);
   if (since(trial, sinceMs).length === 0) throw new ConditionFailure('No send was answered at all.');
 }
 
 /** No send since the last fault is acknowledged, for as long as the profile looks; at least one ends. */
 export async function acknowledgeNothing(trial: Trial): Promise<void> {
   const acknowledged = () => since(trial).find((row) => row.outcome === 'SEND_OK') ?? null;
-  await throughout('no send is acknowledged', acknowledged, (row) => row === null, trial.within('quiet'));
+  await throughout('no send is acknowledged', acknowledged, (row) => row === null, trial.within('quiet'), describeSend);
   const tried = () => since(trial).length;
-  await until('a send was answered', tried, (count) => count > 0, trial.within('switch'));
+  await until(
+    'a send was answered',
+    tried,
+    (count) => count > 0,
+    { ...trial.within('switch'), expected: 'a send is answered' },
+    lastSends(trial),
+  );
 }
 
 /** Sends are refused with this code and text. */
@@ -77,7 +97,13 @@ export async function areReadableFrom(trial: Trial, server: PlannedServer): Prom
     return acknowledged.filter((key) => !readable.has(key));
   };
   const deadline = { ...trial.within('online'), pollMs: 500 };
-  await until(`${server.name} returns every acknowledged message`, missing, (keys) => keys.length === 0, deadline);
+  await until(
+    `${server.name} returns every acknowledged message`,
+    missing,
+    (keys) => keys.length === 0,
+    deadline,
+    describeKeys('it lacked'),
+  );
 }
 
 /** Nothing is acknowledged after the last fault before the replica may be out of the set, and sends are soon after that. */
@@ -86,7 +112,13 @@ export async function stallAsConfigured(trial: Trial): Promise<void> {
   const [leastMs, mostMs] = removalMs(trial);
   const first = () => since(trial, atMs).find(({ outcome }) => outcome === 'SEND_OK') ?? null;
   const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
-  const seen = await until('a send is acknowledged again', first, (row) => row !== null, { deadlineMs });
+  const seen = await until(
+    'a send is acknowledged again',
+    first,
+    (row) => row !== null,
+    { deadlineMs },
+    lastSends(trial, atMs),
+  );
   const stallMs = seen!.answeredMs - atMs;
   const text = `no send was acknowledged for ${stallMs} ms after ${server.name} was paused or killed`;
   trial.observe('stall', stallMs, text);
@@ -99,13 +131,25 @@ export async function doNotWaitFor(trial: Trial, server: PlannedServer): Promise
   const acknowledged = () => since(trial, atMs).filter(({ outcome }) => outcome === 'SEND_OK').length;
   const deadlineMs = Math.max(1, atMs + removalMs(trial)[0] - Date.now());
   const enough = (count: number) => count >= proofAnswers;
-  await until(`sends are acknowledged without ${server.name}`, acknowledged, enough, { deadlineMs });
+  await until(
+    `sends are acknowledged without ${server.name}`,
+    acknowledged,
+    enough,
+    { deadlineMs },
+    lastSends(trial, atMs),
+  );
 }
 
 /** Sends that left since this broker has a slow disk are acknowledged, and none of them sooner than a flush of it ends. */
 export async function comeAfterAFlush(trial: Trial, server: PlannedServer): Promise<void> {
   const enough = (times: readonly number[]) => times.length >= proofAnswers;
-  const times = await until('sends are acknowledged', () => answerTimes(trial, server), enough, trial.within('switch'));
+  const times = await until(
+    'sends are acknowledged',
+    () => answerTimes(trial, server),
+    enough,
+    trial.within('switch'),
+    lastSends(trial),
+  );
   const soonestMs = Math.min(...times);
   const text = `${server.name} acknowledged a send after ${soonestMs} ms, while each flush takes ${slowFlushMs} ms`;
   trial.observe('flush', soonestMs, text);
@@ -122,6 +166,10 @@ export async function comeUnevenly(trial: Trial, server: PlannedServer): Promise
     () => answerTimes(trial, server),
     uneven,
     trial.within('switch'),
+    (seen) =>
+      seen.length === 0
+        ? 'no send was acknowledged'
+        : `${seen.length} sends took ${Math.min(...seen)} to ${Math.max(...seen)} ms`,
   );
   const soonestMs = Math.min(...times);
   const text = `sends were acknowledged after ${soonestMs} to ${Math.max(...times)} ms`;
@@ -143,7 +191,7 @@ export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): 
   const { atMs } = trial.faults.of(server);
   const stored = () => since(trial, atMs).filter(({ outcome }) => outcome === 'FLUSH_SLAVE_TIMEOUT');
   const enough = (rows: readonly Attempt[]) => rows.length >= proofAnswers;
-  await until(`sends wait for ${server.name}`, stored, enough, trial.within('switch'));
+  await until(`sends wait for ${server.name}`, stored, enough, trial.within('switch'), lastSends(trial, atMs));
   const keys = new Set(since(trial, atMs).map(({ key }) => key));
   const seen = trial.traffic.given.find(({ key }) => keys.has(key));
   if (!(await inSync(trial)).includes(server.name))
@@ -162,7 +210,7 @@ export async function areKeptBack(trial: Trial, server: PlannedServer): Promise<
   const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
   const look = async () => (await drainBroker(operator, from)).filter(({ key }) => keys.has(key)).map(({ key }) => key);
   const what = `${server.name} gives out nothing that it alone has`;
-  await throughout(what, look, (given) => given.length === 0, trial.within('quiet'));
+  await throughout(what, look, (given) => given.length === 0, trial.within('quiet'), describeKeys('it returned'));
 }
 
 /** Everything that ended so since the last fault is given to consumers. */
@@ -174,7 +222,13 @@ export async function areDelivered(trial: Trial, outcome: OutcomeKind): Promise<
     return wanted.filter(({ key }) => !seen.has(key)).map(({ key }) => key);
   };
   const what = `what ended with ${outcome} is delivered`;
-  await until(what, missing, (keys) => keys.length === 0, trial.within('switch'));
+  await until(
+    what,
+    missing,
+    (keys) => keys.length === 0,
+    trial.within('switch'),
+    describeKeys('consumers did not get'),
+  );
 }
 
 function lastFault({ faults }: Trial) {

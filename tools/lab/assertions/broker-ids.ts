@@ -5,7 +5,9 @@ import { decodeHeader, encodeHeader } from '../../../reference-impl/remoting/hea
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, NotYet } from '../run/errors.ts';
+import { withExpectation } from '../run/expectation.ts';
 import { until } from '../run/until.ts';
+import { describeViews, idsText, withNames } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
 import { leadingController } from '../trial/who.ts';
 import { ControllerRecord } from './controller-record.ts';
@@ -50,7 +52,9 @@ export async function countFromOne(trial: Trial): Promise<void> {
   const wanted = trial.running.map((_, i) => i + 1);
   if (ids.join() !== wanted.join() || next !== wanted.length + 1)
     throw new ConditionFailure(
-      `The ids of ${wanted.length} replicas should start at 1 without a gap. They are ${ids.join(', ')}, and the next one is ${next}.`,
+      withExpectation(`The ids of ${wanted.length} replicas should start at 1 without a gap.`, {
+        instead: `the ids were ${ids.join(', ')}, and the next one was ${next}`,
+      }),
     );
 }
 
@@ -67,7 +71,13 @@ export async function idsAreListed(trial: Trial): Promise<void> {
     const texts = listed.map(([id, address]) => `${id} ${address}`);
     return texts.sort().join(', ');
   };
-  await until(`NameServers list ${wanted}`, look, (listed) => listed === wanted, trial.within('switch'));
+  await until(
+    `NameServers list ${wanted}`,
+    look,
+    (listed) => listed === wanted,
+    { ...trial.within('switch'), expected: `NameServers list ${withNames(trial, wanted)}` },
+    (listed) => `they listed ${withNames(trial, listed) || 'no broker'}`,
+  );
   trial.observe('listed', wanted, `NameServers list ${wanted}`);
 }
 
@@ -81,9 +91,27 @@ export async function keptItsId(trial: Trial, server: PlannedServer): Promise<vo
       ({ brokerId, brokerAddress, alive }) => brokerId === before?.brokerId && brokerAddress === address && alive,
     );
   const what = `id ${before?.brokerId} is in the SyncStateSet at ${address}`;
-  await until(what, async () => (await trial.record()).inSyncReplicas, isIn, trial.within('online'));
+  await until(
+    what,
+    async () => (await trial.record()).inSyncReplicas,
+    isIn,
+    {
+      ...trial.within('online'),
+      expected: `${server.name} is in the SyncStateSet with id ${before?.brokerId} at its new address`,
+    },
+    (members) => `the set had ${idsText(trial, members)}`,
+  );
   const isListed = (views: readonly GroupView[]) => views.every(({ slaves }) => slaves.join() === address);
-  await until(`the NameServers list ${address}`, () => trial.listings(), isListed, trial.within('online'));
+  await until(
+    `the NameServers list ${address}`,
+    () => trial.listings(),
+    isListed,
+    {
+      ...trial.within('online'),
+      expected: `the NameServers list ${server.name} as the only slave, at its new address`,
+    },
+    describeViews(trial),
+  );
 }
 
 /** It has the id that came next and is in the SyncStateSet; its old id is listed, at the same address, as dead. */
@@ -95,7 +123,13 @@ export async function hasNewId(trial: Trial, server: PlannedServer): Promise<voi
     return old !== newest && !old!.alive && newest!.alive && isMember;
   };
   const what = `${server.name} has a new broker id, and its old one counts as dead`;
-  const { own } = await until(what, look, isNew, trial.within('online'));
+  const { own } = await until(
+    what,
+    look,
+    isNew,
+    trial.within('online'),
+    (seen) => `the controllers had ${idsText(trial, seen.own)}, and in the SyncStateSet ${idsText(trial, seen.inSync)}`,
+  );
   const ids = own.map(({ brokerId, alive }) => `${brokerId} ${alive ? 'alive' : 'dead'}`).join(', ');
   trial.observe('ids', ids, `ids: ${ids}`);
 }
@@ -104,7 +138,11 @@ export async function hasNewId(trial: Trial, server: PlannedServer): Promise<voi
 export async function hasOneId(trial: Trial, server: PlannedServer): Promise<void> {
   const own = await idsOf(trial, server);
   if (own.length > 1)
-    throw new ConditionFailure(`${server.name} should have one broker id, and has ${JSON.stringify(own)}.`);
+    throw new ConditionFailure(
+      withExpectation(`${server.name} should have one broker id, and has ${JSON.stringify(own)}.`, {
+        instead: `the controllers had ${idsText(trial, own)}`,
+      }),
+    );
 }
 
 /** Who has which id, the next one, and who is master for which epoch, to compare it later. */
@@ -124,7 +162,11 @@ export class NotedIds {
     await areInSync(this.#trial, this.#trial.replicas);
     const now = await this.#text();
     if (now !== this.#noted)
-      throw new ConditionFailure(`The broker ids should stay the same. They were ${this.#noted}, and are ${now}.`);
+      throw new ConditionFailure(
+        withExpectation('The broker ids should stay the same.', {
+          instead: withNames(this.#trial, `the ids changed from (${this.#noted}) to (${now})`),
+        }),
+      );
   }
 
   async #text(): Promise<string> {

@@ -10,7 +10,13 @@ export async function onlySlavesAreConnected(trial: Trial): Promise<void> {
   const master = addressOf(await trial.master());
   const only = ({ haConnectionInfo }: HaStatus) => haConnectionInfo.length === slaves;
   const what = `the master counts ${slaves} replication connections, those of its slaves`;
-  await until(what, () => trial.operator.haStatus(master), only, trial.within('switch'));
+  await until(
+    what,
+    () => trial.operator.haStatus(master),
+    only,
+    trial.within('switch'),
+    ({ haConnectionInfo }) => `it counted ${haConnectionInfo.length}`,
+  );
 }
 
 /** Each of these brokers, asked directly, stores nothing. */

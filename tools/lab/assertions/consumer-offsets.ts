@@ -1,6 +1,7 @@
 import type { OffsetTable } from '../../../reference-impl/client/offset-calls.ts';
 import { progressCopyMs } from '../../check/progress.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
+import { listText } from '../run/expectation.ts';
 import { until } from '../run/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
@@ -13,5 +14,7 @@ export async function everySlaveHas(
   const slaves = await trial.slaves();
   const look = () => Promise.all(slaves.map((slave) => trial.operator.consumerOffsets(addressOf(slave))));
   const deadlineMs = progressCopyMs() + trial.within('switch').deadlineMs;
-  await until(`every slave has ${what}`, look, (tables) => tables.every(accept), { deadlineMs });
+  const describe = (tables: readonly OffsetTable[]) =>
+    `the offsets of ${listText(slaves.filter((_, i) => !accept(tables[i]!)).map(({ name }) => name))} did not have it`;
+  await until(`every slave has ${what}`, look, (tables) => tables.every(accept), { deadlineMs }, describe);
 }

@@ -2,8 +2,10 @@ import type { BrokerEpochs } from '../../../reference-impl/client/broker-calls.t
 import type { ElectedMaster, ReplicaIdentity, ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../run/errors.ts';
+import { withExpectation } from '../run/expectation.ts';
 import { throughout, until } from '../run/until.ts';
 import { assertBrokerIds } from '../targets/support.ts';
+import { describeRecord, withNames } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
 import { electMaster } from './elect-master.ts';
 
@@ -30,7 +32,13 @@ export class ControllerRecord {
     const isLed = ({ masterBrokerId, inSyncReplicas }: ReplicasInfo) =>
       masterBrokerId !== null && inSyncReplicas.length >= inSyncLeast;
     const what = `a master leads ${inSyncLeast} replicas in sync`;
-    this.#before = await until(what, () => this.#trial.record(), isLed, this.#trial.within('switch'));
+    this.#before = await until(
+      what,
+      () => this.#trial.record(),
+      isLed,
+      this.#trial.within('switch'),
+      describeRecord(this.#trial),
+    );
   }
 
   /**
@@ -70,6 +78,7 @@ export class ControllerRecord {
       () => this.#trial.record(),
       kept,
       this.#trial.within('switch'),
+      describeRecord(this.#trial),
     );
     this.#trial.observe('record', text(info), `the controllers have ${text(info)}`);
   }
@@ -79,7 +88,7 @@ export class ControllerRecord {
     const { masterBrokerId, masterEpoch } = this.remembered;
     const kept = (info: ReplicasInfo) => info.masterBrokerId === masterBrokerId && info.masterEpoch === masterEpoch;
     const span = { ...this.#trial.within('quiet'), needsHeartbeats: true };
-    await throughout('no election takes place', () => this.#trial.record(), kept, span);
+    await throughout('no election takes place', () => this.#trial.record(), kept, span, describeRecord(this.#trial));
   }
 
   /** The remembered master counts as dead, and nobody takes its place. */
@@ -90,6 +99,7 @@ export class ControllerRecord {
       () => this.#trial.record(),
       isGone,
       this.#trial.within('switch'),
+      describeRecord(this.#trial),
     );
   }
 
@@ -102,6 +112,7 @@ export class ControllerRecord {
       () => this.#trial.record(),
       isAgain,
       this.#trial.within('switch'),
+      describeRecord(this.#trial),
     );
     const text = `${masterBrokerId} is master again, epoch ${info.masterEpoch} after ${masterEpoch}`;
     this.#trial.observe('again', info.masterEpoch, text);
@@ -117,11 +128,15 @@ export class ControllerRecord {
       () => this.#trial.record(),
       isOther,
       this.#trial.within('switch'),
+      describeRecord(this.#trial),
     );
     const master = now.inSyncReplicas.find(({ brokerId }) => brokerId === now.masterBrokerId);
     if (now.masterEpoch <= masterEpoch || master?.alive !== true)
       throw new ConditionFailure(
-        `The new master should be a running replica with a larger epoch: ${JSON.stringify(now)}`,
+        withExpectation(`The new master should be a running replica with a larger epoch: ${JSON.stringify(now)}`, {
+          expected: `the new master is alive, in sync, and has an epoch above ${masterEpoch}`,
+          instead: describeRecord(this.#trial)(now),
+        }),
       );
     if (!memberIds(this.remembered).includes(now.masterBrokerId!))
       throw new ConditionFailure(
@@ -144,7 +159,16 @@ export class ControllerRecord {
         .join(', ') === wanted && info.inSyncReplicas.some(({ brokerId }) => brokerId === info.masterBrokerId);
     for (const controller of cluster.running('controller')) {
       const look = async () => (await operator.syncStateSet(addressOf(controller), [group])).get(group);
-      await until(`${controller.name} reports ${wanted} as in sync`, look, complete, this.#trial.within('switch'));
+      await until(
+        `${controller.name} reports ${wanted} as in sync`,
+        look,
+        complete,
+        {
+          ...this.#trial.within('switch'),
+          expected: `${controller.name} reports ${withNames(this.#trial, wanted)} as in sync`,
+        },
+        describeRecord(this.#trial),
+      );
     }
   }
 
@@ -153,7 +177,13 @@ export class ControllerRecord {
     await this.remember();
     const isIn = ({ inSyncReplicas }: ReplicasInfo) =>
       inSyncReplicas.some(({ brokerAddress }) => brokerAddress === this.#trial.cluster.addressOf(next));
-    await until(`${next.name} is in sync`, () => this.#trial.record(), isIn, this.#trial.within('switch'));
+    await until(
+      `${next.name} is in sync`,
+      () => this.#trial.record(),
+      isIn,
+      this.#trial.within('switch'),
+      describeRecord(this.#trial),
+    );
     this.#named = await electMaster(this.#trial, next);
     const { masterBrokerId, masterEpoch } = this.#named;
     const what = `replica ${masterBrokerId} was elected for epoch ${masterEpoch}`;

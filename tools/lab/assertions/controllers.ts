@@ -1,7 +1,9 @@
 import type { ControllerView, GroupView } from '../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../run/errors.ts';
+import { listText, withExpectation } from '../run/expectation.ts';
 import { throughout, until } from '../run/until.ts';
+import { describeLeaders, describeViews, idsText } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
 
 type Answers = readonly ControllerView[];
@@ -25,7 +27,13 @@ export async function areOneGroup(trial: Trial): Promise<void> {
         metadata.peers.includes(`${controllerLeaderId}:${controllerLeaderAddress}`),
     );
   };
-  const answers = await until('every controller names the same leader', lookOf(trial), agree, trial.within('switch'));
+  const answers = await until(
+    'every controller names the same leader',
+    lookOf(trial),
+    agree,
+    trial.within('switch'),
+    describeLeaders(trial),
+  );
   const { group, controllerLeaderId, peers } = answers[0]!.metadata;
   const text = `${answers.length} of ${peers.length} members of ${group} name ${controllerLeaderId} their leader`;
   trial.observe('controllers', answers.length, text);
@@ -35,8 +43,20 @@ export async function areOneGroup(trial: Trial): Promise<void> {
 export async function haveNoLeader(trial: Trial): Promise<void> {
   // A follower notices the loss only after its election time-out.
   const leaderless = (answers: Answers) => answers.every(({ metadata }) => metadata.controllerLeaderAddress === null);
-  await until('the controllers have lost their leader', lookOf(trial), leaderless, trial.within('switch'));
-  await throughout('the controllers have no leader', lookOf(trial), leaderless, trial.within('quiet'));
+  await until(
+    'the controllers have lost their leader',
+    lookOf(trial),
+    leaderless,
+    trial.within('switch'),
+    describeLeaders(trial),
+  );
+  await throughout(
+    'the controllers have no leader',
+    lookOf(trial),
+    leaderless,
+    trial.within('quiet'),
+    describeLeaders(trial),
+  );
 }
 
 /** This controller names no leader and is named by nobody, for as long as the profile looks. */
@@ -47,7 +67,13 @@ export async function staysAlone(trial: Trial, server: PlannedServer): Promise<v
         metadata.controllerLeaderAddress !== addressOf(server) &&
         (member === server.name) === (metadata.controllerLeaderAddress === null),
     );
-  await throughout(`${server.name} out of the group of controllers`, lookOf(trial), alone, trial.within('quiet'));
+  await throughout(
+    `${server.name} out of the group of controllers`,
+    lookOf(trial),
+    alone,
+    { ...trial.within('quiet'), expected: `${server.name} stays out of the group of controllers` },
+    describeLeaders(trial),
+  );
 }
 
 /** This server, which has not run yet, ends by itself when it starts. */
@@ -66,7 +92,7 @@ export async function staysWithoutControllers(trial: Trial): Promise<void> {
   const master = await trial.master();
   const same = (views: readonly GroupView[]) => views.every((view) => view.master === addressOf(master));
   const what = `${master.name} stays master without controllers`;
-  await throughout(what, () => trial.listings(), same, trial.within('quiet'));
+  await throughout(what, () => trial.listings(), same, trial.within('quiet'), describeViews(trial));
 }
 
 /** One controller tells fewer peers than the others. */
@@ -76,7 +102,13 @@ export async function tellDifferentPeers(trial: Trial): Promise<void> {
   const differ = (counts: readonly number[]) =>
     counts.filter((count) => count === size - 1).length === 1 &&
     counts.filter((count) => count === size).length === size - 1;
-  await until('one controller reports a peer less than the others', look, differ, trial.within('switch'));
+  await until(
+    'one controller reports a peer less than the others',
+    look,
+    differ,
+    trial.within('switch'),
+    (counts) => `they reported ${listText(counts)} peers`,
+  );
 }
 
 /** The controllers know no broker of the group. */
@@ -87,5 +119,9 @@ export async function knowNobody(trial: Trial): Promise<void> {
   };
   const known = await until('a controller answers', look, () => true, trial.within('switch'));
   if (known.length > 0)
-    throw new ConditionFailure(`The controller should know no broker of the group, but knows ${JSON.stringify(known)}`);
+    throw new ConditionFailure(
+      withExpectation(`The controller should know no broker of the group, but knows ${JSON.stringify(known)}`, {
+        instead: `it had ${idsText(trial, known)}`,
+      }),
+    );
 }

@@ -2,6 +2,7 @@ import type { SubscriptionGroup } from '../../../reference-impl/client/subscript
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure } from '../run/errors.ts';
+import { listText } from '../run/expectation.ts';
 import { until } from '../run/until.ts';
 import { brokerAccount, refusedCopy, withRefusedCopy } from './copying-right.ts';
 
@@ -50,7 +51,13 @@ export class CopiedTables {
     const isMaster = servers.length === 1 && servers[0] === (await this.#trial.master());
     try {
       if (!isMaster)
-        await until('every replica has the new topics and consumer groups', look, none, this.#trial.within('online'));
+        await until(
+          'every replica has the new topics and consumer groups',
+          look,
+          none,
+          this.#trial.within('online'),
+          listText,
+        );
       const missing = await look();
       if (missing.length > 0)
         throw new ConditionFailure(
@@ -76,7 +83,13 @@ export class CopiedTables {
         return seen.filter(({ topics }) => !topics.has(topicName)).length;
       };
       const deadline = { ...this.#trial.within('online'), pollMs: 5 };
-      await until(`every replica has ${topicName}`, look, (lacking) => lacking === 0, deadline);
+      await until(
+        `every replica has ${topicName}`,
+        look,
+        (lacking) => lacking === 0,
+        deadline,
+        (lacking) => `${lacking} of them lacked it`,
+      );
     }
     this.#trial.observe('copies', copiesWatched, `every slave copied ${copiesWatched} times in ${looks} looks`);
   }

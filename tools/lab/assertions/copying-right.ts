@@ -4,6 +4,7 @@ import { innerUser } from '../access/account.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../run/errors.ts';
+import { withExpectation } from '../run/expectation.ts';
 import type { Trial } from '../trial/trial.ts';
 
 const timeoutMs = 5_000;
@@ -23,11 +24,13 @@ export async function refusedCopy(trial: Trial): Promise<string | null> {
   return null;
 }
 
-/** What was thrown for want of a copy. When access control is the cause, that comes first: reports show the first line. */
+/** What was thrown for want of a copy. When access control is the cause, reports show that. */
 export async function withRefusedCopy(trial: Trial, thrown: unknown): Promise<unknown> {
   if (!(thrown instanceof ConditionFailure)) return thrown;
   const refused = await refusedCopy(trial).catch(() => null);
-  return refused === null ? thrown : new ConditionFailure(`${refused}.\n${thrown.message}`);
+  return refused === null
+    ? thrown
+    : new ConditionFailure(withExpectation(`${refused}.\n${thrown.message}`, { instead: refused }));
 }
 
 async function refusalOf(trial: Trial, master: PlannedServer, slave: PlannedServer): Promise<string | null> {

@@ -41,7 +41,13 @@ export class GivenUser {
     await using reader = createOperator({ ...clientOptions(this.#trial.cluster, [], 'new'), account: this.#account });
     const from = { topic, brokerName: this.#trial.group, address, consumer: 'reader' };
     const look = async () => (await drainBroker(reader, from)).length;
-    const read = await until('the user can read', look, (count) => count > 0, this.#trial.within('switch'));
+    const read = await until(
+      'the user can read',
+      look,
+      (count) => count > 0,
+      this.#trial.within('switch'),
+      () => `${server.name} returned no message`,
+    );
     await this.#assertCannotSend(reader, address);
     await assertCannotTakePart(reader, address);
     this.#trial.observe('user', read, `the user read ${read} messages from the new master, and could not send`);

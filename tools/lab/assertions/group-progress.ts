@@ -15,7 +15,13 @@ export async function isCopied(trial: Trial): Promise<void> {
   const first = () => traffic.ledger.progress.find(({ what }) => what === 'committed')?.atMs ?? Infinity;
   const enough = (ageMs: number) => ageMs > progressCopyMs(calmTimesOf(trial).at(-1)?.stretch) + commitSlackMs;
   const deadlineMs = progressCopyMs() + commitSlackMs + options.profile.deadlines.switch;
-  await until('a consumer group has committed for long enough', () => Date.now() - first(), enough, { deadlineMs });
+  await until(
+    'a consumer group has committed for long enough',
+    () => Date.now() - first(),
+    enough,
+    { deadlineMs },
+    (ageMs) => (Number.isFinite(ageMs) ? `its first commit was only ${ageMs} ms old` : 'it committed no offset'),
+  );
 }
 
 /** A new master has what the group had committed, as far as slaves had the time to copy it. */
@@ -25,7 +31,13 @@ export async function isKept(trial: Trial): Promise<void> {
   const queues = () => [...groupBy(traffic.ledger.progress, queueName).values()];
   const look = () => queues().map((rows) => rows.filter(({ what }) => what === 'found').length);
   const all = (masters: readonly number[]) => masters.length > 0 && masters.every((count) => count > 1);
-  await until('consumers come to the new master', look, all, trial.within('switch'));
+  await until(
+    'consumers come to the new master',
+    look,
+    all,
+    trial.within('switch'),
+    (masters) => `they did so for ${masters.filter((count) => count > 1).length} of ${masters.length} queues`,
+  );
   const { progress } = traffic.ledger;
   const calm = calmTimesOf(trial);
   const violations = progressKept(progress, calm);

@@ -24,7 +24,13 @@ export class GroupSetBack {
     const master = addressOf(await this.#trial.master());
     const look = () => operator.maxOffset(master, traffic.topic, queueId);
     const enough = (messages: number) => messages >= readTo;
-    await until('the queue has messages to read again', look, enough, this.#trial.within('switch'));
+    await until(
+      'the queue has messages to read again',
+      look,
+      enough,
+      this.#trial.within('switch'),
+      (messages) => `it had ${messages} of the ${readTo} that are needed`,
+    );
     await operator.createSubscriptionGroup(master, { ...groupDefaults, groupName: consumerGroup });
     const commit = (id: number, offset: number) =>
       operator.commitOffset(master, { topic: traffic.topic, consumerGroup, queueId: id, offset });

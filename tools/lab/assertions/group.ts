@@ -7,7 +7,9 @@ import type { GroupState } from '../cluster/group-state.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf, dledgerAddressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../run/errors.ts';
+import { listText, withExpectation } from '../run/expectation.ts';
 import { throughout, until } from '../run/until.ts';
+import { describeViews, withNames } from '../trial/descriptions.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 import { intervalMs } from './intervals.ts';
 
@@ -18,7 +20,17 @@ export async function isOnline(trial: Trial): Promise<void> {
   const isLate = (name: string) => cluster.process(name).state === 'ready to start';
   const isUp = ({ stopped, missing }: GroupState) => stopped.every(isLate) && missing.length === 0;
   try {
-    await until('the group is online', () => cluster.stateOf(group), isUp, trial.within('online'));
+    await until(
+      'the group is online',
+      () => cluster.stateOf(group),
+      isUp,
+      trial.within('online'),
+      ({ stopped, missing }) =>
+        withNames(
+          trial,
+          listText([...stopped.filter((name) => !isLate(name)).map((name) => `${name} is not running`), ...missing]),
+        ),
+    );
     if (trial.options.topology.brokers[0]!.roles === 'dledger') await followOneLeader(trial);
   } catch (thrown) {
     if (thrown instanceof ConditionFailure) observe('online', false, thrown.message);
@@ -39,7 +51,12 @@ async function followOneLeader(trial: Trial): Promise<void> {
     const same = leaders.every((id) => id === leaders[0]);
     return leader !== undefined && same && masters.every((master) => master === addressOf(leader));
   };
-  await until('the DLedger group has one leader', look, agreed, trial.within('online'));
+  const describe = ({ leaders, masters }: Awaited<ReturnType<typeof look>>) => {
+    const nameOf = (id: string | null) => members.find((_, i) => `n${i}` === id)?.name ?? 'no leader';
+    const followed = members.map(({ name }, i) => `${name} followed ${nameOf(leaders[i]!)}`).join(', ');
+    return `${followed}, and NameServers listed as master ${withNames(trial, listText(masters.map((one) => one ?? 'none')))}`;
+  };
+  await until('the DLedger group has one leader', look, agreed, trial.within('online'), describe);
 }
 
 /** Id of the leader that this member follows, null while it has none: the answer to METADATA. */
@@ -55,7 +72,13 @@ export async function staysOffline(trial: Trial): Promise<void> {
   const nobody = (views: readonly GroupView[]) =>
     views.every(({ master, slaves }) => master === null && slaves.length === 0);
   try {
-    await throughout('no broker comes online', () => trial.listings(), nobody, trial.within('quiet'));
+    await throughout(
+      'no broker comes online',
+      () => trial.listings(),
+      nobody,
+      trial.within('quiet'),
+      describeViews(trial),
+    );
   } catch (thrown) {
     if (thrown instanceof ConditionFailure) trial.observe('online', true, thrown.message);
     throw thrown;
@@ -79,7 +102,13 @@ export async function stayListed(trial: Trial, servers: readonly PlannedServer[]
     return (await trial.listings()).flatMap(missingFrom);
   };
   const deadline = { deadlineMs: registrationMs(trial), pollMs: 500 };
-  await throughout('no broker is missing from the routes', look, isNone, deadline);
+  await throughout(
+    'no broker is missing from the routes',
+    look,
+    isNone,
+    deadline,
+    (names) => `a NameServer did not list ${listText([...new Set(names)])}`,
+  );
 }
 
 /** Bit of a permission. */
@@ -87,17 +116,38 @@ const writable = 2;
 
 /** No NameServer tells producers of a queue that takes messages. */
 export async function offerNoQueue(trial: Trial): Promise<void> {
-  await until('routes have no queue for producers', () => writableQueues(trial), isNone, trial.within('switch'));
+  await until(
+    'routes have no queue for producers',
+    () => writableQueues(trial),
+    isNone,
+    trial.within('switch'),
+    describeWritable,
+  );
 }
 
 /** The same, also when brokers have registered again. */
 export async function keepOfferingNoQueue(trial: Trial): Promise<void> {
   await offerNoQueue(trial);
   const deadline = { deadlineMs: registrationMs(trial), pollMs: 500 };
-  await throughout('routes get no queue for producers', () => writableQueues(trial), isNone, deadline);
+  await throughout(
+    'routes get no queue for producers',
+    () => writableQueues(trial),
+    isNone,
+    deadline,
+    describeWritable,
+  );
 }
 
-async function writableQueues({ cluster }: Trial): Promise<readonly object[]> {
+interface WritableQueues {
+  readonly brokerName: string;
+  readonly perm: number;
+}
+
+function describeWritable([first]: readonly WritableQueues[]): string {
+  return `a NameServer listed the queues of ${first!.brokerName} as writable (perm ${first!.perm})`;
+}
+
+async function writableQueues({ cluster }: Trial): Promise<readonly WritableQueues[]> {
   const routes = await cluster.observer.routesOf(topic);
   return routes.flatMap(({ queueDatas }) => queueDatas).filter(({ perm }) => (perm & writable) !== 0);
 }
@@ -107,7 +157,13 @@ const isNone = (found: readonly unknown[]) => found.length === 0;
 /** Clients find this slave where the master was: every NameServer has it as master in the route of the traffic. */
 export async function standsIn(trial: Trial, server: PlannedServer): Promise<void> {
   const isThere = (views: readonly GroupView[]) => views.every(({ master }) => master === addressOf(server));
-  await until(`routes have ${server.name} as master`, () => trial.routes(), isThere, trial.within('switch'));
+  await until(
+    `routes have ${server.name} as master`,
+    () => trial.routes(),
+    isThere,
+    trial.within('switch'),
+    describeViews(trial),
+  );
 }
 
 /** Producers get acknowledgements, and what was acknowledged is delivered. Starts the traffic when there is none. */
@@ -127,16 +183,29 @@ export async function trafficOutlivesTheTail(trial: Trial): Promise<void> {
   await trafficFlows(trial);
   const ageMs = () => Date.now() - trial.traffic.firstAcknowledgedMs;
   const isOld = (age: number) => age > 2 * replicationLagMs;
-  await until('some messages are older than replication may lag', ageMs, isOld, trial.within('switch'));
+  await until('some messages are older than replication may lag', ageMs, isOld, trial.within('switch'), (age) =>
+    Number.isFinite(age) ? `the oldest was acknowledged only ${age} ms ago` : 'none was acknowledged',
+  );
 }
 
 /** No NameServer knows a route of the topic, and no send is acknowledged. */
 export async function findsNoRoute(trial: Trial): Promise<void> {
   const routed = (await trial.routes()).find(({ master, slaves }) => master !== null || slaves.length > 0);
-  if (routed) throw new ConditionFailure(`${routed.namesrv} has a route of ${topic}: ${JSON.stringify(routed)}`);
+  if (routed)
+    throw new ConditionFailure(
+      withExpectation(`${routed.namesrv} has a route of ${topic}: ${JSON.stringify(routed)}`, {
+        instead: describeViews(trial)([routed]),
+      }),
+    );
   await trial.startTraffic();
   const look = () => trial.traffic.ledger.attempts.length;
-  await until('a producer tried to send', look, (tried) => tried > 0, trial.within('switch'));
+  await until(
+    'a producer tried to send',
+    look,
+    (tried) => tried > 0,
+    { ...trial.within('switch'), expected: 'a producer tries to send' },
+    () => 'no send ended',
+  );
   await trial.traffic.stop();
   const { acknowledged } = trial.traffic;
   trial.observe('traffic', acknowledged > 0, `${acknowledged} of ${look()} sends acknowledged without a route`);
@@ -158,7 +227,15 @@ export async function sameRoutesEverywhere(trial: Trial): Promise<void> {
       return JSON.stringify({ brokers, queues }, null, 1);
     });
   const same = (routes: readonly string[]) => routes.every((route) => route === routes[0]);
-  await until('every NameServer returns the same routes', look, same, trial.within('switch'));
+  const describe = (routes: readonly string[]) => {
+    const other = routes.findIndex((route) => route !== routes[0]);
+    const [ours, theirs] = [routes[0]!.split('\n'), routes[other]!.split('\n')];
+    const at = ours.findIndex((line, i) => line !== theirs[i]);
+    const names = trial.cluster.observer.running('namesrv').map(({ name }) => name);
+    const field = (lines: readonly string[]) => withNames(trial, lines[at]!.replaceAll(/[",]/g, '').trim());
+    return `${names[0]} had “${field(ours)}” where ${names[other]} had “${field(theirs)}”`;
+  };
+  await until('every NameServer returns the same routes', look, same, trial.within('switch'), describe);
 }
 
 /** A client that takes the controllers for its NameServers finds no route: they refuse the question. */

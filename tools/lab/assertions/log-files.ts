@@ -13,7 +13,13 @@ interface LogEnds {
 export async function beginsAt(trial: Trial, server: PlannedServer, file: 'first' | 'last'): Promise<void> {
   const hasLog = ({ maxOffset }: LogEnds) => maxOffset > 0;
   const look = () => logEnds(trial, server);
-  const { minOffset } = await until(`${server.name} has a log`, look, hasLog, trial.within('online'));
+  const { minOffset } = await until(
+    `${server.name} has a log`,
+    look,
+    hasLog,
+    trial.within('online'),
+    () => 'its commit log was empty',
+  );
   // Under traffic the master may have begun a file before the replica asked for its log.
   const master = await answered(trial, await trial.master());
   const { mappedFileSizeCommitLog } = trial.cluster.configOf(server);

@@ -3,13 +3,17 @@ import type { Attempt, MasterSighting, Violation } from '../../check/ledger.ts';
 import { masterEpochMonotone, oneMasterPerEpoch } from '../../check/replicas.ts';
 import { hostText } from '../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
+import { proofAnswers } from '../../check/sends.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { faults } from '../faults/faults.ts';
 import { ConditionFailure } from '../run/errors.ts';
+import { listText } from '../run/expectation.ts';
 import { tooEarly } from '../run/too-early.ts';
 import { throughout, until } from '../run/until.ts';
 import { assertNone } from '../run/violations.ts';
+import { describeSends } from '../traffic/descriptions.ts';
+import { describeViews, nameAt } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
 import { scanIntervalMs, silenceMs } from './intervals.ts';
 
@@ -21,6 +25,7 @@ export async function isMaster(trial: Trial, server: PlannedServer): Promise<voi
     () => trial.listings(),
     isListed,
     trial.within('switch'),
+    describeViews(trial),
   );
 }
 
@@ -32,6 +37,7 @@ export async function isSlave(trial: Trial, server: PlannedServer): Promise<void
     () => trial.listings(),
     isListed,
     trial.within('switch'),
+    describeViews(trial),
   );
 }
 
@@ -44,13 +50,19 @@ export async function anotherTakesOver(trial: Trial): Promise<number> {
   const isOther = ({ master }: GroupView) => master !== null && master !== addressOf(server);
   const all = (views: readonly GroupView[]) => views.every(isOther);
   try {
-    await until('another replica is master', () => trial.routes(), all, trial.within('switch'));
+    await until('another replica is master', () => trial.routes(), all, trial.within('switch'), describeViews(trial));
     const routeMs = Date.now() - atMs;
     await trial.traffic.acknowledges();
     const { attempts } = trial.traffic.ledger;
     // The other replica may have been master before.
     const first = () => attempts.find((row) => row.answeredMs >= atMs && isStoredElsewhere(row, server)) ?? null;
-    const stored = await until('the new master accepts writes', first, (row) => row !== null, trial.within('switch'));
+    const stored = await until(
+      'the new master accepts writes',
+      first,
+      (row) => row !== null,
+      trial.within('switch'),
+      () => `no replica other than ${server.name} acknowledged a send: ${describeSends(attempts.slice(-proofAnswers))}`,
+    );
     const sendMs = stored!.answeredMs - atMs;
     const text = `NameServers listed another master ${routeMs} ms after the master ${faults[name].what}, and it acknowledged the first send after ${sendMs} ms`;
     trial.observe('switches', true, text);
@@ -83,8 +95,14 @@ export async function nobodyTakesOver(trial: Trial): Promise<void> {
   });
   const nobody = ({ masters, acknowledged }: Awaited<ReturnType<typeof look>>) =>
     acknowledged === null && masters.every((master) => master === null || master === addressOf(server));
+  const describe = ({ masters, acknowledged }: Awaited<ReturnType<typeof look>>) => {
+    const other = masters.find((master) => master !== null && master !== addressOf(server));
+    if (other) return `${nameAt(trial, other)} did`;
+    const broker = trial.replicas.find(({ ports }) => ports[0].listens === storedAt(acknowledged!));
+    return `${broker?.name ?? 'a broker'} acknowledged a send after the loss of ${server.name}`;
+  };
   try {
-    await throughout('no other replica becomes master', look, nobody, trial.within('quiet'));
+    await throughout('no other replica becomes master', look, nobody, trial.within('quiet'), describe);
   } catch (thrown) {
     if (thrown instanceof ConditionFailure) trial.observe('switches', true, thrown.message);
     throw thrown;
@@ -95,7 +113,13 @@ export async function nobodyTakesOver(trial: Trial): Promise<void> {
 /** After the loss of a master the controllers record this replica as the next one, and NameServers list it. */
 export async function isElected(trial: Trial, winner: PlannedServer): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
-  const master = await until('a master is elected', () => recorded(trial), isNot(lost), trial.within('switch'));
+  const master = await until(
+    'a master is elected',
+    () => recorded(trial),
+    isNot(lost),
+    trial.within('switch'),
+    describeMaster(trial),
+  );
   const text = `${trial.replicas.find((replica) => addressOf(replica) === master)?.name} was elected`;
   trial.observe('elected', master!, text);
   if (master !== addressOf(winner)) throw new ConditionFailure(`${winner.name} should have been elected, and ${text}.`);
@@ -111,7 +135,13 @@ export async function isReplacedInTime(trial: Trial): Promise<void> {
   const [leastMs, timeoutMs] = silenceMs(trial);
   const mostMs = timeoutMs + scanIntervalMs(trial) + trial.options.profile.slack.election;
   const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
-  await until('the controllers elect another master', () => recorded(trial), isNot(server), { deadlineMs });
+  await until(
+    'the controllers elect another master',
+    () => recorded(trial),
+    isNot(server),
+    { deadlineMs },
+    describeMaster(trial),
+  );
   const afterMs = Date.now() - atMs;
   trial.observe('detected', afterMs, `the controllers elected another master ${afterMs} ms after the fault`);
   const text = `the master was replaced after ${afterMs} ms of silence, and should have been after ${leastMs} ms at the earliest`;
@@ -121,6 +151,9 @@ export async function isReplacedInTime(trial: Trial): Promise<void> {
 async function recorded(trial: Trial): Promise<string | null> {
   return (await trial.record()).masterAddress;
 }
+
+const describeMaster = (trial: Trial) => (master: string | null) =>
+  master ? `the controllers still had ${nameAt(trial, master)} as master` : 'the controllers had no master';
 
 const isNot = (lost: PlannedServer) => (master: string | null) => master !== null && master !== addressOf(lost);
 
@@ -152,5 +185,5 @@ export async function stayUniqueByEpoch(trial: Trial): Promise<void> {
     await observer.hearAll();
     return oneMasterPerEpoch(observer.sightings(trial.group)).map(({ text }) => text);
   };
-  await throughout('no epoch has two masters', look, (found) => found.length === 0, trial.within('quiet'));
+  await throughout('no epoch has two masters', look, (found) => found.length === 0, trial.within('quiet'), listText);
 }

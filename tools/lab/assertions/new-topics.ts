@@ -2,6 +2,7 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import { ConditionFailure } from '../run/errors.ts';
+import { listText } from '../run/expectation.ts';
 import { until } from '../run/until.ts';
 import { withRefusedCopy } from './copying-right.ts';
 
@@ -63,6 +64,12 @@ export class NewTopics {
     };
     const look = async () => (await Promise.all(this.#acknowledged.map(lacks))).flat();
     const none = (missing: readonly string[]) => missing.length === 0;
-    await until('the new master returns the messages of every new topic', look, none, this.#trial.within('online'));
+    await until(
+      'the new master returns the messages of every new topic',
+      look,
+      none,
+      this.#trial.within('online'),
+      (missing) => `${server.name} had no route or not exactly one message for ${listText(missing)}`,
+    );
   }
 }

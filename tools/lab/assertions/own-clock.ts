@@ -19,6 +19,10 @@ export async function haveItsTime(trial: Trial, server: PlannedServer): Promise<
     aheadMs,
     isItsTime,
     trial.within('switch'),
+    (ms) =>
+      Number.isFinite(ms)
+        ? `its newest message was ${ms} ms ahead, after a clock jump of ${clockJumpMs} ms`
+        : 'it returned no message',
   );
   trial.observe('clock', newestMs, `${server.name} stored a message with a time that comes in ${newestMs} ms`);
 }

@@ -45,7 +45,8 @@ export async function votesForItselfAlone(trial: Trial, server: PlannedServer): 
       `${server.name} is asked for its vote`,
       look,
       isDecided,
-      trial.within('switch'),
+      { ...trial.within('switch'), expected: `${server.name} grants or refuses a second vote in its own term` },
+      (seen) => `it answered ${seen.voteResult} in term ${seen.term}`,
     );
     const text = `${server.name} asked for votes in term ${term}, and answered ${voteResult} when asked for its own`;
     if (voteResult === 'ACCEPT')

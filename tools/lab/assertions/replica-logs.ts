@@ -4,12 +4,14 @@ import type { Violation } from '../../check/ledger.ts';
 import { epochsEqual } from '../../check/replicas.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../run/errors.ts';
+import { splitExpectation, withExpectation } from '../run/expectation.ts';
 import { throughout, until } from '../run/until.ts';
 import { segmentsUpTo, wholeRecordsEnd } from '../traffic/commit-log.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ControllerRecord } from './controller-record.ts';
 import { intervalMs } from './intervals.ts';
+import { describeEnds, describeHistories, describePlaces, epochsText } from './replica-descriptions.ts';
 
 type Servers = readonly PlannedServer[];
 
@@ -50,7 +52,13 @@ export async function becomeEqual(trial: Trial, servers: Servers = trial.replica
     );
   };
   const none = (found: readonly Violation[]) => found.length === 0;
-  await until('replicas tell the same history', violations, none, trial.within('switch'));
+  await until(
+    'replicas tell the same history',
+    violations,
+    none,
+    { ...trial.within('switch'), expected: 'the replicas have the same epochs and the same log end' },
+    () => describeHistories(histories),
+  );
   const [{ server: first, maxOffset, epochList }, ...others] = histories as [ReplicaHistory, ...ReplicaHistory[]];
   trial.observe('history', maxOffset, `logs of ${maxOffset} bytes, epochs ${JSON.stringify(epochList)}`);
   for (const { server } of others) {
@@ -81,7 +89,9 @@ export async function haveCaughtUp(trial: Trial): Promise<void> {
   const look = async () => (await historiesOf(trial, trial.running)).map(({ maxOffset }) => maxOffset);
   const wanted = Math.max(...(await look()));
   const all = (ends: readonly number[]) => ends.every((end) => end >= wanted);
-  await until(`every replica has a log of ${wanted} bytes`, look, all, trial.within('switch'));
+  await until(`every replica has a log of ${wanted} bytes`, look, all, trial.within('switch'), (ends) =>
+    describeEnds(trial.running)(ends),
+  );
 }
 
 /** All logs are equal, and the controllers know it: nothing but their order of preference decides an election. */
@@ -91,7 +101,7 @@ export async function reportTheSameEnd(trial: Trial, servers: Servers): Promise<
   const ends = async () => (await historiesOf(trial, servers)).map(({ maxOffset }) => maxOffset);
   const equal = (offsets: readonly number[]) => new Set(offsets).size === 1;
   const deadlineMs = reports * intervalMs(trial, 'brokerHeartbeatInterval');
-  await throughout('every replica keeps the same log end', ends, equal, { deadlineMs });
+  await throughout('every replica keeps the same log end', ends, equal, { deadlineMs }, describeEnds(servers));
 }
 
 /** Each log ends with its last whole message: no replica holds a part of one. */
@@ -100,7 +110,9 @@ export async function areWhole(trial: Trial, servers: Servers): Promise<void> {
     const end = wholeRecordsEnd(logFolder(trial, server), maxOffset);
     if (end !== maxOffset)
       throw new ConditionFailure(
-        `The log of ${server.name} should end with a whole message. It ends at ${maxOffset}, and its last whole message at ${end}.`,
+        withExpectation(`The log of ${server.name} should end with a whole message.`, {
+          instead: `the log of ${server.name} ended at ${maxOffset}, and its last whole message at ${end}`,
+        }),
       );
   }
 }
@@ -113,7 +125,13 @@ export async function keepTheirEpochs(trial: Trial, servers: Servers): Promise<v
   for (const { server, epochList } of await historiesOf(trial, servers)) {
     if (starts(epochList.slice(0, before.length)) === starts(before)) continue;
     throw new ConditionFailure(
-      `The epoch list of ${server.name} should begin with ${starts(before)}, and is ${starts(epochList)}.`,
+      withExpectation(
+        `The epoch list of ${server.name} should begin with ${starts(before)}, and is ${starts(epochList)}.`,
+        {
+          expected: `the epoch list of ${server.name} begins with ${epochsText(before)}`,
+          instead: `it had ${epochsText(epochList)}`,
+        },
+      ),
     );
   }
 }
@@ -125,7 +143,14 @@ export async function knowThePresentEpoch(trial: Trial, servers: Servers): Promi
     last: (await historiesOf(trial, servers)).map(({ epochList }) => epochList.at(-1)?.epoch ?? null),
   });
   const all = ({ masterEpoch, last }: Awaited<ReturnType<typeof look>>) => last.every((epoch) => epoch === masterEpoch);
-  await until('every epoch list ends with the epoch of the master', look, all, trial.within('switch'));
+  await until(
+    'every epoch list ends with the epoch of the master',
+    look,
+    all,
+    trial.within('switch'),
+    ({ masterEpoch, last }) =>
+      `the master epoch was ${masterEpoch}, and the last epoch was ${servers.map(({ name }, i) => `${last[i] ?? 'missing'} on ${name}`).join(', ')}`,
+  );
 }
 
 /** Once the producers stopped, those that run return the same messages in the same places. */
@@ -134,13 +159,18 @@ export async function returnTheSame(trial: Trial, servers: Servers): Promise<voi
   const running = trial.running.filter((server) => servers.includes(server));
   const look = async () => await Promise.all(running.map((server) => messagePlaces(trial, server)));
   const equal = (logs: readonly string[][]) => logs.every((log) => JSON.stringify(log) === JSON.stringify(logs[0]));
-  const logs = await until('every replica returns the same messages', look, equal, trial.within('switch')).catch(
-    (thrown: unknown) => {
-      // What was seen last is every message of every replica.
-      if (!(thrown instanceof ConditionFailure)) throw thrown;
-      throw new ConditionFailure('The replicas return different messages.');
-    },
-  );
+  const logs = await until(
+    'every replica returns the same messages',
+    look,
+    equal,
+    trial.within('switch'),
+    describePlaces(running),
+  ).catch((thrown: unknown) => {
+    // What was seen last is every message of every replica.
+    if (!(thrown instanceof ConditionFailure)) throw thrown;
+    const { instead } = splitExpectation(thrown.message);
+    throw new ConditionFailure(withExpectation('The replicas return different messages.', { instead }));
+  });
   const count = logs[0]!.length;
   trial.observe('equal', count, `${logs.length} replicas return the same ${count} messages`);
 }

@@ -3,8 +3,10 @@ import type { Hit } from '../cluster/fault-list.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../run/errors.ts';
+import { listText } from '../run/expectation.ts';
 import { tooEarly } from '../run/too-early.ts';
 import { throughout, until } from '../run/until.ts';
+import { describeViews, nameAt } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ControllerRecord } from './controller-record.ts';
 import { removalMs, scanIntervalMs, silenceMs } from './intervals.ts';
@@ -14,6 +16,8 @@ type Servers = readonly PlannedServer[];
 const textOf = (servers: Servers) => servers.map(({ name }) => name).join(', ');
 const hasAll = (servers: Servers) => (names: readonly string[]) => servers.every(({ name }) => names.includes(name));
 const hasNone = (servers: Servers) => (names: readonly string[]) => !servers.some(({ name }) => names.includes(name));
+const describeSet = (names: readonly string[]) => `the set was {${names.join(', ')}}`;
+const describeAlive = (names: readonly string[]) => `the controllers counted ${listText(names)} as alive`;
 
 /** Names of the members of a trial's SyncStateSet, sorted. */
 export async function inSync(trial: Trial): Promise<string[]> {
@@ -38,14 +42,26 @@ function namesOf({ replicas }: Trial, identities: readonly ReplicaIdentity[]): s
 /** These are in the SyncStateSet, and every NameServer lists them. */
 export async function areInSync(trial: Trial, members: Servers): Promise<void> {
   const what = `${textOf(members)} in the SyncStateSet`;
-  await until(what, () => inSync(trial), hasAll(members), trial.within('online'));
+  await until(
+    what,
+    () => inSync(trial),
+    hasAll(members),
+    { ...trial.within('online'), expected: `the SyncStateSet contains ${textOf(members)}` },
+    describeSet,
+  );
   await areListed(trial, members);
 }
 
 /** Likewise, and nobody else is. */
 export async function areAloneInSync(trial: Trial, members: Servers): Promise<void> {
   const isAll = (names: readonly string[]) => names.length === members.length && hasAll(members)(names);
-  await until(`only ${textOf(members)} in the SyncStateSet`, () => inSync(trial), isAll, trial.within('online'));
+  await until(
+    `only ${textOf(members)} in the SyncStateSet`,
+    () => inSync(trial),
+    isAll,
+    { ...trial.within('online'), expected: `the SyncStateSet contains only ${textOf(members)}` },
+    describeSet,
+  );
   await areListed(trial, members);
 }
 
@@ -56,7 +72,13 @@ export async function areListed(trial: Trial, members: Servers): Promise<void> {
     return master !== null && members.every((member) => seen.has(addressOf(member)));
   };
   const all = (views: readonly GroupView[]) => views.every(listed);
-  await until(`the NameServers list ${textOf(members)}`, () => trial.listings(), all, trial.within('online'));
+  await until(
+    `the NameServers list ${textOf(members)}`,
+    () => trial.listings(),
+    all,
+    trial.within('online'),
+    describeViews(trial),
+  );
 }
 
 /** They leave the set, at the latest when their time is up. */
@@ -79,7 +101,13 @@ export async function leaveInTime(trial: Trial, servers: Servers): Promise<void>
 /** ms from a fault until the set is seen without the replica. */
 async function leaves(trial: Trial, { server, atMs }: Hit): Promise<number> {
   const deadlineMs = Math.max(1, atMs + removalMs(trial)[1] - Date.now());
-  await until(`${server.name} is out of the SyncStateSet`, () => inSync(trial), hasNone([server]), { deadlineMs });
+  await until(
+    `${server.name} is out of the SyncStateSet`,
+    () => inSync(trial),
+    hasNone([server]),
+    { deadlineMs },
+    describeSet,
+  );
   const afterMs = Date.now() - atMs;
   trial.observe('removed', afterMs, `${server.name} left the SyncStateSet after ${afterMs} ms`);
   return afterMs;
@@ -88,14 +116,26 @@ async function leaves(trial: Trial, { server, atMs }: Hit): Promise<number> {
 /** They are never members for as long as the profile looks. */
 export async function stayOutside(trial: Trial, servers: Servers): Promise<void> {
   const what = `${textOf(servers)} outside the SyncStateSet`;
-  await throughout(what, () => inSync(trial), hasNone(servers), trial.within('quiet'));
+  await throughout(
+    what,
+    () => inSync(trial),
+    hasNone(servers),
+    { ...trial.within('quiet'), expected: `the SyncStateSet stays without ${textOf(servers)}` },
+    describeSet,
+  );
 }
 
 /** Somebody left or joined since the last fault began. */
 export async function hasChanged(trial: Trial): Promise<void> {
   const before = trial.with(ControllerRecord).before.syncStateSetEpoch;
   const look = async () => (await trial.record()).syncStateSetEpoch;
-  await until('the SyncStateSet changes', look, (epoch) => epoch > before, trial.within('switch'));
+  await until(
+    'the SyncStateSet changes',
+    look,
+    (epoch) => epoch > before,
+    trial.within('switch'),
+    (epoch) => `its epoch was ${epoch}, and ${before} before the fault`,
+  );
 }
 
 /** Nobody did. */
@@ -113,13 +153,19 @@ export async function staysTheSame(trial: Trial, durationMs: number | null): Pro
   const look = async () => (await trial.record()).syncStateSetEpoch;
   const before = await look();
   const span = { deadlineMs: durationMs ?? trial.within('quiet').deadlineMs, needsHeartbeats: true };
-  await throughout('the SyncStateSet stays the same', look, (epoch) => epoch === before, span);
+  await throughout(
+    'the SyncStateSet stays the same',
+    look,
+    (epoch) => epoch === before,
+    span,
+    (epoch) => `its epoch went from ${before} to ${epoch}`,
+  );
 }
 
 /** The controllers' leader, perhaps a new one, counts them as alive. */
 export async function countAsAlive(trial: Trial, servers: Servers): Promise<void> {
   const what = `the controllers count ${textOf(servers)} as alive`;
-  await until(what, () => alive(trial), hasAll(servers), trial.within('switch'));
+  await until(what, () => alive(trial), hasAll(servers), trial.within('switch'), describeAlive);
 }
 
 /** The controllers count them as dead, and have none of them as master. */
@@ -127,7 +173,13 @@ export async function countAsDead(trial: Trial, servers: Servers): Promise<void>
   const look = async () => ({ alive: await alive(trial), master: (await trial.record()).masterAddress });
   const areGone = (seen: Awaited<ReturnType<typeof look>>) =>
     hasNone(servers)(seen.alive) && !servers.some((server) => addressOf(server) === seen.master);
-  await until(`${textOf(servers)} count as dead`, look, areGone, trial.within('switch'));
+  await until(
+    `${textOf(servers)} count as dead`,
+    look,
+    areGone,
+    { ...trial.within('switch'), expected: `the controllers count ${textOf(servers)} as dead` },
+    (seen) => `${describeAlive(seen.alive)}, with ${seen.master ? nameAt(trial, seen.master) : 'none'} as master`,
+  );
 }
 
 /** The controllers count each as dead when its heartbeats are overdue, within one scan, and not before. */
@@ -137,7 +189,7 @@ export async function countAsDeadInTime(trial: Trial, servers: Servers): Promise
   for (const server of servers) {
     const { atMs } = trial.faults.of(server);
     const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
-    await until(`${server.name} counts as dead`, () => alive(trial), hasNone([server]), { deadlineMs });
+    await until(`${server.name} counts as dead`, () => alive(trial), hasNone([server]), { deadlineMs }, describeAlive);
     const afterMs = Date.now() - atMs;
     const text = `${server.name} counted as dead after ${afterMs} ms`;
     trial.observe('dead', afterMs, text);

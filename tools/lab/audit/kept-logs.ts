@@ -1,4 +1,5 @@
 import { statSync } from 'node:fs';
+import path from 'node:path';
 import { type Violation, violationsOf } from '../../check/ledger.ts';
 import { segmentFiles } from '../traffic/commit-log.ts';
 
@@ -34,7 +35,7 @@ export class KeptLogs {
     const again = owners.flatMap(({ name, commitLog }) => {
       const [before, now] = [this.#first.get(name), firstFileOf(commitLog)];
       const isReplaced = before !== undefined && now?.file === before.file && now.identity !== before.identity;
-      return isReplaced ? [{ broker: name, file: now.file }] : [];
+      return isReplaced ? [{ broker: name, file: path.basename(now.file) }] : [];
     });
     return violationsOf('log-kept', again, 'brokers threw their whole log away, and copied it anew');
   }

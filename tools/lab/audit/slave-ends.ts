@@ -2,6 +2,7 @@ import { type Violation, violationsOf } from '../../check/ledger.ts';
 import { calmTimesOf } from '../assertions/calm-times.ts';
 import { ConditionFailure } from '../run/errors.ts';
 import { until } from '../run/until.ts';
+import { nameAt } from '../trial/descriptions.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
 /** Where each queue of the traffic ends on a broker. */
@@ -27,7 +28,7 @@ export async function withheldBySlaves(trial: Trial): Promise<Violation[]> {
       const ends = await endsOn(trial, brokerAddress);
       const behind = [...wanted].filter(([queueId, end]) => (ends.get(queueId) ?? 0) < end);
       return behind.map(([queueId, end]) => ({
-        slave: brokerAddress,
+        slave: nameAt(trial, brokerAddress),
         queueId,
         end: ends.get(queueId) ?? 0,
         wanted: end,

@@ -76,7 +76,9 @@ test('a look that never ends does not outlive the deadline', async () => {
   );
   await assert.rejects(
     hanging,
-    new ConditionFailure('an end: not within 0.05 s. Last seen: the last look did not end'),
+    new ConditionFailure(
+      'an end: not within 0.05 s. Last seen: the last look did not end\nSeen instead: no poll returned in time',
+    ),
   );
 });
 

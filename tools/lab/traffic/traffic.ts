@@ -19,6 +19,7 @@ import {
   startBackgroundProducer,
 } from './background-producer.ts';
 import { type BrokerVisits, type VisitedBroker, visitBrokers } from './broker-visits.ts';
+import { describeKeys, describeSends } from './descriptions.ts';
 import { FilterReader } from './filter-reader.ts';
 import { HeldQueues, type StolenQueue } from './held-queues.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
@@ -196,7 +197,14 @@ export class Traffic implements AsyncDisposable {
     };
     const enough = ({ gained }: ReturnType<typeof look>) =>
       gained.length > 0 && gained.every((count) => count >= proofAnswers);
-    await until('messages are acknowledged', look, enough, this.#options.deadline);
+    await until(
+      'messages are acknowledged',
+      look,
+      enough,
+      this.#options.deadline,
+      ({ gained }) =>
+        `${describeSends(this.ledger.attempts.slice(-proofAnswers))}, and the producers got ${gained.join(', ') || 0} of ${proofAnswers} acknowledgements each`,
+    );
   }
 
   /** Resolves when every producer got new acknowledgements and everything acknowledged until then was delivered. */
@@ -214,7 +222,15 @@ export class Traffic implements AsyncDisposable {
       return { undelivered, lastFailure: this.#consumer.lastFailure };
     };
     const all = ({ undelivered }: ReturnType<typeof look>) => undelivered.length === 0;
-    await until('what was acknowledged is delivered', look, all, this.#options.deadline);
+    await until(
+      'what was acknowledged is delivered',
+      look,
+      all,
+      this.#options.deadline,
+      (seen) =>
+        describeKeys('the consumer did not get')(seen.undelivered) +
+        (seen.lastFailure === null ? '' : `, and its last error was: ${seen.lastFailure}`),
+    );
   }
 
   /** Sends no more, waits for what is in flight; the consumer goes on. */

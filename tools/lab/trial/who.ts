@@ -2,6 +2,7 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../run/errors.ts';
 import { until } from '../run/until.ts';
 import { isOn } from '../settings/settings-file.ts';
+import { nameAt } from './descriptions.ts';
 import type { Trial } from './trial.ts';
 
 type Servers = readonly PlannedServer[];
@@ -111,7 +112,11 @@ export async function leadingController(trial: Trial): Promise<PlannedServer> {
   const look = async () => (await cluster.observer.controllers())[0]!.metadata.controllerLeaderAddress;
   const named = (address: string | null) => cluster.running('controller').find((one) => addressOf(one) === address);
   const isThere = (address: string | null) => named(address) !== undefined;
-  return named(await until('the controllers have a leader', look, isThere, trial.within('switch')))!;
+  return named(
+    await until('the controllers have a leader', look, isThere, trial.within('switch'), (address) =>
+      address === null ? 'they named none' : `they named ${nameAt(trial, address)}, which is not running`,
+    ),
+  )!;
 }
 
 /** Running controllers that do not lead, in order. */
@@ -124,5 +129,11 @@ export async function followingControllers(trial: Trial): Promise<Servers> {
 async function newMaster(trial: Trial): Promise<PlannedServer> {
   const [lost] = trial.faults.lostMasters;
   const isOther = (master: PlannedServer) => master !== lost;
-  return await until('another replica is master', () => trial.master(), isOther, trial.within('switch'));
+  return await until(
+    'another replica is master',
+    () => trial.master(),
+    isOther,
+    trial.within('switch'),
+    ({ name }) => `the NameServers still listed ${name}`,
+  );
 }

@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { type Deadline, type Describe, throughout, until } from './until.ts';
+
+/** A short deadline on a machine that is never busy. */
+export const briefly: Deadline = { deadlineMs: 20, pollMs: 5, machine: { stretch: () => 1, since: () => null } };
+
+/** The error as `report.json` has it, with its class and its stack. */
+export async function failureOf(failing: Promise<unknown>): Promise<string> {
+  return await failing.then(
+    () => assert.fail('It did not fail.'),
+    (thrown: unknown) => (thrown as Error).stack!,
+  );
+}
+
+/** The failure of an `until` that sees nothing but this value. */
+export async function neverTrue<T>(what: string, seen: T, describe?: Describe<T>, expected?: string): Promise<string> {
+  return await failureOf(
+    until(
+      what,
+      () => seen,
+      () => false,
+      { ...briefly, expected },
+      describe,
+    ),
+  );
+}
+
+/** The same of a `throughout`. */
+export async function noLongerTrue<T>(what: string, seen: T, describe?: Describe<T>): Promise<string> {
+  return await failureOf(
+    throughout(
+      what,
+      () => seen,
+      () => false,
+      { ...briefly, deadlineMs: 60_000 },
+      describe,
+    ),
+  );
+}

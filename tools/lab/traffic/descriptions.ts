@@ -1,0 +1,26 @@
+// What a wait saw of messages, as the clause after "Expected that …, but".
+import { type Attempt, groupBy } from '../../check/ledger.ts';
+import { listText } from '../run/expectation.ts';
+
+/** `the last 20 sends were refused with code 2 (in-sync replicas not enough)`. */
+export function describeSends(rows: readonly Attempt[]): string {
+  if (rows.length === 0) return 'no send was answered';
+  const groups = [...groupBy(rows, ({ outcome, code }) => `${outcome} ${code}`).values()];
+  if (groups.length === 1) return `${rows.length === 1 ? 'a send' : `the last ${rows.length} sends`} ${endOf(rows)}`;
+  return `of the last ${rows.length} sends ${groups.map((group) => `${group.length} ${endOf(group)}`).join(' and ')}`;
+}
+
+/** `it lacked 2 messages (a, b)`. @param verb what precedes their number */
+export function describeKeys(verb: string): (keys: readonly string[]) => string {
+  return (keys) => `${verb} ${keys.length} ${keys.length === 1 ? 'message' : 'messages'} (${listText(keys)})`;
+}
+
+const remarkLengthMax = 120;
+
+function endOf(rows: readonly Attempt[]): string {
+  const { outcome, code, remark } = rows.at(-1)!;
+  const why = remark ? ` (${remark.slice(0, remarkLengthMax)})` : '';
+  if (outcome === 'unknown') return `got no answer${why}`;
+  if (outcome !== 'refused') return `ended with ${outcome}`;
+  return `${rows.length === 1 ? 'was' : 'were'} refused${code === null ? '' : ` with code ${code}`}${why}`;
+}

@@ -1,0 +1,67 @@
+// What a wait saw of servers, as the clause after "Expected that …, but". Servers are given by name.
+import type { ReplicaIdentity, ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
+import { groupBy } from '../../check/ledger.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { ControllerView, GroupView } from '../cluster/observer.ts';
+import { listText } from '../run/expectation.ts';
+
+interface HasCluster {
+  readonly cluster: Pick<Cluster, 'plan' | 'addressOf'>;
+}
+
+/** The name of the server at an address. An address that no server has now is returned as it is. */
+export function nameAt({ cluster }: HasCluster, address: string): string {
+  return cluster.plan.servers.find((server) => cluster.addressOf(server) === address)?.name ?? address;
+}
+
+/** The text with names in place of addresses. */
+export function withNames(trial: HasCluster, text: string): string {
+  return text.replaceAll(/[\w.-]+:\d+/g, (address) => nameAt(trial, address));
+}
+
+/** `namesrv-0 listed broker-a-0 as master and no slave`. */
+export function describeViews(trial: HasCluster): (views: readonly GroupView[]) => string {
+  const roles = ({ master, slaves }: GroupView) => {
+    const others = slaves.length === 0 ? 'no slave' : `${slaves.join(', ')} as slave${slaves.length === 1 ? '' : 's'}`;
+    return `${master === null ? 'no master' : `${master} as master`} and ${others}`;
+  };
+  return (views) =>
+    withNames(
+      trial,
+      byAnswer(
+        views,
+        ({ namesrv }) => namesrv,
+        (view) => `listed ${roles(view)}`,
+      ),
+    );
+}
+
+/** `the controllers had master broker-a-0 in epoch 2 and the SyncStateSet {broker-a-0} in epoch 3`. */
+export function describeRecord(trial: HasCluster): (info: ReplicasInfo | undefined) => string {
+  return (info) => {
+    if (info === undefined) return 'the controller did not know the group';
+    const master = info.masterAddress ? `master ${nameAt(trial, info.masterAddress)}` : 'no master';
+    const members = info.inSyncReplicas.map(({ brokerAddress }) => nameAt(trial, brokerAddress)).sort();
+    const set = `the SyncStateSet {${members.join(', ')}} in epoch ${info.syncStateSetEpoch}`;
+    return `the controllers had ${master} in epoch ${info.masterEpoch} and ${set}`;
+  };
+}
+
+/** `id 1 for broker-a-0, id 2 for broker-a-1 (dead)`. */
+export function idsText(trial: HasCluster, replicas: readonly ReplicaIdentity[]): string {
+  const text = ({ brokerId, brokerAddress, alive }: ReplicaIdentity) =>
+    `id ${brokerId} for ${nameAt(trial, brokerAddress)}${alive ? '' : ' (dead)'}`;
+  return listText(replicas.map(text));
+}
+
+/** `controller-0 named no leader; controller-1, controller-2 named controller-1 as leader of 3 peers`. */
+export function describeLeaders(trial: HasCluster): (views: readonly ControllerView[]) => string {
+  const answer = ({ metadata: { controllerLeaderAddress: address, peers } }: ControllerView) =>
+    address === null ? 'named no leader' : `named ${nameAt(trial, address)} as leader of ${peers.length} peers`;
+  return (views) => byAnswer(views, ({ member }) => member, answer);
+}
+
+/** Servers that gave the same answer are named together. */
+function byAnswer<T>(views: readonly T[], server: (view: T) => string, answer: (view: T) => string): string {
+  return [...groupBy(views, answer)].map(([text, same]) => `${same.map(server).join(', ')} ${text}`).join('; ');
+}
