@@ -10,7 +10,11 @@ export function assumedRelease(role: Role, settings: ReadonlyMap<string, string>
   const distances = [...ofOthers, ...tabledReleases].map((release) => {
     const keys = keysAt(role, release);
     const unknown = [...settings.keys()].filter((key) => !keys.has(key));
-    const missing = [...keys.keys()].filter((key) => !settings.has(key));
+    // A server reports only some of its configuration classes: a controller omits NettyClientConfig and JraftConfig.
+    const reported = new Set(Array.from(settings.keys(), (key) => keys.get(key)?.configClass));
+    const missing = [...keys.values()].filter(
+      ({ key, configClass }) => reported.has(configClass) && !settings.has(key),
+    );
     return { release, distance: keys.size === 0 ? Infinity : unknown.length + missing.length };
   });
   return distances.reduce((best, next) => (next.distance < best.distance ? next : best)).release;

@@ -10,6 +10,7 @@ import type { ConfFile } from '../conf-file.ts';
 import { coverageText } from '../coverage.ts';
 import { Deployment } from '../deployment.ts';
 import { diagnose } from '../diagnose.ts';
+import { assumedRelease } from './assumed-release.ts';
 import { notChecked } from './not-checked.ts';
 import { controllerAt, healthy, replica } from './running.fixture.ts';
 import { confOf, runningFiles } from './running-files.ts';
@@ -70,4 +71,15 @@ test('the release of a standalone controller is inferred from its keys, and repo
   const folder = diagnose(deploymentOf(running, null)).find(({ rule }) => rule.id === 'D15');
   assert.match(folder!.text, /may be a default/);
   assert.deepEqual(upgradeErrors(withController('5.3.3')), []);
+});
+
+test('the release is inferred although controllers omit whole classes of keys and add some of their own', () => {
+  for (const release of ['5.1.4', '5.3.3', '5.5.0']) {
+    // As real controllers of these releases answer.
+    const reported = [...keysAt('controller', release).values()]
+      .filter(({ configClass }) => configClass !== 'NettyClientConfig' && configClass !== 'JraftConfig')
+      .map(({ key }) => key.replace('processReadEvent', 'isProcessReadEvent'));
+    const settings = new Map([...reported, 'metricsExporterType'].map((key) => [key, '']));
+    assert.equal(assumedRelease('controller', settings, ['4.9.7', release]), release);
+  }
 });
