@@ -132,7 +132,9 @@ export async function runConformance(
       screen.say(progress.plan());
       await using endings = await temporaryFolder();
       const shared = { ...settings, endingsFolder: endings.path };
-      await runner.play({ selected, parallel, settings: shared, messages }, (told) => progress.hear(told));
+      // Each thread loads the steps, which takes a second or two.
+      const threads = Math.min(parallel, scenarios.length);
+      await runner.play({ selected, parallel: threads, settings: shared, messages }, (told) => progress.hear(told));
     }
     // Threads that have ended leave the processes of scenarios that hung.
     await reapOrphans();
