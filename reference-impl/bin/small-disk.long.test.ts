@@ -25,6 +25,10 @@ const bodyBytes = segmentBytes / 32;
 const queueIds = [0, 1, 2, 3];
 const inFlight = 8;
 const timerEvery = 20;
+/** The garbage collector alone moves the resident size by 50 MiB. A broker that kept its messages would grow by 256 MiB or more. */
+const memoryNoiseMib = 100;
+/** One disk full of segments. A broker that deleted none would get 256 more. */
+const filesNoise = 64;
 
 interface Sample {
   readonly storedMib: number;
@@ -220,9 +224,10 @@ test(`${storedBytes / mib} MiB go through ${diskBytes / mib} MiB of disk, and me
     () => `none of ${traffic.timers} timer messages came`,
   );
   const [early, late] = [samples.slice(0, samples.length / 2), samples.slice(samples.length / 2)];
-  const grown = (what: 'memoryMib' | 'files') =>
-    largest(late.map((sample) => sample[what])) / largest(early.map((sample) => sample[what]));
-  assert.ok(grown('memoryMib') < 1.2 && grown('files') < 1.2, JSON.stringify([early.at(-1), late.at(-1)]));
+  const growth = (what: 'memoryMib' | 'files') =>
+    largest(late.map((sample) => sample[what])) - largest(early.map((sample) => sample[what]));
+  const ends = JSON.stringify([early.at(-1), late.at(-1)]);
+  assert.ok(growth('memoryMib') < memoryNoiseMib && growth('files') < filesNoise, ends);
   // The broker refuses sends in time: no write fails.
   assert.deepEqual(
     broker.logged.split('\n').filter((line) => line !== '' && !line.includes('the disk is full')),

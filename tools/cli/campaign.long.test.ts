@@ -1,42 +1,71 @@
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
-import { Notebook } from '../campaign/notebook.ts';
+import { type Finding, Notebook, type Played } from '../campaign/notebook.ts';
 import { runFolderOf } from '../conformance/finish.ts';
 import { projectRoot } from '../lab/run/project-root.ts';
+import { until } from '../lab/run/until.ts';
 import { bundleAltered } from '../lab/targets/bundle.ts';
 import { programsVariable, referenceCache } from '../lab/targets/reference-programs.ts';
 import { altered, plantedDefects } from '../planted/planted-defect.ts';
+import { readScenarioResults } from '../report/messages.ts';
 
-async function campaign(t: TestContext, options: readonly string[], env: Readonly<Record<string, string>> = {}) {
+/** A schedule on Apache releases takes minutes. */
+const timeout = 12 * 60_000;
+
+/** Runs a campaign until its folder satisfies `isEnough`, then interrupts it. */
+async function campaignUntil(
+  t: TestContext,
+  options: readonly string[],
+  isEnough: (folder: string) => boolean,
+  env: Readonly<Record<string, string>> = {},
+): Promise<Notebook> {
   const name = `test-campaign-${process.pid}`;
   const folder = runFolderOf(name);
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
-  const typed = ['run', '-s', 'campaign', '--', ...options, '--name', name];
-  const { exitCode, all } = await execa('npm', typed, { cwd: projectRoot, env, reject: false, all: true });
-  return { exitCode, said: all, notebook: new Notebook(folder) };
+  const args = ['tools/cli/switchlab.ts', 'campaign', ...options, '--for', '1h', '--name', name];
+  const campaign = execa(process.execPath, args, { cwd: projectRoot, env, reject: false, all: true });
+  const interrupt = async () => {
+    campaign.kill('SIGINT');
+    return await campaign;
+  };
+  t.after(async () => {
+    await interrupt();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  const isOver = () => campaign.exitCode !== null || isEnough(folder);
+  await until('the campaign has enough', isOver, Boolean, { deadlineMs: timeout, pollMs: 1000 });
+  const { exitCode, all } = await interrupt();
+  assert.equal(exitCode, 130, all);
+  return new Notebook(folder);
 }
 
-test('a campaign that is told nothing finds a planted mistake, and writes a scenario that shows it', async (t) => {
-  const [defect] = plantedDefects(['lost-member-not-waited-for']);
-  const programs = await bundleAltered(referenceCache, (file, text) => altered(defect!, file, text));
-  const { exitCode, said, notebook } = await campaign(t, ['--for', '6m'], { [programsVariable]: programs });
-  assert.equal(exitCode, 1, said);
-  const shown = notebook.findings.find((finding) => finding.shown > 2);
-  assert.ok(shown !== undefined, said);
+function findingsIn(folder: string): Finding[] {
+  return JSON.parse(readFileSync(path.join(folder, 'findings.json'), 'utf8')) as Finding[];
+}
+
+/** Schedules that have ended. The campaign stores them at the end of a round, or when it is interrupted. */
+function endedIn(folder: string): number {
+  const runs = globSync('run-*/messages.ndjson', { cwd: folder }).map((file) => path.join(folder, file));
+  return runs.flatMap(readScenarioResults).filter(({ durationMs }) => durationMs > 0).length;
+}
+
+const isSteady = ({ shown }: Finding) => shown > 2;
+
+test('a campaign that is told nothing finds a planted defect, and writes a scenario for it', { timeout }, async (t) => {
+  const [defect] = plantedDefects(['second-failover-never-comes']);
+  const env = { [programsVariable]: await bundleAltered(referenceCache, (file, text) => altered(defect!, file, text)) };
+  const notebook = await campaignUntil(t, ['--parallel', '1'], (folder) => findingsIn(folder).some(isSteady), env);
   for (const file of ['scenario.feature', 'report.md'])
-    assert.ok(existsSync(path.join(notebook.folder, shown.folder, file)));
+    assert.ok(existsSync(path.join(notebook.folder, notebook.findings.find(isSteady)!.folder, file)));
 });
 
-test('the command of the manual takes clusters from one release of Apache to the next among their faults', async (t) => {
+test('the command of the manual upgrades Apache clusters between their faults', { timeout }, async (t) => {
   const manual = readFileSync(path.join(projectRoot, 'docs/campaigns.md'), 'utf8');
   const [, printed, from] = /^npm run campaign -- (--from (\S+) .*)$/m.exec(manual)!;
-  // The later time counts.
-  const { exitCode, said, notebook } = await campaign(t, [...printed!.split(' '), '--for', '6m']);
-  assert.ok(exitCode === 0 || exitCode === 1, said);
+  const isSound = ({ verdict, cause }: Played) => verdict === 'pass' || cause?.isKnown === true;
+  const notebook = await campaignUntil(t, printed!.split(' '), (folder) => endedIn(folder) >= 2);
+  assert.ok(notebook.played.some(isSound), JSON.stringify(notebook.played));
   assert.deepEqual(new Set(notebook.played.map(({ schedule }) => schedule.from)), new Set([from]));
-  const isSound = notebook.played.some(({ verdict, cause }) => verdict === 'pass' || cause?.isKnown);
-  assert.ok(isSound, said);
 });

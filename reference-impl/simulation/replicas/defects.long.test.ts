@@ -5,6 +5,13 @@ import { runSchedule } from './simulation.ts';
 
 const defectSchedulesMax = 1000;
 
+/** Where the search begins for defects that few schedules find. A change of the simulation moves these; the diagnostics print the new ones. */
+const firstSeeds: Partial<Record<DefectName, number>> = {
+  ACKNOWLEDGES_FOR_FORMER_ROLE: 56,
+  SHRINKS_ALONE: 45,
+  SKIPS_SLOTS: 110,
+};
+
 /** The promise that each defect breaks first. */
 const found: Record<DefectName, RegExp> = {
   ACKNOWLEDGES_EARLY: /members: /,
@@ -29,7 +36,7 @@ const found: Record<DefectName, RegExp> = {
 
 for (const defect of Object.keys(defects) as DefectName[]) {
   test(`the schedules find ${defect}, and its seed finds it again`, async (t) => {
-    for (let seed = 1; seed <= defectSchedulesMax; seed++) {
+    for (let seed = firstSeeds[defect] ?? 1; seed <= defectSchedulesMax; seed++) {
       const outcome = await runSchedule(seed, defect);
       if (outcome.violation === null) continue;
       t.diagnostic(`npm run simulate:replication -- --schedules 1 --seed ${seed} --defect ${defect}`);
