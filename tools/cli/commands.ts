@@ -28,7 +28,7 @@ const bin = '../../reference-impl/bin';
 /** As it can be typed: servers take files from the folder that they are started in. */
 const sample = (file: string) => path.relative(process.cwd(), path.join(projectRoot, 'configs/samples', file));
 
-const beforeAnUpgrade: readonly SwitchlabCommand[] = [
+const operating: readonly SwitchlabCommand[] = [
   {
     name: 'doctor',
     script: './doctor.ts',
@@ -46,7 +46,7 @@ const beforeAnUpgrade: readonly SwitchlabCommand[] = [
   {
     name: 'releases',
     script: './releases.ts',
-    about: 'says which release to take for your files, and what each of them does wrong',
+    about: 'recommends a release for your files, and lists the known issues of each',
     examples: [
       [`${shownSample('production')} --from 5.3.3`, 'a sample'],
       ['conf/ --from 4.9.7 --json', 'for a program', 'for programs'],
@@ -67,16 +67,36 @@ const beforeAnUpgrade: readonly SwitchlabCommand[] = [
   {
     name: 'follow',
     script: './follow.ts',
-    about: 'goes through a real upgrade beside you, with the runbook of its rehearsal',
+    about: 'guides you through a real upgrade, using the runbook of its rehearsal',
     examples: [
       ['runbook/ --live 127.0.0.1:9876', 'says what to type next, and sees when it is done'],
       ['runbook/ --back', 'the way back from where the upgrade is'],
     ],
   },
   {
+    name: 'watch',
+    script: './watch.ts',
+    about: 'shows what happens in a running cluster: masters, replicas in sync, sends',
+    examples: [
+      ['127.0.0.1:9876', 'a screen that stays; in a pipe a line for each event'],
+      ['127.0.0.1:9876 --probe TopicTest', 'send and read a message a second, too'],
+      ['127.0.0.1:9876 --json', 'for a program', 'for programs'],
+    ],
+  },
+  {
+    name: 'explain',
+    script: './explain.ts',
+    about: 'finds out from logs who was master when, and why that changed',
+    examples: [
+      ['logs/', 'logs of brokers, controllers and NameServers, a folder for each machine'],
+      ['logs/ --version 5.3.3', 'the release is known: more of its issues are found'],
+      ['logs/ --json', 'for a program', 'for programs'],
+    ],
+  },
+  {
     name: 'convert',
     script: './convert.ts',
-    about: 'takes a DLedger group into controller mode with its messages',
+    about: 'migrates a DLedger group and its messages to controller mode',
     examples: [
       ['a-0/store a-1/store a-2/store --to new --conf new.conf', 'the stopped stores of a whole group'],
       ['/data/store --line', 'on each machine: one line about its log'],
@@ -100,17 +120,6 @@ const testing: readonly SwitchlabCommand[] = [
     ],
   },
   {
-    name: 'campaign',
-    script: './campaign.ts',
-    about: 'looks for losses that nobody has described, by random faults',
-    examples: [
-      ['--for 10m', "on Switchlab's own server"],
-      ['--target apache:5.5.0 --for 2h --seed 7', 'on a release of Apache RocketMQ'],
-      ['--conf conf/ --for 1h', 'with your settings: what a lost master costs'],
-      ['--conf conf/ --against other-conf/ --for 1h', 'with both, compared'],
-    ],
-  },
-  {
     name: 'matrix',
     script: './matrix.ts',
     about: 'fills the compatibility table for every pair of an old and a new release',
@@ -121,6 +130,17 @@ const testing: readonly SwitchlabCommand[] = [
       ],
       ['--old apache:4.9.7 --new apache:5.5.0 --no-mixed', 'one pair alone'],
       ['--old 4.9.7 --new 5.3.3,5.5.0 --budget 10m', 'what covers most in ten minutes'],
+    ],
+  },
+  {
+    name: 'campaign',
+    script: './campaign.ts',
+    about: 'looks for data loss by injecting random faults',
+    examples: [
+      ['--for 10m', "on Switchlab's own server"],
+      ['--target apache:5.5.0 --for 2h --seed 7', 'on a release of Apache RocketMQ'],
+      ['--conf conf/ --for 1h', 'with your settings: what a lost master costs'],
+      ['--conf conf/ --against other-conf/ --for 1h', 'with both, compared'],
     ],
   },
   {
@@ -142,6 +162,35 @@ const testing: readonly SwitchlabCommand[] = [
       ['--target apache:5.3.3 --moments 10 --seed 3', 'a release of Apache RocketMQ, killed at other moments'],
     ],
   },
+  {
+    name: 'report',
+    script: './report.ts',
+    about: 'compares, merges and shows the results of runs',
+    examples: [
+      ['compare before after', 'what has changed between the runs named before and after'],
+      ['merge shard-1 shard-2 --name whole', 'one report of two shards'],
+      ['durations whole', 'balance shards by the durations of this run'],
+    ],
+  },
+  {
+    name: 'requirements',
+    script: './requirements.ts',
+    about: 'lists the documented requirements and the scenarios that test them',
+    examples: [
+      ['', 'all; exit code 1 when one has neither a scenario nor a reason'],
+      ['--json', 'for a program', 'for programs'],
+    ],
+  },
+  {
+    name: 'list',
+    script: './list.ts',
+    about: 'lists the names that other commands accept',
+    examples: [
+      ['targets', 'what can be tested'],
+      ['steps controller', 'steps for features of your own, here those with this word'],
+      ['plans --json', 'for a program', 'for programs'],
+    ],
+  },
 ];
 
 const running: readonly SwitchlabCommand[] = [
@@ -157,26 +206,6 @@ const running: readonly SwitchlabCommand[] = [
       ['status', 'processes, current masters, in-sync replicas'],
       ['kill master', 'end a server, and watch another take over'],
       ['down', 'stop it and remove its data'],
-    ],
-  },
-  {
-    name: 'watch',
-    script: './watch.ts',
-    about: 'shows what happens in a running cluster: masters, replicas in sync, sends',
-    examples: [
-      ['127.0.0.1:9876', 'a screen that stays; in a pipe a line for each event'],
-      ['127.0.0.1:9876 --probe TopicTest', 'send and read a message a second, too'],
-      ['127.0.0.1:9876 --json', 'for a program', 'for programs'],
-    ],
-  },
-  {
-    name: 'explain',
-    script: './explain.ts',
-    about: 'tells from logs who was master when, and why that changed',
-    examples: [
-      ['logs/', 'logs of brokers, controllers and NameServers, a folder for each machine'],
-      ['logs/ --version 5.3.3', 'the release is known: more of its issues are found'],
-      ['logs/ --json', 'for a program', 'for programs'],
     ],
   },
   {
@@ -222,39 +251,7 @@ const running: readonly SwitchlabCommand[] = [
   },
 ];
 
-const lookingUp: readonly SwitchlabCommand[] = [
-  {
-    name: 'report',
-    script: './report.ts',
-    about: 'compares, merges and shows the results of runs',
-    examples: [
-      ['compare before after', 'what has changed between the runs named before and after'],
-      ['merge shard-1 shard-2 --name whole', 'one report of two shards'],
-      ['durations whole', 'balance shards by the durations of this run'],
-    ],
-  },
-  {
-    name: 'requirements',
-    script: './requirements.ts',
-    about: 'lists the documented requirements and the scenarios that test them',
-    examples: [
-      ['', 'all; exit code 1 when one has neither a scenario nor a reason'],
-      ['--json', 'for a program', 'for programs'],
-    ],
-  },
-  {
-    name: 'list',
-    script: './list.ts',
-    about: 'lists the names that other commands accept',
-    examples: [
-      ['targets', 'what can be tested'],
-      ['steps controller', 'steps for features of your own, here those with this word'],
-      ['plans --json', 'for a program', 'for programs'],
-    ],
-  },
-];
-
-const ownServer: readonly SwitchlabCommand[] = [
+const developing: readonly SwitchlabCommand[] = [
   {
     name: 'bench',
     script: '../bench/bench.ts',
@@ -276,11 +273,10 @@ const ownServer: readonly SwitchlabCommand[] = [
 ];
 
 export const commandGroups: readonly CommandGroup[] = [
-  { title: 'Before an upgrade or a new configuration', commands: beforeAnUpgrade },
-  { title: 'Test how releases behave', commands: testing },
-  { title: 'Run a cluster on this machine', commands: running },
-  { title: 'Look up results and names', commands: lookingUp },
-  { title: 'Measure and simulate', commands: ownServer },
+  { title: 'Operate a cluster', commands: operating },
+  { title: 'Test a release or a fork', commands: testing },
+  { title: 'Run a cluster for your tests', commands: running },
+  { title: 'Develop Switchlab', commands: developing },
 ];
 
 export const commands: readonly SwitchlabCommand[] = commandGroups.flatMap((group) => group.commands);
