@@ -34,7 +34,9 @@ async function campaignUntil(
     await interrupt();
     rmSync(folder, { recursive: true, force: true });
   });
-  const isOver = () => campaign.exitCode !== null || isEnough(folder);
+  let hasExited = false;
+  void campaign.then(() => (hasExited = true));
+  const isOver = () => hasExited || isEnough(folder);
   await until('the campaign has enough', isOver, Boolean, { deadlineMs: timeout, pollMs: 1000 });
   const { exitCode, all } = await interrupt();
   assert.equal(exitCode, 130, all);
