@@ -75,11 +75,13 @@ export const waiting: readonly Part[] = [
   }),
 ];
 
+/** They wait for much of their time, so they run beside `repeating`. */
+export const long: Part = { title: 'long tests', command: process.execPath, args: testRun(longTests), minutes: 40 };
+
 /** What takes longer: the report in a browser, other clients, releases, sides and defects. */
 export const repeating: readonly Part[] = [
   { title: 'the report in a browser', command: process.execPath, args: testRun(browserTests) },
   node('defects of the lab are noticed', 'tools/ci/defects.ts'),
-  { title: 'long tests', command: process.execPath, args: testRun(longTests), minutes: 40 },
   conformance('the reference as a target file', {
     features: ['features/compatibility'],
     target: 'configs/targets/wrapped-reference.yaml',
