@@ -12,6 +12,7 @@ import {
   isReplacedInTime,
   nobodyTakesOver,
 } from '../tools/lab/assertions/masters.ts';
+import { memberTakesOver } from '../tools/lab/assertions/successor.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterLostMaster, afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
@@ -26,6 +27,10 @@ Then('the group stays offline', async function (this: SwitchlabWorld) {
 
 Then('another replica becomes master and accepts writes', afterLostMaster, async function (this: SwitchlabWorld) {
   await anotherTakesOver(this.trial);
+});
+
+Then('another replica becomes master if it is in the SyncStateSet', afterLostMaster, async function (this: SwitchlabWorld) {
+  await memberTakesOver(this.trial);
 });
 
 Then('no other replica becomes master', afterLostMaster, async function (this: SwitchlabWorld) {

@@ -5,6 +5,7 @@ import { LonelyWrites } from '../tools/lab/actions/lonely-writes.ts';
 import { deleteOldMessages } from '../tools/lab/actions/operator.ts';
 import { PendingMessages } from '../tools/lab/actions/pending-messages.ts';
 import { PinnedProducer } from '../tools/lab/actions/pinned-producer.ts';
+import { sendInPieces } from '../tools/lab/actions/sliced-producer.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import { areKept, areLostAtTheTailOnly, areLostWhileAway } from '../tools/lab/assertions/acknowledged-messages.ts';
 import * as answers from '../tools/lab/assertions/answers.ts';
@@ -80,6 +81,10 @@ Then('sends {outcome}', afterTraffic, async function (this: SwitchlabWorld, outc
 
 Then('sends go on to end with {word}', afterTraffic, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
   await answers.stay(this.trial, outcome);
+});
+
+Then('sends that arrive in small pieces are acknowledged', afterTraffic, async function (this: SwitchlabWorld) {
+  await sendInPieces(this.trial);
 });
 
 Then('no send is acknowledged', afterTraffic, async function (this: SwitchlabWorld) {
@@ -168,3 +173,11 @@ Given('{pending}', async function (this: SwitchlabWorld, messages: string) {
 Then('{pendingEnd}', after('such messages are there'), async function (this: SwitchlabWorld, end: string) {
   await this.trial.with(PendingMessages).end(end);
 });
+
+When(
+  'clients repeat their successful requests to the new master',
+  after('such messages are there, and the master is lost'),
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(PendingMessages).repeatRequests();
+  },
+);

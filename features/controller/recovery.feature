@@ -33,6 +33,8 @@ Feature: Recovery of controller metadata
       When the leading controller is killed
       Then the controllers form one group with one leader
       And the controllers have the same master, epochs and SyncStateSet as before
+      When the master is killed
+      Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
   @CTL-CFG-05

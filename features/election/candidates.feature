@@ -9,6 +9,7 @@ Feature: Which replica becomes master
       And messages that only the master has
       When the master is killed
       And the slave comes back
+      And the controller restarts
       Then no other replica becomes master
       And an operator cannot elect the slave
       And the old master comes back as master

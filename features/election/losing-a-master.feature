@@ -68,7 +68,8 @@ Feature: Loss of a master
       When the slave comes back
       And as soon as a slave is nearly in sync
       And the master is killed
-      And the old master comes back
+      Then another replica becomes master if it is in the SyncStateSet
+      When the old master comes back
       Then the group is online
       And at most one broker was master in each epoch
       And no acknowledged message is lost

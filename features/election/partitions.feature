@@ -55,6 +55,8 @@ Feature: Network partitions
       When the network is restored
       Then the controllers form one group with one leader
       And every replica is in the SyncStateSet
+      When the master is killed
+      Then another replica becomes master and accepts writes
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 

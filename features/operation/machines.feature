@@ -13,6 +13,9 @@ Feature: Trouble with disk, clock and network
       And no refused message is stored
       When the master comes back
       Then sends are acknowledged
+      And every replica is in the SyncStateSet
+      When the master is killed
+      Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
   @CTL-OPS-10
@@ -64,5 +67,31 @@ Feature: Trouble with disk, clock and network
       When the leading controller has a clock that jumps
       And the leading controller comes back
       Then the group is online
+      And at most one broker was master in each epoch
+      And no acknowledged message is lost
+
+  Rule: Servers work whatever the pieces in which a connection delivers its data
+
+    Scenario: replication, requests to controllers and sends arrive in small pieces
+      Given brokers with the settings
+        | haMaxTimeSlaveNotCatchup        | 15000 |
+        | haHousekeepingInterval          | 20000 |
+        | controllerHeartBeatTimeoutMills | 10000 |
+      And a group under one controller, with traffic
+      When a slave has a network that splits packets
+      Then sends that arrive in small pieces are acknowledged
+      And no replica left the SyncStateSet meanwhile
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      And all replicas have the same epochs and the same log
+      And no acknowledged message is lost
+
+    Scenario: controllers elect a master while their messages arrive in small pieces
+      Given a group under three controllers, with traffic
+      When the leading controller has a network that splits packets
+      And the master is killed
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
       And at most one broker was master in each epoch
       And no acknowledged message is lost

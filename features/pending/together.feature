@@ -30,3 +30,18 @@ Feature: Everything that a broker holds back, at once
       And every timer message is delivered once, not before its time
       And every message is consumed once, and comes again only when it was not acknowledged
       And failed messages come again in time
+
+  @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
+  Rule: A request that a client repeats after a failover does no harm
+
+    Scenario: clients repeat commits, rollbacks, recalls, acknowledgements and send-backs after each of two failovers
+      When the master is killed
+      And clients repeat their successful requests to the new master
+      And the old master comes back as a slave
+      And the master is killed
+      And clients repeat their successful requests to the new master
+      Then sends are acknowledged
+      And every transaction ends once, as its producer decided
+      And every timer message is delivered once, not before its time
+      And every message is consumed once, and comes again only when it was not acknowledged
+      And failed messages come again in time

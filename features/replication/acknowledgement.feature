@@ -68,6 +68,8 @@ Feature: Acknowledgement of sends
       And messages that ended with FLUSH_SLAVE_TIMEOUT are delivered
       When the slave comes back
       Then the slave is in the SyncStateSet
+      When the master is killed
+      Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
   @CTL-DSN-12

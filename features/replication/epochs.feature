@@ -52,6 +52,9 @@ Feature: Master epochs and logs after a failover
       And the last message in its log is only half written
       Then another replica becomes master and accepts writes
       And the old master comes back as a slave
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
       And all replicas have the same epochs and the same log
       And every replica has only whole messages in its log
       And no acknowledged message is lost
@@ -67,6 +70,9 @@ Feature: Master epochs and logs after a failover
       And every replica comes back
       Then every replica is in the SyncStateSet
       And every replica has an epoch list that begins as before
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
@@ -138,7 +144,10 @@ Feature: Master epochs and logs after a failover
       And it is killed right after it truncated its log
       And it comes back
       And every replica is in the SyncStateSet
-      Then all replicas have the same epochs and the same log
+      And the master is killed
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
   Rule: Replicas have the same log again when a master goes on in its epoch without what it had not flushed
@@ -147,7 +156,107 @@ Feature: Master epochs and logs after a failover
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
       When the master and the leading controller lose power together
-      And they come back
+      # The slave has messages that the master has lost. It returns only when the master has written others in their place.
+      And the second replica is paused
+      And the controller comes back
+      And that master comes back
+      And the master writes 256 KiB
       Then everything can be mended
       And all replicas have the same epochs and the same log
+      And no message is lost that the settings protect
+
+  @CTL-PAR-10 @CTL-BRK-20
+  Rule: With allAckInSyncStateSet and SYNC_FLUSH a power loss takes no acknowledged message
+
+    Scenario: the master and then its slave lose power, flushDiskType=SYNC_FLUSH
+      Given brokers with the settings
+        | allAckInSyncStateSet | true       |
+        | flushDiskType        | SYNC_FLUSH |
+      And a group under one controller, with traffic
+      When the master and the leading controller lose power together
+      And they come back
+      Then everything can be mended
+      # Without a controller the slave stays in the SyncStateSet.
+      When the controller is killed
+      And a slave loses power
+      And the master is killed
+      And the controller comes back
+      And the slave comes back
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      And all replicas have the same epochs and the same log
+      And no acknowledged message is lost
+
+  @CTL-PAR-10
+  Rule: A restarted master waits for members of the SyncStateSet that have not come back
+
+    Scenario: all servers are killed, and the master is killed again before its slave is back
+      Given brokers with the settings
+        | allAckInSyncStateSet            | true  |
+        | slaveTimeout                    | 500   |
+        | checkSyncStateSetPeriod         | 60000 |
+        | controllerHeartBeatTimeoutMills | 10000 |
+      And 2 replicas under an embedded controller, with traffic
+      And every replica has the topic of the producers
+      When the controller is killed
+      And the second replica is killed
+      And the first replica is killed
+      And the controller comes back
+      And the first replica comes back as master
+      And the master writes 32 KiB
+      And the master is killed
+      And the second replica comes back
+      Then another replica becomes master if it is in the SyncStateSet
+      And everything can be mended
+      And no acknowledged message is lost
+
+  @CTL-DSN-04 @CTL-DSN-05
+  Rule: A replica truncates every epoch that the master does not have
+
+    Scenario: a replica truncates two epochs of its own and the end of the last common one
+      Given brokers that wait for every in-sync replica
+      And controllers with enableElectUncleanMaster=true
+      And a group under one controller, with traffic
+      And messages that only the master has
+      And the master is killed
+      And that master counts as dead
+      And that master comes back as master
+      And sends are acknowledged
+      And the master is killed
+      And that master counts as dead
+      And that master comes back as master
+      And sends are acknowledged
+      When the master is killed
+      And the second replica comes back
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      And the master is killed
+      And another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      And all replicas have the same epochs and the same log
+      And every replica returns the same messages
+      And no message is lost that the settings protect
+
+    Scenario: a replica truncates two epochs of its own that begin before the master's common epoch ends
+      Given brokers that wait for every in-sync replica
+      And controllers with enableElectUncleanMaster=true
+      And a group under one controller, with traffic
+      And messages that only the master has
+      And the master writes 16 KiB
+      And the master is killed
+      And the second replica comes back
+      And another replica becomes master and accepts writes
+      And the master is killed
+      And that master counts as dead
+      And that master comes back as master
+      And sends are acknowledged
+      When the master is killed
+      And the first replica comes back
+      Then another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      And the master is killed
+      And another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      And all replicas have the same epochs and the same log
+      And every replica returns the same messages
       And no message is lost that the settings protect

@@ -8,7 +8,9 @@ Feature: Classic master/slave replication
       Given brokers with the settings
         | slaveReadEnable | true |
       And a <role> with a slave, <release> brokers, with traffic
-      When producers stop
+      When a slave has a network that splits packets
+      And sends are acknowledged
+      And producers stop
       Then the slave returns every acknowledged message
       And no acknowledged message is lost
 

@@ -61,6 +61,8 @@ Feature: Members of the SyncStateSet
       And as soon as 1500 more messages are acknowledged
       And the controller comes back
       Then every replica is in the SyncStateSet
+      When a slave is killed
+      Then it leaves the SyncStateSet
       And no acknowledged message is lost
 
   @CTL-BRK-07

@@ -5,14 +5,16 @@ import { groupBy, type OutcomeKind, type Violation, violationsOf } from './ledge
 export interface PopStep {
   /**
    * `sent` by a producer; `given` to a consumer; `hidden` for another time, by a change of invisibility; `acknowledged`, as the broker
-   * answered.
+   * answered; `repeated`: the change of invisibility was sent a second time.
    */
-  readonly what: 'sent' | 'given' | 'hidden' | 'acknowledged';
+  readonly what: 'sent' | 'given' | 'hidden' | 'acknowledged' | 'repeated';
   readonly key: string;
   /** Of `given` and `hidden`: time of the broker; of the others, when the answer came. ms since the epoch. */
   readonly atMs: number;
   /** Of all but `sent`: until when it is invisible to the group, by the handle that the consumer has or had. */
   readonly untilMs?: number;
+  /** The broker that answered. */
+  readonly address?: string | null;
   /** Of `sent`. */
   readonly outcome?: OutcomeKind;
   /** Of `given`, as of a `Delivery`. */
@@ -33,9 +35,14 @@ export function popKept(steps: readonly PopStep[]): Violation[] {
     // The last word counts: a change may make the time shorter, too.
     let invisibleUntilMs = 0;
     let isDone = false;
+    let isRepeated = false;
     for (const { what, atMs, untilMs = 0 } of rows) {
+      isRepeated ||= what === 'repeated';
+      if (what === 'repeated') continue;
       if (what === 'given' && isDone) again.push({ key, atMs });
       else if (what === 'given' && atMs < invisibleUntilMs) early.push({ key, atMs, invisibleUntilMs });
+      // Each change of invisibility has its own handle, and the message comes again once for each.
+      if (what === 'given' && isRepeated) break;
       // Later it may have come again already.
       if (what === 'acknowledged') isDone ||= atMs <= untilMs;
       else if (what !== 'sent') invisibleUntilMs = untilMs;

@@ -10,6 +10,8 @@ export interface TimerStep {
   /** When it is to be delivered, ms since the epoch. */
   readonly dueMs: number;
   readonly atMs: number;
+  /** The broker that answered. */
+  readonly address?: string | null;
   /** Of `sent`: the queue that its producer chose. */
   readonly queueId?: number;
   /** How the send ended, of the message or of the order to drop it; `unknown` orders promise nothing. */
@@ -54,6 +56,12 @@ export function timersKept(steps: readonly TimerStep[], log: readonly TimedDeliv
 export function wantedTimers(steps: readonly TimerStep[]): string[] {
   const orders = recalls(steps);
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !orders.has(key)).map(({ key }) => key);
+}
+
+/** Those of them that are not in the log yet. */
+export function undeliveredTimers(steps: readonly TimerStep[], log: readonly Delivery[]): string[] {
+  const there = new Set(log.map(({ key }) => key));
+  return wantedTimers(steps).filter((key) => !there.has(key));
 }
 
 /** Orders to drop a message by its key, with their end. */

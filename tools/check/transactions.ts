@@ -12,6 +12,8 @@ export interface TransactionStep {
   readonly key: string;
   readonly decision: Decision;
   readonly atMs: number;
+  /** The broker that answered. */
+  readonly address?: string | null;
   /** Of `sent`: the queue that its producer chose. */
   readonly queueId?: number;
   /** How the send of the half message ended, or the order to end the transaction: without an answer the broker may have done it. */

@@ -2,6 +2,7 @@ import { wantedTimers } from '../../check/timers.ts';
 import type { Violation } from '../../check/ledger.ts';
 import { askedTooEarly, type BornDelivery, bornDeliveryOf } from '../assertions/early-questions.ts';
 import { intervalMs } from '../assertions/intervals.ts';
+import { RevocableAnswers } from '../assertions/revocable-answers.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
@@ -9,6 +10,7 @@ import { ConditionFailure, NotYet, ScenarioError, Unsupported } from '../run/err
 import { throughout, until } from '../run/until.ts';
 import { assertNone } from '../run/violations.ts';
 import { isOn } from '../settings/settings-file.ts';
+import { startBackgroundDelays } from '../traffic/background-delays.ts';
 import { startBackgroundPop } from '../traffic/background-pop.ts';
 import { retryTopicOf, startBackgroundRetries } from '../traffic/background-retries.ts';
 import { startBackgroundTimers } from '../traffic/background-timers.ts';
@@ -17,6 +19,7 @@ import { drainAs } from '../traffic/drain.ts';
 import type { PendingOptions } from '../traffic/pending-options.ts';
 import type { PendingTraffic } from '../traffic/pending-traffic.ts';
 import type { Trial } from '../trial/trial.ts';
+import { repeatToNewMaster } from './repeated-requests.ts';
 import { startDelayed, startForgetful } from './single-messages.ts';
 
 /** Traffic of one kind, and how far it has come. */
@@ -140,6 +143,22 @@ const kinds: readonly Kind[] = [
     waits: () => ({ waitMs: 5_000, quietMs: 500 }),
   },
   {
+    begins: 'delayed messages of two levels',
+    ends: 'every delayed message is delivered once, not before its time',
+    topic: 'SwitchlabLevels',
+    least: { ended: 0, waiting: enough },
+    start(options) {
+      const traffic = startBackgroundDelays(options);
+      const count = () => {
+        const ended = traffic.steps.filter(({ dueMs }) => dueMs < Date.now()).length;
+        return { ended, waiting: traffic.steps.length - ended };
+      };
+      const summary = () => `${wantedTimers(traffic.steps).length} delayed messages were delivered once`;
+      return { traffic, count, summary };
+    },
+    waits: () => ({ waitMs: 5_000, quietMs: 500 }),
+  },
+  {
     begins: 'the first delayed message of a level',
     ends: 'every timer message is delivered once, not before its time',
     topic: 'SwitchlabDelayed',
@@ -197,6 +216,13 @@ export class PendingMessages implements AsyncDisposable {
     const isEnough = ({ ended, waiting, recalled }: ReturnType<Begun['count']>) =>
       ended >= least.ended && waiting >= least.waiting && recalled !== 0;
     await until(text, begun.count, isEnough, this.#trial.within('switch'));
+    await this.#trial.with(RevocableAnswers).settle();
+  }
+
+  /** Sends the requests that have succeeded so far to the new master, of every kind. */
+  async repeatRequests(): Promise<void> {
+    const requests = [...this.#begun.values()].flatMap(({ traffic }) => traffic.succeeded ?? []);
+    await repeatToNewMaster(this.#trial, requests);
   }
 
   /**
@@ -212,7 +238,8 @@ export class PendingMessages implements AsyncDisposable {
     const { traffic, summary } = begun;
     const { options, observe } = this.#trial;
     const { waitMs, quietMs } = kind.waits(this.#trial);
-    await traffic.stopSending();
+    // All kinds stop together, so that their last messages wait at the same time.
+    await Promise.all([...this.#begun.values()].map((one) => one.traffic.stopSending()));
     const seen: { violations: readonly Violation[] } = { violations: [] };
     const look = async () => {
       const log = await this.#read(kind.topic);
@@ -253,6 +280,7 @@ export class PendingMessages implements AsyncDisposable {
       seed: options.seed,
       perSecond,
       file: `${options.evidenceFolder}/${topic}.jsonl`,
+      isRevocable: (address, atMs) => this.#trial.with(RevocableAnswers).includes(address, atMs),
     };
   }
 

@@ -5,6 +5,7 @@ import { ControllerRecord } from '../assertions/controller-record.ts';
 import { IdentityFile } from '../assertions/identity-file.ts';
 import { isMaster } from '../assertions/masters.ts';
 import { becomeEqual } from '../assertions/replica-logs.ts';
+import { assertNoStaleRoutes } from '../assertions/stale-routes.ts';
 import { areInSync, areListed } from '../assertions/sync-state-set.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../run/errors.ts';
@@ -50,6 +51,9 @@ export const ways: Readonly<Record<string, Way>> = {
 export async function comeBack(trial: Trial, who: string, way: Way): Promise<void> {
   const servers = await serversOf(trial, who);
   if (way.change !== undefined) await end(trial, servers);
+  // The registration of a restarted broker would hide an entry that its end should have removed.
+  if (!trial.hurries && servers.some((server) => server.role === 'broker' && !isAlive(trial, server)))
+    await assertNoStaleRoutes(trial);
   await mendAll(trial, servers, way);
   // Whoever loses the next master after that needs an heir, unless it shall come too soon.
   if (who === 'the old master' && way === plain && trial.isElected && !trial.hurries)

@@ -6,6 +6,7 @@ import { removalMs } from './intervals.ts';
 
 /** With ASYNC_FLUSH a message is on the disk so long after its acknowledgement, at the latest (flushCommitLogThoroughInterval). */
 const flushedAfterMs = 10_000;
+const endingProcess: ReadonlySet<string> = new Set(['killed', 'terminated', 'power-loss']);
 
 /** When messages of a group could be lost, as its settings allow it. */
 export function unprotectedTimes(trial: Trial): LossWindow[] {
@@ -14,6 +15,7 @@ export function unprotectedTimes(trial: Trial): LossWindow[] {
   return lossWindows(cluster.observer.history, {
     broker: broker!,
     controller: controller!,
+    brokers: replicas.map(({ name }) => name),
     lagMs: removalMs(trial)[1],
   });
 }
@@ -21,27 +23,45 @@ export function unprotectedTimes(trial: Trial): LossWindow[] {
 interface Promised {
   readonly broker: Settings;
   readonly controller: Settings;
+  /** Names of the replicas. */
+  readonly brokers: readonly string[];
   /** How far a slave may lag behind that still counts as in sync. */
   readonly lagMs: number;
 }
 
 /**
- * Every replica in sync has what is acknowledged with allAckInSyncStateSet, and one of them is elected. Otherwise the last messages are gone
- * with their master; and as nobody leaves the SyncStateSet without controllers, that can be all since a fault began. What is not flushed goes
- * with the power.
+ * With allAckInSyncStateSet and clean elections only a power loss can take acknowledged messages: those that a broker had not flushed when
+ * its process ended. Otherwise the last messages of a master can be lost with it; and as no replica leaves the SyncStateSet without
+ * controllers, that can be all messages since a fault began. No window covers what a broker acknowledges after it has restarted.
  * @param history what happened to a cluster, in order
  */
-export function lossWindows(history: readonly Timed[], { broker, controller, lagMs }: Promised): LossWindow[] {
-  const isSafe = isOn(broker.allAckInSyncStateSet) && !isOn(controller.enableElectUncleanMaster);
+export function lossWindows(history: readonly Timed[], promised: Promised): LossWindow[] {
+  const { broker, controller, brokers, lagMs } = promised;
+  const isClean = !isOn(controller.enableElectUncleanMaster);
+  const isSafe = isOn(broker.allAckInSyncStateSet) && isClean;
   const flushes = broker.flushDiskType === 'SYNC_FLUSH';
   return history.flatMap((event, i) => {
     if ('operator' in event && !isSafe) return [{ afterMs: event.atMs - lagMs, untilMs: event.atMs + lagMs }];
     if (!('fault' in event) || event.what !== 'begins') return [];
-    const endMs = history.slice(i).find((later) => isEndOf(later, event))?.atMs ?? Infinity;
-    if (!isSafe) return [{ afterMs: event.atMs - lagMs, untilMs: endMs + lagMs }];
-    const isDark = event.fault === 'power-loss' && !flushes;
-    return isDark ? [{ afterMs: event.atMs - flushedAfterMs, untilMs: event.atMs + lagMs }] : [];
+    const later = history.slice(i);
+    const endsBroker = endingProcess.has(event.fault) && brokers.includes(event.server);
+    const processMs = (what: string) =>
+      later.find((one) => 'process' in one && one.process === event.server && one.what.startsWith(what))?.atMs ??
+      Infinity;
+    const isUnflushed = endsBroker && event.fault === 'power-loss' && !flushes;
+    const unflushed = isUnflushed ? [{ afterMs: event.atMs - flushedAfterMs, untilMs: processMs('ended') }] : [];
+    if (isSafe) return unflushed;
+    // A server that kept running can act on its old state for a moment after the fault.
+    const mendedMs = (later.find((one) => isEndOf(one, event))?.atMs ?? Infinity) + lagMs;
+    // A master that has ended cannot be elected without its successor's messages, unless elections are unclean.
+    const isReplaceable = isClean && listedMaster(history.slice(0, i)) === event.server;
+    const untilMs = endsBroker ? processMs(isReplaceable ? 'ended' : 'started') : mendedMs;
+    return [...unflushed, { afterMs: event.atMs - lagMs, untilMs }];
   });
+}
+
+function listedMaster(history: readonly Timed[]): string | null {
+  return history.findLast((event) => 'namesrv' in event)?.master ?? null;
 }
 
 function isEndOf(event: Timed, { server, fault }: FaultEvent): boolean {

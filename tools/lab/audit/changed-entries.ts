@@ -5,7 +5,7 @@ export const changedTopic = 'SwitchlabChanged';
 const changedGroup = 'GID_switchlab_changed';
 /** The name of the other one ends with it: what an operator deletes of one group must not be that of another. */
 const deletedGroup = 'switchlab_changed';
-const deletedTopic = 'SwitchlabDeleted';
+export const deletedTopic = 'SwitchlabDeleted';
 
 /** One entry in the tables of a broker, as a broker tells it. */
 interface Entry {

@@ -5,8 +5,13 @@ import { intervalMs } from '../assertions/intervals.ts';
 import { becomeEqual, haveCaughtUp } from '../assertions/replica-logs.ts';
 import { startWaves } from '../cluster/cluster.ts';
 import type { FaultName } from '../faults/faults.ts';
+import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
+import { afterwards } from './afterwards.ts';
+import { SteadyWrites } from './steady-writes.ts';
 import { mayBeginApart, queuesOfMaster, shortenedQueues } from './stored-queues.ts';
+import { loseMaster } from './succession.ts';
+import { wrongRoutes } from './told-routes.ts';
 import { WaitingMessages } from './waiting-messages.ts';
 
 /** A timer looks ten times a second for what is new. */
@@ -16,7 +21,10 @@ const wheelMostMs = 1_100;
 /** Longer logs are not compared byte by byte. */
 const comparedMost = 64 * 1024 * 1024;
 
-/** Ends every server at once, starts all again, and tells which queues have less than before. */
+/**
+ * Ends every server at once and starts all again; then the master is lost once more. Both happen under traffic. Returns the queues that
+ * have less than before, and the messages that are lost.
+ */
 export async function restartAll(trial: Trial, fault: FaultName): Promise<Violation[]> {
   const { cluster } = trial;
   const before = await queuesOfMaster(trial);
@@ -24,6 +32,7 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
     .map(({ servers: [first] }) => first!)
     .filter(({ name }) => cluster.process(name).state === 'running');
   const waiting = new WaitingMessages(trial);
+  using writes = new SteadyWrites(trial);
   await waiting.send();
   if (fault === 'killed') {
     // What comes after a broker has written its wheel down is in the timer's log alone.
@@ -38,9 +47,16 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
     await Promise.all(own.map((server) => cluster.mend(server)));
   }
   await isOnline(trial);
-  if (trial.isElected && !mayBeginApart(trial) && (await sizeOf(trial)) < comparedMost) await becomeEqual(trial);
   const now = await queuesOfMaster(trial);
-  return [...(await waiting.wrong()), ...shortenedQueues(before, now, 'after a restart of all servers')];
+  // Before the next fault: another master could deliver what the restarted one has forgotten.
+  const found = [...(await waiting.wrong()), ...shortenedQueues(before, now, 'after a restart of all servers')];
+  if (found.length > 0) return found;
+  return await afterwards('the master is lost after a restart of all servers', async () => {
+    await loseMaster(trial);
+    assertNone(await writes.lost(), trial.options.evidenceFolder);
+    if (trial.isElected && !mayBeginApart(trial) && (await sizeOf(trial)) < comparedMost) await becomeEqual(trial);
+    return await wrongRoutes(trial);
+  });
 }
 
 async function sizeOf(trial: Trial): Promise<number> {

@@ -3,14 +3,17 @@ import type { Violation } from '../../check/ledger.ts';
 import { isOnline } from '../assertions/group.ts';
 import { silenceMs } from '../assertions/intervals.ts';
 import { haveCaughtUp } from '../assertions/replica-logs.ts';
+import { assertNoStaleRoutes } from '../assertions/stale-routes.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import type { FaultName } from '../faults/faults.ts';
 import { until } from '../run/until.ts';
+import { isOn } from '../settings/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
 import { afterwards } from './afterwards.ts';
 import { changedTopic } from './changed-entries.ts';
 import { unfoundKeys } from '../assertions/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
+import { SteadyWrites } from './steady-writes.ts';
 import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
 import { WaitingMessages } from './waiting-messages.ts';
 
@@ -32,6 +35,7 @@ export async function replaceTwice(trial: Trial): Promise<Violation[]> {
   const found: Violation[] = [];
   const waiting = new WaitingMessages(trial);
   await waiting.send();
+  using writes = new SteadyWrites(trial);
   for (const fault of [(await canBeCutOff(trial)) ? 'disconnected' : 'killed', 'killed'] as const) {
     await write(trial);
     await haveCaughtUp(trial);
@@ -43,10 +47,27 @@ export async function replaceTwice(trial: Trial): Promise<Violation[]> {
     found.push(...(await unfoundKeys(trial)));
     await breakConnections(trial);
   }
+  found.push(...(await writes.lost()));
   await haveCaughtUp(trial);
   if (trial.cluster.faults.hasHitControllers)
     await afterwards('all controllers are killed and restart', () => restartControllers(trial));
   return [...found, ...(await waiting.wrong())];
+}
+
+/** The master is lost once, and comes back. Another replica takes over if one can. */
+export async function loseMaster(trial: Trial): Promise<void> {
+  const { cluster } = trial;
+  if (trial.isElected) await haveCaughtUp(trial);
+  if (trial.isElected && (await hasHeir(trial))) {
+    // Only with this setting is it a mistake for a master that is cut off to acknowledge, and that fault takes longer than a kill.
+    const waitsForAll = isOn(cluster.configOf(await trial.master()).allAckInSyncStateSet);
+    return await replace(trial, waitsForAll && (await canBeCutOff(trial)) ? 'disconnected' : 'killed');
+  }
+  const master = await trial.master();
+  await cluster.hit(master, 'killed', true);
+  await assertNoStaleRoutes(trial);
+  await cluster.mend(master);
+  await isOnline(trial);
 }
 
 /** Links are cut between the addresses with which servers began. */
@@ -62,6 +83,7 @@ async function replace(trial: Trial, fault: FaultName): Promise<void> {
   if (fault === 'disconnected') await write(trial, master);
   const isOther = async () => (await cluster.observer.master(trial.group)).name !== master.name;
   await until('another replica is master', isOther, (other) => other, trial.within('switch'));
+  await assertNoStaleRoutes(trial);
   await cluster.mend(master);
   await isOnline(trial);
 }

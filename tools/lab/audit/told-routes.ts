@@ -1,11 +1,27 @@
 import { type Violation, violationsOf } from '../../check/ledger.ts';
+import { staleRoutes } from '../assertions/stale-routes.ts';
 import { ConditionFailure, Inconclusive } from '../run/errors.ts';
 import { until } from '../run/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import { changedTopic } from './changed-entries.ts';
+import { changedTopic, deletedTopic, entries } from './changed-entries.ts';
+
+/** Routes that lack what the group has, or still contain what it no longer has. */
+export async function wrongRoutes(trial: Trial): Promise<Violation[]> {
+  const [wrong, stale] = await Promise.all([wrongQueues(trial), staleRoutes(trial, await deletedTopics(trial))]);
+  return [...wrong, ...stale];
+}
+
+/** A broker that missed the deletion registers the topic again once it is master. That is no mistake of a NameServer. */
+async function deletedTopics({ cluster, operator, replicas, running }: Trial): Promise<string[]> {
+  const masters = new Set(cluster.observer.history.flatMap((one) => ('namesrv' in one && one.master) || [])).size;
+  if (masters > 1 && running.length < replicas.length) return [];
+  const states = running.map((server) => entries.deletedTopic.read(operator, cluster.addressOf(server)));
+  const isDeleted = (await Promise.allSettled(states)).every((one) => one.status === 'fulfilled' && one.value === 'none');
+  return isDeleted ? [deletedTopic] : [];
+}
 
 /** NameServers that tell other queues of the changed topic than its master has, or the same broker twice. */
-export async function wrongRoutes(trial: Trial): Promise<Violation[]> {
+async function wrongQueues(trial: Trial): Promise<Violation[]> {
   const { group, operator, cluster } = trial;
   const { address } = await trial.listedMaster();
   const queues = (await operator.topicConfigs(address))[changedTopic]?.writeQueueNums;

@@ -55,6 +55,12 @@ export interface GroupView {
   readonly slaves: readonly string[];
 }
 
+/** What one NameServer has registered. */
+export interface Registry extends ClusterInfo {
+  readonly namesrv: ObservedServer;
+  readonly topics: readonly string[];
+}
+
 export interface ControllerView {
   readonly member: string;
   readonly metadata: ControllerMetadata;
@@ -119,6 +125,17 @@ export class Observer implements AsyncDisposable {
     return await this.#eachNamesrv(async (namesrv) =>
       viewOf(namesrv, (await this.#clusterInfo(namesrv)).brokerAddrTable.get(group)?.brokerAddrs),
     );
+  }
+
+  /** The cluster information and the topics of every NameServer that runs. Throws when none does. */
+  async registries(): Promise<Registry[]> {
+    return await this.#eachNamesrv(async (namesrv) => {
+      const [info, topics] = await Promise.all([
+        this.#clusterInfo(namesrv),
+        this.#ask(namesrv, 'topics', () => this.#operatorAt(namesrv).topicList()),
+      ]);
+      return { ...info, namesrv, topics };
+    });
   }
 
   /** The group in the route of `topic`; without a route nobody is there. */

@@ -94,6 +94,12 @@ const table = {
     inject: (server) => cutLinks(server, ({ link }) => link.slow(jitterMs.least, jitterMs.most)),
     mend: heal,
   },
+  'small-packets': {
+    what: 'has a network that splits packets',
+    how: 'whatever it sends to other servers, or gets from them, arrives in pieces of 1 to 30 bytes',
+    inject: (server) => cutLinks(server, ({ link }) => link.slice()),
+    mend: heal,
+  },
   'slow-disk': {
     what: 'has a slow disk',
     how: `each flush takes ${slowFlushMs} ms; for Switchlab's own server`,

@@ -88,6 +88,17 @@ onBothServers('toxics', (url) => {
     }
   });
 
+  test('slicer delivers one write in several pieces, complete and in order', async () => {
+    const proxy = await openProxy();
+    await add(proxy, 'slicer', 'upstream', { average_size: 4, size_variation: 3, delay: 5_000 });
+    const { client, service } = await openPair(proxy);
+    const sent = randomBytes(200).toString('hex');
+    client.socket.write(sent);
+    await until('all has arrived', () => textOf(service).length >= sent.length, is, deadline);
+    assert.equal(textOf(service), sent);
+    assert.ok(service.received.length > 1);
+  });
+
   test('a side that says it sends no more is closed, both ways', async () => {
     const { client, service } = await openPair(await openProxy());
     client.socket.end('last words');

@@ -30,7 +30,7 @@ export interface ProcessEvent {
   readonly what: string;
 }
 
-/** `refused`, `blackholed`, `frozen`, `slowed` or `healed`; names of the servers that dials and that is dialled. */
+/** `refused`, `blackholed`, `frozen`, `slowed`, `sliced` or `healed`; names of the servers that dials and that is dialled. */
 export interface LinkEvent {
   readonly link: readonly [from: string, to: string];
   readonly what: string;

@@ -26,14 +26,14 @@ const pauseMs = 100;
  */
 export function startBackgroundPop(options: PendingOptions): BackgroundPop {
   const { client, topic } = options;
-  const { steps, random, resources, note, begin } = pendingSends<PopStep>(options);
+  const { steps, random, resources, note, begin, promised, keep } = pendingSends<PopStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
   const operator = resources.use(createOperator(client));
   const consumerGroup = `CG_${topic}`;
 
   async function send(queue: MessageQueue, key: string): Promise<void> {
-    const { kind } = await producer.send(queue, contentsOf(key));
-    note({ what: 'sent', key, outcome: kind, atMs: Date.now() });
+    const { kind, address } = await producer.send(queue, contentsOf(key));
+    note({ what: 'sent', key, outcome: kind, address, atMs: Date.now() });
   }
 
   /** Takes what there is of every master. */
@@ -45,7 +45,7 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
       const request = { brokerName, consumerGroup, topic, maxMsgNums: 8, invisibleTime: invisibleMs, pollTime: 500 };
       const messages = await operator.pop(address, request);
       for (const popped of messages)
-        note({ what: 'given', ...seenOf(popped), ...alteredIn(popped), atMs: popped.popTime });
+        note({ what: 'given', ...seenOf(popped), ...alteredIn(popped), address, atMs: popped.popTime });
       await Promise.all(messages.map((popped) => consume(address, popped)));
     }
   }
@@ -57,7 +57,12 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
     if (fate === 2) {
       // Without an answer it is invisible for the former time, or for longer.
       const next = await operator.changeInvisibleTime(address, consumerGroup, popped, longerMs).catch(() => null);
-      if (next !== null) note({ what: 'hidden', ...seenOf(next), atMs: next.popTime });
+      if (next === null) return;
+      note({ what: 'hidden', ...seenOf(next), address, atMs: next.popTime });
+      keep(async (master) => {
+        note({ what: 'repeated', key: seen.key, atMs: Date.now() });
+        await operator.changeInvisibleTime(master, consumerGroup, popped, longerMs);
+      });
       return;
     }
     const isAnswered = await operator.ack(address, consumerGroup, popped).then(
@@ -65,7 +70,8 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
       () => false,
     );
     // Without an answer nobody knows whether it comes again: as if it had been too late.
-    note({ what: 'acknowledged', ...seen, ...(isAnswered ? {} : { untilMs: 0 }), atMs: Date.now() });
+    note({ what: 'acknowledged', ...seen, ...(isAnswered ? {} : { untilMs: 0 }), address, atMs: Date.now() });
+    if (isAnswered) keep((master) => operator.ack(master, consumerGroup, popped));
   }
 
   const consuming = repeatedly(pauseMs, (pause) => take().catch(pause));
@@ -73,8 +79,8 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
   return {
     ...begin(producer, send),
     steps,
-    waiting: () => unconsumed(steps),
-    violations: () => popKept(steps),
+    waiting: () => unconsumed(promised()),
+    violations: () => popKept(promised()),
   };
 }
 

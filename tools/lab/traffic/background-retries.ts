@@ -29,7 +29,7 @@ export function retryTopicOf(topic: string): string {
 /** Sends messages to a consumer that fails on some of them once or twice, through every fault, and sends these back. */
 export function startBackgroundRetries(options: PendingOptions): BackgroundRetries {
   const { client, topic } = options;
-  const { steps, random, resources, note, begin } = pendingSends<RetryStep>(options);
+  const { steps, random, resources, note, begin, keep } = pendingSends<RetryStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
   const operator = resources.use(createOperator(client));
   const consumerGroup = groupOf(topic);
@@ -77,7 +77,9 @@ export function startBackgroundRetries(options: PendingOptions): BackgroundRetri
     if (times >= (failures.get(key) ?? 0)) return note({ what: 'consumed', key, atMs: Date.now() });
     // Without an answer the broker may have heard it all the same.
     note({ what: 'failed', key, times: times + 1, delayMs: level.delayMs, atMs: Date.now() });
-    await operator.sendBack(address, { consumerGroup, physicalOffset, delayLevel: level.delayLevel });
+    const request = { consumerGroup, physicalOffset, delayLevel: level.delayLevel };
+    await operator.sendBack(address, request);
+    keep((master) => operator.sendBack(master, request));
   }
 
   const consuming = repeatedly(pauseMs, (pause) => take().then(pause, pause));

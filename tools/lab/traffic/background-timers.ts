@@ -5,7 +5,7 @@ import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
 import { contentsOf } from '../../check/contents.ts';
-import { timersKept, type TimerStep, wantedTimers } from '../../check/timers.ts';
+import { timersKept, type TimerStep, undeliveredTimers } from '../../check/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -26,7 +26,7 @@ const recallLeastMs = 2_000;
 /** Sends timer messages through every fault, and recalls some of them where the broker allows it. */
 export function startBackgroundTimers(options: PendingOptions): BackgroundTimers {
   const { client, topic } = options;
-  const { steps, random, resources, note, begin } = pendingSends<TimerStep>(options);
+  const { steps, random, resources, note, begin, promised, keep } = pendingSends<TimerStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
   const operator = resources.use(createOperator(client));
   let areRecallable = false;
@@ -38,7 +38,8 @@ export function startBackgroundTimers(options: PendingOptions): BackgroundTimers
     const contents = contentsOf(key);
     const properties = { ...contents.properties, TIMER_DELIVER_MS: String(dueMs) };
     const outcome = await producer.send(queue, { ...contents, properties });
-    note({ what: 'sent', key, dueMs, queueId: queue.queueId, outcome: outcome.kind, atMs: Date.now() });
+    const { kind, address } = outcome;
+    note({ what: 'sent', key, dueMs, queueId: queue.queueId, outcome: kind, address, atMs: Date.now() });
     if (isUnwanted && dueMs - Date.now() > recallLeastMs) await recall(key, dueMs, outcome);
   }
 
@@ -47,9 +48,10 @@ export function startBackgroundTimers(options: PendingOptions): BackgroundTimers
     areRecallable = true;
     try {
       await operator.recall(address, topic, recallHandle);
+      keep((master) => operator.recall(master, topic, recallHandle));
       // An order that comes just before its message is due may be too late.
       const isInTime = dueMs - Date.now() > recallLeastMs / 2;
-      note({ what: 'recalled', key, dueMs, outcome: isInTime ? 'SEND_OK' : 'unknown', atMs: Date.now() });
+      note({ what: 'recalled', key, dueMs, outcome: isInTime ? 'SEND_OK' : 'unknown', address, atMs: Date.now() });
     } catch (thrown) {
       lastFailure = errorText(thrown);
       if (refusalCode(thrown) === null) note({ what: 'recalled', key, dueMs, outcome: 'unknown', atMs: Date.now() });
@@ -59,11 +61,8 @@ export function startBackgroundTimers(options: PendingOptions): BackgroundTimers
   return {
     ...begin(producer, send),
     steps,
-    waiting(log) {
-      const there = new Set(log.map(({ key }) => key));
-      return wantedTimers(steps).filter((key) => !there.has(key));
-    },
-    violations: (log) => timersKept(steps, log),
+    waiting: (log) => undeliveredTimers(promised(), log),
+    violations: (log) => timersKept(promised(), log),
     get areRecallable() {
       return areRecallable;
     },

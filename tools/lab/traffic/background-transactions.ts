@@ -17,7 +17,7 @@ export interface BackgroundTransactions extends PendingTraffic {
  */
 export async function startBackgroundTransactions(options: PendingOptions): Promise<BackgroundTransactions> {
   const { client, topic } = options;
-  const { steps, random, resources, note, begin } = pendingSends<TransactionStep>(options);
+  const { steps, random, resources, note, begin, promised, keep } = pendingSends<TransactionStep>(options);
   const decisions = new Map<string, Decision>();
   const producer = await createTransactionProducer({
     ...client,
@@ -39,20 +39,22 @@ export async function startBackgroundTransactions(options: PendingOptions): Prom
     const endsAtOnce = random.int(2) === 0;
     decisions.set(key, decision);
     const half = await producer.sendHalf(queue, contentsOf(key));
-    note({ what: 'sent', key, decision, queueId: queue.queueId, outcome: half.outcome.kind, atMs: Date.now() });
-    if (!endsAtOnce || half.outcome.kind !== 'SEND_OK') return;
+    const { kind, address } = half.outcome;
+    note({ what: 'sent', key, decision, queueId: queue.queueId, outcome: kind, address, atMs: Date.now() });
+    if (!endsAtOnce || kind !== 'SEND_OK') return;
     // A broker that did not hear it, or refuses it now, asks later.
     const outcome = await producer.end(half, decision).then(
       () => 'SEND_OK' as const,
       (thrown: unknown) => (refusalCode(thrown) === null ? 'unknown' : 'refused'),
     );
+    if (outcome === 'SEND_OK') keep(() => producer.end(half, decision));
     if (outcome !== 'refused') note({ what: 'ended', key, decision, outcome, atMs: Date.now() });
   }
 
   return {
     ...begin(producer, send),
     steps,
-    waiting: (log) => openTransactions(steps, log),
-    violations: (log) => transactionsKept(steps, log),
+    waiting: (log) => openTransactions(promised(), log),
+    violations: (log) => transactionsKept(promised(), log),
   };
 }

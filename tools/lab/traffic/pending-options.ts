@@ -1,4 +1,5 @@
 import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
+import type { IsRevocable } from '../../check/revoked.ts';
 
 /** What everybody is told who sends messages that a broker holds back. */
 export interface PendingOptions {
@@ -11,6 +12,8 @@ export interface PendingOptions {
   readonly perSecond: number;
   /** Gets one JSON line per step. */
   readonly file: string;
+  /** Default: every answer must hold through every failover. */
+  readonly isRevocable?: IsRevocable;
 }
 
 /** A client of the lab finds a new master soon. */

@@ -1,13 +1,20 @@
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import type { Producer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
+import { type AnsweredStep, withoutRevocable } from '../../check/revoked.ts';
 import { AsyncDisposableStack } from '../run/disposable-stack.ts';
 import { LineFile } from './line-file.ts';
 import type { PendingOptions } from './pending-options.ts';
+import type { Repeatable } from './pending-traffic.ts';
 import { steadily } from './steady.ts';
 
+/** Of the requests that have succeeded, only the latest are kept. */
+const keptMax = 200;
+
 /** Sends of messages that a broker holds back, and every step with them. `resources` end with the traffic. */
-export function pendingSends<Step extends object>({ topic, run, seed, perSecond, file }: PendingOptions) {
+export function pendingSends<Step extends AnsweredStep>(options: PendingOptions) {
+  const { topic, run, seed, perSecond, file, isRevocable } = options;
+  const succeeded: Repeatable[] = [];
   const random = seededRandom(seed);
   const steps: Step[] = [];
   const lines = new LineFile(file);
@@ -18,6 +25,12 @@ export function pendingSends<Step extends object>({ topic, run, seed, perSecond,
     random,
     steps,
     resources,
+    /** The steps as far as their answers must hold. */
+    promised: (): readonly Step[] => (isRevocable === undefined ? steps : withoutRevocable(steps, isRevocable)),
+    /** Keeps a request that has succeeded, so that it can be repeated. */
+    keep: (request: Repeatable) => {
+      if (succeeded.push(request) > keptMax) succeeded.shift();
+    },
     note: (step: Step) => {
       steps.push(step);
       lines.append(step);
@@ -30,7 +43,7 @@ export function pendingSends<Step extends object>({ topic, run, seed, perSecond,
         if (queue !== undefined) await send(queue, `${run}-${started++}`);
       });
       resources.defer(() => sending.stop());
-      return { stopSending: () => sending.stop(), [Symbol.asyncDispose]: () => resources.disposeAsync() };
+      return { succeeded, stopSending: () => sending.stop(), [Symbol.asyncDispose]: () => resources.disposeAsync() };
     },
   };
 }

@@ -31,6 +31,16 @@ export const toxics: Readonly<Record<string, Toxic>> = {
   },
   /** `rate` kB/s, which are bytes in a millisecond; 0 holds everything. */
   bandwidth: { attributes: ['rate'], rule: ({ rate }) => limited(rate!) },
+  /** Each chunk leaves in pieces of `average_size` ± `size_variation` bytes, `delay` microseconds apart. */
+  slicer: {
+    attributes: ['average_size', 'size_variation', 'delay'],
+    rule: ({ average_size: average, size_variation: variation, delay }) => ({
+      next: (length, readMs, nowMs) => {
+        const size = Math.round(average! + (2 * Math.random() - 1) * variation!);
+        return { length: Math.min(length, Math.max(1, size)), atMs: nowMs + delay! / 1000, readMs };
+      },
+    }),
+  },
   /** A close comes `delay` ms later. */
   slow_close: { attributes: ['delay'], rule: ({ delay }) => ({ endDelayMs: delay! }) },
   /** Bytes vanish, and the connection ends after `timeout` ms without any; 0: never, until the toxic is removed. */

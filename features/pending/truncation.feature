@@ -1,0 +1,31 @@
+Feature: Truncation of messages that a broker holds back
+  Without allAckInSyncStateSet a master that is cut off goes on to commit transactions, to deliver timer and delayed messages and to serve
+  POP consumers. When it returns, it truncates these records. What it alone has answered may be lost, and nothing else.
+
+  @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
+  Rule: A broker forgets the work whose records it has truncated
+
+    Scenario Outline: a master that worked alone <returns> as a slave and is elected again
+      Given brokers with the settings
+        | recallMessageEnable | true |
+      # So the second failover may lose nothing.
+      And the second replica with allAckInSyncStateSet=true
+      And 2 replicas under an embedded controller, with traffic
+      And delayed messages of two levels
+      And transactions, some of them open
+      And timer messages, some of them due every second
+      And a POP consumer with messages that it has not acknowledged
+      When the master is disconnected
+      Then another replica becomes master and accepts writes
+      When the old master <returns> as a slave
+      And the master is killed
+      Then another replica becomes master and accepts writes
+      And every transaction ends once, as its producer decided
+      And every timer message is delivered once, not before its time
+      And every message is consumed once, and comes again only when it was not acknowledged
+      And every delayed message is delivered once, not before its time
+
+      Examples:
+        | returns    |
+        | comes back |
+        | restarts   |

@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type ExpectedGroup, type ListedGroup, staleEntries } from './routes.ts';
+
+const master = { name: 'a-0', address: 'h:1', isGone: false, brokerId: 0 };
+const slave = { name: 'a-1', address: 'h:2', isGone: false, brokerId: 2 };
+const gone = { isGone: true, brokerId: null };
+const listed: ListedGroup = {
+  namesrv: 'n',
+  brokerAddrs: [
+    [0, 'h:1'],
+    [2, 'h:2'],
+  ],
+  routed: ['h:1', 'h:2'],
+  isInCluster: true,
+  topics: ['T'],
+};
+const expected: ExpectedGroup = { group: 'a', brokers: [master, slave], ownTopics: ['T'], deletedTopics: ['D'] };
+const found = (seen: Partial<ListedGroup>, wanted: Partial<ExpectedGroup> = {}) =>
+  staleEntries({ ...listed, ...seen }, { ...expected, ...wanted }).join('\n');
+
+test('running brokers under their present ids are not stale', () => {
+  assert.equal(found({}), '');
+});
+
+test('an ended broker is stale, also when only the route has it', () => {
+  assert.match(found({ brokerAddrs: [] }, { brokers: [master, { ...slave, ...gone }] }), /drop a-1, whose process/);
+});
+
+test('a former address, a former id and a deleted topic are stale', () => {
+  assert.match(found({}, { brokers: [master, { ...slave, address: 'h:3' }] }), /drop the address h:2/);
+  assert.match(found({}, { brokers: [master, { ...slave, brokerId: 3 }] }), /present id 3, but it lists it under 2/);
+  assert.match(found({ topics: ['D'] }), /drop the deleted topic D/);
+});
+
+test('a group and its topics go with its last broker', () => {
+  const brokers = [master, slave].map(({ name, address }) => ({ name, address, ...gone }));
+  assert.match(found({ brokerAddrs: [], routed: [] }, { brokers }), /the group a,.*\n.*the topic T,/);
+});

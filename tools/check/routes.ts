@@ -1,0 +1,58 @@
+/** A broker of the group, as one NameServer should know it. */
+export interface ExpectedBroker {
+  readonly name: string;
+  /** Its present address. */
+  readonly address: string;
+  /** Its process has ended, and nothing keeps the NameServer from noticing that its connection has closed. */
+  readonly isGone: boolean;
+  /** The id that it has by its own word; null when that is unknown, or when it cannot register. */
+  readonly brokerId: number | null;
+}
+
+/** What one NameServer returns for a broker group. */
+export interface ListedGroup {
+  readonly namesrv: string;
+  /** Addresses by broker id, from the cluster information. */
+  readonly brokerAddrs: readonly (readonly [id: number, address: string])[];
+  /** Addresses in the route of a topic. Their ids are not compared: a route can show a slave as acting master. */
+  readonly routed: readonly string[];
+  /** Whether any cluster still names the group. */
+  readonly isInCluster: boolean;
+  readonly topics: readonly string[];
+}
+
+export interface ExpectedGroup {
+  readonly group: string;
+  readonly brokers: readonly ExpectedBroker[];
+  /** Topics that only this group has. */
+  readonly ownTopics: readonly string[];
+  readonly deletedTopics: readonly string[];
+}
+
+/** Entries that a NameServer should have removed, each as a sentence. */
+export function staleEntries(listed: ListedGroup, expected: ExpectedGroup): string[] {
+  const { namesrv, brokerAddrs, routed, isInCluster, topics } = listed;
+  const { group, brokers, ownTopics, deletedTopics } = expected;
+  const brokerAt = (address: string) => brokers.find((broker) => broker.address === address);
+  const stale = (what: string) => `Expected ${namesrv} to drop ${what}, but it still lists it`;
+  const addresses = new Set([...brokerAddrs.map(([, address]) => address), ...routed]);
+  const dead = [...addresses].flatMap((address) => {
+    const broker = brokerAt(address);
+    if (broker === undefined) return stale(`the address ${address}, which no broker of ${group} has any more`);
+    return broker.isGone ? stale(`${broker.name}, whose process has ended`) : [];
+  });
+  const formerIds = brokerAddrs.flatMap(([id, address]) => {
+    const { name, brokerId = null } = brokerAt(address) ?? {};
+    if (brokerId === null || brokerId === id) return [];
+    return `Expected ${namesrv} to list ${name} only under its present id ${brokerId}, but it lists it under ${id}`;
+  });
+  const isEmpty = brokers.every(({ isGone }) => isGone);
+  const listedOf = (names: readonly string[]) => names.filter((name) => topics.includes(name));
+  return [
+    ...dead,
+    ...formerIds,
+    ...(isEmpty && isInCluster ? [stale(`the group ${group}, whose brokers have all ended`)] : []),
+    ...listedOf(isEmpty ? ownTopics : []).map((name) => stale(`the topic ${name}, whose brokers have all ended`)),
+    ...listedOf(deletedTopics).map((name) => stale(`the deleted topic ${name}`)),
+  ];
+}

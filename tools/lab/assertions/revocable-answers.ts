@@ -1,0 +1,44 @@
+import { replicationLagMs } from '../../check/judge.ts';
+import { isOn } from '../settings/settings-file.ts';
+import type { Trial } from '../trial/trial.ts';
+import { haveCaughtUp } from './replica-logs.ts';
+
+/** Which answers a failover may undo: those of a lost master without allAckInSyncStateSet that no other replica is known to have. */
+export class RevocableAnswers {
+  readonly #trial: Trial;
+  /** Every replica has what was answered before this time. */
+  #replicatedMs = 0;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Waits until every replica has the present log, so that no earlier answer is revocable. */
+  async settle(): Promise<void> {
+    const { cluster, replicas, faults, isElected } = this.#trial;
+    const waitsForAll = replicas.every((server) => isOn(cluster.configOf(server).allAckInSyncStateSet));
+    if (!isElected || waitsForAll || faults.all.length > 0) return;
+    const nowMs = Date.now();
+    await haveCaughtUp(this.#trial);
+    this.#replicatedMs = nowMs;
+  }
+
+  /** A lost master answers as master until it learns of its successor; the excuse ends when it is elected again. */
+  includes(address: string, atMs: number): boolean {
+    const { cluster, faults, isElected } = this.#trial;
+    if (!isElected || atMs < this.#replicatedMs) return false;
+    return faults.ofMasters.some(
+      ({ server, atMs: lostMs }) =>
+        cluster.addressOf(server) === address &&
+        !isOn(cluster.configOf(server).allAckInSyncStateSet) &&
+        atMs > lostMs - replicationLagMs &&
+        atMs < this.#electedAgainMs(server.name, lostMs),
+    );
+  }
+
+  #electedAgainMs(name: string, lostMs: number): number {
+    const records = this.#trial.cluster.observer.history.filter((event) => 'controller' in event);
+    const lostEpoch = records.findLast(({ atMs }) => atMs <= lostMs)?.masterEpoch ?? 0;
+    return records.find(({ master, masterEpoch }) => master === name && masterEpoch > lostEpoch)?.atMs ?? Infinity;
+  }
+}

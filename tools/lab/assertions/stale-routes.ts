@@ -1,0 +1,65 @@
+import type { Violation } from '../../check/ledger.ts';
+import { type ExpectedBroker, staleEntries } from '../../check/routes.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
+import { ConditionFailure } from '../run/errors.ts';
+import { until } from '../run/until.ts';
+import { assertNone } from '../run/violations.ts';
+import { isOn } from '../settings/settings-file.ts';
+import { topic, type Trial } from '../trial/trial.ts';
+
+/** Waits until no NameServer lists an ended broker, a former address or id, or a deleted topic. Returns what is left at the deadline. */
+export async function staleRoutes(trial: Trial, deletedTopics: readonly string[] = []): Promise<Violation[]> {
+  if (trial.cluster.running('namesrv').length === 0) return [];
+  let stale: string[] = [];
+  const look = async () => (stale = await staleNow(trial, deletedTopics));
+  try {
+    await until('NameServers drop stale entries', look, (found) => found.length === 0, trial.within('switch'));
+    return [];
+  } catch (thrown) {
+    if (!(thrown instanceof ConditionFailure) || stale.length === 0) throw thrown;
+    return stale.map((text) => ({ check: 'stale-routes', text, rows: [] }));
+  }
+}
+
+/** The same; throws `ConditionFailure` for what is left. */
+export async function assertNoStaleRoutes(trial: Trial): Promise<void> {
+  assertNone(await staleRoutes(trial), trial.options.evidenceFolder);
+}
+
+async function staleNow(trial: Trial, deletedTopics: readonly string[]): Promise<string[]> {
+  const { cluster, group, replicas, options } = trial;
+  const [registries, routes, ids] = await Promise.all([
+    cluster.observer.registries(),
+    trial.routes(),
+    Promise.all(replicas.map((server) => brokerIdOf(trial, server))),
+  ]);
+  const ownTopics = options.topology.brokers.length === 1 ? [topic] : [];
+  return registries.flatMap(({ namesrv, brokerAddrTable, clusterAddrTable, topics }) => {
+    const brokers = replicas.map((server, i) => expectedOf(trial, server, namesrv.name, ids[i]!));
+    const route = routes.find((view) => view.namesrv === namesrv.address);
+    const listed = {
+      namesrv: namesrv.name,
+      brokerAddrs: [...(brokerAddrTable.get(group)?.brokerAddrs ?? [])],
+      routed: [route?.master ?? [], route?.slaves ?? []].flat(),
+      isInCluster: [...clusterAddrTable.values()].some((names) => [...names].includes(group)),
+      topics,
+    };
+    return staleEntries(listed, { group, brokers, ownTopics, deletedTopics });
+  });
+}
+
+/** Over a broken link a NameServer learns neither of a new id nor of a closed connection. */
+function expectedOf({ cluster }: Trial, server: PlannedServer, namesrv: string, id: number | null): ExpectedBroker {
+  const { name } = server;
+  const isHeard = cluster.links.every(({ from, to, fault }) => from !== name || to !== namesrv || fault === 'none');
+  const isAlive = ['running', 'paused'].includes(cluster.process(name).state);
+  return { name, address: cluster.addressOf(server), isGone: isHeard && !isAlive, brokerId: isHeard ? id : null };
+}
+
+/** Only a broker in controller mode reports its id, and only once it has a role. */
+async function brokerIdOf({ cluster }: Trial, server: PlannedServer): Promise<number | null> {
+  const isRunning = cluster.process(server.name).state === 'running';
+  if (!isRunning || !isOn(cluster.configOf(server).enableControllerMode)) return null;
+  const epochs = await cluster.observer.epochs(server.name).catch(() => null);
+  return epochs === null || epochs.brokerId < 0 ? null : epochs.brokerId;
+}

@@ -1,0 +1,38 @@
+import { createProducer } from '../../../reference-impl/client/producer.ts';
+import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
+import { PropertyName } from '../../../reference-impl/message/properties.ts';
+import { contentsOf } from '../../check/contents.ts';
+import { timersKept, type TimerStep, undeliveredTimers } from '../../check/timers.ts';
+import { type PendingOptions, pendingIntervals } from './pending-options.ts';
+import { pendingSends } from './pending-sends.ts';
+import type { PendingTraffic } from './pending-traffic.ts';
+
+export interface BackgroundDelays extends PendingTraffic {
+  readonly steps: readonly TimerStep[];
+}
+
+/** The first two levels of the default `messageDelayLevel`: one is shorter than a failover, the other longer. */
+const levelsMs = [1_000, 5_000];
+
+/** Sends messages with a delay level through every fault. */
+export function startBackgroundDelays(options: PendingOptions): BackgroundDelays {
+  const { client, topic } = options;
+  const { steps, random, resources, note, begin, promised } = pendingSends<TimerStep>(options);
+  const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
+
+  async function send(queue: MessageQueue, key: string): Promise<void> {
+    const index = random.int(levelsMs.length);
+    const dueMs = Date.now() + levelsMs[index]!;
+    const contents = contentsOf(key);
+    const properties = { ...contents.properties, [PropertyName.DELAY]: String(index + 1) };
+    const { kind, address } = await producer.send(queue, { ...contents, properties });
+    note({ what: 'sent', key, dueMs, queueId: queue.queueId, outcome: kind, address, atMs: Date.now() });
+  }
+
+  return {
+    ...begin(producer, send),
+    steps,
+    waiting: (log) => undeliveredTimers(promised(), log),
+    violations: (log) => timersKept(promised(), log),
+  };
+}
