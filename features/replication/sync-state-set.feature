@@ -146,6 +146,9 @@ Feature: Members of the SyncStateSet
       And a slave is killed
       And the slave leaves the SyncStateSet
       When the slave comes back while the master receives nothing from the controllers
+      And the network from that master to the slave is cut
+      # By then the master has given up waiting for the answer.
+      And as soon as NameServers list another master
       And that master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost

@@ -6,4 +6,4 @@ changes:
     to: |-
       index.deleteAll();
 noticedBy:
-  - features/operation/machines.feature:21
+  - features/operation/machines.feature:24

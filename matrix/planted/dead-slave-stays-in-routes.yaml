@@ -1,0 +1,10 @@
+harm: NameServers go on listing a slave whose process has ended. Consumers that read from slaves are sent to it.
+changes:
+  - file: reference-impl/namesrv/unregistration.ts
+    from: |-
+      if (addr === brokerAddr) return { clusterName, brokerName, brokerAddr, brokerId };
+    to: |-
+      if (addr === brokerAddr && brokerId === MASTER_ID) return { clusterName, brokerName, brokerAddr, brokerId };
+noticedBy:
+  - features/replication/sync-state-set.feature:44
+says: whose process has ended

@@ -1,0 +1,12 @@
+harm: A replica that was master in several epochs which nobody copied truncates only the last of them, and keeps messages that its master does not have.
+changes:
+  - file: reference-impl/ha/epoch-list.ts
+    from: |-
+      if (same !== undefined) return Math.min(own.endOffset, same.endOffset);
+    to: |-
+      if (same !== undefined)
+            return own.epoch === slave.epochs.at(-1)!.epoch ? Math.min(own.endOffset, same.endOffset) : own.endOffset;
+noticedBy:
+  - features/replication/epochs.feature:216
+proves: [CTL-DSN-04]
+says: broker-a-0

@@ -1,0 +1,11 @@
+harm: A master that restarts before its slave acknowledges messages alone, while the controllers can still elect that slave.
+changes:
+  - file: reference-impl/ha/auto-switch.ts
+    from: |-
+      state = new SyncState(settings, set, store.safeOffset);
+    to: |-
+      state = new SyncState(settings, isResumed ? { ...set, members: new Set([selfBrokerId]) } : set, store.safeOffset);
+noticedBy:
+  - features/replication/epochs.feature:193
+proves: [CTL-PAR-10]
+says: acknowledged messages

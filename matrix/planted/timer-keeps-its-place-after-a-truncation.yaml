@@ -1,0 +1,12 @@
+harm: A former master that has truncated timer messages skips as many new ones. They are never delivered once it is master again.
+changes:
+  - file: reference-impl/broker/timer/intake.ts
+    from: |-
+      this.#options.files.cut(physicalOffset);
+          this.#resume(0);
+    to: |-
+      this.#options.files.cut(physicalOffset);
+noticedBy:
+  - features/pending/truncation.feature:30
+proves: [CTL-PND-02]
+says: timer messages were not delivered

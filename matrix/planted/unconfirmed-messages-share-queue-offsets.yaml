@@ -1,0 +1,11 @@
+harm: A restarted master gives new messages the queue offsets of those that its slave had not confirmed. Consumers get only one of the two.
+changes:
+  - file: reference-impl/store/dispatcher.ts
+    from: |-
+      queue.nextOffset = queueOffset === 0 ? count : Math.max(queue.nextOffset, queueOffset + count);
+    to: |-
+      void [queue, queueOffset, count];
+noticedBy:
+  - features/replication/epochs.feature:155
+  - features/replication/epochs.feature:171
+says: acknowledged messages
