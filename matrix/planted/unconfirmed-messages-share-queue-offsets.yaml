@@ -7,5 +7,4 @@ changes:
       void [queue, queueOffset, count];
 noticedBy:
   - features/replication/epochs.feature:155
-  - features/replication/epochs.feature:171
 says: acknowledged messages

@@ -36,7 +36,7 @@ export async function replaceTwice(trial: Trial): Promise<Violation[]> {
   const waiting = new WaitingMessages(trial);
   await waiting.send();
   using writes = new SteadyWrites(trial);
-  for (const fault of [(await canBeCutOff(trial)) ? 'disconnected' : 'killed', 'killed'] as const) {
+  for (const fault of [canBeCutOff(trial) ? 'disconnected' : 'killed', 'killed'] as const) {
     await write(trial);
     await haveCaughtUp(trial);
     // Connections broke a moment ago: until slaves are in sync again nobody may take over.
@@ -58,10 +58,11 @@ export async function replaceTwice(trial: Trial): Promise<Violation[]> {
 export async function loseMaster(trial: Trial): Promise<void> {
   const { cluster } = trial;
   if (trial.isElected) await haveCaughtUp(trial);
-  if (trial.isElected && (await hasHeir(trial))) {
+  const look = () => trial.isElected && hasHeir(trial);
+  if (await until('controllers tell who is in sync', look, () => true, trial.within('switch'))) {
     // Only with this setting is it a mistake for a master that is cut off to acknowledge, and that fault takes longer than a kill.
     const waitsForAll = isOn(cluster.configOf(await trial.master()).allAckInSyncStateSet);
-    return await replace(trial, waitsForAll && (await canBeCutOff(trial)) ? 'disconnected' : 'killed');
+    return await replace(trial, waitsForAll && canBeCutOff(trial) ? 'disconnected' : 'killed');
   }
   const master = await trial.master();
   await cluster.hit(master, 'killed', true);
@@ -70,10 +71,10 @@ export async function loseMaster(trial: Trial): Promise<void> {
   await isOnline(trial);
 }
 
-/** Links are cut between the addresses with which servers began. */
-async function canBeCutOff(trial: Trial): Promise<boolean> {
-  const master = await trial.master();
-  return silenceMs(trial)[1] <= silenceMost && trial.cluster.addressOf(master) === addressOf(master);
+/** Links are cut between the addresses with which servers began, and a cut is proved only where a server answers. */
+function canBeCutOff(trial: Trial): boolean {
+  const inPlace = trial.running.filter((server) => trial.cluster.addressOf(server) === addressOf(server));
+  return silenceMs(trial)[1] <= silenceMost && inPlace.length === trial.replicas.length;
 }
 
 async function replace(trial: Trial, fault: FaultName): Promise<void> {

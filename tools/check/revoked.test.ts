@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { popKept, type PopStep } from './pop.ts';
+import { withoutRevocable } from './revoked.ts';
+
+const checksOf = (steps: readonly PopStep[]) => popKept(steps).map(({ check }) => check);
+
+test('only the answers that a failover may undo lose their promise', () => {
+  const steps: PopStep[] = [
+    { what: 'sent', key: 'lost', outcome: 'SEND_OK', address: 'old', atMs: 10 },
+    { what: 'given', key: 'again', untilMs: 100, address: 'old', atMs: 10 },
+    { what: 'acknowledged', key: 'again', untilMs: 100, address: 'old', atMs: 20 },
+    { what: 'given', key: 'again', untilMs: 130, address: 'new', atMs: 30 },
+  ];
+  const revoking = (broker: string) => checksOf(withoutRevocable(steps, (address) => address === broker));
+  assert.deepEqual(revoking('old'), []);
+  assert.deepEqual(revoking('new'), ['pop-delivered', 'pop-acknowledged']);
+});
+
+test('after a repeated change of invisibility a message may come twice, but not early', () => {
+  const repeated: PopStep[] = [
+    { what: 'hidden', key: 'k', untilMs: 100, atMs: 10 },
+    { what: 'repeated', key: 'k', atMs: 20 },
+  ];
+  const given = (atMs: number): PopStep => ({ what: 'given', key: 'k', untilMs: atMs + 50, atMs });
+  assert.deepEqual(checksOf([...repeated, given(100), given(110)]), []);
+  assert.deepEqual(checksOf([...repeated, given(90)]), ['pop-invisible']);
+});
