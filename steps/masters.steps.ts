@@ -29,9 +29,13 @@ Then('another replica becomes master and accepts writes', afterLostMaster, async
   await anotherTakesOver(this.trial);
 });
 
-Then('another replica becomes master if it is in the SyncStateSet', afterLostMaster, async function (this: SwitchlabWorld) {
-  await memberTakesOver(this.trial);
-});
+Then(
+  'another replica becomes master if it is in the SyncStateSet',
+  afterLostMaster,
+  async function (this: SwitchlabWorld) {
+    await memberTakesOver(this.trial);
+  },
+);
 
 Then('no other replica becomes master', afterLostMaster, async function (this: SwitchlabWorld) {
   await nobodyTakesOver(this.trial);

@@ -17,6 +17,10 @@ export function withoutRevocable<Step extends AnsweredStep>(steps: readonly Step
   return steps.map((step) => {
     const { address = null, atMs, outcome, untilMs } = step;
     if (address === null || !isRevocable(address, atMs)) return step;
-    return { ...step, ...(outcome === 'SEND_OK' && { outcome: 'unknown' }), ...(untilMs !== undefined && { untilMs: 0 }) };
+    return {
+      ...step,
+      ...(outcome === 'SEND_OK' && { outcome: 'unknown' }),
+      ...(untilMs !== undefined && { untilMs: 0 }),
+    };
   });
 }

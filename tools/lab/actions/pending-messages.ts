@@ -49,6 +49,8 @@ interface Kind {
 /** Few messages: what matters is that some wait at any time. */
 const perSecond = 20;
 const enough = 5;
+/** A master that has truncated timer messages shows a mistake only with those that are still waiting when it is elected again. */
+const twoFailoversMs = 8_000;
 
 /** A message comes again up to 7 s after its invisibility ended. */
 const popWaits = { waitMs: 20_000, quietMs: 2_000 };
@@ -93,8 +95,12 @@ const kinds: readonly Kind[] = [
     ends: 'every timer message is delivered once, not before its time',
     topic: 'SwitchlabTimers',
     since5: 'timer messages',
-    start(options, { cluster, replicas }) {
-      const traffic = startBackgroundTimers(options);
+    start(options, trial) {
+      const { cluster, replicas } = trial;
+      const traffic = startBackgroundTimers(
+        options,
+        trial.with(RevocableAnswers).arePossible ? twoFailoversMs : undefined,
+      );
       const mayRecall = replicas.every((one) => isOn(cluster.configOf(one).recallMessageEnable));
       const done = (kind: string) =>
         traffic.steps.filter(({ what, outcome }) => what === kind && outcome === 'SEND_OK');

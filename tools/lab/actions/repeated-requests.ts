@@ -27,7 +27,12 @@ export async function repeatToNewMaster(trial: Trial, requests: readonly Repeata
       },
     );
   const repeat = (request: Repeatable) =>
-    until(`${master!.name} answers a repeated request`, () => isAccepted(request), () => true, trial.within('switch'));
+    until(
+      `${master!.name} answers a repeated request`,
+      () => isAccepted(request),
+      () => true,
+      trial.within('switch'),
+    );
   const accepted = (await Promise.all(requests.map(repeat))).filter(Boolean).length;
   trial.observe('repeated', accepted, `${master!.name} accepted ${accepted} of ${requests.length} repeated requests`);
 }

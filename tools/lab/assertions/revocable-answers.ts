@@ -13,11 +13,15 @@ export class RevocableAnswers {
     this.#trial = trial;
   }
 
+  /** Whether any replica would answer as master without waiting for the others. */
+  get arePossible(): boolean {
+    const { cluster, replicas, isElected } = this.#trial;
+    return isElected && replicas.some((server) => !isOn(cluster.configOf(server).allAckInSyncStateSet));
+  }
+
   /** Waits until every replica has the present log, so that no earlier answer is revocable. */
   async settle(): Promise<void> {
-    const { cluster, replicas, faults, isElected } = this.#trial;
-    const waitsForAll = replicas.every((server) => isOn(cluster.configOf(server).allAckInSyncStateSet));
-    if (!isElected || waitsForAll || faults.all.length > 0) return;
+    if (!this.arePossible || this.#trial.faults.all.length > 0) return;
     const nowMs = Date.now();
     await haveCaughtUp(this.#trial);
     this.#replicatedMs = nowMs;

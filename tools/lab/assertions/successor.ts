@@ -6,7 +6,12 @@ import { inSync } from './sync-state-set.ts';
 /** For a loss of the master that races with a change of the SyncStateSet: another replica takes over if the set has one that runs. */
 export async function memberTakesOver(trial: Trial): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
-  const members = await until('the controllers report the SyncStateSet', () => inSync(trial), () => true, trial.within('switch'));
+  const members = await until(
+    'the controllers report the SyncStateSet',
+    () => inSync(trial),
+    () => true,
+    trial.within('switch'),
+  );
   if (trial.running.some((server) => server !== lost && members.includes(server.name))) await anotherTakesOver(trial);
   else trial.observe('switches', false, `no replica can take over: the SyncStateSet is ${members.join(', ')}`);
 }

@@ -77,7 +77,8 @@ export class SteadyWrites implements Disposable {
     const { cluster, replicas } = this.#trial;
     const has = (key: string) => replicas.map((server) => isOn(cluster.configOf(server)[key]));
     if (has('transientStorePoolEnable').includes(true) || new Set(has('allAckInSyncStateSet')).size > 1) return [];
-    if (!this.#trial.isElected) return this.#acknowledged.filter(({ sentMs }) => sentMs > this.#trial.faults.all.at(-1)!.doneMs);
+    if (!this.#trial.isElected)
+      return this.#acknowledged.filter(({ sentMs }) => sentMs > this.#trial.faults.all.at(-1)!.doneMs);
     const windows = unprotectedTimes(this.#trial);
     return this.#acknowledged.filter(({ sentMs }) =>
       windows.every(({ afterMs, untilMs }) => sentMs <= afterMs || sentMs > untilMs),

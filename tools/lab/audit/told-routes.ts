@@ -16,7 +16,9 @@ async function deletedTopics({ cluster, operator, replicas, running }: Trial): P
   const masters = new Set(cluster.observer.history.flatMap((one) => ('namesrv' in one && one.master) || [])).size;
   if (masters > 1 && running.length < replicas.length) return [];
   const states = running.map((server) => entries.deletedTopic.read(operator, cluster.addressOf(server)));
-  const isDeleted = (await Promise.allSettled(states)).every((one) => one.status === 'fulfilled' && one.value === 'none');
+  const isDeleted = (await Promise.allSettled(states)).every(
+    (one) => one.status === 'fulfilled' && one.value === 'none',
+  );
   return isDeleted ? [deletedTopic] : [];
 }
 

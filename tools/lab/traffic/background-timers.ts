@@ -24,7 +24,7 @@ const delays = { least: 200, most: 4_000 };
 const recallLeastMs = 2_000;
 
 /** Sends timer messages through every fault, and recalls some of them where the broker allows it. */
-export function startBackgroundTimers(options: PendingOptions): BackgroundTimers {
+export function startBackgroundTimers(options: PendingOptions, longestMs = delays.most): BackgroundTimers {
   const { client, topic } = options;
   const { steps, random, resources, note, begin, promised, keep } = pendingSends<TimerStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
@@ -33,7 +33,7 @@ export function startBackgroundTimers(options: PendingOptions): BackgroundTimers
   let lastFailure: string | null = null;
 
   async function send(queue: MessageQueue, key: string): Promise<void> {
-    const dueMs = Date.now() + delays.least + random.int(delays.most - delays.least);
+    const dueMs = Date.now() + delays.least + random.int(longestMs - delays.least);
     const isUnwanted = random.int(4) === 0;
     const contents = contentsOf(key);
     const properties = { ...contents.properties, TIMER_DELIVER_MS: String(dueMs) };
