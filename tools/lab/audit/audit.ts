@@ -24,7 +24,7 @@ import { type Ending, endings, endingsOf } from './endings.ts';
 import { answersWithheld } from './late-reader.ts';
 import { laggingControllers } from './raft-logs.ts';
 import { lostReplies } from './replies.ts';
-import { restartAll } from './restart.ts';
+import { loseRestartedMaster, restartAll } from './restart.ts';
 import { assertedGaps } from './route-gaps.ts';
 import { withheldBySlaves } from './slave-ends.ts';
 import { hasHeir, replaceTwice } from './succession.ts';
@@ -121,6 +121,11 @@ export class Audit {
     await afterwards(endings[ending], async () => {
       const found = await this.#ended(ending);
       assertNone([...this.#inHistory, ...found, ...(await this.#forgotten())], this.#trial.options.evidenceFolder);
+    });
+    if (ending === 'succession') return;
+    await afterwards('the master is lost after a restart of all servers', async () => {
+      const found = await loseRestartedMaster(this.#trial);
+      assertNone([...this.#inHistory, ...found], this.#trial.options.evidenceFolder);
     });
   }
 

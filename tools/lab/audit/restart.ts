@@ -5,9 +5,7 @@ import { intervalMs } from '../assertions/intervals.ts';
 import { becomeEqual, haveCaughtUp } from '../assertions/replica-logs.ts';
 import { startWaves } from '../cluster/cluster.ts';
 import type { FaultName } from '../faults/faults.ts';
-import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
-import { afterwards } from './afterwards.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { mayBeginApart, queuesOfMaster, shortenedQueues } from './stored-queues.ts';
 import { loseMaster } from './succession.ts';
@@ -21,10 +19,7 @@ const wheelMostMs = 1_100;
 /** Longer logs are not compared byte by byte. */
 const comparedMost = 64 * 1024 * 1024;
 
-/**
- * Ends every server at once and starts all again; then the master is lost once more. Both happen under traffic. Returns the queues that
- * have less than before, and the messages that are lost.
- */
+/** Ends every server at once under traffic and starts all again. Returns lost messages, and queues that have less than before. */
 export async function restartAll(trial: Trial, fault: FaultName): Promise<Violation[]> {
   const { cluster } = trial;
   const before = await queuesOfMaster(trial);
@@ -47,16 +42,26 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
     await Promise.all(own.map((server) => cluster.mend(server)));
   }
   await isOnline(trial);
+  const lost = await writes.lost();
+  await compareLogs(trial);
   const now = await queuesOfMaster(trial);
-  // Before the next fault: another master could deliver what the restarted one has forgotten.
-  const found = [...(await waiting.wrong()), ...shortenedQueues(before, now, 'after a restart of all servers')];
-  if (found.length > 0) return found;
-  return await afterwards('the master is lost after a restart of all servers', async () => {
-    await loseMaster(trial);
-    assertNone(await writes.lost(), trial.options.evidenceFolder);
-    if (trial.isElected && !mayBeginApart(trial) && (await sizeOf(trial)) < comparedMost) await becomeEqual(trial);
-    return await wrongRoutes(trial);
-  });
+  return [...lost, ...(await waiting.wrong()), ...shortenedQueues(before, now, 'after a restart of all servers')];
+}
+
+/**
+ * One more fault under traffic: the master is lost and comes back. Call it after every check of the restart, because a failover excuses
+ * some of what a restarted broker may have forgotten.
+ */
+export async function loseRestartedMaster(trial: Trial): Promise<Violation[]> {
+  using writes = new SteadyWrites(trial);
+  await loseMaster(trial);
+  const lost = await writes.lost();
+  await compareLogs(trial);
+  return [...lost, ...(await wrongRoutes(trial))];
+}
+
+async function compareLogs(trial: Trial): Promise<void> {
+  if (trial.isElected && !mayBeginApart(trial) && (await sizeOf(trial)) < comparedMost) await becomeEqual(trial);
 }
 
 async function sizeOf(trial: Trial): Promise<number> {

@@ -57,6 +57,7 @@ export async function replaceTwice(trial: Trial): Promise<Violation[]> {
 /** The master is lost once, and comes back. Another replica takes over if one can. */
 export async function loseMaster(trial: Trial): Promise<void> {
   const { cluster } = trial;
+  await write(trial);
   if (trial.isElected) await haveCaughtUp(trial);
   const look = () => trial.isElected && hasHeir(trial);
   if (await until('controllers tell who is in sync', look, () => true, trial.within('switch'))) {

@@ -11,10 +11,12 @@ export async function wrongRoutes(trial: Trial): Promise<Violation[]> {
   return [...wrong, ...stale];
 }
 
-/** A broker that missed the deletion registers the topic again once it is master. That is no mistake of a NameServer. */
-async function deletedTopics({ cluster, operator, replicas, running }: Trial): Promise<string[]> {
-  const masters = new Set(cluster.observer.history.flatMap((one) => ('namesrv' in one && one.master) || [])).size;
-  if (masters > 1 && running.length < replicas.length) return [];
+/** A slave that has not copied the deletion registers the topic again as soon as the master is missing. That is no mistake of a NameServer. */
+async function deletedTopics({ cluster, operator, group, running }: Trial): Promise<string[]> {
+  const masters = cluster.observer.history.flatMap((one) =>
+    'namesrv' in one && one.group === group ? [one.master] : [],
+  );
+  if (new Set(masters.slice(masters.findIndex((name) => name !== null))).size > 1) return [];
   const states = running.map((server) => entries.deletedTopic.read(operator, cluster.addressOf(server)));
   const isDeleted = (await Promise.allSettled(states)).every(
     (one) => one.status === 'fulfilled' && one.value === 'none',
