@@ -34,6 +34,9 @@ test('a former address, a former id and a deleted topic are stale', () => {
 });
 
 test('a group and its topics go with its last broker', () => {
-  const brokers = [master, slave].map(({ name, address }) => ({ name, address, ...gone }));
+  const brokers = [
+    { ...master, ...gone },
+    { ...slave, ...gone },
+  ];
   assert.match(found({ brokerAddrs: [], routed: [] }, { brokers }), /the group a,.*\n.*the topic T,/);
 });
