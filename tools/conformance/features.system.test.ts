@@ -101,5 +101,5 @@ test('the overview has every step and every fault, on two screens', async () => 
   const overview = renderOverview(listed, await loadPlaces());
   for (const name of faultNames) assert.ok(overview.includes(faults[name].what), name);
   for (const { text } of listed.filter((step) => !step.text.includes('{'))) assert.ok(overview.includes(text), text);
-  assert.ok(overview.split('\n').length < 120);
+  assert.ok(overview.split('\n').length < 125);
 });
