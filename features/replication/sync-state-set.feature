@@ -61,6 +61,8 @@ Feature: Members of the SyncStateSet
       And as soon as 1500 more messages are acknowledged
       And the controller comes back
       Then every replica is in the SyncStateSet
+      When a slave is killed
+      Then it leaves the SyncStateSet
       And no acknowledged message is lost
 
   @CTL-BRK-07
@@ -144,6 +146,9 @@ Feature: Members of the SyncStateSet
       And a slave is killed
       And the slave leaves the SyncStateSet
       When the slave comes back while the master receives nothing from the controllers
+      And the network from that master to the slave is cut
+      # By then the master has given up waiting for the answer.
+      And as soon as NameServers list another master
       And that master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost

@@ -6,7 +6,10 @@ import { becomeEqual, haveCaughtUp } from '../assertions/replica-logs.ts';
 import { startWaves } from '../cluster/cluster.ts';
 import type { FaultName } from '../faults/faults.ts';
 import type { Trial } from '../trial/trial.ts';
+import { SteadyWrites } from './steady-writes.ts';
 import { mayBeginApart, queuesOfMaster, shortenedQueues } from './stored-queues.ts';
+import { loseMaster } from './succession.ts';
+import { wrongRoutes } from './told-routes.ts';
 import { WaitingMessages } from './waiting-messages.ts';
 
 /** A timer looks ten times a second for what is new. */
@@ -16,7 +19,7 @@ const wheelMostMs = 1_100;
 /** Longer logs are not compared byte by byte. */
 const comparedMost = 64 * 1024 * 1024;
 
-/** Ends every server at once, starts all again, and tells which queues have less than before. */
+/** Ends every server at once under traffic and starts all again. Returns lost messages, and queues that have less than before. */
 export async function restartAll(trial: Trial, fault: FaultName): Promise<Violation[]> {
   const { cluster } = trial;
   const before = await queuesOfMaster(trial);
@@ -24,6 +27,7 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
     .map(({ servers: [first] }) => first!)
     .filter(({ name }) => cluster.process(name).state === 'running');
   const waiting = new WaitingMessages(trial);
+  using writes = new SteadyWrites(trial);
   await waiting.send();
   if (fault === 'killed') {
     // What comes after a broker has written its wheel down is in the timer's log alone.
@@ -38,9 +42,26 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
     await Promise.all(own.map((server) => cluster.mend(server)));
   }
   await isOnline(trial);
-  if (trial.isElected && !mayBeginApart(trial) && (await sizeOf(trial)) < comparedMost) await becomeEqual(trial);
+  const lost = await writes.lost();
+  await compareLogs(trial);
   const now = await queuesOfMaster(trial);
-  return [...(await waiting.wrong()), ...shortenedQueues(before, now, 'after a restart of all servers')];
+  return [...lost, ...(await waiting.wrong()), ...shortenedQueues(before, now, 'after a restart of all servers')];
+}
+
+/**
+ * One more fault under traffic: the master is lost and comes back. Call it after every check of the restart, because a failover excuses
+ * some of what a restarted broker may have forgotten.
+ */
+export async function loseRestartedMaster(trial: Trial): Promise<Violation[]> {
+  using writes = new SteadyWrites(trial);
+  await loseMaster(trial);
+  const lost = await writes.lost();
+  await compareLogs(trial);
+  return [...lost, ...(await wrongRoutes(trial))];
+}
+
+async function compareLogs(trial: Trial): Promise<void> {
+  if (trial.isElected && !mayBeginApart(trial) && (await sizeOf(trial)) < comparedMost) await becomeEqual(trial);
 }
 
 async function sizeOf(trial: Trial): Promise<number> {
