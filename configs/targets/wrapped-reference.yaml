@@ -13,3 +13,5 @@ environment:
 ready: { output: ready, probe: answer }
 stop: { signal: SIGTERM, reaches: first }
 supports: [namesrv, controller, broker, controller-in-namesrv, elected-roles, fixed-roles]
+# Guarantees beyond RocketMQ's. Remove those that your server does not give.
+capabilities: [synchronous-metadata, no-redelivery, dledger-index-files]

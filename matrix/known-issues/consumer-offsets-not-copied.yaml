@@ -23,4 +23,9 @@ logged:
   line: 'SyncConsumerOffset Exception.*\n.*not support unquoted name'
 shows:
   - log: 'SyncConsumerOffset Exception'
-    failure: '^ConditionFailure: (group-progress: .*(\n +at |$)|operator-changes: .* the offset of the consumer group \S+, and an operator|every slave has the (progress|last offset)|\S+ lets the consumer group begin at)'
+    failure: '^ConditionFailure: (group-progress: .*(\n +at |$)|every slave has the (progress|last offset)|\S+ lets the consumer group begin at)'
+audit:
+  findings:
+    - check: operator-changes
+      text: 'the (slave|new master), has \d+ for the offset of the consumer group '
+      log: 'SyncConsumerOffset Exception'

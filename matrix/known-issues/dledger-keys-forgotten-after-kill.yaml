@@ -18,3 +18,8 @@ references: [https://github.com/apache/rocketmq/issues/7477, https://github.com/
 shows:
   - log: 'enableDLegerCommitLog=true[^]*delete file\S* \S+/index/\d+ OK'
     failure: '^ConditionFailure: index: \d+ keys of a message do not lead to it'
+audit:
+  findings:
+    - check: index
+      text: '^\d+ keys of a message do not lead to it'
+      log: 'enableDLegerCommitLog=true[^]*delete file\S* \S+/index/\d+ OK'

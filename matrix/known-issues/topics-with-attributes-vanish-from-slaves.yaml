@@ -21,3 +21,5 @@ proof:
   scenario: a new master has the topics with a message type
 requirement: CTL-REG-01
 note: The range was read in the code. Public issues report it from 5.3.2 and 5.3.3.
+audit:
+  postpones: message-types

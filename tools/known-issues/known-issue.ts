@@ -46,6 +46,17 @@ const shownByLog = z.strictObject({
   failure: text,
 });
 
+const auditFinding = z.strictObject({
+  /** The check of the audit, as `violations.json` names it. */
+  check: text,
+  /** Regular expression for the text of the violation. */
+  text,
+  /** Regular expression that the log of one of the servers must match. */
+  log: text.optional(),
+  /** Only after one of these endings. */
+  after: z.array(z.enum(['planned', 'killed', 'succession'])).optional(),
+});
+
 const issueFile = z.strictObject({
   /** What happens to the user, a sentence. */
   title: text,
@@ -86,6 +97,15 @@ const issueFile = z.strictObject({
   proof: z.strictObject({ tag: text, scenario: text }).optional(),
   /** How a run of the features knows it. */
   shows: z.array(z.union([shownByScenario, shownByLog])).optional(),
+  /** How the audit at the end of every scenario treats it. Only for issues of brokers. */
+  audit: z
+    .strictObject({
+      /** Violations that are reported as this issue. They do not fail the scenario, and the audit continues. */
+      findings: z.array(auditFinding).optional(),
+      /** A change of the audit that triggers the issue and would damage the scenario. It is made after all other checks. */
+      postpones: z.enum(['message-types']).optional(),
+    })
+    .optional(),
   /** How `explain` knows it in logs. */
   logged: z
     .strictObject({
@@ -102,6 +122,7 @@ const issueFile = z.strictObject({
 });
 
 export type ShownByScenario = z.output<typeof shownByScenario>;
+export type AuditFinding = z.output<typeof auditFinding>;
 export type ShownByLog = z.output<typeof shownByLog>;
 export type KnownIssue = { readonly id: string } & Readonly<z.output<typeof issueFile>>;
 

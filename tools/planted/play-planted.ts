@@ -3,6 +3,7 @@ import { execa } from 'execa';
 import { isPackage, moduleExtension, projectRoot } from '../lab/run/project-root.ts';
 import { SetupError } from '../lab/run/errors.ts';
 import { bundleAltered } from '../lab/targets/bundle.ts';
+import { rocketmqChecksVariable } from '../lab/targets/capabilities.ts';
 import { programsVariable, referenceCache } from '../lab/targets/reference-programs.ts';
 import type { RunReport } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';
@@ -32,7 +33,10 @@ const program = path.join(import.meta.dirname, `../cli/conformance${moduleExtens
 /** On GitHub these failures, which are as they should be, would stand as errors beside the job. */
 const untold = { GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined };
 
-/** Plays features on a server that has the defect. Throws `SetupError` when they could not be played. */
+/**
+ * Runs features on a server that has the defect, with the checks that an Apache release gets. Throws `SetupError` when they could not be
+ * run.
+ */
 export async function playPlanted(defect: PlantedDefect, options: PlayOptions): Promise<PlantedResult> {
   if (isPackage) throw new SetupError('Planted defects need the sources of the server: run this in a checkout.');
   const startedMs = Date.now();
@@ -61,7 +65,7 @@ async function play({ name }: PlantedDefect, folder: string, asked: readonly str
     ['--disable-warning=ExperimentalWarning', program, ...command],
     {
       cwd: projectRoot,
-      env: { ...untold, [programsVariable]: folder },
+      env: { ...untold, [programsVariable]: folder, [rocketmqChecksVariable]: '1' },
       reject: false,
       cancelSignal: stop,
       maxBuffer: Infinity,

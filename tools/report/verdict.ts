@@ -1,3 +1,4 @@
+import { auditRemarks } from './audit-remarks.ts';
 import { capital, closed } from './plain-failure.ts';
 import { gravity, reasonFor } from './reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
@@ -55,6 +56,7 @@ export function remarks({ scenarios }: Results): string {
       : `${inconclusive} inconclusive: the test could not be carried out, so the question is open.`,
     flaky === 0 ? '' : `${flaky} of them flaky: failed once, and not when run again alone.`,
     unsupported === 0 ? '' : `${unsupported} not supported: the tested release, or this machine, lacks what they need.`,
+    ...auditRemarks(scenarios),
   ]
     .filter((text) => text !== '')
     .join(' ');

@@ -102,11 +102,10 @@ export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrill
   }
   await producer.stop();
   const violations = await pending.settle(profile.deadlines.switch);
-  // Real releases promise no more than to deliver everything.
-  const isOurs = server!.target.isReference;
+  const deliversOnce = server!.target.capabilities.includes('no-redelivery');
   return {
     acknowledged: producer.acknowledged,
-    violations: violations.filter(({ check }) => isOurs || !comesTwice(check)),
+    violations: violations.filter(({ check }) => deliversOnce || !comesTwice(check)),
   };
 }
 

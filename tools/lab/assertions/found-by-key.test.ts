@@ -22,8 +22,7 @@ test('the newest message is looked for by its key, and one that another took the
   const given = await drainBroker(operator, { topic, brokerName: group, address, consumer: 'c' });
   const unfound = async (deliveries: readonly Delivery[], own = operator) => {
     const listedMaster = () => Promise.resolve({ name: 'broker-a-0', address });
-    const cluster = { server: () => ({ target: { isReference: true } }) };
-    const trial = { traffic: { topic, ledger: { deliveries } }, cluster, group, operator: own, listedMaster };
+    const trial = { traffic: { topic, ledger: { deliveries } }, group, operator: own, listedMaster };
     return await unfoundKeys(trial as unknown as Trial);
   };
   assert.deepEqual(await unfound(given), []);

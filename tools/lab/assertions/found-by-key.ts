@@ -8,16 +8,16 @@ import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
 import { isMaster } from './masters.ts';
 
-/** Messages that a server of ours is asked for. */
+/** Maximum number of messages that are looked up besides the first. */
 const looksMost = 40;
 
 /**
  * Keys of delivered messages that are still there, by which the master does not find them: operators look for messages so. It is asked for
- * the first one, and a server of ours also for others up to the newest: RocketMQ's index lacks messages that came after its log was cut.
+ * the first one, and for a sample of the others up to the newest.
  */
 export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
-  const { traffic, cluster, group, operator } = trial;
-  const { name, address } = await trial.listedMaster();
+  const { traffic, group, operator } = trial;
+  const { address } = await trial.listedMaster();
   const queues = await operator.topicStats(address, traffic.topic);
   // Older ones may have been deleted.
   const isThere = ({ brokerName, queueId, queueOffset }: Delivery) =>
@@ -25,7 +25,7 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
     queues.some(({ queue, minOffset }) => queue.queueId === queueId && minOffset <= queueOffset);
   const { deliveries } = traffic.ledger;
   const first = deliveries.find(isThere);
-  const others = cluster.server(name).target.isReference ? spread(deliveries.filter(isThere)) : [];
+  const others = spread(deliveries.filter(isThere));
   // A broker looks at 64 messages at most: later ones share a key with the first, and so may deleted ones.
   const isWhole = queues.every(({ minOffset }) => minOffset === 0);
   const looks = [

@@ -9,6 +9,7 @@ type BrokerInterval =
   | 'brokerHeartbeatInterval'
   | 'controllerHeartBeatTimeoutMills'
   | 'transactionCheckInterval'
+  | 'flushConsumerOffsetInterval'
   | 'timerFlushIntervalMs'
   | 'transactionTimeOut'
   | 'registerNameServerPeriod';

@@ -82,6 +82,18 @@ test('what an operator changed is known to whoever had it when the answer came, 
   assert.equal(valuesOf([change(5, 20, first)], first, thereAndBack, group, 120_000), null);
 });
 
+test('a killed broker may lose a consumer offset only until its next flush', () => {
+  const offset: Change = { entry: 'offset', value: '4', master: first, answeredMs: 20_000, knownTo: [first] };
+  const started: Timed[] = [{ atMs: 0, process: first, what: 'started' }, listed(1_000, first)];
+  const required = (change: Change, ...events: Timed[]) =>
+    valuesOf([change], first, [...started, ...events], group, 40_000, 5_000);
+  assert.equal(required(offset, killed(24_000, first)), null);
+  assert.deepEqual(required(offset, killed(27_000, first)), ['4']);
+  // The first flush comes 10 s after the start.
+  assert.equal(required({ ...offset, answeredMs: 2_000 }, killed(9_000, first)), null);
+  assert.equal(required(offset, { atMs: 21_000, process: first, what: 'SIGSTOP' }, killed(27_000, first)), null);
+});
+
 test('a log that begins with another file of the same name was thrown away', async () => {
   await using scratch = await temporaryFolder();
   const owner = { name: first, commitLog: path.join(scratch.path, 'commitlog') };

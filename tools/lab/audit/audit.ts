@@ -1,17 +1,25 @@
 import { existsSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
 import { type Violation, violationsOf } from '../../check/ledger.ts';
+import { calmTimesOf } from '../assertions/calm-times.ts';
 import { refusedCopy } from '../assertions/copying-right.ts';
 import { isOnline } from '../assertions/group.ts';
+import { intervalMs } from '../assertions/intervals.ts';
 import { brokenEpochs } from '../assertions/masters.ts';
 import { logFolder } from '../assertions/replica-logs.ts';
-import type { FaultName } from '../faults/faults.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, errorText, NotYet } from '../run/errors.ts';
 import { until } from '../run/until.ts';
 import { assertNone } from '../run/violations.ts';
+import { capabilities, type Capability } from '../targets/capabilities.ts';
+import type { Target } from '../targets/target.ts';
 import type { Trial } from '../trial/trial.ts';
 import { afterwards } from './afterwards.ts';
 import { idsGivenTwice } from './broker-ids.ts';
 import { KeptLogs, type LogOwner } from './kept-logs.ts';
+import { KnownFindings } from './known-findings.ts';
+import { auditNotes } from './notes.ts';
+import { flushedByMs } from './offset-flush.ts';
 import { OperatorChanges } from './operator-changes.ts';
 import { endedInSync, restlessElections, restlessSet } from './elected-sets.ts';
 import { unfoundIds } from './found-by-id.ts';
@@ -19,6 +27,7 @@ import { unfoundKeys } from '../assertions/found-by-key.ts';
 import { unfoundTimes } from './found-by-time.ts';
 import { givenByFormerFilter } from './changed-filter.ts';
 import { ChangedSettings } from './changed-settings.ts';
+import { uncopiedChanges } from './copied-changes.ts';
 import { claimEnding, traitsOf } from './ending-coverage.ts';
 import { type Ending, endings, endingsOf } from './endings.ts';
 import { answersWithheld } from './late-reader.ts';
@@ -48,17 +57,24 @@ interface EndingOptions {
 export class Audit {
   readonly #trial: Trial;
   readonly #changes: OperatorChanges;
-  /** It starts in a moment, and no known issue of a release is in the way. */
-  readonly #isReference: boolean;
+  readonly #known: KnownFindings;
   readonly #logs = new KeptLogs();
 
   constructor(trial: Trial) {
     this.#trial = trial;
-    this.#isReference = trial.cluster.plan.processes.every(({ target }) => target.isReference);
+    const brokers = this.#targetsOf(trial.replicas);
+    this.#known = new KnownFindings({
+      brokers,
+      evidenceFolder: trial.options.evidenceFolder,
+      onIssue: ({ id, title }) => trial.observe(auditNotes.knownIssue, id, `known issue of this release: ${title}`),
+    });
     this.#changes = new OperatorChanges({
       observer: trial.cluster.observer,
       group: trial.group,
-      waitsForSlavesMs: this.#isReference && trial.isElected ? slaveAnswerMs : null,
+      waitsForSlavesMs: trial.isElected && this.#declare(trial.replicas, 'synchronous-metadata') ? slaveAnswerMs : null,
+      hasRelease4: brokers.some(({ release }) => release === 'old'),
+      postponesMessageTypes: this.#known.postponesMessageTypes,
+      offsetFlushMs: intervalMs(trial, 'flushConsumerOffsetInterval'),
     });
   }
 
@@ -69,9 +85,10 @@ export class Audit {
 
   /** Throws `ConditionFailure` that names every broken promise. */
   async judge(ending: EndingOptions): Promise<void> {
-    const { options, hasTraffic } = this.#trial;
+    const { hasTraffic, controllers, replicas, isElected } = this.#trial;
     const lasting = [...this.#inHistory, ...this.#logs.replaced(this.#logOwners), ...this.#stolenQueues];
-    if (!hasTraffic || !(await this.#isServed())) return assertNone(lasting, options.evidenceFolder);
+    if (!hasTraffic || !(await this.#isServed())) return this.#assertNone(lasting);
+    if (isElected) this.#require(replicas, 'synchronous-metadata');
     const { unmade } = this.#changes;
     if (unmade !== null) this.#leavesOut(`an operator could not change topics and groups: ${unmade}`);
     const { operator, group } = this.#trial;
@@ -80,27 +97,48 @@ export class Audit {
       this.#forgotten(),
       wrongRoutes(this.#trial),
       sleptOn(operator, group, address),
-      ...(this.#isReference ? [laggingControllers(this.#trial)] : []),
+      ...(this.#require(controllers, 'dledger-index-files') ? [laggingControllers(this.#trial)] : []),
       ...((await this.#hasTopic(address))
         ? [
             unfoundKeys(this.#trial),
             unfoundIds(this.#trial),
             withheldBySlaves(this.#trial),
-            ...(this.#isReference
-              ? [unfoundTimes(this.#trial, address), givenByFormerFilter(this.#trial, address)]
-              : []),
+            unfoundTimes(this.#trial, address),
+            givenByFormerFilter(this.#trial, address),
           ]
         : []),
     ]);
-    assertNone([...lasting, ...now.flat()], options.evidenceFolder);
+    this.#assertNone([...lasting, ...now.flat()]);
     await this.#end(ending);
+    this.#assertNone(await this.#changes.changeMessageTypes());
+  }
+
+  #assertNone(violations: readonly Violation[], after?: Ending): void {
+    assertNone(this.#known.sift(violations, after), this.#trial.options.evidenceFolder);
+  }
+
+  /** The planned target of each server, and the one that it runs until it is upgraded. */
+  #targetsOf(servers: readonly PlannedServer[]): Target[] {
+    const { beginsOn = null } = this.#trial.options;
+    return servers.flatMap(({ target }) => (beginsOn !== null && target.release === 'new' ? [beginsOn, target] : [target]));
+  }
+
+  #declare(servers: readonly PlannedServer[], capability: Capability): boolean {
+    return this.#targetsOf(servers).every((target) => target.capabilities.includes(capability));
+  }
+
+  /** Whether a check that needs the capability can run. If not, the report says that it was skipped. */
+  #require(servers: readonly PlannedServer[], capability: Capability): boolean {
+    if (this.#declare(servers, capability)) return true;
+    this.#trial.observe(auditNotes.skipped, capability, `not checked: ${capabilities[capability]}`);
+    return false;
   }
 
   /** Does to the group what scenarios are not about, and looks again. */
   async #end({ isDrawn, endingsFolder }: EndingOptions): Promise<void> {
     const { options, cluster, epochsSinceMs } = this.#trial;
     // Controllers that lost all of their data never elect a master of this group again, and who was removed from it does not come back.
-    if (!this.#isReference || epochsSinceMs > 0 || this.#isRemoved)
+    if (epochsSinceMs > 0 || this.#isRemoved)
       return this.#leavesOut('a restart of all servers, and further failovers');
     const traits = traitsOf(this.#trial);
     const own = endingsOf(options, isDrawn, cluster.faults.hasHitControllers).filter(
@@ -109,18 +147,25 @@ export class Audit {
     await afterwards('everybody runs again', async () => {
       await this.#mend();
       if (own.length === 0) return;
-      const withheld = [...(await answersWithheld(this.#trial)), ...(await lostReplies(this.#trial))];
-      assertNone(withheld, options.evidenceFolder);
+      await this.#changes.restore();
+      const found = await Promise.all([
+        answersWithheld(this.#trial),
+        lostReplies(this.#trial),
+        uncopiedChanges(this.#trial, this.#changes, this.#known),
+      ]);
+      this.#assertNone(found.flat());
     });
-    for (const ending of own) await this.#endBy(ending);
+    for (const ending of own) await this.#endBy(ending, { isDrawn, endingsFolder });
   }
 
-  async #endBy(wanted: Ending): Promise<void> {
+  async #endBy(wanted: Ending, options: EndingOptions): Promise<void> {
     const ending = wanted === 'succession' && !(await this.#hasHeir()) ? 'killed' : wanted;
     this.#trial.observe('ending', ending, `after the last step ${endings[ending]}`);
     await afterwards(endings[ending], async () => {
-      const found = await this.#ended(ending);
-      assertNone([...this.#inHistory, ...found, ...(await this.#forgotten())], this.#trial.options.evidenceFolder);
+      const found = ending === 'succession' ? await replaceTwice(this.#trial) : await this.#restart(ending, options);
+      const checksDuplicates = this.#require(this.#trial.replicas, 'no-redelivery');
+      const checked = found.filter(({ check }) => checksDuplicates || check !== 'waiting-once');
+      this.#assertNone([...this.#inHistory, ...checked, ...(await this.#forgotten())], ending);
     });
   }
 
@@ -131,16 +176,31 @@ export class Audit {
     return await until('controllers tell who is in sync', look, () => true, deadline);
   }
 
-  async #ended(ending: Ending): Promise<Violation[]> {
-    if (ending === 'succession') return await replaceTwice(this.#trial);
-    return await this.#restart(ending === 'planned' ? 'terminated' : 'killed');
-  }
-
-  async #restart(fault: FaultName): Promise<Violation[]> {
+  async #restart(ending: 'planned' | 'killed', options: EndingOptions): Promise<Violation[]> {
     const settings = new ChangedSettings(this.#trial);
     const undone = await settings.change();
+    const awaitsFlush = await this.#claimsOffsetFlush(ending, options);
+    // Otherwise the offsets of the traffic are still to be written, and take the last change along whether the broker noticed it or not.
+    if (awaitsFlush) await this.#awaitOffsetFlush();
     await this.#changes.beginRestart();
-    return [...undone, ...(await restartAll(this.#trial, fault)), ...(await settings.forgotten())];
+    if (awaitsFlush && ending === 'killed') await this.#awaitOffsetFlush();
+    const found = await restartAll(this.#trial, ending === 'planned' ? 'terminated' : 'killed');
+    return [...undone, ...found, ...(await settings.forgotten())];
+  }
+
+  /** The wait takes up to 17 s, so a run does it once for each kind of group and each master. */
+  async #claimsOffsetFlush(ending: Ending, { isDrawn, endingsFolder }: EndingOptions): Promise<boolean> {
+    if (isDrawn) return false;
+    const { name, target } = await this.#trial.master();
+    const trait = `offset flush ${this.#trial.options.topology.brokers[0]!.roles} ${target.release} ${name}`;
+    return endingsFolder === undefined || claimEnding(endingsFolder, ending, [trait]);
+  }
+
+  /** Waits until the brokers must have flushed the consumer offsets that they have now. No request tells whether they did. */
+  async #awaitOffsetFlush(): Promise<void> {
+    const flushMs = intervalMs(this.#trial, 'flushConsumerOffsetInterval');
+    const waitMs = flushedByMs(calmTimesOf(this.#trial), Date.now(), flushMs) - Date.now();
+    if (waitMs <= this.#trial.within('online').deadlineMs) await delay(waitMs);
   }
 
   /** Whether controllers no longer know a replica that had started. */
@@ -199,7 +259,7 @@ export class Audit {
     let found = await this.#changes.forgotten();
     if (found.length === 0 || (await refusedCopy(this.#trial)) !== null) return [];
     const look = async () => (found = await this.#changes.forgotten());
-    const isNone = (forgotten: readonly Violation[]) => forgotten.length === 0;
+    const isNone = (forgotten: readonly Violation[]) => this.#known.unexplained(forgotten).length === 0;
     // What is still forgotten then is for the audit to say.
     await until('tables are whole', look, isNone, { deadlineMs: copyingMs }).catch(() => undefined);
     return found;

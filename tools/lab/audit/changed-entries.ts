@@ -6,6 +6,7 @@ const changedGroup = 'GID_switchlab_changed';
 /** The name of the other one ends with it: what an operator deletes of one group must not be that of another. */
 const deletedGroup = 'switchlab_changed';
 const deletedTopic = 'SwitchlabDeleted';
+const typedTopic = 'SwitchlabTyped';
 
 /** One entry in the tables of a broker, as a broker tells it. */
 interface Entry {
@@ -22,16 +23,19 @@ const offsetOf =
 
 const presence = (config: object | undefined): string => (config === undefined ? 'none' : 'there');
 
-export const entries = {
-  topic: {
-    what: `the topic ${changedTopic}`,
-    async read(operator, address) {
-      const config = (await operator.topicConfigs(address))[changedTopic];
-      if (config === undefined) return 'none';
-      const { writeQueueNums, perm, order = false, attributes = {} } = config;
-      return `writeQueueNums=${writeQueueNums} perm=${perm} order=${order} ${JSON.stringify(attributes).replaceAll(/["{}]/g, '')}`.trimEnd();
-    },
+const topicEntry = (topicName: string): Entry => ({
+  what: `the topic ${topicName}`,
+  async read(operator, address) {
+    const config = (await operator.topicConfigs(address))[topicName];
+    if (config === undefined) return 'none';
+    const { writeQueueNums, perm, order = false, attributes = {} } = config;
+    return `writeQueueNums=${writeQueueNums} perm=${perm} order=${order} ${JSON.stringify(attributes).replaceAll(/["{}]/g, '')}`.trimEnd();
   },
+});
+
+export const entries = {
+  topic: topicEntry(changedTopic),
+  typedTopic: topicEntry(typedTopic),
   group: {
     what: `the consumer group ${changedGroup}`,
     async read(operator, address) {
@@ -67,11 +71,8 @@ export interface Act {
   readonly make: (operator: Operator, address: string, namesrvs: readonly string[]) => Promise<void>;
   /** How the entry reads after it, by how it read before. Absent: as the master tells it then. */
   readonly expected?: (before: string) => string;
-  /**
-   * RocketMQ's slaves keep what its master has deleted, and do not copy who may not read. Those of some releases lose every topic when one
-   * has a message type.
-   */
-  readonly referenceOnly?: true;
+  /** Release 4 does not know the request, or one of its fields. */
+  readonly needsRelease5?: true;
 }
 
 const topic = (queues: number, attributes?: string, topicName = changedTopic): Act['make'] => {
@@ -90,16 +91,23 @@ const offset =
 /** Right before all servers end: brokers that are told to end write it down. */
 export const lastAct: Act = { entry: 'offset', make: offset(3), expected: () => '3' };
 
+const withFiveQueues = (before: string) => before.replace('writeQueueNums=2', 'writeQueueNums=5');
+
+/** A topic keeps its message type when a later change does not mention it. */
+export const messageTypeScript: readonly Act[] = [
+  { entry: 'typedTopic', make: topic(2, '+message.type=FIFO', typedTopic), needsRelease5: true },
+  { entry: 'typedTopic', make: topic(5, undefined, typedTopic), expected: withFiveQueues, needsRelease5: true },
+];
+
 /** What is made, and then changed. An offset goes back twice, for slaves need not copy at once how it went forward. */
 export const script: readonly Act[] = [
   { entry: 'topic', make: topic(2) },
-  { entry: 'topic', make: topic(2, '+message.type=FIFO'), referenceOnly: true },
   { entry: 'group', make: group(3) },
   {
     entry: 'permission',
     make: async (operator, address) => void (await operator.mayRead(address, changedGroup, changedTopic, false)),
     expected: () => 'readable=false',
-    referenceOnly: true,
+    needsRelease5: true,
   },
   { entry: 'offset', make: offset(20) },
   { entry: 'offset', make: offset(9), expected: () => '9' },
@@ -107,11 +115,10 @@ export const script: readonly Act[] = [
     entry: 'deleted',
     make: (operator, address) =>
       operator.createSubscriptionGroup(address, { ...groupDefaults, groupName: deletedGroup }),
-    referenceOnly: true,
   },
-  { entry: 'deletedTopic', make: topic(1, undefined, deletedTopic), referenceOnly: true },
-  { entry: 'deleted', make: offset(7, deletedGroup), referenceOnly: true },
-  { entry: 'deleted', make: offset(6, deletedGroup), referenceOnly: true },
+  { entry: 'deletedTopic', make: topic(1, undefined, deletedTopic) },
+  { entry: 'deleted', make: offset(7, deletedGroup), needsRelease5: true },
+  { entry: 'deleted', make: offset(6, deletedGroup), needsRelease5: true },
   {
     entry: 'deletedTopic',
     // As mqadmin does: NameServers keep what a broker no longer names.
@@ -120,16 +127,14 @@ export const script: readonly Act[] = [
       for (const namesrv of namesrvs) await operator.deleteTopicInNamesrv(namesrv, deletedTopic, null);
     },
     expected: () => 'none',
-    referenceOnly: true,
   },
   // Brokers register with it, and so with all that they have deleted.
-  { entry: 'topic', make: topic(5), expected: (before) => before.replace('writeQueueNums=2', 'writeQueueNums=5') },
+  { entry: 'topic', make: topic(5), expected: withFiveQueues },
   { entry: 'group', make: group(7), expected: (before) => before.replace('retryMaxTimes=3', 'retryMaxTimes=7') },
   { entry: 'offset', make: offset(4), expected: () => '4' },
   {
     entry: 'deleted',
     make: (operator, address) => operator.deleteSubscriptionGroup(address, deletedGroup, true),
     expected: () => 'none, offset=0',
-    referenceOnly: true,
   },
 ];

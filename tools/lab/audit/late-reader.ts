@@ -33,8 +33,8 @@ export async function answersWithheld(trial: Trial): Promise<Violation[]> {
   const read = async () => (await operator.pull(address, { ...place, suspendTimeoutMillis: 0 })).messages[0];
   const message = await until('a large message can be read', read, (one) => one !== undefined, trial.within('online'));
   const seen = { answers: 0 };
-  const [host, port] = address.split(':');
-  const socket = connect(Number(port), host).pause();
+  const { host, port } = cluster.addressBook.dial(address);
+  const socket = connect(port, host).pause();
   try {
     const frames = new FrameSplitter();
     socket

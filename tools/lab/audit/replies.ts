@@ -14,7 +14,7 @@ const producerGroup = 'PG_requester';
 const answerMs = 5_000;
 /** A broker has heard by then that a connection ended. */
 const heardMs = 100;
-const triesMost = 20;
+const triesMost = 5;
 
 /** A producer that waits for a reply connects anew before its first connection has ended. Tells when the reply does not reach it. */
 export async function lostReplies(trial: Trial): Promise<Violation[]> {

@@ -62,7 +62,7 @@ export class WaitingMessages {
       return violationsOf('waiting', rowsOf(missing()), 'messages that had to wait for their time are not delivered');
     }
     const twice = delivered.filter((text, index) => delivered.indexOf(text) < index);
-    return violationsOf('waiting', rowsOf(twice), 'messages that had to wait for their time are delivered twice');
+    return violationsOf('waiting-once', rowsOf(twice), 'messages that had to wait for their time are delivered twice');
   }
 
   async #delivered(): Promise<string[]> {

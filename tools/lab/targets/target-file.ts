@@ -10,6 +10,7 @@ import { type Role, roles } from '../settings/role.ts';
 import { mapping, optional, settings, text, version } from '../settings/settings-file.ts';
 import { readErrorText } from '../settings/input-file.ts';
 import { readYaml } from '../settings/yaml-file.ts';
+import { allCapabilities } from './capabilities.ts';
 import { abilities } from './target.ts';
 
 /** Of a target file that does not say which version it starts. */
@@ -55,6 +56,10 @@ const pattern = text.transform((written, context) => {
 
 const ability = z.enum(abilities, {
   error: ({ input }) => `"${String(input)}" is unknown, known are ${abilities.join(', ')}`,
+});
+
+const capability = z.enum(allCapabilities, {
+  error: ({ input }) => `"${String(input)}" is unknown, known are ${allCapabilities.join(', ')}`,
 });
 
 /** Tags of features, with or without @, each with a reason. */
@@ -138,6 +143,12 @@ function targetFile(here: string) {
         .transform((listed) => listed ?? [])
         .optional(),
       lacks,
+      /** Absent: those of RocketMQ if the file has `rocketmq`, otherwise none. */
+      capabilities: z
+        .array(capability)
+        .nullable()
+        .transform((listed) => listed ?? [])
+        .optional(),
     })
     .superRefine(({ commands, environment, supports = [] }, context) => {
       const refuse = (key: string, message: string) => context.addIssue({ code: 'custom', path: [key], message });

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
+import path from 'node:path';
 import { type Violation, violationsOf } from '../../check/ledger.ts';
 import { KeptLogs, type LogOwner } from '../audit/kept-logs.ts';
+import { KnownFindings } from '../audit/known-findings.ts';
 import { OperatorChanges } from '../audit/operator-changes.ts';
 import type { Action } from './action.ts';
 import type { UpgradePlan } from './plan-file.ts';
@@ -12,14 +14,23 @@ export class UpgradeAudit {
   readonly #site: Site;
   readonly #plan: UpgradePlan;
   readonly #changes: readonly OperatorChanges[];
+  readonly #known: KnownFindings;
   readonly #logs = new KeptLogs();
   readonly #found = new Map<string, Violation>();
 
   constructor(site: Site, plan: UpgradePlan) {
     this.#site = site;
     this.#plan = plan;
-    const { observer } = site;
-    this.#changes = site.groups(false).map((group) => new OperatorChanges({ observer, group, waitsForSlavesMs: null }));
+    const { observer, from, to, brokers } = site;
+    this.#known = new KnownFindings({ brokers: [from, to], evidenceFolder: path.dirname(brokers[0]!.prepared.spec.logFile) });
+    const shared = {
+      observer,
+      waitsForSlavesMs: null,
+      hasRelease4: from.release === 'old' || to.release === 'old',
+      postponesMessageTypes: this.#known.postponesMessageTypes,
+      offsetFlushMs: Infinity,
+    };
+    this.#changes = site.groups(false).map((group) => new OperatorChanges({ ...shared, group }));
   }
 
   /** Called when every group has messages, before the first step. */
@@ -35,7 +46,7 @@ export class UpgradeAudit {
     const serving = this.#changes.filter(({ group }) => this.#site.replicas(group).some(isRunning));
     const forgotten = await Promise.all(serving.map((changes) => changes.forgotten()));
     const all = [...forgotten.flat(), ...this.#logs.replaced(this.#logOwners), ...(await this.#emptiedLogs())];
-    for (const violation of all) this.#found.set(violation.text, violation);
+    for (const violation of this.#known.sift(all)) this.#found.set(violation.text, violation);
   }
 
   get found(): readonly Violation[] {

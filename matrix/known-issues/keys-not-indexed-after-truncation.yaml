@@ -1,0 +1,25 @@
+title: After a replica has truncated its log, the messages that replace the truncated ones cannot be found by their keys on it.
+harm: untidy
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.0.0 <=5.5.1'
+seen: []
+fixed: null
+source:
+  - org.apache.rocketmq.store.DefaultMessageStore#truncateDirtyFiles (truncates the commit log and the consume queues, but not the key index)
+  - org.apache.rocketmq.store.index.IndexService#buildIndex (skips a message whose offset is below the last one in the index)
+avoid:
+  text: Look the message up by its offsetMsgId. It is delivered all the same.
+cause: >-
+  The key index still ends at the offset of the last truncated message. New messages below that offset count as already indexed, and get no
+  entry. This shows when the replica becomes master.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/index/IndexService.java]
+shows:
+  - log: 'reset reput from offset to'
+    failure: '^ConditionFailure: index: \d+ keys of a message do not lead to it'
+audit:
+  findings:
+    - check: index
+      text: '^\d+ keys of a message do not lead to it'
+      log: 'reset reput from offset to'

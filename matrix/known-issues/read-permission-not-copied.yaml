@@ -1,0 +1,21 @@
+title: After a failover, a consumer group can read a topic again that an operator had forbidden it to read.
+harm: exposed
+role: broker
+hits:
+  modes: [controller, fixed-roles, dledger]
+affected: '>=5.0.0 <=5.5.1'
+seen: [5.3.3, 5.5.0]
+fixed: null
+source:
+  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncSubscriptionGroupConfig (copies the groups and ignores forbiddenTable)
+  - org.apache.rocketmq.broker.subscription.SubscriptionGroupManager#updateForbidden
+avoid:
+  text: Call updateAndGetGroupReadForbidden on every broker of the group, or use access control.
+cause: >-
+  A broker keeps the read prohibitions of consumer groups in a second table beside the groups. A slave copies only the first table, so a
+  prohibition exists only on the broker that received the request.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
+audit:
+  findings:
+    - check: operator-changes
+      text: 'the (slave|new master), has readable=true for the right of '

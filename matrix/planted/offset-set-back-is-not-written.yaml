@@ -1,0 +1,11 @@
+harm: An operator sets an idle consumer group back, and after a restart of the broker the group is at its former offset again.
+changes:
+  - file: reference-impl/broker/offsets/offset-table.ts
+    from: |-
+      queues.set(id, offset);
+          this.#changed = true;
+    to: |-
+      if (offset > (queues.get(id) ?? -1)) this.#changed = true;
+          queues.set(id, offset);
+noticedBy:
+  - features/replication/fixed-roles.feature:126

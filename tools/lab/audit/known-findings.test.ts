@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { temporaryFolder } from '../machine/folders.ts';
+import { projectRoot } from '../run/project-root.ts';
+import { apacheTarget } from '../targets/apache.ts';
+import { referenceTarget } from '../targets/reference.ts';
+import type { Target } from '../targets/target.ts';
+import { KnownFindings } from './known-findings.ts';
+
+const staleOffset = (role: string) => ({
+  check: 'operator-changes',
+  text: `broker-a-1, the ${role}, has 0 for the offset of the consumer group G, and an operator had made it 4`,
+  rows: [],
+});
+
+test('a violation is a known issue only with the release, the text and the log line of that issue', async () => {
+  await using scratch = await temporaryFolder();
+  const reported: string[] = [];
+  const findingsOf = (target: Target) =>
+    new KnownFindings({ brokers: [target], evidenceFolder: scratch.path, onIssue: ({ id }) => reported.push(id) });
+  const [slave, master] = [staleOffset('slave'), staleOffset('master')];
+  const affected = findingsOf(apacheTarget('5.5.0'));
+  assert.deepEqual(affected.sift([slave]), [slave]);
+  writeFileSync(path.join(scratch.path, 'broker-a-1.log'), 'ERROR SyncConsumerOffset Exception');
+  assert.deepEqual(affected.sift([slave, master, slave]), [master]);
+  assert.deepEqual(findingsOf(apacheTarget('5.5.1')).sift([slave]), [slave]);
+  assert.deepEqual(reported, ['consumer-offsets-not-copied']);
+});
+
+test('message types are postponed only on releases whose slaves lose topics because of them', () => {
+  const targets = [apacheTarget('5.3.3'), apacheTarget('5.5.0'), referenceTarget('new')];
+  const postponed = targets.map((one) => new KnownFindings({ brokers: [one], evidenceFolder: '' }).postponesMessageTypes);
+  assert.deepEqual(postponed, [true, false, false]);
+});
+
+test('no check asks whose server it tests', () => {
+  const files = globSync('{tools/lab/{audit,assertions,actions},tools/check,steps}/**/*.ts', { cwd: projectRoot });
+  const identity = /isReference|referenceOnly|inheritedRelease|target\.name( [!=]==|\.)/;
+  const asking = files
+    .filter((file) => !file.endsWith('.test.ts') && path.basename(file) !== 'known-findings.ts')
+    .filter((file) => identity.test(readFileSync(path.join(projectRoot, file), 'utf8')));
+  assert.ok(files.length > 50);
+  assert.deepEqual(asking, [], 'Use a capability of the target or a file in matrix/known-issues.');
+});

@@ -1,0 +1,71 @@
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { satisfies } from 'semver';
+import type { Violation } from '../../check/ledger.ts';
+import { type AuditFinding, type KnownIssue, knownIssues } from '../../known-issues/known-issue.ts';
+import { inheritedRelease, type Target } from '../targets/target.ts';
+import type { Ending } from './endings.ts';
+
+export interface KnownFindingsOptions {
+  /** The target of each broker, before and after an upgrade. */
+  readonly brokers: readonly Target[];
+  /** Contains the logs of the servers. */
+  readonly evidenceFolder: string;
+  /** Called once for each issue that is recognized. */
+  readonly onIssue?: (issue: KnownIssue) => void;
+  readonly issues?: readonly KnownIssue[];
+}
+
+/**
+ * Separates violations that are known issues of the brokers' releases from all others. Such an issue would otherwise fail most scenarios
+ * and prevent the remaining checks. This is the only part of the audit that depends on the release, and no check can see it.
+ */
+export class KnownFindings {
+  readonly #options: KnownFindingsOptions;
+  readonly #issues: readonly KnownIssue[];
+  readonly #reported = new Set<KnownIssue>();
+
+  constructor(options: KnownFindingsOptions) {
+    const { brokers, issues = knownIssues() } = options;
+    const releases = brokers.flatMap((target) => inheritedRelease(target) ?? []);
+    this.#options = options;
+    this.#issues = issues.filter(
+      ({ role, affected }) => role === 'broker' && releases.some((release) => satisfies(release, affected)),
+    );
+  }
+
+  /** Whether a topic with a message type triggers an issue that damages the whole cluster. */
+  get postponesMessageTypes(): boolean {
+    return this.#issues.some(({ audit }) => audit?.postpones === 'message-types');
+  }
+
+  /** The violations that no issue explains. @param after the ending that preceded them */
+  unexplained(violations: readonly Violation[], after?: Ending): Violation[] {
+    return violations.filter((violation) => this.#issueOf(violation, after) === undefined);
+  }
+
+  /** Like `unexplained`, and reports the issues that explain the others. */
+  sift(violations: readonly Violation[], after?: Ending): Violation[] {
+    return violations.filter((violation) => {
+      const issue = this.#issueOf(violation, after);
+      if (issue === undefined) return true;
+      if (!this.#reported.has(issue)) this.#options.onIssue?.(issue);
+      this.#reported.add(issue);
+      return false;
+    });
+  }
+
+  #issueOf({ check, text }: Violation, after: Ending | undefined): KnownIssue | undefined {
+    const matches = (finding: AuditFinding) =>
+      finding.check === check &&
+      new RegExp(finding.text).test(text) &&
+      (finding.after === undefined || finding.after.some((ending) => ending === after)) &&
+      (finding.log === undefined || this.#isLogged(new RegExp(finding.log)));
+    return this.#issues.find(({ audit }) => audit?.findings?.some(matches));
+  }
+
+  #isLogged(pattern: RegExp): boolean {
+    const cwd = this.#options.evidenceFolder;
+    return globSync('**/*.log', { cwd }).some((log) => pattern.test(readFileSync(path.join(cwd, log), 'utf8')));
+  }
+}

@@ -1,0 +1,18 @@
+import type { CalmTime } from '../../check/progress.ts';
+
+/** A broker first writes the consumer offsets this long after its start, whatever `flushConsumerOffsetInterval` says. */
+const firstFlushMs = 10_000;
+/** Time for the periodic task to be scheduled and to write the file. */
+const slackMs = 1_000;
+
+/**
+ * When the brokers must have written a consumer offset to disk: after a whole flush interval without a fault. `Infinity` if there is no
+ * such interval.
+ */
+export function flushedByMs(calm: readonly CalmTime[], changedMs: number, intervalMs: number): number {
+  for (const { fromMs, untilMs } of calm) {
+    const dueMs = Math.max(fromMs + firstFlushMs, Math.max(fromMs, changedMs) + intervalMs) + slackMs;
+    if (dueMs <= untilMs) return dueMs;
+  }
+  return Infinity;
+}

@@ -1,0 +1,19 @@
+/**
+ * Behavior that RocketMQ's documentation does not promise. A check that relies on it runs only on targets that declare it. The text
+ * completes "Not checked:" in a report.
+ */
+export const capabilities = {
+  'synchronous-metadata': "that in-sync slaves have an operator's change as soon as the master confirms it",
+  'no-redelivery': 'that timer and delayed messages are delivered only once across a crash or a failover',
+  'dledger-index-files': 'that controllers reach the same end of their Raft log',
+} as const;
+
+export type Capability = keyof typeof capabilities;
+
+export const allCapabilities = Object.keys(capabilities) as Capability[];
+
+/** Those of every Apache release, and the default for a server that is derived from one. */
+export const rocketmqCapabilities: readonly Capability[] = ['dledger-index-files'];
+
+/** If this environment variable is set, Switchlab's own server declares only `rocketmqCapabilities`. */
+export const rocketmqChecksVariable = 'SWITCHLAB_ROCKETMQ_CHECKS';
