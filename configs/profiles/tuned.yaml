@@ -15,6 +15,7 @@ keys:
     haSendHeartbeatInterval: 1000 # documented: 5000
     haHousekeepingInterval: 3000 # documented: 20000
     registerNameServerPeriod: 10000 # documented: 30000
+    flushConsumerOffsetInterval: 1000 # documented: 5000
     transactionCheckInterval: 4000 # documented: 30000
     transactionTimeOut: 4000 # documented: 6000
     transactionOpBatchInterval: 500 # documented: 3000

@@ -5,7 +5,7 @@ import { until } from '../run/until.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
 /** Where each queue of the traffic ends on a broker. */
-export async function endsOn({ operator }: Trial, address: string): Promise<ReadonlyMap<number, number>> {
+async function endsOn({ operator }: Trial, address: string): Promise<ReadonlyMap<number, number>> {
   const stats = await operator.topicStats(address, topic);
   return new Map(stats.map(({ queue, maxOffset }) => [queue.queueId, maxOffset]));
 }
