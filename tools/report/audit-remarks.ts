@@ -14,7 +14,11 @@ export function auditRemarks(scenarios: readonly Pick<ScenarioResult, 'observati
     .filter((capability) => undeclared.includes(capability))
     .map((capability) => `${capabilities[capability]} (${capability})`);
   return [
-    ...(issues.length === 0 ? [] : [`The final audit found known issues, which fail no scenario: ${issues.join(', ')}.`]),
-    ...(skipped.length === 0 ? [] : [`Not checked, because the target does not declare the capability: ${skipped.join('; ')}.`]),
+    ...(issues.length === 0
+      ? []
+      : [`The final audit found known issues, which fail no scenario: ${issues.join(', ')}.`]),
+    ...(skipped.length === 0
+      ? []
+      : [`Not checked, because the target does not declare the capability: ${skipped.join('; ')}.`]),
   ];
 }

@@ -120,7 +120,9 @@ export class Audit {
   /** The planned target of each server, and the one that it runs until it is upgraded. */
   #targetsOf(servers: readonly PlannedServer[]): Target[] {
     const { beginsOn = null } = this.#trial.options;
-    return servers.flatMap(({ target }) => (beginsOn !== null && target.release === 'new' ? [beginsOn, target] : [target]));
+    return servers.flatMap(({ target }) =>
+      beginsOn !== null && target.release === 'new' ? [beginsOn, target] : [target],
+    );
   }
 
   #declare(servers: readonly PlannedServer[], capability: Capability): boolean {
@@ -138,8 +140,7 @@ export class Audit {
   async #end({ isDrawn, endingsFolder }: EndingOptions): Promise<void> {
     const { options, cluster, epochsSinceMs } = this.#trial;
     // Controllers that lost all of their data never elect a master of this group again, and who was removed from it does not come back.
-    if (epochsSinceMs > 0 || this.#isRemoved)
-      return this.#leavesOut('a restart of all servers, and further failovers');
+    if (epochsSinceMs > 0 || this.#isRemoved) return this.#leavesOut('a restart of all servers, and further failovers');
     const traits = traitsOf(this.#trial);
     const own = endingsOf(options, isDrawn, cluster.faults.hasHitControllers).filter(
       (ending) => isDrawn || endingsFolder === undefined || claimEnding(endingsFolder, ending, traits),
@@ -148,6 +149,7 @@ export class Audit {
       await this.#mend();
       if (own.length === 0) return;
       await this.#changes.restore();
+      this.#assertNone(await this.#forgotten());
       const found = await Promise.all([
         answersWithheld(this.#trial),
         lostReplies(this.#trial),

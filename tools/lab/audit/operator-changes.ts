@@ -165,9 +165,7 @@ export class OperatorChanges {
       // Another master than then may lack it.
       const isFollowing = last === undefined || last.knownTo.includes(master);
       const value =
-        expected !== undefined && isFollowing
-          ? expected(last?.value ?? '')
-          : await this.#read(entry, address);
+        expected !== undefined && isFollowing ? expected(last?.value ?? '') : await this.#read(entry, address);
       this.#changes.push({ entry, value, master, answeredMs, knownTo: [master, ...members] });
     }
   }
@@ -196,7 +194,8 @@ export function valuesOf(
   const last = changes.findLastIndex(({ entry, master, knownTo, answeredMs }) => {
     const since = history.filter(({ atMs }) => atMs >= answeredMs);
     const flushedMs = flushedByMs(calm, answeredMs, offsetFlushMs);
-    const forget = entry === 'offset' || entry === 'deleted' ? killedIn(since.filter(({ atMs }) => atMs < flushedMs)) : [];
+    const forget =
+      entry === 'offset' || entry === 'deleted' ? killedIn(since.filter(({ atMs }) => atMs < flushedMs)) : [];
     const isKnownTo = (name: string) => knownTo.includes(name) && !forget.includes(name);
     // What the master forgets when it ends is with those who follow it.
     const followersUntil = (untilMs: number) => {

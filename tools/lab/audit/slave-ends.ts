@@ -25,7 +25,8 @@ export async function withheldBySlaves(trial: Trial): Promise<Violation[]> {
     const slaves = members.filter(({ brokerAddress }) => brokerAddress !== address);
     const lacking = slaves.map(async ({ brokerAddress }) => {
       // The statistics of a topic would have to wait until the slave has copied its configuration, which takes RocketMQ 12 s.
-      const endOf = async (queueId: number) => [queueId, await trial.operator.maxOffset(brokerAddress, topic, queueId)] as const;
+      const endOf = async (queueId: number) =>
+        [queueId, await trial.operator.maxOffset(brokerAddress, topic, queueId)] as const;
       const ends = new Map(await Promise.all([...wanted.keys()].map(endOf)));
       const behind = [...wanted].filter(([queueId, end]) => (ends.get(queueId) ?? 0) < end);
       return behind.map(([queueId, end]) => ({

@@ -22,7 +22,10 @@ export class UpgradeAudit {
     this.#site = site;
     this.#plan = plan;
     const { observer, from, to, brokers } = site;
-    this.#known = new KnownFindings({ brokers: [from, to], evidenceFolder: path.dirname(brokers[0]!.prepared.spec.logFile) });
+    this.#known = new KnownFindings({
+      brokers: [from, to],
+      evidenceFolder: path.dirname(brokers[0]!.prepared.spec.logFile),
+    });
     const shared = {
       observer,
       waitsForSlavesMs: null,

@@ -1,0 +1,20 @@
+title: After a failover, the offsets of a consumer group that an operator deleted are back, and a new group of that name skips messages.
+harm: lost
+role: broker
+hits:
+  modes: [controller, fixed-roles, dledger]
+affected: '>=4.9.0 <=5.4.0 || 5.5.1'
+seen: []
+fixed: null
+source:
+  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (adds the master's offsets to its own and removes none)
+avoid:
+  text: Delete a consumer group with its offsets on every broker of the group, the slaves included.
+cause: A slave merges the offset table of its master into its own. An entry that the master has deleted stays on the slave.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
+note: Read in the code, not seen. 5.5.0 copies no offsets at all.
+audit:
+  findings:
+    # Only if a slave copies in the moment between the creation and the deletion of the group.
+    - check: operator-changes
+      text: 'the (slave|new master), has none, offset=[67] for the deleted consumer group '
