@@ -178,10 +178,10 @@ test('a group that elects a master each second is restless, one that loses its m
 });
 
 test('a NameServer that knows no route of a topic which its master has is told', async () => {
-  const observer = { routesOf: () => Promise.reject(new Error('No topic route info')) };
+  const observer = { history: [], routesOf: () => Promise.reject(new Error('No topic route info')) };
   const listedMaster = () => Promise.resolve({ address: 'a:1' });
   const operator = { topicConfigs: () => Promise.resolve({ [changedTopic]: { writeQueueNums: 5 } }) };
   const within = () => ({ deadlineMs: 20, pollMs: 1 });
-  const trial = { operator, within, listedMaster, cluster: { observer } } as unknown as Trial;
+  const trial = { operator, within, listedMaster, running: [], cluster: { observer, running: () => [] } } as unknown as Trial;
   await assert.rejects(wrongRoutes(trial), /No topic route info/);
 });
