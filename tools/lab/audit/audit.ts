@@ -7,12 +7,9 @@ import { isOnline } from '../assertions/group.ts';
 import { intervalMs } from '../assertions/intervals.ts';
 import { brokenEpochs } from '../assertions/masters.ts';
 import { logFolder } from '../assertions/replica-logs.ts';
-import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, errorText, NotYet } from '../run/errors.ts';
 import { until } from '../run/until.ts';
 import { assertNone } from '../run/violations.ts';
-import { capabilities, type Capability } from '../targets/capabilities.ts';
-import type { Target } from '../targets/target.ts';
 import type { Trial } from '../trial/trial.ts';
 import { afterwards } from './afterwards.ts';
 import { idsGivenTwice } from './broker-ids.ts';
@@ -28,6 +25,7 @@ import { unfoundTimes } from './found-by-time.ts';
 import { givenByFormerFilter } from './changed-filter.ts';
 import { ChangedSettings } from './changed-settings.ts';
 import { uncopiedChanges } from './copied-changes.ts';
+import { canCheck, targetsOf } from './declared-capabilities.ts';
 import { claimEnding, traitsOf } from './ending-coverage.ts';
 import { type Ending, endings, endingsOf } from './endings.ts';
 import { answersWithheld } from './late-reader.ts';
@@ -62,7 +60,7 @@ export class Audit {
 
   constructor(trial: Trial) {
     this.#trial = trial;
-    const brokers = this.#targetsOf(trial.replicas);
+    const brokers = targetsOf(trial, trial.replicas);
     this.#known = new KnownFindings({
       brokers,
       evidenceFolder: trial.options.evidenceFolder,
@@ -71,7 +69,7 @@ export class Audit {
     this.#changes = new OperatorChanges({
       observer: trial.cluster.observer,
       group: trial.group,
-      waitsForSlavesMs: trial.isElected && this.#declare(trial.replicas, 'synchronous-metadata') ? slaveAnswerMs : null,
+      waitsForSlavesMs: trial.isElected && canCheck(trial, trial.replicas, 'synchronous-metadata') ? slaveAnswerMs : null,
       hasRelease4: brokers.some(({ release }) => release === 'old'),
       postponesMessageTypes: this.#known.postponesMessageTypes,
       offsetFlushMs: intervalMs(trial, 'flushConsumerOffsetInterval'),
@@ -85,10 +83,9 @@ export class Audit {
 
   /** Throws `ConditionFailure` that names every broken promise. */
   async judge(ending: EndingOptions): Promise<void> {
-    const { hasTraffic, controllers, replicas, isElected } = this.#trial;
+    const { hasTraffic, controllers } = this.#trial;
     const lasting = [...this.#inHistory, ...this.#logs.replaced(this.#logOwners), ...this.#stolenQueues];
     if (!hasTraffic || !(await this.#isServed())) return this.#assertNone(lasting);
-    if (isElected) this.#require(replicas, 'synchronous-metadata');
     const { unmade } = this.#changes;
     if (unmade !== null) this.#leavesOut(`an operator could not change topics and groups: ${unmade}`);
     const { operator, group } = this.#trial;
@@ -97,7 +94,7 @@ export class Audit {
       this.#forgotten(),
       wrongRoutes(this.#trial),
       sleptOn(operator, group, address),
-      ...(this.#require(controllers, 'dledger-index-files') ? [laggingControllers(this.#trial)] : []),
+      ...(canCheck(this.#trial, controllers, 'dledger-index-files') ? [laggingControllers(this.#trial)] : []),
       ...((await this.#hasTopic(address))
         ? [
             unfoundKeys(this.#trial),
@@ -115,25 +112,6 @@ export class Audit {
 
   #assertNone(violations: readonly Violation[], after?: Ending): void {
     assertNone(this.#known.sift(violations, after), this.#trial.options.evidenceFolder);
-  }
-
-  /** The planned target of each server, and the one that it runs until it is upgraded. */
-  #targetsOf(servers: readonly PlannedServer[]): Target[] {
-    const { beginsOn = null } = this.#trial.options;
-    return servers.flatMap(({ target }) =>
-      beginsOn !== null && target.release === 'new' ? [beginsOn, target] : [target],
-    );
-  }
-
-  #declare(servers: readonly PlannedServer[], capability: Capability): boolean {
-    return this.#targetsOf(servers).every((target) => target.capabilities.includes(capability));
-  }
-
-  /** Whether a check that needs the capability can run. If not, the report says that it was skipped. */
-  #require(servers: readonly PlannedServer[], capability: Capability): boolean {
-    if (this.#declare(servers, capability)) return true;
-    this.#trial.observe(auditNotes.skipped, capability, `not checked: ${capabilities[capability]}`);
-    return false;
   }
 
   /** Does to the group what scenarios are not about, and looks again. */
@@ -165,9 +143,7 @@ export class Audit {
     this.#trial.observe('ending', ending, `after the last step ${endings[ending]}`);
     await afterwards(endings[ending], async () => {
       const found = ending === 'succession' ? await replaceTwice(this.#trial) : await this.#restart(ending, options);
-      const checksDuplicates = this.#require(this.#trial.replicas, 'no-redelivery');
-      const checked = found.filter(({ check }) => checksDuplicates || check !== 'waiting-once');
-      this.#assertNone([...this.#inHistory, ...checked, ...(await this.#forgotten())], ending);
+      this.#assertNone([...this.#inHistory, ...found, ...(await this.#forgotten())], ending);
     });
   }
 

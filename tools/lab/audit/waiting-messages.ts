@@ -4,6 +4,7 @@ import { ConditionFailure } from '../run/errors.ts';
 import { until } from '../run/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changed-entries.ts';
+import { canCheck } from './declared-capabilities.ts';
 
 /** Nobody else sends there. */
 const queueId = 3;
@@ -19,6 +20,8 @@ export class WaitingMessages {
   readonly #acknowledged: string[] = [];
   /** Where their queue ended before them. */
   #from: number | null = null;
+  /** Who got the first of them, and when. */
+  #first: { readonly master: string; readonly sentMs: number } | null = null;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -29,7 +32,8 @@ export class WaitingMessages {
     const { operator, group, cluster } = this.#trial;
     // A timer that has seen a later time goes on from there.
     if (cluster.observer.history.some((event) => 'fault' in event && event.fault === 'clock-jump')) return;
-    const { address } = await this.#trial.listedMaster();
+    const { name, address } = await this.#trial.listedMaster();
+    this.#first ??= { master: name, sentMs: Date.now() };
     const target = { topic: changedTopic, brokerName: group, queueId };
     this.#from ??= await operator.maxOffset(address, changedTopic, queueId).catch(() => 0);
     const nowMs = Date.now();
@@ -61,8 +65,18 @@ export class WaitingMessages {
       if (!(thrown instanceof ConditionFailure)) throw thrown;
       return violationsOf('waiting', rowsOf(missing()), 'messages that had to wait for their time are not delivered');
     }
+    if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
     const twice = delivered.filter((text, index) => delivered.indexOf(text) < index);
-    return violationsOf('waiting-once', rowsOf(twice), 'messages that had to wait for their time are delivered twice');
+    return violationsOf('waiting', rowsOf(twice), 'messages that had to wait for their time are delivered twice');
+  }
+
+  /** Whether a process was killed or another broker was master since they were sent. */
+  get #wasInterrupted(): boolean {
+    const { master, sentMs } = this.#first!;
+    const since = this.#trial.cluster.observer.history.filter(({ atMs }) => atMs >= sentMs);
+    return since.some((event) =>
+      'process' in event ? event.what === 'SIGKILL' : 'master' in event && event.master !== null && event.master !== master,
+    );
   }
 
   async #delivered(): Promise<string[]> {
