@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller, fixed-roles, dledger]
 affected: '>=5.3.2 <=5.4.0'
-seen: []
+seen: [5.3.3]
 fixed: 5.5.0
 source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTopicConfig and #syncSubscriptionGroupConfig (from 5.3.2 on they delete every entry; 5.5.0 deletes only what the master lacks)
@@ -20,4 +20,9 @@ requirement: CTL-REG-02
 note: >-
   The range was read in the code. Meanwhile a slave answers that a topic does not exist. One that is killed at that moment has topics
   missing from its file until it has copied them again. Up to 5.3.1 a slave empties its table of groups too, but only in memory and only
-  after a change on the master.
+  after a change on the master. With a group, a slave also deletes the read prohibitions that it had received as master; that was seen.
+audit:
+  findings:
+    - check: operator-changes
+      text: 'the master, has readable=true for the right of '
+      log: 'delete subscription group OK.*GID_switchlab_changed'
