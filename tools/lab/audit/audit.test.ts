@@ -182,6 +182,12 @@ test('a NameServer that knows no route of a topic which its master has is told',
   const listedMaster = () => Promise.resolve({ address: 'a:1' });
   const operator = { topicConfigs: () => Promise.resolve({ [changedTopic]: { writeQueueNums: 5 } }) };
   const within = () => ({ deadlineMs: 20, pollMs: 1 });
-  const trial = { operator, within, listedMaster, running: [], cluster: { observer, running: () => [] } } as unknown as Trial;
+  const trial = {
+    operator,
+    within,
+    listedMaster,
+    running: [],
+    cluster: { observer, running: () => [] },
+  } as unknown as Trial;
   await assert.rejects(wrongRoutes(trial), /No topic route info/);
 });

@@ -69,7 +69,8 @@ export class Audit {
     this.#changes = new OperatorChanges({
       observer: trial.cluster.observer,
       group: trial.group,
-      waitsForSlavesMs: trial.isElected && canCheck(trial, trial.replicas, 'synchronous-metadata') ? slaveAnswerMs : null,
+      waitsForSlavesMs:
+        trial.isElected && canCheck(trial, trial.replicas, 'synchronous-metadata') ? slaveAnswerMs : null,
       hasRelease4: brokers.some(({ release }) => release === 'old'),
       postponesMessageTypes: this.#known.postponesMessageTypes,
       offsetFlushMs: intervalMs(trial, 'flushConsumerOffsetInterval'),

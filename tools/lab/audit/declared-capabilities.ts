@@ -14,5 +14,7 @@ export function canCheck(trial: Trial, servers: readonly PlannedServer[], capabi
 /** The planned target of each server, and the one that it runs until it is upgraded. */
 export function targetsOf({ options }: Trial, servers: readonly PlannedServer[]): Target[] {
   const { beginsOn = null } = options;
-  return servers.flatMap(({ target }) => (beginsOn !== null && target.release === 'new' ? [beginsOn, target] : [target]));
+  return servers.flatMap(({ target }) =>
+    beginsOn !== null && target.release === 'new' ? [beginsOn, target] : [target],
+  );
 }

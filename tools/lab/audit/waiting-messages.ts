@@ -75,7 +75,9 @@ export class WaitingMessages {
     const { master, sentMs } = this.#first!;
     const since = this.#trial.cluster.observer.history.filter(({ atMs }) => atMs >= sentMs);
     return since.some((event) =>
-      'process' in event ? event.what === 'SIGKILL' : 'master' in event && event.master !== null && event.master !== master,
+      'process' in event
+        ? event.what === 'SIGKILL'
+        : 'master' in event && event.master !== null && event.master !== master,
     );
   }
 
