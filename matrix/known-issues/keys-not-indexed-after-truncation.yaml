@@ -15,6 +15,7 @@ cause: >-
   The key index still ends at the offset of the last truncated message. New messages below that offset count as already indexed, and get no
   entry. This shows when the replica becomes master.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/index/IndexService.java]
+note: Read in the code, not seen. Releases before 5.1.4 do not write the log line by which a run recognizes it.
 shows:
   - log: 'reset reput from offset to'
     failure: '^ConditionFailure: index: \d+ keys of a message do not lead to it'

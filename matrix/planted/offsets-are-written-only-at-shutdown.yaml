@@ -8,4 +8,4 @@ changes:
       () => undefined,
               firstOffsetFlushMs,
 noticedBy:
-  - features/replication/fixed-roles.feature
+  - features/replication/fixed-roles.feature:27
