@@ -7,4 +7,4 @@ changes:
       if (!isElsewhere) this.#connections.delete(clientId);
 noticedBy:
   - features/election/losing-a-master.feature:20
-says: Replies did not reach
+says: replies did not reach

@@ -6,7 +6,7 @@ import { nameAt } from '../trial/descriptions.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
 /** Where each queue of the traffic ends on a broker. */
-export async function endsOn({ operator }: Trial, address: string): Promise<ReadonlyMap<number, number>> {
+async function endsOn({ operator }: Trial, address: string): Promise<ReadonlyMap<number, number>> {
   const stats = await operator.topicStats(address, topic);
   return new Map(stats.map(({ queue, maxOffset }) => [queue.queueId, maxOffset]));
 }
@@ -25,7 +25,10 @@ export async function withheldBySlaves(trial: Trial): Promise<Violation[]> {
     const members = (await cluster.observer.record(group))?.inSyncReplicas ?? [];
     const slaves = members.filter(({ brokerAddress }) => brokerAddress !== address);
     const lacking = slaves.map(async ({ brokerAddress }) => {
-      const ends = await endsOn(trial, brokerAddress);
+      // The statistics of a topic would have to wait until the slave has copied its configuration, which takes RocketMQ 12 s.
+      const endOf = async (queueId: number) =>
+        [queueId, await trial.operator.maxOffset(brokerAddress, topic, queueId)] as const;
+      const ends = new Map(await Promise.all([...wanted.keys()].map(endOf)));
       const behind = [...wanted].filter(([queueId, end]) => (ends.get(queueId) ?? 0) < end);
       return behind.map(([queueId, end]) => ({
         slave: nameAt(trial, brokerAddress),
