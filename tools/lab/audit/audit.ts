@@ -10,6 +10,7 @@ import { logFolder } from '../assertions/replica-logs.ts';
 import { ConditionFailure, errorText, NotYet } from '../run/errors.ts';
 import { until } from '../run/until.ts';
 import { assertNone } from '../run/violations.ts';
+import type { RunSettings } from '../settings/run-settings.ts';
 import type { Trial } from '../trial/trial.ts';
 import { afterwards } from './afterwards.ts';
 import { idsGivenTwice } from './broker-ids.ts';
@@ -44,11 +45,9 @@ const copyingMs = 1_000;
 const slaveAnswerMs = 900;
 
 /** What decides the endings of a scenario. */
-interface EndingOptions {
+interface EndingOptions extends Pick<RunSettings, 'endingsFolder' | 'skipsEndings'> {
   /** A campaign generated the scenario. */
   readonly isDrawn: boolean;
-  /** See `RunSettings`. */
-  readonly endingsFolder: string | undefined;
 }
 
 /** What is true of a group whatever a scenario is about. It begins with the traffic, and is judged when the last step has passed. */
@@ -116,10 +115,11 @@ export class Audit {
   }
 
   /** Does to the group what scenarios are not about, and looks again. */
-  async #end({ isDrawn, endingsFolder }: EndingOptions): Promise<void> {
+  async #end({ isDrawn, endingsFolder, skipsEndings = false }: EndingOptions): Promise<void> {
     const { options, cluster, epochsSinceMs } = this.#trial;
     // Controllers that lost all of their data never elect a master of this group again, and who was removed from it does not come back.
-    if (epochsSinceMs > 0 || this.#isRemoved) return this.#leavesOut('a restart of all servers, and further failovers');
+    if (skipsEndings || epochsSinceMs > 0 || this.#isRemoved)
+      return this.#leavesOut('a restart of all servers, and further failovers');
     const traits = traitsOf(this.#trial);
     const own = endingsOf(options, isDrawn, cluster.faults.hasHitControllers).filter(
       (ending) => isDrawn || endingsFolder === undefined || claimEnding(endingsFolder, ending, traits),
