@@ -27,4 +27,12 @@ shows:
     scenario: the master hangs and another replica takes over
     steps: [every transaction ends once]
     sometimes: true
+  - requirement: CTL-PND-01
+    scenario: clients repeat commits
+    steps: [every transaction ends once]
+    sometimes: true
+  - requirement: CTL-PND-01
+    scenario: a master that worked alone
+    steps: [every transaction ends once]
+    sometimes: true
 note: Seen in controller mode; for DLedger it was read in the code.

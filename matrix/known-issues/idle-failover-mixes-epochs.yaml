@@ -27,7 +27,11 @@ shows:
     scenario: the master changes 30 times without a message
     steps: [at most one broker was master in each epoch]
     sometimes: true
+  - requirement: CTL-DSN-04
+    scenario: a replica truncates two epochs of its own
+    steps: [all replicas have the same epochs and the same log]
+    sometimes: true
 note: >-
   Seen are the wrong lists. That messages can be lost was read in the code. From 5.4.0 on there is a second cause for lists that differ: a
   slave that truncates its log no longer removes the epochs behind that point, because it compares with the end of the log after the cut.
-  That was read, too.
+  That was seen on 5.5.0.

@@ -31,4 +31,12 @@ shows:
     scenario: the master hangs and another replica takes over
     steps: [every message is consumed once]
     sometimes: true
+  - requirement: CTL-PND-03
+    scenario: clients repeat commits
+    steps: [every message is consumed once]
+    sometimes: true
+  - requirement: CTL-PND-03
+    scenario: a master that worked alone
+    steps: [every message is consumed once]
+    sometimes: true
 note: Seen in controller mode; for DLedger it was read in the code.

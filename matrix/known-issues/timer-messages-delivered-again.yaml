@@ -29,4 +29,12 @@ shows:
     scenario: the master hangs and another replica takes over
     steps: [every timer message is delivered once]
     sometimes: true
+  - requirement: CTL-PND-02
+    scenario: clients repeat commits
+    steps: [every timer message is delivered once]
+    sometimes: true
+  - requirement: CTL-PND-02
+    scenario: a master that worked alone
+    steps: [every timer message is delivered once]
+    sometimes: true
 note: Seen in controller mode; for DLedger it was read in the code.

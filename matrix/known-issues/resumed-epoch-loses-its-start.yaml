@@ -1,0 +1,22 @@
+title: After a master has restarted within its epoch, a slave that was behind can be unable to replicate again.
+harm: stopped
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.0.0 <=5.5.1'
+seen: [5.5.0]
+fixed: null
+source:
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#changeToMaster (read in 5.0.0, 5.3.3 and 5.5.1)
+avoid: null
+cause: >-
+  A master that restarts before the controllers replace it becomes master again with the same epoch. It removes that epoch from its list and
+  appends it again, starting at the current end of its log. A slave whose log ends before that offset, and that has no earlier epoch in
+  common with the master, logs "Failed to find a consistent point" and stays out of the SyncStateSet.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
+shows:
+  - requirement: CTL-PAR-10
+    scenario: the master is killed again before its slave is back
+    steps: [everything can be mended]
+    sometimes: true
+note: Seen once, in the first epoch of a group. The slave had not rejoined after 60 s.
