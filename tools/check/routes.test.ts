@@ -24,13 +24,16 @@ test('running brokers under their present ids are not stale', () => {
 });
 
 test('an ended broker is stale, also when only the route has it', () => {
-  assert.match(found({ brokerAddrs: [] }, { brokers: [master, { ...slave, ...gone }] }), /drop a-1, whose process/);
+  assert.match(
+    found({ brokerAddrs: [] }, { brokers: [master, { ...slave, ...gone }] }),
+    /still lists a-1, whose process/,
+  );
 });
 
 test('a former address, a former id and a deleted topic are stale', () => {
-  assert.match(found({}, { brokers: [master, { ...slave, address: 'h:3' }] }), /drop the address h:2/);
-  assert.match(found({}, { brokers: [master, { ...slave, brokerId: 3 }] }), /present id 3, but it lists it under 2/);
-  assert.match(found({ topics: ['D'] }), /drop the deleted topic D/);
+  assert.match(found({}, { brokers: [master, { ...slave, address: 'h:3' }] }), /still lists the address h:2/);
+  assert.match(found({}, { brokers: [master, { ...slave, brokerId: 3 }] }), /under the id 2 instead of 3/);
+  assert.match(found({ topics: ['D'] }), /still lists the deleted topic D/);
 });
 
 test('a group and its topics go with its last broker', () => {

@@ -29,12 +29,12 @@ export interface ExpectedGroup {
   readonly deletedTopics: readonly string[];
 }
 
-/** Entries that a NameServer should have removed, each as a sentence. */
+/** Entries that a NameServer should have removed, each as a clause. */
 export function staleEntries(listed: ListedGroup, expected: ExpectedGroup): string[] {
   const { namesrv, brokerAddrs, routed, isInCluster, topics } = listed;
   const { group, brokers, ownTopics, deletedTopics } = expected;
   const brokerAt = (address: string) => brokers.find((broker) => broker.address === address);
-  const stale = (what: string) => `Expected ${namesrv} to drop ${what}, but it still lists it`;
+  const stale = (what: string) => `${namesrv} still lists ${what}`;
   const addresses = new Set([...brokerAddrs.map(([, address]) => address), ...routed]);
   const dead = [...addresses].flatMap((address) => {
     const broker = brokerAt(address);
@@ -44,7 +44,7 @@ export function staleEntries(listed: ListedGroup, expected: ExpectedGroup): stri
   const formerIds = brokerAddrs.flatMap(([id, address]) => {
     const { name, brokerId = null } = brokerAt(address) ?? {};
     if (brokerId === null || brokerId === id) return [];
-    return `Expected ${namesrv} to list ${name} only under its present id ${brokerId}, but it lists it under ${id}`;
+    return `${namesrv} lists ${name} under the id ${id} instead of ${brokerId}`;
   });
   const isEmpty = brokers.every(({ isGone }) => isGone);
   const listedOf = (names: readonly string[]) => names.filter((name) => topics.includes(name));

@@ -44,6 +44,7 @@ export const brokenRules: Readonly<Record<string, readonly [expected: string, sy
   'log-kept': ['brokers keep their commit log', 'a broker throws its whole log away and copies it anew'],
   'sync-state-set': ['the SyncStateSet is stable and has only live replicas', 'the SyncStateSet is wrong'],
   routes: ['routes list exactly the running brokers and their queues', 'NameServers tell wrong routes'],
+  'stale-routes': ['NameServers drop ended brokers and deleted topics', 'NameServers keep stale routes'],
   'slave-ends': [
     'in-sync slaves serve the same messages as their master',
     'a slave in sync withholds messages from consumers',

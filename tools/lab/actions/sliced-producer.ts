@@ -27,9 +27,7 @@ export async function sendInPieces(trial: Trial): Promise<void> {
   await producer.stop();
   const failed = traffic.ledger.attempts.find((row) => row.producer === name && row.outcome !== 'SEND_OK');
   if (failed !== undefined)
-    throw new ConditionFailure(
-      `Expected SEND_OK for every send that arrives in small pieces, but ${failed.key} ended with ${failed.outcome}: ${failed.remark}`,
-    );
+    throw new ConditionFailure(`${failed.key}, sent in small pieces, ended with ${failed.outcome}: ${failed.remark}`);
 }
 
 /** Returns the address of a proxy for the announced address of each NameServer and broker. */

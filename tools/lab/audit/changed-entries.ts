@@ -6,7 +6,7 @@ const changedGroup = 'GID_switchlab_changed';
 /** The name of the other one ends with it: what an operator deletes of one group must not be that of another. */
 const deletedGroup = 'switchlab_changed';
 export const deletedTopic = 'SwitchlabDeleted';
-const typedTopic = 'SwitchlabTyped';
+export const typedTopic = 'SwitchlabTyped';
 
 /** One entry in the tables of a broker, as a broker tells it. */
 interface Entry {

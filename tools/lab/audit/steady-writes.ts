@@ -46,7 +46,7 @@ export class SteadyWrites implements Disposable {
       return [];
     } catch (thrown) {
       if (!(thrown instanceof ConditionFailure) || lost.length === 0) throw thrown;
-      const text = `Expected every acknowledged message at its queue offset, but the master lacks ${lost.length} of ${promised.length}, the first acknowledged by ${lost[0]!.broker}`;
+      const text = `the master lacks ${lost.length} of ${promised.length} acknowledged messages, the first acknowledged by ${lost[0]!.broker}`;
       return [{ check: 'no-acknowledged-loss', text, rows: lost }];
     }
   }
