@@ -138,6 +138,9 @@ for (const [target, usual] of Object.entries(targets))
         await isSound(cluster, usual);
       });
     await t.test('nothing is said of a busy one', async () => {
+      // If the failovers lost the topic, the first send creates it again, and Apache's slaves copy it seconds later.
+      await cluster.send('Busy', 'the first');
+      await isSound(cluster, usual);
       const isOver = new AbortController();
       const senders = Array.from({ length: sendersBeside }, async () => {
         while (!isOver.signal.aborted) await cluster.send('Busy', 'one of many');
