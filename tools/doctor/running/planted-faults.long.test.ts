@@ -101,12 +101,6 @@ const planted: readonly Planted[] = [
       for await (const _ of cluster.consume('Orders', { group: 'billing', idleMs: 2000 }));
     },
   },
-  {
-    what: 'delayed messages wait',
-    plant: async (cluster) =>
-      void (await cluster.send('Orders', { body: 'later', properties: { TIMER_DELAY_SEC: '10' } })),
-    first: /^D58\/later /,
-  },
 ];
 
 async function slaveOf(cluster: Cluster): Promise<string> {
@@ -157,6 +151,12 @@ for (const [target, usual] of Object.entries(targets))
         isOver.abort();
         await Promise.all(senders);
       }
+    });
+    // After the busy cluster: Apache's brokers report a timer message on and off until it is due.
+    await t.test('delayed messages wait', async () => {
+      await cluster.send('Orders', { body: 'later', properties: { TIMER_DELAY_SEC: '10' } });
+      await firstIs(cluster, /^D58\/later /, usual);
+      await isSound(cluster, usual);
     });
     await t.test('a NameServer is asked that no broker names', async () => {
       await using other = await namesrvLab('new');
