@@ -5,6 +5,7 @@ import { HeldClock } from '../../../reference-impl/base/held-clock.fixture.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { brokerLab } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
+import { until } from '../run/until.ts';
 import { HeldQueues } from './held-queues.ts';
 
 test('a queue that one consumer holds is given to another one only when its lock is over', async () => {
@@ -41,6 +42,9 @@ test('a master that starts again knows no holder, and nobody has stolen anything
   await first[Symbol.asyncDispose]();
   clock.pass(1_000);
   await using _second = await brokerLab('new', { listenPort: parseAddress(address).port }, undefined, undefined, clock);
+  // The client may not have noticed yet that its connection to the first broker is closed.
+  const ask = () => operator.topicConfigs(address);
+  await until('the second broker answers', ask, () => true, { deadlineMs: 10_000 });
   for (const _visit of [1, 2]) assert.deepEqual([...(await queues.on(master, [0, 1]))], [0, 1]);
   assert.deepEqual(queues.stolen, []);
 });
