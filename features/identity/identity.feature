@@ -48,6 +48,17 @@ Feature: Broker identity
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
+    Scenario: a master moves to another address before the controller notices its loss
+      Given brokers with the settings
+        | controllerHeartBeatTimeoutMills | 10000 |
+      And the second replica starts later
+      And a group under one controller, with traffic
+      When the controller is killed
+      And the master is killed
+      And the controller comes back
+      And the old master comes back at another address
+      Then sends are acknowledged
+
   @CTL-ID-14 @CTL-ID-13
   Rule: A broker that lost its identity files is a new replica, and its old id stays registered
 

@@ -35,6 +35,8 @@ export class Poller implements AsyncDisposable {
   readonly #first = new Map<string, { readonly pid: number | null; readonly masterEpoch: number | null }>();
   /** The last epoch that each broker had as a slave, and until when it was one. */
   readonly #copied = new Map<string, { readonly epoch: number | null; readonly untilMs: number }>();
+  /** The name of the master that a controller recorded at each address, including addresses that a broker has since left. */
+  readonly #mastersByAddress = new Map<string, string>();
   readonly #stop = new AbortController();
   #watching: Promise<void> | null = null;
 
@@ -98,7 +100,7 @@ export class Poller implements AsyncDisposable {
     for (const [group, record] of records) {
       const { masterAddress, masterEpoch, syncStateSetEpoch, inSyncReplicas, notInSyncReplicas } = record;
       const inSync = inSyncReplicas.map(({ brokerAddress }) => this.#nameOf(group, brokerAddress)).sort();
-      const master = this.#nameOf(group, masterAddress || null);
+      const master = masterAddress ? this.#masterName(group, masterAddress) : null;
       const all = [...inSyncReplicas, ...notInSyncReplicas].sort((a, b) => a.brokerId - b.brokerId);
       const ids = Object.fromEntries(
         all.map(({ brokerId, brokerAddress }) => [this.#nameOf(group, brokerAddress), brokerId]),
@@ -189,6 +191,13 @@ export class Poller implements AsyncDisposable {
 
   #groups(): string[] {
     return [...new Set(this.#observed.servers().flatMap(({ group }) => group ?? []))];
+  }
+
+  /** A master that moves keeps its epoch, and its former address stays on record until it registers again. */
+  #masterName(group: string, address: string): string {
+    const name = this.#nameOf(group, address);
+    if (name !== address) this.#mastersByAddress.set(address, name);
+    return this.#mastersByAddress.get(address) ?? address;
   }
 
   /** An address that no broker of the group has is returned as it is. */
