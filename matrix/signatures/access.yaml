@@ -5,7 +5,7 @@
   fragments:
     - { text: 'No accessKey is configured', class: [PlainPermissionManager], releases: '>=4.9.3 <=5.1.4' }
   cause: >-
-    The broker checks access, and the request was not signed. Slaves, proxies, dashboards and mqadmin need credentials as much as
+    The broker has access control enabled, and the request was not signed. Slaves, proxies, dashboards and mqadmin need credentials just as
     applications do.
   remedy: >-
     Give the client an AclClientRPCHook, mqadmin an account in conf/tools.yml, and other brokers an entry in globalWhiteRemoteAddresses.
@@ -19,7 +19,7 @@
     - { text: 'No PlainAccessResource for accessKey', class: [PlainPermissionManager], releases: '>=4.9.7 <=5.1.4' }
   cause: The broker has no account with the client's accessKey.
   remedy: Add the account to plain_acl.yml on every broker, slaves included, or correct the key in the client.
-  confirm: Look for the key in conf/plain_acl.yml and conf/acl of the broker that refused.
+  confirm: Look for the key in conf/plain_acl.yml and conf/acl on the broker that refused the request.
   rules: [D92/unknown, D63/unknown-account, D68/differs, D84/unknown]
   follows: [acl-file-invalid, acl-short-key, acl-file-missing]
 
@@ -28,8 +28,7 @@
   fragments:
     - { text: 'Check signature failed for accessKey', class: [PlainPermissionManager], releases: '>=4.9.3 <=5.1.4' }
   cause: >-
-    The signature of a request is wrong. The secretKey differs from the broker's, or client and broker are of releases that sign different
-    fields.
+    The signature of a request is wrong. The secretKey differs from the broker's, or the client and broker releases sign different fields.
   remedy: Use the same secretKey on both sides. If it is the same, use a client of the broker's release.
   confirm: Try the same account with the broker's own mqadmin.
   rules: [D92/unknown, D84/unknown, D68/differs]
@@ -40,16 +39,16 @@
     - text: 'Need admin permission for request code'
       class: [PlainPermissionManager, PlainPermissionChecker]
       releases: '>=4.9.3 <=5.1.4'
-  cause: The request needs an administrator, and the account is none.
+  cause: The request requires an administrator, but the account is not one.
   remedy: 'Use an account with admin: true.'
-  confirm: Look at the account in plain_acl.yml.
+  confirm: Check the account in plain_acl.yml.
   rules: [D92/no-admin]
 
 - id: acl-no-permission
   impact: outage
   fragments:
     - { text: 'No default permission for', class: [PlainPermissionManager, PlainPermissionChecker], releases: '>=4.9.3 <=5.1.4' }
-  cause: The account may not use this topic or group. A consumer needs SUB on both its topic and its group.
+  cause: The account has no permission for this topic or group. A consumer needs SUB on both its topic and its group.
   remedy: Add the resource to topicPerms or groupPerms of the account, on every broker.
   confirm: The message names the resource. Compare it with the account in plain_acl.yml.
 
@@ -59,7 +58,7 @@
     - { text: 'cannot be null and length should longer than 6', class: [PlainPermissionManager], releases: '>=4.9.3 <=5.1.4' }
     - { text: 'value length should longer than 6', class: [PlainPermissionManager], releases: '>=4.9.3 <=5.1.4' }
   cause: An accessKey or secretKey is missing or has 6 characters or fewer, so the accounts are not loaded.
-  confirm: Look at the accounts in plain_acl.yml.
+  confirm: Check the accounts in plain_acl.yml.
   rules: [D68/short-key]
 
 - id: acl-file-invalid
@@ -77,9 +76,9 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'ClassCastException|NullPointerException|JSONException'
     - { text: 'AclUtils.getYamlDataObject', class: [AclUtils], releases: '>=4.9.3 <=5.5.0' }
-  cause: 'plain_acl.yml or tools.yml has an entry that cannot be parsed: YAML syntax, a permission or a white address.'
+  cause: 'plain_acl.yml or tools.yml has an entry that cannot be parsed: YAML syntax, a permission or an allow-list address.'
   remedy: Correct the entry. Permissions are written as topicA=PUB|SUB, and keys that consist of digits need quotes.
-  confirm: Give the file to the doctor, which names the line.
+  confirm: Run the doctor on the file. It reports the line.
   rules: [D68]
   follows: [acl-short-key]
 
@@ -93,7 +92,7 @@
       pattern: 'ClassCastException|NullPointerException'
   cause: The broker has aclEnable = true and could not load its accounts, so it exits.
   remedy: Correct conf/plain_acl.yml. The exception under "Unable to init service" in broker.log says what is wrong with it.
-  confirm: Give the file to the doctor, which names the line.
+  confirm: Run the doctor on the file. It reports the line.
   rules: [D68, D63/no-accounts]
   follows: [acl-short-key, acl-file-invalid, acl-file-missing]
   see: [broker.log]
@@ -103,8 +102,8 @@
   fragments:
     - { text: 'No data in file', class: [PlainPermissionManager], releases: '>=4.9.7 <=5.1.4' }
     - { text: 'file is not data', class: [PlainPermissionManager], releases: '4.9.3' }
-  cause: The file of accounts is missing or empty.
-  confirm: conf/plain_acl.yml below ROCKETMQ_HOME has accounts.
+  cause: The accounts file is missing or empty.
+  confirm: Check that conf/plain_acl.yml under ROCKETMQ_HOME contains accounts.
   rules: [D63/no-accounts]
 
 - id: acl-signing-unavailable
@@ -123,11 +122,11 @@
     - { text: 'MetadataProvider is not configured', class: [AclAuthorizationHandler], releases: '>=5.3.3 <=5.5.0' }
     - { text: 'Failed to load the authentication', class: [AuthenticationFactory], releases: '>=5.3.3 <=5.5.0' }
     - { text: 'Failed to load the authorization', class: [AuthorizationFactory], releases: '>=5.3.3 <=5.5.0' }
-  cause: Authentication or authorization is on, and its provider class is not set or cannot be loaded.
+  cause: Authentication or authorization is enabled, but its provider class is not set or cannot be loaded.
   remedy: >-
     Set authenticationMetadataProvider and authorizationMetadataProvider to the Local…MetadataProvider classes, with their full package
     names.
-  confirm: Look at the four provider keys in the broker's file.
+  confirm: Check the four provider keys in the broker's file.
   rules: [D62/no-provider]
   follows: [rocksdb-locked]
 
@@ -148,11 +147,11 @@
     - text: 'Init inner client authentication credentials error'
       class: [AuthenticationMetadataManagerImpl]
       releases: '>=5.3.3 <=5.5.0'
-  cause: The broker could not create the user of initAuthenticationUser or innerClientAuthenticationCredentials.
+  cause: The broker could not create the user defined by initAuthenticationUser or innerClientAuthenticationCredentials.
   remedy: >-
-    Write each as JSON on one line, the first with username and password, the second with accessKey and secretKey, and name a metadata
+    Write each as JSON on one line, the first with username and password, the second with accessKey and secretKey, and configure a metadata
     provider.
-  confirm: The "Caused by" line has the reason.
+  confirm: The "Caused by" line gives the reason.
   rules: [D62/no-provider]
   follows: [auth-no-provider]
 
@@ -179,7 +178,7 @@
       pattern: 'User:(?<user>\S+) is disabled'
   cause: The user {user|of the request} does not exist on this broker, or is disabled. Each broker has its own users.
   remedy: Create or enable the user on every broker with `mqadmin createUser` or `updateUser`.
-  confirm: '`mqadmin listUser -b <broker>`.'
+  confirm: Run `mqadmin listUser -b <broker>`.
   rules: [D63/other-credentials, D92/unknown, D84/unknown]
 
 - id: auth-bad-signature
@@ -197,7 +196,7 @@
     - { text: 'has no permission to access', class: [AclAuthorizationHandler], releases: '>=5.3.3 <=5.5.0' }
   cause: The user has no policy that allows this action on this resource from its address.
   remedy: Grant it with `mqadmin createAcl` or `updateAcl`. A consumer needs Sub on both its topic and its group.
-  confirm: '`mqadmin getAcl -s User:<name>`.'
+  confirm: Run `mqadmin getAcl -s User:<name>`.
 
 - id: tls-required
   impact: outage
@@ -206,8 +205,7 @@
       class: [NettyRemotingServer]
       releases: '>=4.9.3 <=5.5.0'
   cause: A client connected without TLS to a server that enforces it.
-  remedy: >-
-    Switch TLS on in the client (-Dtls.enable=true), also in brokers and mqadmin, or run the server with -Dtls.server.mode=permissive.
+  remedy: Enable TLS (-Dtls.enable=true) in the client, including brokers and mqadmin, or run the server with -Dtls.server.mode=permissive.
   confirm: The server's command line has tls.server.mode=enforcing.
   rules: [D64/modes]
 
@@ -232,7 +230,7 @@
     - { text: 'does not contain valid certificates', origin: library }
   cause: The certificate or key for TLS cannot be loaded.
   remedy: 'Check the paths in tls.properties. The key must be PEM in PKCS#8 format.'
-  confirm: '`openssl x509` and `openssl pkey` read the two files as the server''s user.'
+  confirm: As the server's user, check that `openssl x509` and `openssl pkey` can read the two files.
   rules: [D64/certificate]
 
 - id: tls-handshake
@@ -241,6 +239,6 @@
     - { text: 'SSLHandshakeException', origin: java }
     - { text: 'PKIX path building failed', origin: java }
   cause: 'The TLS handshake failed: a certificate is expired or not trusted, or the two sides share no protocol version.'
-  remedy: Renew the certificate, or add its authority to the trusted certificates of the other side.
+  remedy: Renew the certificate, or add its certificate authority to the trusted certificates of the other side.
   confirm: '`openssl s_client -connect <address>` shows the chain and its dates.'
   rules: [D64/certificate, D64/any-certificate]

@@ -10,10 +10,10 @@
     - { text: 'sendMessage call timeout', class: [MQClientAPIImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'DEFAULT ASYNC send call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    The producer used up sendMsgTimeout (3 s) before a broker answered. If every send fails, it does not reach the address that the broker
-    announces; if only some do, the broker or the client is slow.
+    No broker responded within the producer's sendMsgTimeout (3 s). If every send fails, the producer cannot reach the address that the
+    broker announces; if only some do, the broker or the client is slow.
   remedy: >-
-    Set brokerIP1 to an address that the producer reaches, and open the broker's ports. For occasional failures, raise sendMsgTimeout and
+    Set brokerIP1 to an address that the producer can reach, and open the broker's ports. For occasional failures, raise sendMsgTimeout and
     check the broker's load.
   confirm: '`mqadmin clusterList` shows the announced address. Connect to it from the producer''s host.'
   rules: [D30, D45, D12]
@@ -26,8 +26,8 @@
   fragments:
     - { text: '] times, still failed', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
   cause: Every attempt to send a message failed.
-  remedy: Correct what the "Caused by" line of this stack trace names.
-  confirm: rocketmq_client.log has each attempt with its broker.
+  remedy: Fix the error in the "Caused by" line of this stack trace.
+  confirm: rocketmq_client.log records each attempt with its broker.
   follows:
     - broker-unreachable
     - vip-port-unreachable
@@ -52,9 +52,9 @@
     - { text: 'invokeAsyncImpl tryAcquire semaphore timeout', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'send message tryAcquire semaphoreAsync', class: [DefaultMQProducerImpl], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'executor rejected', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
-  cause: 'The client has more asynchronous requests under way than it allows: it sends faster than the broker answers.'
+  cause: The client has more asynchronous requests in flight than it allows, because it sends faster than the broker responds.
   remedy: Limit the rate of sends or wait for callbacks, and check why the broker is slow.
-  confirm: The broker's watermark.log and store.log at that time.
+  confirm: Read the broker's watermark.log and store.log for that time.
   follows: [slow-store, broker-unreachable]
 
 - id: message-too-large
@@ -102,7 +102,7 @@
     - { text: 'Sending message to topic[', class: [Validators], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'sending transaction message is forbidden', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    The broker or the topic does not allow these writes: its permission lacks write, the topic is internal, or the broker has
+    The broker or the topic does not allow these writes: it has no write permission, the topic is internal, or the broker has
     rejectTransactionMessage.
   remedy: Set brokerPermission and the topic's perm to 6, unless the broker is being drained.
   confirm: '`mqadmin getBrokerConfig` and `mqadmin topicRoute` show both.'
@@ -118,7 +118,7 @@
     - { text: 'can not consume by broadcast way', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
     The broker, the topic or the consumer group does not allow this kind of reading. Dead-letter topics of older releases are write-only.
-  remedy: Set perm = 6 on the topic and the broker, and enable consuming in the group with `mqadmin updateSubGroup`.
+  remedy: Set perm = 6 on the topic and the broker, and enable consumption for the group with `mqadmin updateSubGroup`.
   confirm: '`mqadmin topicRoute` and `mqadmin getConsumerConfig` show the permissions.'
   rules: [D77/permission, D61]
 
@@ -144,9 +144,9 @@
     - { text: 'because timerWheelEnable is false', class: [PopMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'the max delay time of message is too large', class: [SendMessageActivity], releases: '5.3.3' }
   cause: >-
-    The broker refused a timed message: its time is further away than timerMaxDelaySec, too many are due at once, or timerWheelEnable is
-    off.
-  remedy: Choose an earlier or more spread-out time, or change the setting that the message names.
+    The broker refused a timer message: its delivery time is further away than timerMaxDelaySec, too many are due at once, or
+    timerWheelEnable is off.
+  remedy: Choose an earlier delivery time, spread the delivery times out, or change the setting that the error mentions.
   confirm: '`mqadmin getBrokerConfig` shows the timer settings.'
   rules: [D67/no-timer, D81]
 
@@ -155,8 +155,8 @@
   fragments:
     - { text: 'has been created before, specify another name please', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
   cause: One process started two producers or consumers with the same group and instance name.
-  remedy: Share one client for each group, or give each its own group or instanceName.
-  confirm: Look for a second start() with that group, as from a bean that is created twice.
+  remedy: Share one client per group, or give each client its own group or instanceName.
+  confirm: Look for a second start() with that group, for example in a bean that is created twice.
 
 - id: client-not-running
   impact: outage
@@ -164,7 +164,7 @@
     - { text: 'service state not OK', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'The consumer is not in running status', class: [DefaultMQPullConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
   cause: The client was used before start() or after shutdown(), or was started twice. The state in the message says which.
-  remedy: Start each client once, use it until the application ends, and look for an earlier exception from start().
+  remedy: Start each client once, use it until the application exits, and look for an earlier exception from start().
   confirm: CREATE_JUST means not started, START_FAILED a failed start, SHUTDOWN_ALREADY a shutdown.
   follows: [client-group-twice]
 
@@ -190,8 +190,8 @@
       pattern: 'remove topic'
   cause: >-
     Consumers of one group subscribe to different topics, so each heartbeat replaces the others' subscriptions and some queues are not
-    consumed. Around the start of a consumer or broker it is harmless.
-  remedy: Give all consumers of a group the same topics and tags, and use another group for another subscription.
+    consumed. This is harmless while a consumer or broker is starting.
+  remedy: Give all consumers of a group the same topics and tags, and use a separate group for each different subscription.
   confirm: '`mqadmin consumerConnection -g <group>` and `consumerStatus` show each client''s subscription.'
 
 - id: subscription-outdated
@@ -201,7 +201,7 @@
     - { text: 'subscription is not latest', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'the consumer''s group info not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
   cause: A consumer pulled before the broker had its latest heartbeat. That is normal when consumers or brokers start.
-  remedy: Nothing, if it stops within 30 s. Otherwise check that all consumers of the group have the same subscription.
+  remedy: No action is needed if it stops within 30 s. Otherwise check that all consumers of the group have the same subscription.
   confirm: '`mqadmin consumerProgress -g <group>` advances.'
   follows: [subscriptions-differ]
 
@@ -218,9 +218,10 @@
     - { text: 'get consumer id list failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'getConsumerIdListByGroup exception', class: [MQClientInstance], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'getConsumerGroupInfo failed', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.0' }
-  cause: The broker knows no connected consumer of this group. None runs, its heartbeats do not arrive, or it has not consumed yet.
+  cause: >-
+    No consumer of this group is connected to the broker. Either none is running, its heartbeats do not arrive, or it has not consumed yet.
   remedy: Start a consumer, and check the group name, its namespace, and that the consumer reaches the broker.
-  confirm: '`mqadmin consumerConnection -g <group>`.'
+  confirm: Run `mqadmin consumerConnection -g <group>`.
   follows: [group-not-created, broker-unreachable, acl-no-key, acl-no-permission, connect-failed, request-timeout]
 
 - id: producer-group-offline
@@ -232,9 +233,9 @@
       pattern: 'the producer group\[.*\] not exist'
     - { text: 'Not found the producer group connection', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Check transaction failed, channel', class: [AbstractTransactionalMessageCheckListener], releases: '>=4.9.3 <=5.5.0' }
-  cause: No producer of this group is connected to the broker, so it cannot be listed or asked about open transactions.
+  cause: No producer of this group is connected to the broker, so the broker cannot list the group or check its open transactions.
   remedy: Keep a producer of that group running. It connects to a broker with its first send.
-  confirm: '`mqadmin producerConnection -g <group> -t <topic>`.'
+  confirm: Run `mqadmin producerConnection -g <group> -t <topic>`.
 
 - id: transaction-abandoned
   impact: data
@@ -249,7 +250,7 @@
   impact: outage
   fragments:
     - { text: 'The broker does not support consumer to filter message by', class: [ClientManageProcessor], releases: '>=4.9.3 <=5.5.0' }
-  cause: The consumer filters by SQL92, and the broker has that switched off.
+  cause: The consumer filters by SQL92, but SQL92 filtering is disabled on the broker.
   remedy: Set enablePropertyFilter = true on every broker, and restart them.
   confirm: '`mqadmin getBrokerConfig` shows the setting.'
 
@@ -282,8 +283,10 @@
   impact: notice
   fragments:
     - { text: 'update consumer offset less than store', class: [ConsumerOffsetManager], releases: '>=4.9.3 <=5.5.0' }
-  cause: A consumer committed a lower offset than the broker had, as after a rebalance or a reset. Some messages are delivered again.
-  remedy: Nothing, if it is rare. Otherwise check that no two consumers have the same client id.
+  cause: >-
+    A consumer committed a lower offset than the broker had stored, for example after a rebalance or a reset. Some messages are delivered
+    again.
+  remedy: No action is needed if it is rare. Otherwise check that no two consumers have the same client id.
   confirm: '`mqadmin consumerConnection -g <group>` lists distinct ids.'
 
 - id: no-offset-yet
@@ -291,8 +294,8 @@
   fragments:
     - { text: 'this group consumer boot first', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'maybe this group boot first', class: [ConsumerManageProcessor], releases: '>=5.1.4 <=5.5.0' }
-  cause: The broker has no offset for this group and queue yet, so the consumer starts where consumeFromWhere says.
-  remedy: Nothing, for a new group.
+  cause: The broker has no offset for this group and queue yet, so the consumer starts at the position set by consumeFromWhere.
+  remedy: No action is needed for a new group.
   confirm: '`mqadmin consumerProgress -g <group>` shows offsets after the first commit.'
 
 - id: consumer-slow
@@ -303,7 +306,7 @@
     The consumer pauses pulling because it has too many unprocessed messages: the listener is slower than the producers, or one message
     blocks it.
   remedy: Speed up the listener, or add consumer threads, consumers and queues.
-  confirm: '`mqadmin consumerStatus -g <group> -s` shows what the threads do.'
+  confirm: '`mqadmin consumerStatus -g <group> -s` shows what the threads are doing.'
   follows: [listener-failed]
 
 - id: listener-failed
@@ -314,9 +317,9 @@
     - { text: 'consumeMessage Orderly return not OK', class: [ConsumeMessageOrderlyService], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'the message consume failed, drop it', class: [ConsumeMessageConcurrentlyService], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    The application's message listener threw an exception or reported a failure. In clustering mode the message is retried, and ends in
-    the dead-letter topic.
-  remedy: 'Fix the error in the listener: the stack trace under the line is the application''s.'
+    The application's message listener threw an exception or reported a failure. In clustering mode the message is retried, and finally
+    moved to the dead-letter topic.
+  remedy: Fix the error in the listener. The stack trace below the log line comes from the application.
   confirm: The topics %RETRY%<group> and %DLQ%<group> grow.
 
 - id: queue-locked
@@ -328,16 +331,16 @@
     - { text: 'the message queue not locked, so consume later', class: [ConsumeMessageOrderlyService], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'the message queue locked Failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.0' }
   cause: An orderly consumer waits for a queue whose lock another client holds. After a crash, that lock expires in 60 s.
-  remedy: Wait for a minute. If it lasts, check for a consumer that hangs, and for duplicate client ids.
-  confirm: '`mqadmin consumerStatus -g <group>` shows who has the queue.'
+  remedy: Wait for a minute. If it persists, check for a consumer that hangs, and for duplicate client ids.
+  confirm: '`mqadmin consumerStatus -g <group>` shows which consumer holds the queue.'
 
 - id: local-offsets-damaged
   impact: outage
   fragments:
     - { text: 'readLocalOffset Exception', class: [LocalFileOffsetStore], releases: '>=4.9.3 <=5.5.0' }
   cause: A broadcasting consumer cannot parse its local offset file.
-  remedy: Move offsets.json and its .bak out of ~/.rocketmq_offsets. The consumer then starts where consumeFromWhere says.
-  confirm: The file is empty or no valid JSON.
+  remedy: Move offsets.json and its .bak out of ~/.rocketmq_offsets. The consumer then starts at the position set by consumeFromWhere.
+  confirm: The file is empty or is not valid JSON.
 
 - id: reply-lost
   impact: degraded
@@ -361,7 +364,7 @@
   fragments:
     - { text: 'finished, but no message', class: [MQAdminImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'look message by offset failed', class: [AbstractSendMessageProcessor, SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-  cause: The broker has no message with this id or key. It has expired, the index lacks it, or the id names another broker.
+  cause: The broker has no message with this id or key. It has expired, the index lacks it, or the id refers to another broker.
   remedy: >-
     Query with the topic and the other kind of id (queryMsgById takes the offset id, queryMsgByUniqueKey the client's), or by queue
     offset.
@@ -374,7 +377,7 @@
     - { text: 'Not found broker, maybe key is wrong', class: [MQAdminImpl], releases: '>=4.9.3 <=5.5.0' }
   cause: The NameServer has no broker under this cluster or broker name.
   remedy: Use a name that `mqadmin clusterList` prints. If it prints none, start the broker with -n <NameServer>.
-  confirm: '`mqadmin clusterList -n <NameServer>`.'
+  confirm: Run `mqadmin clusterList -n <NameServer>`.
   rules: [D55/no-broker]
 
 - id: admin-on-slave
@@ -390,7 +393,7 @@
   impact: degraded
   fragments:
     - { text: 'Can not update config in black list', class: [AdminBrokerProcessor], releases: '>=5.3.3 <=5.5.0' }
-  cause: This setting may not be changed over the network.
+  cause: This setting cannot be changed over the network.
   remedy: Change it in the configuration file, and restart the server.
   confirm: The key is a path, or is listed in configBlackList.
 
@@ -451,7 +454,7 @@
     - { text: 'messageListener is null', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'TransactionListener is null', class: [TransactionMQProducer], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'sendMessageInTransaction not implement', class: [DefaultMQProducer], releases: '>=4.9.3 <=5.5.0' }
-  cause: The client does not start or send, because a setting that the message names is missing or out of range.
+  cause: The client does not start or send, because the setting mentioned in the error is missing or out of range.
   remedy: Correct that setting in the application. Transactions need a TransactionMQProducer with a listener.
   confirm: The stack trace shows the call in the application.
 
@@ -461,9 +464,9 @@
     - { text: 'is not supported for batching', class: [MessageBatch], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'of the messages in one batch should', class: [MessageBatch], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'batch request does not support retry group', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
-  cause: The messages of a batch must have one topic and no delay.
+  cause: The messages of a batch must all have the same topic and no delay.
   remedy: Send delayed messages one by one, and make one batch for each topic.
-  confirm: The "Caused by" line names the rule.
+  confirm: The "Caused by" line states which rule was violated.
 
 - id: consumer-not-in-group
   impact: degraded
@@ -472,8 +475,8 @@
     - { text: 'not in cidAll', class: [AbstractAllocateMessageQueueStrategy, AllocateMachineRoomNearby], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'but clientId is not the same one', class: [ConsumerGroupInfo], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    A consumer is missing from the broker's list of its group, or shares its id with another, so queues are assigned wrongly. Containers
-    on the host network can have equal client ids.
+    A consumer is missing from the broker's member list for its group, or shares its id with another, so queues are assigned incorrectly.
+    Containers on the host network can have identical client ids.
   remedy: Give each consumer a unique instanceName, and check that its heartbeats reach every broker.
   confirm: '`mqadmin consumerConnection -g <group>` lists each consumer once.'
 
@@ -498,8 +501,10 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'is (?:illegal|empty)'
   cause: >-
-    The broker cannot find a half message or its record of decisions: they expired, or this broker is not the one that stored them.
-  remedy: Keep messages for longer than transactions stay open. After a failover, let the broker's check decide open transactions.
+    The broker cannot find a half message or its commit or rollback record. Either they expired, or this broker is not the one that stored
+    them.
+  remedy: >-
+    Keep messages for longer than transactions stay open. After a failover, let the broker's transaction check resolve open transactions.
   confirm: '`mqadmin topicStatus -t RMQ_SYS_TRANS_HALF_TOPIC` shows what is stored.'
 
 - id: no-statistics
@@ -511,7 +516,7 @@
       pattern: 'The stats <.*> not exist'
     - { text: 'Not found the topic stats info', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
   cause: The broker has no statistics for this topic or group, because it has had no traffic since the broker started.
-  remedy: Nothing. Dashboards and exporters log this for idle topics.
+  remedy: No action is needed. Dashboards and exporters log this for idle topics.
   confirm: The line stops once messages flow.
 
 - id: admin-command-failed
@@ -520,7 +525,7 @@
   fragments:
     - { text: 'SubCommandException', class: [SubCommandException], releases: '>=4.9.3 <=5.5.0' }
   cause: An mqadmin command failed.
-  remedy: Correct what the "Caused by" line names. If there is none, check -n and run the command with -h.
+  remedy: Fix the error in the "Caused by" line. If there is none, check -n and run the command with -h.
   confirm: '`mqadmin clusterList -n <NameServer>` works from the same shell.'
   follows:
     - namesrv-not-set

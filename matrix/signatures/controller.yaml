@@ -5,7 +5,7 @@
   fragments:
     - { text: 'Attribute value controllerDLegerPeers of ControllerConfig', class: [ControllerManager], releases: '>=5.1.4 <=5.5.0' }
   cause: The controller has no controllerDLegerPeers, so it exits. Often the file was not passed with -c.
-  confirm: Look at the file named by -c.
+  confirm: Check the file passed with -c.
   rules: [D2/peers, D3/members]
 
 - id: controller-id-missing
@@ -13,7 +13,7 @@
   fragments:
     - { text: 'Attribute value controllerDLegerSelfId of ControllerConfig', class: [ControllerManager], releases: '>=5.1.4 <=5.5.0' }
   cause: The controller has no controllerDLegerSelfId, so it exits.
-  confirm: Look at the file named by -c.
+  confirm: Check the file passed with -c.
   rules: [D2/self-id, D3/members]
 
 - id: controller-not-a-peer
@@ -24,8 +24,8 @@
       releases: '>=5.1.4 <=5.5.0'
       pattern: 'NullPointerException|IndexOutOfBounds|NumberFormatException|fail to init self address'
   cause: 'The controller cannot find its own address: controllerDLegerSelfId is not in controllerDLegerPeers, or that list is malformed.'
-  remedy: Write the peers as n0-host:port;n1-host:port;n2-host:port, and name one of these ids as controllerDLegerSelfId.
-  confirm: Compare the two keys in the file named by -c.
+  remedy: Write the peers as n0-host:port;n1-host:port;n2-host:port, and set controllerDLegerSelfId to one of these ids.
+  confirm: Compare the two keys in the file passed with -c.
   rules: [D2/self-id, D2/peers, D3/members]
 
 - id: jraft-lists
@@ -36,8 +36,8 @@
     - { text: 'Fail to parse initConf', class: [JRaftController], releases: '>=5.3.3 <=5.5.0' }
     - { text: 'Fail to parse peerId', class: [JRaftController], releases: '>=5.3.3 <=5.5.0' }
   cause: jRaftServerId or jRaftInitConf of the controller is missing or malformed.
-  remedy: Write jRaftServerId as host:port, and jRaftInitConf and jRaftControllerRPCAddr as such addresses separated by commas.
-  confirm: Look at the three keys in the file named by -c.
+  remedy: Write jRaftServerId as host:port, and jRaftInitConf and jRaftControllerRPCAddr as comma-separated lists of host:port.
+  confirm: Check the three keys in the file passed with -c.
   rules: [D21]
 
 - id: jraft-state-machine
@@ -46,9 +46,8 @@
     - { text: 'raft may stop working since some error occurs', class: [JRaftControllerStateMachine], releases: '>=5.3.3 <=5.5.0' }
     - { text: 'Fail to load snapshot from', class: [JRaftControllerStateMachine], releases: '>=5.3.3 <=5.5.0' }
     - { text: 'Fail to save snapshot', class: [JRaftControllerStateMachine], releases: '>=5.3.3 <=5.5.0' }
-  cause: The jRaft state machine of this controller failed, and the controller no longer takes part.
-  remedy: >-
-    Correct the disk problem if there is one. While a majority is healthy, restart this controller with an empty controllerStorePath.
+  cause: The jRaft state machine of this controller failed, and the controller no longer participates in the Raft group.
+  remedy: Fix the disk problem if there is one. While a majority is healthy, restart this controller with an empty controllerStorePath.
   confirm: '`mqadmin getControllerMetaData` against the other controllers shows a leader.'
   follows: [disk-has-no-space]
 
@@ -61,10 +60,10 @@
       releases: '>=5.1.4 <=5.5.0'
       pattern: 'controllers in (?:\[\]|null)'
   cause: >-
-    The broker is in controller mode and knows no controller that answers: controllerAddr is empty or wrong, or all controllers are down.
-    It gets no role and does not register with the NameServers.
+    The broker is in controller mode but no controller responds: controllerAddr is empty or wrong, or all controllers are down. It gets no
+    role and does not register with the NameServers.
   remedy: Set controllerAddr to host:port of every controller, separated by semicolons, and start the controllers first.
-  confirm: '`mqadmin getControllerMetaData -a <address>` from the broker''s host.'
+  confirm: Run `mqadmin getControllerMetaData -a <address>` from the broker's host.
   rules: [D4, D5, D29, D19/no-controller]
 
 - id: controllers-unreachable
@@ -76,9 +75,9 @@
     - { text: 'scanAvailableControllerAddresses remove unconnected address', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Error happen when send heartbeat to controller', class: [BrokerOuterAPI], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    The broker reaches no leading controller. The controllers are down or have no majority, or controllerAddr names other ports, such as
-    those of the NameServers.
-  remedy: Start a majority of the controllers, and list the addresses of their peer list in controllerAddr.
+    The broker cannot reach the controller leader. The controllers are down or have no majority, or controllerAddr has the wrong ports, such
+    as those of the NameServers.
+  remedy: Start a majority of the controllers, and set controllerAddr to the addresses in their peer list.
   confirm: '`mqadmin getControllerMetaData -a <address>` from the broker''s host shows a leader.'
   rules: [D4, D5, D29, D1, D53/no-leader, D19/no-controller]
   follows: [controller-address-empty, request-not-supported, dledger-no-majority]
@@ -88,9 +87,9 @@
   impact: outage
   fragments:
     - { text: 'dns lookup address by domain error', class: [BrokerOuterAPI], releases: '>=5.1.4 <=5.5.0' }
-  cause: The name in controllerAddr or namesrvAddr did not resolve, or is not one domain:port.
+  cause: The name in controllerAddr or namesrvAddr did not resolve, or is not a single domain:port.
   remedy: Use the DNS lookup settings only with a single domain:port that resolves on the broker's host.
-  confirm: '`getent hosts <name>` on the broker''s host.'
+  confirm: Run `getent hosts <name>` on the broker's host.
   rules: [D5]
 
 - id: controller-not-leader
@@ -101,9 +100,9 @@
     - { text: 'Apply to none leader controller', class: [JRaftController], releases: '>=5.3.3 <=5.5.0' }
     - { text: 'Append a initial log failed because current state is not leader', class: [DLedgerController], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    A request reached a controller that does not lead. That is normal for seconds after an election; if it lasts, the controllers have no
-    leader.
-  remedy: Start a majority of the controllers, with one peer list, and list all of them in controllerAddr.
+    A request reached a controller that is not the leader. That is normal for a few seconds after an election; if it persists, the
+    controllers have no leader.
+  remedy: Start a majority of the controllers, with the same peer list, and list all of them in controllerAddr.
   confirm: '`mqadmin getControllerMetaData -a <address>` shows a leader.'
   rules: [D53/no-leader, D4/not-covered, D2]
   follows: [dledger-no-majority]
@@ -116,9 +115,9 @@
     - { text: 'Failed to append event to DLedger', class: [DLedgerController], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Controller leader append initial log failed', class: [DLedgerController], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Failed to append to jRaft node', class: [ControllerClosure], releases: '>=5.3.3 <=5.5.0' }
-  cause: The leading controller cannot commit to its Raft log, so it elects no masters. It lacks a majority, or a disk is full.
+  cause: The controller leader cannot commit to its Raft log, so it cannot elect masters. It lacks a majority, or a disk is full.
   remedy: Bring the other controllers back, and check the disk of controllerStorePath.
-  confirm: '`mqadmin getControllerMetaData`, and `df -h` on each controller.'
+  confirm: Run `mqadmin getControllerMetaData`, and `df -h` on each controller.
   follows: [dledger-disk-full, dledger-no-majority, dledger-peer-unreachable]
 
 - id: identity-mismatch
@@ -130,7 +129,7 @@
       pattern: 'The (?<key>\w+): (?<stored>\S+) in broker (?:temp )?metadata is different from the \w+: (?<configured>\S+)'
     - { text: 'Check and find that metadata/tempMetadata invalid', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    The store was registered under another name ({stored|see brokerIdentity}) than the configuration has now ({configured|brokerName or
+    The store was registered under a name ({stored|see brokerIdentity}) that differs from the configured one ({configured|brokerName or
     brokerClusterName}), so the broker does not register.
   confirm: Compare the file brokerIdentity in the store with the configuration.
   rules: [D9/changed, D9/hash, D10/identity]
@@ -142,9 +141,9 @@
     - { text: 'Fail to apply brokerId', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'fail to apply broker id', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    The controllers refused the broker id that this broker asked for, because another broker took it. It retries with the next one.
-  remedy: Nothing, if the broker then registers. Otherwise check that no two brokers share a store or a brokerIdentity file.
-  confirm: '`mqadmin getSyncStateSet` lists each replica with an id of its own.'
+    The controllers refused the broker id that this broker requested, because another broker took it. The broker retries with the next id.
+  remedy: No action is needed if the broker then registers. Otherwise check that no two brokers share a store or a brokerIdentity file.
+  confirm: '`mqadmin getSyncStateSet` lists each replica with a unique id.'
   rules: [D10/identity]
 
 - id: broker-unknown-to-controller
@@ -156,10 +155,10 @@
       pattern: '(?:Broker-set|BrokerId): '
     - { text: 'Broker hasn''t been registered', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    The controllers do not know this broker or its group, although the broker has an identity. They have lost their data, or they are
-    other controllers than before.
+    The controllers do not know this broker or its group, although the broker has an identity. They have lost their data, or they are not
+    the controllers that it registered with.
   remedy: >-
-    Restore controllerStorePath, or point controllerAddr at the original controllers. If the data is gone for good, follow the doctor's
+    Restore controllerStorePath, or point controllerAddr at the original controllers. If the data is permanently lost, follow the doctor's
     advice for the stores.
   confirm: '`mqadmin getSyncStateSet -b <group>` does not list the broker.'
   rules: [D11/stale, D15, D50/controller-left]
@@ -174,7 +173,7 @@
     The controllers have no record of this broker group. Its brokers have not registered yet, the name is wrong, or the controllers lost
     their data.
   remedy: Check the brokerName, and that the brokers run in controller mode with these controllers.
-  confirm: '`mqadmin getSyncStateSet -a <controller> -b <group>`.'
+  confirm: Run `mqadmin getSyncStateSet -a <controller> -b <group>`.
   follows: [broker-unknown-to-controller, controllers-unreachable]
 
 - id: no-electable-master
@@ -187,7 +186,7 @@
   cause: >-
     The group has no master, because no member of its SyncStateSet is alive. Other replicas may lack acknowledged messages and are not
     elected.
-  confirm: '`mqadmin getSyncStateSet -a <controller> -b <group>` shows who is in the set.'
+  confirm: '`mqadmin getSyncStateSet -a <controller> -b <group>` shows the members of the set.'
   rules: [D54/no-master, D22/only]
 
 - id: election-not-needed
@@ -195,7 +194,7 @@
   fragments:
     - { text: 'is still alive, not need to elect new master', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
   cause: An election was requested while the master is alive, and the controllers kept that master.
-  remedy: Nothing.
+  remedy: No action is needed.
   confirm: '`mqadmin getSyncStateSet` shows the master.'
 
 - id: broker-heartbeat-expired
@@ -207,7 +206,7 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'expired, brokerInfo'
     - { text: 'Broker expired, brokerInfo', class: [RaftReplicasInfoManager], releases: '>=5.3.3 <=5.5.0' }
-  cause: A controller got no heartbeat from a broker in time, and counts it as dead. The broker was paused, overloaded or cut off.
+  cause: A controller got no heartbeat from a broker in time, and considers it dead. The broker was paused, overloaded or disconnected.
   remedy: Look for long GC pauses and network faults. If healthy masters are replaced, raise controllerHeartBeatTimeoutMills.
   confirm: The broker's logs or GC log have a gap at that time.
 
@@ -216,8 +215,8 @@
   fragments:
     - { text: 'has been inactive', class: [ControllerManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Failed to notify broker', class: [ControllerManager], releases: '>=5.1.4 <=5.5.0' }
-  cause: A controller noticed that a broker is gone, or could not reach it with a new role. Brokers also poll for their role.
-  remedy: Nothing, if that broker was stopped. Otherwise check it.
+  cause: A controller noticed that a broker is gone, or could not notify it of a new role. Brokers also poll for their role.
+  remedy: No action is needed if that broker was stopped. Otherwise check it.
   confirm: '`mqadmin getSyncStateSet` lists the replicas.'
 
 - id: lone-master
@@ -235,8 +234,8 @@
   impact: notice
   fragments:
     - { text: 'The newSyncStateSet is equal with oldSyncStateSet', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
-  cause: The master asked for a SyncStateSet that the controllers already have. Healthy groups log this when a slave joins.
-  remedy: Nothing.
+  cause: The master requested a SyncStateSet that the controllers already have. Healthy groups log this when a slave joins.
+  remedy: No action is needed.
   confirm: '`mqadmin getSyncStateSet` shows the expected set.'
 
 - id: set-change-refused
@@ -245,10 +244,10 @@
   fragments:
     - { text: 'Rejecting alter syncStateSet request because', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    The controllers refused a change of the SyncStateSet: the master that asked has been replaced or has an old epoch, or the new member
+    The controllers refused a change of the SyncStateSet: the requesting master has been replaced or has an old epoch, or the new member
     sends them no heartbeats.
-  remedy: Nothing, if it stops. Otherwise make sure that every replica reaches every controller.
-  confirm: The rest of the line has the reason. Compare it with `mqadmin getSyncStateSet`.
+  remedy: No action is needed if it stops. Otherwise make sure that every replica reaches every controller.
+  confirm: The rest of the line gives the reason. Compare it with `mqadmin getSyncStateSet`.
   rules: [D4/not-covered]
 
 - id: set-change-failed
@@ -262,7 +261,7 @@
       pattern: 'oldSyncStateSet:(\[[^\]]*\]), newSyncStateSet:(?!\1)'
   cause: The master could not change its SyncStateSet at the controllers.
   remedy: Check that the controllers have a leader, and that the master reaches it.
-  confirm: '`mqadmin getSyncStateSet` shows the set that counts.'
+  confirm: '`mqadmin getSyncStateSet` shows the set that is in effect.'
   follows: [set-change-refused, set-unchanged, controllers-unreachable, controller-not-leader, connect-failed, request-timeout]
   see: [controller.log]
 
@@ -279,8 +278,10 @@
     - { text: 'Failed to try elect', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Error happen when get broker', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
   cause: The broker could not register with the controllers or get its role from them. Until it has a role, it serves no clients.
-  remedy: 'Check that the controllers run, have a leader, and are of a release that fits the broker''s: 5.1.1 changed the protocol.'
-  confirm: '`mqadmin getControllerMetaData -a <address>` from the broker''s host.'
+  remedy: >-
+    Check that the controllers are running, have a leader, and run a release that is compatible with the broker's. The protocol changed in
+    5.1.1.
+  confirm: Run `mqadmin getControllerMetaData -a <address>` from the broker's host.
   rules: [D4, D19/old-broker, D19/new-broker, D19/no-controller]
   follows:
     - identity-mismatch
@@ -312,7 +313,7 @@
     - { text: 'this request only for controllerMode', class: [AdminBrokerProcessor], releases: '>=5.3.3 <=5.5.0' }
   cause: The command works only on brokers in controller mode, and this broker is not.
   remedy: >-
-    Use `mqadmin haStatus` for fixed roles. If the broker should be in controller mode, check enableControllerMode and that -c names its
-    file.
+    Use `mqadmin haStatus` for fixed roles. If the broker should be in controller mode, check enableControllerMode and that its
+    configuration file is passed with -c.
   confirm: '`mqadmin getBrokerConfig` shows enableControllerMode.'
   rules: [D7/mode-off, D7/mode-missing]

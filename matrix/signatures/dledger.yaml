@@ -8,8 +8,8 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'NullPointerException|IndexOutOfBounds|NumberFormatException|fail to init self address'
   cause: 'The broker cannot find its own DLedger address: dLegerSelfId is not in dLegerPeers, or that list is missing or malformed.'
-  remedy: Write dLegerPeers as n0-host:port;n1-host:port;n2-host:port, and name one of these ids as dLegerSelfId.
-  confirm: Compare the two keys in the file named by -c.
+  remedy: Write dLegerPeers as n0-host:port;n1-host:port;n2-host:port, and set dLegerSelfId to one of these ids.
+  confirm: Compare the two keys in the file passed with -c.
   rules: [D24/self-id, D24/peers, D24/no-number]
 
 - id: dledger-self-address
@@ -18,8 +18,8 @@
   fragments:
     - { text: 'fail to init self address', class: [DLedgerConfig], releases: '>=4.9.7 <=5.5.0' }
   cause: The id of this DLedger member is not in its peer list.
-  remedy: Name one of the ids of the peer list as the self id.
-  confirm: Compare the two keys in the file named by -c.
+  remedy: Set the self id to one of the ids in the peer list.
+  confirm: Compare the two keys in the file passed with -c.
   rules: [D24/self-id, D2/self-id]
   follows: [dledger-not-a-peer, controller-not-a-peer]
 
@@ -35,7 +35,7 @@
       releases: '>=4.9.3 <=4.9.7'
       pattern: 'NumberFormatException'
   cause: The broker derives its brokerId from dLegerSelfId, which is not one letter and a number.
-  confirm: Look at dLegerSelfId.
+  confirm: Check dLegerSelfId.
   rules: [D24/no-number]
 
 - id: dledger-groups-differ
@@ -45,8 +45,8 @@
     - { text: 'UNKNOWN_MEMBER', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'UNEXPECTED_MEMBER', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    A DLedger member got a request for another group or member id. The members have different group names or peer lists, or two have one
-    id.
+    A DLedger member got a request for another group or member id. The members have different group names or peer lists, or two have the
+    same id.
   remedy: Give all members the same group name and peer list, and each its own id from that list.
   confirm: Compare the files of all members.
   rules: [D24, D2]
@@ -60,9 +60,9 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'memberNum=(?<members>[2-9]) allNum=\d+ acceptedNum=(?<votes>[01]) notReadyTermNum=0 biggerLedgerNum=0 alreadyHasLeader=false'
   cause: >-
-    A DLedger member stood for election and got {votes|too few} of {members|the} votes. Without a majority there is no leader, so no
-    master or leading controller.
-  remedy: Start more than half of the members, and open the ports of the peer list between them. A group of two survives no failure.
+    A DLedger member stood for election and got {votes|too few} of {members|the} votes. Without a majority there is no leader, and therefore
+    no master or controller leader.
+  remedy: Start more than half of the members, and open the ports of the peer list between them. A group of two cannot tolerate any failure.
   confirm: Connect from each member to every address of the peer list.
   rules: [D24, D2, D1]
   follows: [dledger-groups-differ]
@@ -84,7 +84,7 @@
       pattern: 'NETWORK_ERROR|TIMEOUT'
     - { text: 'NETWORK_ERROR', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
   cause: A DLedger member cannot reach another one.
-  remedy: Start that member, or open its port of the peer list.
+  remedy: Start that member, or open its port from the peer list.
   confirm: Connect from this host to the address of the remoteId in the line.
   rules: [D24/address, D24/loopback, D1, D2/address]
   follows: [dledger-no-majority]
@@ -99,8 +99,8 @@
       pattern: '\[(?<member>[^\]]+)\]\[HeartBeatTimeOut\].*lastLeader=(?<leader>\S+)'
   cause: >-
     The DLedger member {member|that logs this} got no heartbeat from the leader {leader|of its group}, and started an election. The leader
-    had stopped, was paused or overloaded, or was cut off.
-  remedy: If the leader was running, look for GC pauses, a stalled disk and network faults on both.
+    had stopped, was paused or overloaded, or was disconnected.
+  remedy: If the leader was running, look for GC pauses, a stalled disk and network faults on both members.
   confirm: The leader's logs or GC log have a gap at that time.
 
 - id: dledger-preferred-leader
@@ -113,7 +113,7 @@
   cause: >-
     The DLedger leader handed over to {member|another member}, because that is the preferredLeaderId and is online and up to date again.
     Nothing failed.
-  remedy: Nothing. Remove preferredLeaderId if the master should not move back, since sends fail briefly at each handover.
+  remedy: No action is needed. Remove preferredLeaderId if the master should not move back, since sends fail briefly at each handover.
   confirm: The members have preferredLeaderId = {member|that id} in their files.
 
 - id: dledger-preferred-absent
@@ -144,7 +144,7 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: '\[(?<member>[^\]]+)\]\[ChangeRoleToFollower\].*leaderId: (?<leader>\S+)'
   cause: The DLedger member {member|that logs this} became a follower of {leader|another member}.
-  remedy: 'Nothing, unless it happens often: the lines before it have the reason.'
+  remedy: No action is needed unless it happens often. The preceding lines give the reason.
   confirm: '`mqadmin clusterList` shows the leader with BID 0.'
   follows: [dledger-preferred-leader, dledger-heartbeat-timeout]
 
@@ -155,9 +155,9 @@
     - { text: 'WAIT_QUORUM_ACK_TIMEOUT', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'LEADER_PENDING_FULL', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Retry to push entry', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
-  cause: 'The DLedger leader does not get its entries confirmed by a majority in time: followers are down, slow or far behind.'
+  cause: The DLedger leader does not get a majority to acknowledge its entries in time, because followers are down, slow or far behind.
   remedy: Bring the followers back, and check their disks and the network.
-  confirm: The leader's "watermarks" line in broker_default.log shows how far each member is.
+  confirm: The leader's "watermarks" line in broker_default.log shows the progress of each member.
   follows: [dledger-disk-full, dledger-peer-unreachable, dledger-logs-diverge]
 
 - id: dledger-not-leader
@@ -168,7 +168,7 @@
     - { text: 'LEADER_TRANSFERRING', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'name=NOT_LEADER', origin: library }
   cause: A write reached a DLedger member that is not, or not yet, the leader.
-  remedy: Let producers retry. If it lasts, check that the group has a leader.
+  remedy: Let producers retry. If it persists, check that the group has a leader.
   confirm: '`mqadmin clusterList` shows a member with BID 0.'
   follows: [dledger-no-majority, dledger-heartbeat-timeout, dledger-preferred-leader]
 
@@ -181,7 +181,7 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'diskFull=true'
   cause: DLedger refuses to append because its disk is more than 90% full.
-  confirm: '`df -h` for the DLedger store on every member.'
+  confirm: Run `df -h` for the DLedger store on every member.
   rules: [D57/full]
 
 - id: dledger-logs-diverge
@@ -196,9 +196,10 @@
     - { text: 'INDEX_OUT_OF_RANGE', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'INDEX_LESS_THAN_LOCAL_BEGIN', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    A DLedger follower's log does not continue where the leader sends. After an election they compare and repair that by themselves.
-  remedy: If it goes on for minutes, and the other members are healthy, start that follower with an empty store.
-  confirm: The follower's number in the leader's "watermarks" line does not grow.
+    A DLedger follower's log does not match the entries that the leader sends. After an election, the members compare their logs and repair
+    this automatically.
+  remedy: If it continues for minutes, and the other members are healthy, start that follower with an empty store.
+  confirm: The follower's index in the leader's "watermarks" line does not grow.
   follows: [dledger-disk-full]
 
 - id: dledger-truncated
@@ -206,7 +207,7 @@
   fragments:
     - { text: 'this is usually happened on the old leader', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
   cause: A former DLedger leader dropped entries that no majority had confirmed. They were never acknowledged.
-  remedy: Nothing.
+  remedy: No action is needed.
   confirm: An election precedes the line.
 
 - id: dledger-store-damaged
@@ -219,9 +220,9 @@
     - { text: 'recheck get null entry', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Get null data for', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Get null index for', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
-  cause: The DLedger files of this member are damaged or incomplete, as after a power loss or a deletion by hand.
+  cause: The DLedger files of this member are damaged or incomplete, for example after a power loss or a manual deletion.
   remedy: If a majority of the group is healthy, move this member's store away and let it copy from the leader.
-  confirm: The files in dledger-*/data must be consecutive and of one size.
+  confirm: The files in dledger-*/data must be consecutive and of the same size.
   follows: [store-file-size]
 
 - id: dledger-role-not-applied
@@ -233,7 +234,8 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'succ=false'
   cause: >-
-    DLedger changed this member's role, but the broker did not follow: a new leader first has to commit and dispatch its whole log.
+    DLedger changed this member's role, but the broker has not applied the change. A new leader first has to commit and dispatch its whole
+    log.
   remedy: Check that a majority is up and that dispatching advances. Restart this broker if it stays without a role.
   confirm: '`mqadmin clusterList` shows no BID 0 for the group.'
   follows: [dledger-id-form, dledger-no-majority]
@@ -247,10 +249,10 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: '\[LEADER\].* ledgerEnd=[1-9]\d* .*"(?<member>[^"]+)":-1\b'
   cause: >-
-    The DLedger leader has no confirmation at all from the member {member|whose watermark is -1} in this term. It is down, unreachable, or
-    its log does not fit.
+    The DLedger leader has received no acknowledgement from the member {member|whose watermark is -1} in this term. That member is down or
+    unreachable, or its log does not match.
   remedy: Start that member, or read its broker_default.log.
-  confirm: Its number in the "watermarks" line stays at -1.
+  confirm: Its index in the "watermarks" line stays at -1.
   follows: [dledger-preferred-leader, dledger-peer-unreachable, dledger-logs-diverge, dledger-groups-differ, dledger-disk-full]
 
 - id: dledger-push-throttled
@@ -260,4 +262,4 @@
     - { text: 'Quota exhaust, will sleep', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
   cause: The DLedger leader throttles a follower that is catching up, at peerPushQuota (20 MB/s by default).
   remedy: Wait. The follower catches up only if messages arrive more slowly than that.
-  confirm: Its number in the "watermarks" line approaches ledgerEnd.
+  confirm: Its index in the "watermarks" line approaches ledgerEnd.

@@ -16,8 +16,8 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: '[Ss]lave fall behind master:? -\d{16}'
   cause: >-
-    Something that is no slave, {peer|such as a health check, a scanner or a client}, wrote to the HA port, and the master took the bytes
-    for an offset. A SYNC_MASTER then stops waiting for its real slaves.
+    A program other than a slave, {peer|such as a health check, a scanner or a client}, wrote to the HA port, and the master interpreted the
+    bytes as an offset. A SYNC_MASTER then stops waiting for its real slaves.
   remedy: Point that program at listenPort, allow only slaves on the HA port (listenPort + 1), and restart the master.
   confirm: The offset has 16 digits or more, and the address is not that of a slave.
   rules: [D20/ha]
@@ -34,11 +34,11 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: '[Ss]lave fall behind master:? -\d{1,15} ?bytes'
   cause: >-
-    The slave {slave|of this broker} has a longer log than its master, which lost or changed its store. The slave copies nothing, and a
-    SYNC_MASTER answers SEND_OK all the same.
+    The slave {slave|of this broker} has a longer log than its master, which lost or changed its store. The slave replicates nothing, but a
+    SYNC_MASTER still returns SEND_OK.
   remedy: >-
-    Save the slave's store: it may have the only copy of older messages. Then start the slave with an empty store, and restart the master
-    too, which remembers the highest offset that a slave reported.
+    Save the slave's store: it may have the only copy of older messages. Then start the slave with an empty store, and also restart the
+    master, because it remembers the highest offset that a slave reported.
   confirm: '`mqadmin brokerStatus` shows a higher commitLogMaxOffset on the slave than on the master.'
 
 - id: slave-offset-mismatch
@@ -52,11 +52,11 @@
       class: [AutoSwitchHAClient, HAService]
       releases: '>=4.9.3 <=5.5.0'
   cause: >-
-    The slave's log ends at {slave|one offset}, but the master sent from {master|another}. The slave drops the connection and asks again
-    from its own end.
+    The slave's log ends at {slave|one offset}, but the master sent from {master|another}. The slave drops the connection and requests data
+    again from the end of its own log.
   remedy: >-
-    Nothing, if it happened once. If the line repeats, the two logs differ or the master has deleted what the slave needs: move the
-    slave's store away, and start it empty.
+    No action is needed if it happened once. If the line repeats, the two logs differ or the master has deleted what the slave needs: move
+    the slave's store away, and start it empty.
   confirm: Compare commitLogMinOffset and commitLogMaxOffset of both in `mqadmin brokerStatus`.
 
 - id: slave-cannot-append
@@ -81,11 +81,11 @@
       releases: '>=5.1.4 <=5.5.0'
       pattern: 'connect to master (?<master>\S+) failed'
   cause: >-
-    The slave cannot connect to the HA port of its master ({master|address unknown}), so it copies nothing. An address of null means that
-    no NameServer has given it one.
+    The slave cannot connect to the HA port of its master ({master|address unknown}), so it replicates nothing. An address of null means
+    that no NameServer has given it one.
   remedy: >-
-    Start the master, or open its HA port (listenPort + 1). Set brokerIP2 on the master to an address that slaves reach: brokerIP1 does
-    not count for replication.
+    Start the master, or open its HA port (listenPort + 1). Set brokerIP2 on the master to an address that slaves can reach, because
+    brokerIP1 is not used for replication.
   confirm: Connect to that address from the slave's host.
   rules: [D12, D30/ha-port, D30/ha-address, D60]
 
@@ -119,7 +119,7 @@
   cause: >-
     The other side closed a replication connection, as it does when it stops or changes its role. A port check on the HA port looks the
     same.
-  remedy: 'Nothing, unless it repeats: then read store.log of the other broker, or move the health check to listenPort.'
+  remedy: No action is needed unless it repeats. In that case, read store.log of the other broker, or move the health check to listenPort.
   confirm: The address in the line is that of a broker that restarted.
   rules: [D20/ha]
   follows: [slave-offset-mismatch, slave-ahead-of-master, ha-port-stranger, no-common-epoch]
@@ -130,7 +130,7 @@
   fragments:
     - { text: 'FLUSH_SLAVE_TIMEOUT', class: [SendStatus], releases: '>=4.9.3 <=5.5.0' }
     - { text: ' to slave timeout, ', class: [GroupTransferService], releases: '>=5.1.4 <=5.5.0' }
-  cause: The master stored a message, but a slave did not confirm it in time. The slave is slow, far behind or disconnected.
+  cause: The master stored a message, but a slave did not acknowledge it in time. The slave is slow, far behind or disconnected.
   remedy: Check the slave's disk and the network, and that inSyncReplicas is not above the number of running replicas.
   confirm: '`mqadmin haStatus` (5.x), or "fall behind master" in the master''s broker.log, shows the lag.'
   rules: [D17/acks-above, D17/acks-all]
@@ -142,7 +142,7 @@
   transient: true
   fragments:
     - { text: 'SLAVE_NOT_AVAILABLE', class: [SendStatus], releases: '>=4.9.3 <=5.5.0' }
-  cause: A SYNC_MASTER has no connected slave that is near enough, so the message is on the master alone.
+  cause: A SYNC_MASTER has no connected slave within the allowed lag, so the message is stored only on the master.
   remedy: >-
     Start a slave with the same brokerName, and let it reach brokerIP2 of the master on the HA port (listenPort + 1). Without a slave, use
     ASYNC_MASTER.
@@ -156,9 +156,9 @@
   fragments:
     - { text: 'in-sync replicas not enough', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'IN_SYNC_REPLICAS_NOT_ENOUGH', class: [CommitLog], releases: '>=5.1.4 <=5.5.0' }
-  cause: The master refuses messages because fewer replicas are in sync than minInSyncReplicas or inSyncReplicas demands.
+  cause: The master refuses messages because fewer replicas are in sync than minInSyncReplicas or inSyncReplicas requires.
   remedy: Bring the missing replica back, or lower the setting if you accept fewer copies.
-  confirm: '`mqadmin getSyncStateSet` in controller mode, otherwise `mqadmin haStatus`.'
+  confirm: Run `mqadmin getSyncStateSet` in controller mode, otherwise `mqadmin haStatus`.
   rules: [D17, D18/waits-in-vain]
   follows: [master-unreachable, no-common-epoch, slave-offset-mismatch, slave-before-first-epoch]
 
@@ -167,8 +167,8 @@
   fragments:
     - { text: 'Trigger HA flow control', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.0' }
   cause: Replication is throttled by maxHaTransferByteInSecond.
-  remedy: Raise the limit, or switch haFlowControlEnable off, if slaves fall behind.
-  confirm: The line has the limit and the current speed.
+  remedy: Raise the limit, or disable haFlowControlEnable, if slaves fall behind.
+  confirm: The line shows the limit and the current speed.
 
 - id: epoch-entry-missing
   impact: outage
@@ -182,7 +182,7 @@
   fragments:
     - { text: 'Failed to find an epochEntry to match nextTransferFromWhere', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.0' }
   issue: late-slave-never-joins-after-upgrade
-  confirm: '`mqadmin getBrokerEpoch`: the offset in the line is below the start of the master''s first epoch.'
+  confirm: "`mqadmin getBrokerEpoch` shows that the offset in the line is below the start of the master's first epoch."
 
 - id: slave-on-former-master
   impact: outage
@@ -192,7 +192,7 @@
       releases: '>=5.1.4 <=5.5.0'
       pattern: 'NegativeArraySizeException'
   issue: slave-stays-with-former-master
-  confirm: '`mqadmin haStatus` on the slave shows another address than that of the current master.'
+  confirm: "`mqadmin haStatus` on the slave shows an address that is not the current master's."
   follows: [slave-before-first-epoch]
 
 - id: no-common-epoch
@@ -200,9 +200,8 @@
   fragments:
     - { text: 'Failed to find a consistent point between masterEpoch', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    The slave and its master have no epoch in common, so the slave cannot tell where their logs diverge, and stays out of the
-    SyncStateSet. An epoch file was lost or copied, the controllers lost their data, or the slave was away for longer than the master
-    keeps its log.
+    The slave and its master have no epoch in common, so the slave cannot tell where their logs diverge, and stays out of the SyncStateSet.
+    An epoch file was lost or copied, the controllers lost their data, or the slave was offline for longer than the master keeps its log.
   remedy: >-
     Check that the master has all acknowledged messages. Then move the slave's commit log, queues and epoch files away, and let it copy
     from the start.
@@ -216,7 +215,7 @@
     - { text: 'truncate log failed in handshake state', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Failed to truncate slave log to', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'is not align, truncate failed', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
-  cause: The slave could not cut its log back to the point that it shares with the master, so it does not replicate.
+  cause: The slave could not truncate its log to the point that it shares with the master, so it does not replicate.
   remedy: Check that the master has all acknowledged messages, then rebuild this slave from an empty store.
   confirm: '`mqadmin getBrokerEpoch` shows different offsets for one epoch.'
   rules: [D11/split]
@@ -244,9 +243,9 @@
       releases: '>=5.1.4 <=5.5.0'
       pattern: 'epoch=(\d+), startOffset=(\d+),.*lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,'
   cause: >-
-    No message was stored between two elections, so the broker did not record the new epoch. That does harm only if the former master had
-    written alone meanwhile.
-  remedy: Nothing after an orderly failover. After a network partition, see the known issue idle-failover-mixes-epochs.
+    No message was stored between two elections, so the broker did not record the new epoch. That is harmful only if the former master
+    stored unreplicated messages in the meantime.
+  remedy: No action is needed after an orderly failover. After a network partition, see the known issue idle-failover-mixes-epochs.
   confirm: '`mqadmin getBrokerEpoch` lacks the epoch that `mqadmin getSyncStateSet` shows.'
 
 - id: epoch-known
@@ -256,8 +255,8 @@
       class: [EpochFileCache]
       releases: '>=5.1.4 <=5.5.0'
       pattern: 'epoch=(\d+),.*lastEntry EpochEntry\{epoch=\1,'
-  cause: The slave was told of an epoch that it already has, as after it reconnects.
-  remedy: Nothing.
+  cause: The slave received an epoch that it already has, for example after it reconnects.
+  remedy: No action is needed.
   confirm: Both epochs in the line are the same.
 
 - id: empty-epoch-file
@@ -276,7 +275,7 @@
     - { text: 'Error happen when init epoch entries from epochFile', class: [EpochFileCache], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Error happen when flush epochEntries', class: [EpochFileCache], releases: '>=5.1.4 <=5.5.0' }
   cause: The broker cannot read or write its epoch file.
-  remedy: Point storePathEpochFile at a file, not a folder, that the broker may write. Restore a damaged one from its .bak.
+  remedy: Point storePathEpochFile at a file, not a folder, that the broker can write. Restore a damaged one from its .bak.
   confirm: '`doctor --store` checks the file.'
   rules: [D11/folder, D11/lost, D11/stops]
   follows: [permission-denied, disk-has-no-space]
@@ -288,8 +287,8 @@
     - { text: 'State not matched, masterState', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Current state illegal', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    Master and slave disagree about the state of their replication connection. Once, around a role change, that is harmless. Otherwise
-    only one of them is in controller mode, or something else writes to the HA port.
+    Master and slave disagree about the state of their replication connection. A single occurrence around a role change is harmless.
+    Otherwise only one of them is in controller mode, or something else writes to the HA port.
   remedy: Use the same mode on all replicas of the group, and keep other programs off the HA port.
   confirm: Compare enableControllerMode of the replicas.
   rules: [D7/half, D20/ha]
@@ -316,9 +315,9 @@
     - { text: 'SyncMessageRequestMode Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'syncTimerCheckPoint Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'SyncTimerMetrics Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
-  cause: The slave could not copy topics, groups or offsets from its master. After a failover it would have old ones.
-  remedy: Let the slave reach brokerIP1 and listenPort of the master, and give it an account if the master checks access.
-  confirm: The exception under the line says whether the connection or the request was refused.
+  cause: The slave could not copy topics, groups or offsets from its master. After a failover they would be out of date.
+  remedy: Let the slave reach brokerIP1 and listenPort of the master, and give it an account if the master has access control enabled.
+  confirm: The exception below the line shows whether the connection or the request was refused.
   rules: [D63, D56]
   follows:
     - acl-no-key
@@ -339,8 +338,8 @@
   fragments:
     - { text: 'is still in syncStateSet, but has lost its connection', class: [AutoSwitchHAService], releases: '>=5.1.4 <=5.5.0' }
   cause: A slave in the SyncStateSet has disconnected. Consumers get no newer messages until it returns or is removed from the set.
-  remedy: Nothing, if the slave restarts. Otherwise check it, and that the master reaches the controllers.
-  confirm: '`mqadmin getSyncStateSet` shows the set shrink.'
+  remedy: No action is needed if the slave restarts. Otherwise check it, and that the master reaches the controllers.
+  confirm: '`mqadmin getSyncStateSet` shows that the set shrinks.'
 
 - id: slave-far-behind
   impact: degraded
@@ -356,7 +355,7 @@
   remedy: >-
     If it shrinks, wait. Otherwise check that a slave runs and reaches brokerIP2 of the master on the HA port (listenPort + 1). A master
     without slaves logs this too.
-  confirm: '`mqadmin brokerStatus` shows commitLogMaxOffset of each replica, and the slave''s store.log whether it connects.'
+  confirm: "`mqadmin brokerStatus` shows commitLogMaxOffset of each replica, and the slave's store.log shows whether it connects."
   rules: [D12/ha-unset, D12/ha-master, D30/ha-port, D30/ha-address, D60]
   follows: [master-unreachable, slave-offset-mismatch, no-common-epoch, slave-before-first-epoch, slave-on-former-master, ha-flow-control]
   see: [store.log]
@@ -369,7 +368,8 @@
     - { text: 'wait for handshake completion failed', class: [BrokerPreOnlineService], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Broker preOnline error', class: [BrokerPreOnlineService], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    With enableSlaveActingMaster, a returning broker first synchronizes with the one that acted for it. That failed, so it stays offline.
+    With enableSlaveActingMaster, a returning broker first synchronizes with the broker that acted as master in its place. That failed, so
+    it stays offline.
   remedy: Let the replicas reach each other's HA port and brokerIP2, in both directions.
   confirm: '`mqadmin clusterList` does not list the broker, and `mqadmin haStatus` shows no connection.'
   rules: [D12/ha-unset, D85]
@@ -382,7 +382,7 @@
     - { text: 'Put message failed, enableSlaveActingMaster', class: [EscapeBridge], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'putMessageToRemoteBroker failed', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.0' }
     - { text: 'Escaping failed! cost', class: [EscapeBridge], releases: '>=5.1.4 <=5.5.0' }
-  cause: A broker that is no master had to store a delayed, transactional or retried message, and found no other master to send it to.
+  cause: A broker that is not a master had to store a delayed, transactional or retried message, and found no other master to send it to.
   remedy: Bring the master back, or set enableRemoteEscape = true and create the topic on another broker group.
   confirm: '`mqadmin topicRoute` shows a writable master for the topic.'
 

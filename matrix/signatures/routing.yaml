@@ -18,9 +18,9 @@
       origin: java
       pattern: 'For input string[^]*NettyRemotingClient\.createChannel'
   cause: >-
-    An address is not of the form host:port: the port is missing or stands twice, or there is a comma, a space or a scheme in the list.
-  remedy: Write each address as host:port, and separate them by semicolons.
-  confirm: Look at namesrvAddr, controllerAddr and brokerIP1.
+    An address is not of the form host:port: the port is missing or appears twice, or there is a comma, a space or a scheme in the list.
+  remedy: Write each address as host:port, and separate them with semicolons.
+  confirm: Check namesrvAddr, controllerAddr and brokerIP1.
   rules: [D23, D4, D75]
   follows: [port-out-of-range]
 
@@ -39,8 +39,8 @@
   cause: >-
     The client or tool has no NameServer address that works. "connect to null" means that none was set, or that none of them accepted a
     connection.
-  remedy: Pass the address with -n, NAMESRV_ADDR or setNamesrvAddr, as host:9876, and check that the NameServer runs.
-  confirm: '`mqadmin clusterList -n <host:9876>` from the same host.'
+  remedy: Pass the address with -n, NAMESRV_ADDR or setNamesrvAddr, as host:9876, and check that the NameServer is running.
+  confirm: Run `mqadmin clusterList -n <host:9876>` from the same host.
   rules: [D87, D32/none, D89]
 
 - id: broker-without-namesrv
@@ -51,8 +51,8 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'The broker\[.*serializeType=\w+ *(?:\n|$)'
   cause: >-
-    The broker started without a NameServer address (the line does not end with "and name server is"). Unless it fetches one from an
-    address server, it registers nowhere and no client finds it.
+    The broker started without a NameServer address (the line does not end with "and name server is"). Unless it fetches one from an address
+    server, it does not register anywhere, so clients cannot find it.
   remedy: Start it with -n <host:9876>, or with -c and a file that has namesrvAddr.
   confirm: '`mqadmin clusterList` does not list the broker.'
   rules: [D32/none, D23/put-out, D31/no-option]
@@ -71,9 +71,9 @@
       pattern: 'host\[(?<address>\S*:9876)\] (?:failed|timeout)'
     - { text: 'scanAvailableNameSrv remove unconnected address', class: [NettyRemotingClient], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    The NameServer {address|in the list} does not accept connections: it is not running, the address is wrong, or a firewall is in
-    between. In a container, 127.0.0.1 is the container itself.
-  remedy: Start the NameServer, and use an address that this host reaches. Separate several by semicolons.
+    The NameServer {address|in the list} does not accept connections: it is not running, the address is wrong, or a firewall blocks the
+    connection. In a container, 127.0.0.1 is the container itself.
+  remedy: Start the NameServer, and use an address that this host can reach. Separate several addresses with semicolons.
   confirm: Connect to the address from the same host or container.
   rules: [D23, D28, D32, D89, D46]
   follows: [name-not-resolved]
@@ -106,7 +106,8 @@
   cause: >-
     The broker at {address|its announced address} does not accept connections. Clients use the address that the broker announces, which by
     default can be that of a container or an internal network.
-  remedy: If the broker runs, set brokerIP1 to an address that clients reach, start it with -c, and open or publish its port unchanged.
+  remedy: >-
+    If the broker is running, set brokerIP1 to an address that clients can reach, start it with -c, and open or publish its port unchanged.
   confirm: '`mqadmin clusterList` shows the announced address. Connect to it from the client''s host.'
   rules: [D30, D45, D12, D75, D31/no-option]
   follows: [name-not-resolved]
@@ -127,7 +128,7 @@
     - { text: 'Connection refused', origin: java }
     - { text: 'No route to host', origin: java }
     - { text: 'connection refused', origin: java }
-  cause: 'A connection to {address|another server} failed: nothing listens there, or the network does not let it through.'
+  cause: 'A connection to {address|another server} failed: nothing listens there, or the network blocks the connection.'
   remedy: Start that server, or correct its address. A broker's address comes from its brokerIP1 and listenPort.
   confirm: Connect to the address from the same host or container.
   rules: [D23, D28, D30, D12, D75]
@@ -151,7 +152,7 @@
     - { text: 'UnresolvedAddressException', origin: java }
   cause: The host name {name|of a server} does not resolve here. Names of containers and pods resolve only inside their network.
   remedy: Correct the name, or use an address that this host can resolve, in namesrvAddr, brokerIP1 or the peer list.
-  confirm: '`getent hosts {name|<name>}` on the same host or in the same container.'
+  confirm: Run `getent hosts {name|<name>}` on the same host or in the same container.
   rules: [D32/stranger, D46, D74, D75, D23]
   follows: [address-malformed, own-host-name]
 
@@ -168,7 +169,7 @@
     - { text: 'Registration to one or more name servers does NOT complete', class: [BrokerOuterAPI], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'syncBrokerMemberGroup from namesrv failed', class: [BrokerController], releases: '>=5.1.4 <=5.5.0' }
   cause: The broker could not register with a NameServer, so clients of that NameServer do not find it.
-  remedy: Check namesrvAddr and that the NameServer runs. With very many topics, raise registerBrokerTimeoutMills.
+  remedy: Check namesrvAddr and that the NameServer is running. With very many topics, raise registerBrokerTimeoutMills.
   confirm: '`mqadmin clusterList -n <that NameServer>` does not list the broker.'
   rules: [D23, D28, D32]
   follows:
@@ -200,7 +201,7 @@
     Two addresses register with the same brokerName and brokerId, and the NameServer keeps the one with the newer state. One is a replaced
     master, or a copy of the other's configuration.
   remedy: Give each broker its own name or id. Let a replaced master reach the controllers.
-  confirm: The line has both addresses.
+  confirm: The line shows both addresses.
   rules: [D8/doubled, D8/doubled-slave, D14, D55/other-master]
 
 - id: broker-dropped-from-routes
@@ -208,7 +209,7 @@
   transient: true
   fragments:
     - { text: 'The broker channel expired,', class: [RouteInfoManager], releases: '>=4.9.3 <=5.5.0' }
-  cause: A NameServer heard nothing from a broker for too long (2 minutes by default), and removed it from the routes.
+  cause: A NameServer received no heartbeat from a broker for too long (2 minutes by default), and removed it from the routes.
   remedy: Check that broker for a crash, long pauses or a network fault.
   confirm: The broker's logs have a gap or registration errors at that time.
 
@@ -246,11 +247,11 @@
     - { text: 'topic not exist', origin: client }
   cause: >-
     The client has no route for the topic {topic|that it uses}. The topic does not exist, no broker with it is registered at this
-    NameServer, or the client does not reach the NameServer.
+    NameServer, or the client cannot reach the NameServer.
   remedy: >-
     If `mqadmin clusterList` shows no broker, start the broker with -n <NameServer>. Otherwise create the topic with `mqadmin
     updateTopic`. For automatic creation, the broker needs autoCreateTopicEnable = true and a client of a matching release.
-  confirm: '`mqadmin topicRoute -n <the client''s NameServer> -t {topic|<topic>}` from the client''s host.'
+  confirm: Run `mqadmin topicRoute -n <the client's NameServer> -t {topic|<topic>}` from the client's host.
   rules: [D55, D28, D32, D23, D34/setting]
   follows:
     - broker-without-namesrv
@@ -272,8 +273,9 @@
   cause: >-
     A client looked up the internal topic {topic|of RocketMQ}, which does not exist. TBW102 exists only with autoCreateTopicEnable, a
     %RETRY% topic once its group has connected, and the trace topic with traceTopicEnable.
-  remedy: Nothing, if messages flow. Otherwise create your topic or start the consumer group, and check that a broker is registered.
-  confirm: '`mqadmin clusterList` and `mqadmin topicList`.'
+  remedy: >-
+    No action is needed if messages flow. Otherwise create your topic or start the consumer group, and check that a broker is registered.
+  confirm: Run `mqadmin clusterList` and `mqadmin topicList`.
   follows: [no-route]
 
 - id: topic-missing-on-broker
@@ -287,8 +289,8 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'but the topic\[(?!%RETRY%)'
   cause: >-
-    The topic does not exist on the broker that was asked, or on any broker. It was never created there, was deleted, or is missing on a
-    new master.
+    The topic does not exist on the broker that received the request, or on any broker. It was never created there, was deleted, or is
+    missing on a new master.
   remedy: Create it on every master with `mqadmin updateTopic -c <cluster> -t <topic>`.
   confirm: Compare `mqadmin topicRoute` with config/topics.json of that broker.
   rules: [D56/tables]
@@ -342,9 +344,9 @@
     - { text: 'ClosedChannelException', origin: java }
     - { text: 'process request over, but response failed', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    A connection was closed while a request was under way. The other side stopped or gave up, a load balancer dropped it, or the two
+    A connection was closed while a request was in flight. The other side stopped or gave up, a load balancer dropped it, or the two
     disagree about TLS or the protocol.
-  remedy: Nothing, if it is rare. Otherwise read remoting.log of the server for the reason.
+  remedy: No action is needed if it is rare. Otherwise read remoting.log of the server for the reason.
   confirm: The other side restarted, or logged an error, at that time.
   follows: [tls-required, tls-disabled, tls-handshake, frame-too-long, foreign-protocol]
 
@@ -354,7 +356,7 @@
     - { text: 'but not matched any request', class: [ClientRemotingProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'remove timeout request', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
   cause: A response arrived after its request had timed out, or not at all.
-  remedy: Nothing, if it is rare. Otherwise look for load or pauses on either side.
+  remedy: No action is needed if it is rare. Otherwise look for load or pauses on either side.
   confirm: Timeouts are logged at the same time.
   follows: [request-timeout]
 
@@ -369,7 +371,7 @@
     - { text: 'remove expired channel', class: [ConsumerManager], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'NETTY EVENT: remove not active channel', class: [ConsumerGroupInfo], releases: '>=4.9.3 <=5.5.0' }
   cause: A connection was closed because it was idle or its peer had gone. Clients connect again when they need to.
-  remedy: Nothing.
+  remedy: No action is needed.
   confirm: Messages are still sent and consumed.
 
 - id: connection-never-opened
@@ -400,7 +402,7 @@
     - { text: 'HTTP/2 client preface string missing', origin: library }
     - { text: 'First received frame was not SETTINGS', origin: library }
   cause: >-
-    Something speaks another protocol to this port: an HTTP health check, a scanner, or a gRPC client that was pointed at a NameServer or
+    A program uses a different protocol on this port: an HTTP health check, a scanner, or a gRPC client that was pointed at a NameServer or
     broker instead of the proxy.
   remedy: Use plain TCP health checks. Give gRPC clients the proxy's port (8081), and remoting clients the NameServer's (9876).
   confirm: The remote address in the line identifies the sender.
@@ -412,9 +414,9 @@
       origin: library
       pattern: 'exceeds \d+: \d{1,8}\b'
   cause: >-
-    A request or response is larger than the frame limit of 16 MiB: a large message or batch, or the table of very many topics or groups.
+    A request or response is larger than the frame limit of 16 MiB: a large message or batch, or a table with very many topics or groups.
   remedy: Send less at a time, or raise -Dcom.rocketmq.remoting.frameMaxLength on both sides.
-  confirm: The line has the limit and the size.
+  confirm: The line shows the limit and the size.
 
 - id: request-not-supported
   impact: outage
@@ -424,8 +426,8 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'request type (?<code>\d+) not supported'
   cause: >-
-    The server does not know request {code|of this type}. It is older than the client or tool, or it has another role: a NameServer,
-    broker, controller and proxy each serve other requests.
+    The server does not know request {code|of this type}. It is older than the client or tool, or it has another role: a NameServer, broker,
+    controller and proxy each serve different requests.
   remedy: Check that the address is that of the right kind of server, and use a client or mqadmin of the server's release.
   confirm: '`mqadmin clusterList` shows the releases of the brokers.'
   rules: [D4/namesrv, D19/old-namesrv, D67/old-broker]
@@ -437,8 +439,8 @@
       origin: library
       pattern: 'TopicRouteData|ClusterInfo|RemotingSerializable\.(?:decode|fromJson)[^]*MQClientAPIImpl'
   cause: >-
-    The client cannot parse a server's response. Its fastjson is of another version than RocketMQ needs, or it is much older than the
-    server.
+    The client cannot parse a server's response. Its fastjson version is not the one that RocketMQ needs, or the client is much older than
+    the server.
   remedy: Use the fastjson version that the client's release depends on, and a client of the server's release.
   confirm: '`mvn dependency:tree` shows which fastjson is used.'
 
@@ -454,7 +456,7 @@
     A client asked for the route of a topic that the NameServer does not have. That is normal for TBW102, for retry topics, and before a
     topic's first message.
   remedy: If the line names your own topic and repeats, create the topic and check that its broker is registered.
-  confirm: '`mqadmin topicRoute -t <topic>`.'
+  confirm: Run `mqadmin topicRoute -t <topic>`.
   follows: [no-route, no-route-for-system-topic]
 
 - id: client-cannot-reach-cluster
@@ -472,8 +474,8 @@
     - { text: 'execute the pull request exception', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'fetchConsumeOffsetFromBroker exception', class: [RemoteBrokerOffsetStore], releases: '>=4.9.3 <=5.5.0' }
   cause: 'A background request of the client failed: a route lookup, a heartbeat, a pull or an offset update. The client retries.'
-  remedy: Nothing, if a server was restarting. Otherwise correct what the exception under the line names.
-  confirm: '`mqadmin clusterList` from the client''s host, and a connection to each address that it prints.'
+  remedy: No action is needed if a server was restarting. Otherwise fix the error that the exception below the line reports.
+  confirm: Run `mqadmin clusterList` from the client's host, and connect to each address that it prints.
   follows:
     - no-route
     - no-route-for-system-topic
@@ -500,8 +502,9 @@
     - { text: 'Can''t register topicConfigWrapper', class: [RouteInfoManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Couldn''t find any broker member from namesrv', class: [BrokerController], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
-    A NameServer did not know this broker when it got a partial registration or a question about its group, as after a restart of either.
-  remedy: Nothing, if it stops with the next full registration, within 30 s. Otherwise check the broker's registration errors.
+    A NameServer did not know this broker when it got a partial registration or a query about its group, for example after either of them
+    restarted.
+  remedy: No action is needed if it stops with the next full registration, within 30 s. Otherwise check the broker's registration errors.
   confirm: '`mqadmin clusterList -n <that NameServer>` lists the broker.'
   follows: [registration-failed, broker-has-no-role]
 
@@ -513,10 +516,10 @@
     - { text: 'the custom field <', class: [RemotingCommand], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'RocketMQ protocol decoding failed', class: [RocketMQSerializable], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    A request or response could not be decoded. The sender speaks another protocol, uses TLS unexpectedly, or is of a release with other
+    A request or response could not be decoded. The sender speaks another protocol, uses TLS unexpectedly, or runs a release with different
     header fields.
   remedy: Identify the sender by the address in the line. Point it at the right port, or use a client of the server's release.
-  confirm: The exception under the line has the frame length or the field.
+  confirm: The exception below the line shows the frame length or the field.
   follows: [foreign-protocol, frame-too-long, tls-disabled]
 
 - id: server-going-away
@@ -525,5 +528,5 @@
   fragments:
     - { text: 'Receive GO_AWAY', class: [NettyRemotingClient], releases: '>=5.3.3 <=5.5.0' }
   cause: The server is shutting down gracefully and asked the client to reconnect.
-  remedy: Nothing, if it was restarted. Let the application retry.
+  remedy: No action is needed if it was restarted. Let the application retry.
   confirm: The server's log shows a shutdown at that time.

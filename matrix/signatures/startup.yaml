@@ -49,7 +49,7 @@
     - { text: 'os::commit_memory(', origin: java }
     - { text: 'Cannot allocate memory', origin: java }
   cause: >-
-    The host cannot give the JVM the memory that it asks for. The start scripts ask for a heap of 8 GB for a broker and 4 GB for a
+    The host cannot give the JVM the memory that it requests. The start scripts request a heap of 8 GB for a broker and 4 GB for a
     NameServer.
   remedy: >-
     Set a heap that fits, such as JAVA_OPT_EXT="-Xms1g -Xmx1g -Xmn512m", or add memory. If it ran before, also check vm.max_map_count.
@@ -62,8 +62,8 @@
   fragments:
     - { text: 'Could not create the Java Virtual Machine', origin: java }
     - { text: 'Error occurred during initialization of VM', origin: java }
-  cause: The JVM did not start, before any code of RocketMQ ran.
-  remedy: 'Correct what the neighbouring line of the output names: an option or the heap size.'
+  cause: The JVM failed to start, so no RocketMQ code ran.
+  remedy: 'Fix the error that the adjacent line of the output reports: an option or the heap size.'
   confirm: Run the start script in the foreground, and read its whole output.
   follows: [jvm-options, jvm-memory]
 
@@ -89,8 +89,8 @@
     - { text: 'Could not find or load main class', origin: java }
     - { text: '错误: 找不到或无法加载主类', origin: java }
   cause: >-
-    Java does not find RocketMQ's classes. Either the path of Java or RocketMQ has a space, the script is too old for this JDK, or this is
-    the source archive.
+    Java cannot find RocketMQ's classes. Either the path of Java or RocketMQ has a space, the script is too old for this JDK, or this is the
+    source archive.
   remedy: >-
     Use the binary release, in a path without spaces, and point ROCKETMQ_HOME at it. On Windows, put %CLASSPATH% in quotes in the scripts.
   confirm: '$ROCKETMQ_HOME/lib has the rocketmq jars, and the class path in the script includes lib/*.'
@@ -127,7 +127,7 @@
     - { text: 'NoSuchFieldError', origin: java }
     - { text: 'NoClassDefFoundError', origin: java }
     - { text: 'AbstractMethodError', origin: java }
-  cause: A class is missing, could not be initialized, or comes from another version of its library than the caller expects.
+  cause: A class is missing, could not be initialized, or comes from a different version of its library than the caller expects.
   remedy: >-
     Keep one version of all rocketmq jars and of Netty, gRPC, protobuf and fastjson on the class path. After "Could not initialize class",
     look for the first error of that class.
@@ -139,8 +139,8 @@
   fragments:
     - { text: 'UnsatisfiedLinkError', origin: java }
   cause: >-
-    A native library, such as RocksDB or Netty's, cannot be loaded on this system: another processor, musl instead of glibc, or a
-    temporary folder mounted noexec.
+    A native library, such as RocksDB or Netty's, cannot be loaded on this system. Possible reasons are a different processor architecture,
+    musl instead of glibc, or a temporary folder mounted noexec.
   remedy: >-
     Use an image or host with glibc and libstdc++ for a supported processor, and set -Djava.io.tmpdir to a folder that allows execution.
   confirm: The rest of the message names the library or symbol. Check it with `ldd`.
@@ -156,8 +156,8 @@
     The JVM crashed in native code. In a broker this is usually an access to a mapped store file on a full disk, or to one that was
     truncated or unmapped.
   remedy: >-
-    Free disk space if it is short, and let nothing else change the store. Otherwise look up the crashing frame among the known issues of
-    the release.
+    Free disk space if it is short, and make sure that nothing else changes the store. Otherwise look up the crashing frame among the known
+    issues of the release.
   confirm: Read "Problematic frame" and the Java frames in hs_err_pid*.log, and check `df` for the store.
   follows: [disk-has-no-space]
 
@@ -175,7 +175,7 @@
       releases: '5.3.3'
       pattern: 'the config file (?<file>\S+) (?:not exist|length is zero)'
   cause: >-
-    The configuration file {file|named by -c} does not exist or cannot be used. Docker creates a folder when the source of a mount is
+    The configuration file {file|passed with -c} does not exist or cannot be used. Docker creates a folder when the source of a mount is
     missing.
   remedy: Give -c the absolute path of an existing file. In a container, that is the path inside it.
   confirm: '`ls -l` shows a regular file at that path, where the process runs.'
@@ -201,10 +201,10 @@
     - { text: 'AccessDeniedException', origin: java }
     - { text: 'Read-only file system', origin: java }
   cause: >-
-    The process may not write a file of its store or logs. Apache's images run as user 3000, and folders that Docker creates belong to
+    The process has no permission to write a store or log file. Apache's images run as user 3000, and folders that Docker creates belong to
     root.
-  remedy: 'Give the folder that the message names to the user of the process: `chown -R 3000:3000` for Apache''s images.'
-  confirm: '`ls -ldn` of the folder shows another owner than `id` of the process.'
+  remedy: "Make the user of the process the owner of the folder in the message: `chown -R 3000:3000` for Apache's images."
+  confirm: '`ls -ldn` of the folder shows an owner that is not the user of the process (`id`).'
   rules: [D33/unwritable]
 
 - id: port-in-use
@@ -216,10 +216,10 @@
       origin: java
       pattern: '地址已在使用'
   cause: >-
-    A port is taken, by another process or by this one twice. A broker listens on listenPort, listenPort - 2 and its HA port (listenPort +
-    1), a proxy on 8080 and 8081.
+    A port is already in use by another process, or this process binds it twice. A broker listens on listenPort, listenPort - 2 and its HA
+    port (listenPort + 1), a proxy on 8080 and 8081.
   remedy: Stop the other process, or change the port. Keep the listen ports of brokers on one host at least 10 apart.
-  confirm: '`ss -ltnp` shows who has the port.'
+  confirm: '`ss -ltnp` shows which process uses the port.'
   rules: [D13, D3/port]
 
 - id: address-not-local
@@ -229,9 +229,9 @@
       origin: java
       pattern: 'BindException|bind'
   cause: >-
-    The process is told to listen on an address that this host does not have, such as a public address behind NAT or that of another
+    The process is configured to listen on an address that this host does not have, such as a public address behind NAT or that of another
     member.
-  remedy: Use a local address in bindAddress and in this member's entry of the peer list. Only brokerIP1 may be an outside address.
+  remedy: Use a local address in bindAddress and in this member's entry of the peer list. Only brokerIP1 may be an external address.
   confirm: '`ip addr` does not list the address.'
   rules: [D2/address, D24/address]
 
@@ -251,8 +251,8 @@
   fragments:
     - { text: 'Failed to bind to', class: [NettyRemotingServer], releases: '>=5.1.4 <=5.5.0' }
   cause: The server could not listen on its port.
-  remedy: 'Correct what the "Caused by" line of this stack trace names: usually the port is in use.'
-  confirm: '`ss -ltnp` shows who has the port.'
+  remedy: Fix the error in the "Caused by" line of this stack trace. Usually the port is in use.
+  confirm: '`ss -ltnp` shows which process uses the port.'
   follows: [port-in-use, address-not-local, port-out-of-range]
 
 - id: own-host-name
@@ -296,15 +296,15 @@
   fragments:
     - { text: 'Slave''s brokerId must be > 0', class: [BrokerStartup], releases: '>=4.9.3 <=5.5.0' }
   cause: The broker has brokerRole = SLAVE and a brokerId that is not above 0, so it exits.
-  confirm: Look at brokerRole and brokerId in the file named by -c.
+  confirm: Check brokerRole and brokerId in the file passed with -c.
   rules: [D8/slave-id, D26/slave]
 
 - id: two-modes
   impact: start
   fragments:
     - { text: 'enableControllerMode and enableDLegerCommitLog cannot both be true', class: [BrokerStartup], releases: '>=5.1.4 <=5.5.0' }
-  cause: The broker has both controller mode and the DLedger commit log switched on, so it exits.
-  confirm: Look for both keys in the file named by -c.
+  cause: The broker has both controller mode and the DLedger commit log enabled, so it exits.
+  confirm: Look for both keys in the file passed with -c.
   rules: [D16/two-modes]
 
 - id: delay-levels
@@ -322,7 +322,7 @@
   fragments:
     - { text: 'Initialize plugin''s class', class: [MessageStoreFactory], releases: '>=4.9.3 <=5.5.0' }
   cause: The class in messageStorePlugIn cannot be loaded or fails to start. The classes of the tiered store were renamed in 5.3.0.
-  remedy: Name a class that this release has, and correct what the "Caused by" line names.
+  remedy: Specify a class that exists in this release, and fix the error in the "Caused by" line.
   confirm: Look for the class in the jars in lib.
   rules: [D51/moved]
 
@@ -335,7 +335,7 @@
     - { text: 'Missing required option', origin: library }
     - { text: 'Missing argument for option', origin: library }
   cause: The command line has an option that this program does not know, or lacks one that it needs.
-  remedy: Compare the command with the output of -h. Settings go into the file named by -c.
+  remedy: Compare the command with the output of -h. Settings go into the file passed with -c.
   confirm: Run the same command with -h.
   rules: [D34/option]
 
@@ -356,7 +356,7 @@
     - { text: 'Direct buffer memory', origin: java }
     - { text: 'OutOfDirectMemoryError', origin: library }
     - { text: 'bytes of direct buffer memory', origin: java }
-  cause: Direct memory is used up, by network buffers for slow readers or by the pool of transientStorePoolEnable.
+  cause: Direct memory is exhausted by network buffers for slow readers or by the pool of transientStorePoolEnable.
   remedy: Raise -XX:MaxDirectMemorySize, or lower transientStorePoolSize, and find clients that do not read their responses.
   confirm: Compare the limit in the message with transientStorePoolSize times mappedFileSizeCommitLog.
 
@@ -366,7 +366,7 @@
     - { text: 'unable to create new native thread', origin: java }
     - { text: 'unable to create native thread', origin: java }
   cause: >-
-    The process may not start more threads. In applications, producers or consumers that are created per request and never shut down cause
+    The process has reached its thread limit. In applications, producers or consumers that are created per request and never shut down cause
     this.
   remedy: Reuse clients, or raise `ulimit -u` and the pids limit of the container.
   confirm: Compare `ls /proc/<pid>/task | wc -l` with the limits.
@@ -405,8 +405,8 @@
       origin: script
       pattern: '(?:^|\n)-server -Xms'
   cause: >-
-    The output has the Java options of the start script, but no "boot success". If it ends there, the server exited before it could log. In
-    a container, the usual reason is a mounted store or log folder that belongs to another user, or a mount that hides the conf folder.
+    The output shows the Java options of the start script, but no "boot success". If it ends there, the server exited before it could log.
+    In a container, the usual reason is a mounted store or log folder that belongs to another user, or a mount that hides the conf folder.
   remedy: >-
     Make the mounted folders writable for the container's user (3000 in Apache's images). Mount broker.conf as a file, not over the
     distribution's conf folder, which also has the log configuration.
@@ -425,9 +425,11 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: '\b(?:ShutdownHook|Thread-\d+) - Try to shutdown service thread:(?:AllocateMappedFile|PullRequestHold|TransactionalMessageCheck)'
   cause: >-
-    The server shut down in order, normally on a signal: mqshutdown (which stops all brokers of the host), kill, a container or unit that
+    The server shut down gracefully, normally on a signal: mqshutdown (which stops all brokers of the host), kill, a container or unit that
     was stopped, or the end of the terminal session that started it.
-  remedy: If nobody stopped it, run it as a service, or with nohup or setsid, and check liveness probes and scripts that call mqshutdown.
+  remedy: >-
+    If it was not stopped on purpose, run it as a service, or with nohup or setsid, and check liveness probes and scripts that call
+    mqshutdown.
   confirm: Compare the time with `last`, `journalctl` or `kubectl get events`.
   follows: [store-not-loaded, port-in-use, store-locked, bind-failed]
 
@@ -442,8 +444,8 @@
       class: [BrokerStartup]
       releases: '>=4.9.3 <=5.5.0'
       pattern: '(?:^|\n)The broker\[[^,]*, (?<address>[^\]]*)\]'
-  cause: The server started. This is its standard output, which has no later errors.
-  remedy: If clients fail, read the server's log files. They must be able to reach {address|the address that a broker announces}.
+  cause: The server started. This is its standard output, which does not show later errors.
+  remedy: If clients fail, read the server's log files. Clients must be able to reach {address|the address that a broker announces}.
   confirm: '`mqadmin clusterList -n <NameServer>` lists the brokers and their addresses.'
 
 - id: library-warning
@@ -453,8 +455,8 @@
     - { text: 'An illegal reflective access operation', origin: java }
     - { text: 'Failed to parse configuration to enable ACL', class: [AclUtils], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'acl isn''t be enabled', class: [AclUtils], releases: '>=4.9.3 <=4.9.7' }
-  cause: A library or tool remarks on an option that it does not use. Working installations log the same.
-  remedy: Nothing. If something fails, the reason is in another line.
+  cause: A library or tool warns about an option that it does not use. Working installations log the same.
+  remedy: No action is needed. If something fails, the reason is in another line.
   confirm: The line also appears when everything works.
 
 - id: logger-not-configured
@@ -463,5 +465,5 @@
     - { text: 'No appenders could be found for logger', origin: library }
     - { text: 'Please initialize the logger system properly', origin: library }
   cause: A library has no log configuration. This warning is harmless, but it can hide the real error of the command.
-  remedy: Nothing, if the command works. Otherwise read the lines that follow.
+  remedy: No action is needed if the command works. Otherwise read the lines that follow.
   confirm: The same warning appears when the command succeeds.

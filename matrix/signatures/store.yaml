@@ -8,11 +8,11 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: '(?<file>\S*consumequeue\S*)\s+(?<size>\d+) length'
   cause: >-
-    The broker does not start (exit code 253): the queue file {file|that the line names} has {size|another number of} bytes, and the
-    broker is configured for another size.
+    The broker does not start (exit code 253): the queue file {file|that the line names} has {size|another number of} bytes, and the broker
+    is configured for a different size.
   remedy: >-
-    If the other queue files have this size too, set mappedFileSizeConsumeQueue = {size|that size}. Releases up to 4.5.1 spelt the key
-    with one p. If only this file differs, it was cut off: restore it, or have the queues rebuilt from the commit log.
+    If the other queue files have this size too, set mappedFileSizeConsumeQueue = {size|that size}. Releases up to 4.5.1 spelt the key with
+    one p. If only this file differs, it was truncated. Restore it, or have the queues rebuilt from the commit log.
   confirm: Compare `ls -l` of the queue files with the setting, or run `doctor --store`.
   rules: [D65, D50/size-left]
 
@@ -26,10 +26,10 @@
     - { text: 'length not matched message store config value', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
     The broker does not start: the store file {file|that the line names} has {size|another number of} bytes, and the broker is configured
-    for another size. The setting changed, or the file was cut off by a full disk or a copy.
+    for a different size. The setting changed, or the file was truncated by a full disk or a copy.
   remedy: >-
     If all files in that folder have this size, set mappedFileSizeCommitLog = {size|that size} (for DLedger's files, the size they were
-    created with). If only the last file is shorter, copy the store, then restore that file from a replica or pad it with zeros.
+    created with). If only the last file is shorter, back up the store, then restore that file from a replica or pad it with zeros.
   confirm: Compare `ls -l` of the folder with the setting, or run `doctor --store`.
   rules: [D65, D50/size-left]
 
@@ -37,10 +37,10 @@
   impact: start
   fragments:
     - { text: 'MQ already started', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
-  cause: 'Another broker holds the lock of this store: the broker runs already, or two brokers have the same storePathRootDir.'
+  cause: 'Another broker holds the lock of this store: the broker is already running, or two brokers have the same storePathRootDir.'
   remedy: >-
     Stop the other process, or give each broker of the host a storePathRootDir and storePathCommitLog of its own. Deleting the lock file
-    would let both write one store.
+    would let both write to the same store.
   confirm: '`fuser <store>/lock` names the other process.'
   rules: [D10/folder, D10/copied, D33/shared, D44/one-volume, D44/overlap]
 
@@ -64,8 +64,8 @@
       pattern: 'load (?<file>\S+) failed'
     - { text: 'ConfigManager.loadBak', origin: java }
   cause: >-
-    The table {file|in store/config} cannot be parsed, as after a power loss or a full disk. The broker tries the .bak file, and does not
-    start if that is damaged too.
+    The table {file|in store/config} cannot be parsed, for example after a power loss or a full disk. The broker tries the .bak file, and
+    does not start if that is damaged too.
   confirm: 'Open the file and its .bak: both must be complete JSON. `doctor --store` checks them.'
   rules: [D95/unreadable, D95]
 
@@ -92,7 +92,7 @@
   impact: start
   fragments:
     - { text: 'The queue type of topic:', class: [ConsumeQueueStore], releases: '>=5.1.4 <=5.5.0' }
-  cause: The store has a queue of another type than the topic's attributes in topics.json say, so the broker does not start.
+  cause: The store has a queue whose type does not match the topic's attributes in topics.json, so the broker does not start.
   remedy: Restore the topics.json that belongs to this store.
   confirm: Compare queue.type of the topic with the folders consumequeue and batchconsumequeue.
 
@@ -117,8 +117,8 @@
       class: [BrokerController, RocksDBConfigToJsonCommand]
       releases: '4.9.3 || 4.9.7 || 5.5.0'
       pattern: '- Failed to initialize\s*\n'
-  cause: The broker gave up during its start and exited, because it could not load its store or the tables in it.
-  remedy: Read the last warning or error before this time in store.log, and correct what it names.
+  cause: The broker aborted its startup and exited, because it could not load its store or the tables in it.
+  remedy: Read the last warning or error before this time in store.log, and fix the problem that it reports.
   confirm: The broker exits with code 253, and broker.log has no "boot success" after this line.
   follows:
     - queue-file-size
@@ -149,7 +149,7 @@
       pattern: 'NullPointerException[^]*BrokerStartup\.(?:createBrokerController|main)'
   cause: >-
     The broker failed to initialize, and then failed again while it shut down. The NullPointerException hides the reason, such as a store
-    that it may not write or cannot load.
+    that it cannot write or load.
   remedy: >-
     Read store.log and broker.log. If there are none, make the store and log folders writable for the user of the broker (3000 in Apache's
     images).
@@ -165,7 +165,7 @@
     - { text: 'Disk quota exceeded', origin: java }
   cause: A write failed because the disk has no space or no inodes left.
   remedy: Free space outside the store, or enlarge the disk. Do not delete files of the commit log by hand.
-  confirm: '`df -h` and `df -i` for the store and the logs.'
+  confirm: Run `df -h` and `df -i` for the store and the logs.
   rules: [D57/full]
 
 - id: disk-marked-full
@@ -177,7 +177,7 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'CL:\s+(?<used>0\.9\d|1\.0\d)'
   cause: The disk of the store is more than 90% full, so the broker refuses messages. Other data on the same partition counts too.
-  confirm: '`df -h` for the store. The broker accepts messages again by itself when there is room.'
+  confirm: Run `df -h` for the store. The broker accepts messages again automatically once there is free space.
   rules: [D57/full, D80]
 
 - id: disk-cleanup
@@ -186,9 +186,9 @@
     - { text: 'disk maybe full soon, so reclaim space', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'disk space will be full soon, but delete file failed', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    The disk of the store is fuller than diskMaxUsedSpaceRatio. From 85% on, the broker deletes old messages whether or not they were
+    The disk of the store is above diskMaxUsedSpaceRatio. At 85% and above, the broker deletes old messages whether or not they were
     consumed.
-  confirm: '`df -h` for the store.'
+  confirm: Run `df -h` for the store.
   rules: [D57/tight, D57/deletes]
   follows: [disk-marked-full, disk-has-no-space]
 
@@ -205,7 +205,7 @@
   remedy: >-
     Free disk space if CL, CQ or INDEX in the message is 0.90 or more. Otherwise check that this broker is a master, and read its
     store.log.
-  confirm: '`df -h` for the store, and `mqadmin clusterList` for the role (BID 0 is the master).'
+  confirm: Run `df -h` for the store, and `mqadmin clusterList` for the role (BID 0 is the master).
   rules: [D57/full]
   follows: [disk-marked-full, disk-has-no-space, write-to-slave, map-failed, dledger-disk-full, dledger-no-quorum]
   see: [store.log]
@@ -220,7 +220,7 @@
       class: [EndTransactionProcessor]
       releases: '>=4.9.3 <=5.5.0'
   cause: A slave was asked to store messages. Clients had an old route after a failover, or a slave is registered with brokerId 0.
-  remedy: Wait 30 s for clients to refresh their routes. If it goes on, correct brokerRole and brokerId.
+  remedy: Wait 30 s for clients to refresh their routes. If it continues, correct brokerRole and brokerId.
   confirm: '`mqadmin clusterList` shows which broker has BID 0.'
   rules: [D8/master-id, D8/doubled]
 
@@ -248,7 +248,7 @@
   cause: The broker could not create the next file of its commit log in time.
   remedy: >-
     Check that the store is writable and has room for a file of 1 GB, and that there is enough memory. store.log has the exception.
-  confirm: '`df -h` and `ls -ld` for the commitlog folder.'
+  confirm: Run `df -h` and `ls -ld` for the commitlog folder.
   follows: [permission-denied, disk-has-no-space, map-failed, store-pool-empty, open-files-limit, java-modules, direct-memory-exhausted]
   see: [store.log]
 
@@ -257,8 +257,8 @@
   fragments:
     - { text: 'TransientStorePool is not enough', class: [AllocateMappedFileService], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'TransientStorePool only remain', class: [TransientStorePool], releases: '>=4.9.3 <=5.5.0' }
-  cause: The buffers of transientStorePoolEnable are used up, so the broker refuses messages as busy.
-  remedy: Raise transientStorePoolSize if there is memory for it, or switch the pool off. Check whether the disk keeps up.
+  cause: The buffers of transientStorePoolEnable are exhausted, so the broker refuses messages as busy.
+  remedy: Raise transientStorePoolSize if there is memory for it, or disable the pool. Check whether the disk keeps up.
   confirm: 'Each buffer is as large as a commit log file: compare their total with free memory.'
   rules: [D86/small-pool]
 
@@ -269,7 +269,7 @@
     - { text: 'Error occurred when commit data to FileChannel', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Input/output error', origin: java }
   cause: The operating system reported an error for a store file, so recent messages may not be on disk.
-  remedy: Move traffic to another broker, and check the disk or the network file system before this one goes on.
+  remedy: Move traffic to another broker, and check the disk or the network file system before you use this broker again.
   confirm: '`dmesg` shows I/O errors at that time.'
   follows: [disk-has-no-space]
 
@@ -290,8 +290,8 @@
   cause: >-
     Single writes to the store took half a second or more: a slow or busy disk, swapping, memory reclaim, or a pause of the garbage
     collector.
-  remedy: Give the store a faster disk of its own and enough page cache, and switch swap off.
-  confirm: '`iostat -x 1`, `vmstat 1` and the GC log at these times.'
+  remedy: Give the store a faster, dedicated disk and enough page cache, and disable swap.
+  confirm: Check `iostat -x 1`, `vmstat 1` and the GC log at these times.
 
 - id: slow-send
   impact: degraded
@@ -303,7 +303,7 @@
     - { text: 'not in lock eclipse time(ms)', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
   cause: Storing a message took more than half a second, including the wait for the disk and for replicas.
   remedy: Check the disk, the replicas and the pauses of the garbage collector.
-  confirm: '`iostat -x 1` and the GC log at these times, on this broker and on its replicas.'
+  confirm: Check `iostat -x 1` and the GC log at these times, on this broker and on its replicas.
   follows: [slow-store, slave-ack-timeout, flush-timeout, dledger-no-quorum]
 
 - id: page-cache-busy
@@ -315,9 +315,9 @@
     - { text: 'OS page cache busy', class: [EndTransactionProcessor], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
     The broker rejects sends because one write has held the commit log for more than a second, or its buffer pool is empty. A slave of 5.x
-    rejects sends with the same words.
+    rejects sends with the same message.
   remedy: >-
-    Reduce the load on the disk and memory, or add brokers, and let producers retry. If it lasts for hours on an idle broker, restart it:
+    Reduce the load on the disk and memory, or add brokers, and let producers retry. If it persists for hours on an idle broker, restart it:
     see the known issue one-failure-refuses-sends-for-hours.
   confirm: store.log has "putMessage in lock cost time" at these times, and `iostat -x 1` shows a busy disk.
   follows: [store-pool-empty, slow-store]
@@ -330,8 +330,8 @@
   cause: >-
     Requests waited in the broker's queue for longer than allowed (waitTimeMillsInSendQueue, 200 ms for sends) and were rejected: the
     broker writes more slowly than they arrive.
-  remedy: Let producers retry. Raise waitTimeMillsInSendQueue for short bursts; for lasting load use a faster disk or more brokers.
-  confirm: watermark.log shows the queue, and store.log the time of writes.
+  remedy: Let producers retry. Raise waitTimeMillsInSendQueue for short bursts; for sustained load use a faster disk or more brokers.
+  confirm: watermark.log shows the queue, and store.log shows how long writes take.
   rules: [D83/spinning]
   follows: [slow-store, slave-ack-timeout, flush-timeout, slow-send]
   see: [store.log]
@@ -341,9 +341,9 @@
   fragments:
     - { text: '[OVERLOAD]system busy', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'too many requests and system thread pool busy', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
-  cause: The queue of a thread pool of the server is full, so it rejects requests.
+  cause: One of the server's thread pool queues is full, so the server rejects requests.
   remedy: Find out what blocks the threads before you enlarge the pool, and lower the request rate or add servers.
-  confirm: watermark.log shows which queue is full, and `jstack <pid>` what its threads wait for.
+  confirm: watermark.log shows which queue is full, and `jstack <pid>` shows what its threads are waiting for.
   follows: [slow-store]
 
 - id: flush-timeout
@@ -368,9 +368,11 @@
       pattern: 'code 0x(?!0\b)'
     - { text: '[BUG]read total count not equals msg total size', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    A record in the commit log is damaged. Recovery ends the log there, so later messages on this broker are dropped. Directly after a
+    A record in the commit log is damaged. Recovery truncates the log there, so later messages on this broker are dropped. Directly after a
     crash, it is usually the last, unfinished write.
-  remedy: Compare the end of the log with a replica. If that has more, copy this store and let the broker replicate from the other one.
+  remedy: >-
+    Compare the end of the log with a replica. If the replica has more data, back up this store and let the broker replicate from the other
+    one.
   confirm: '`mqadmin brokerStatus` shows commitLogMaxOffset of each replica.'
 
 - id: queue-out-of-step
@@ -381,10 +383,10 @@
     - { text: '[BUG]consume queue can not write', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.0' }
     - { text: '[TooSmallCqOffset]', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    A consume queue does not fit the commit log, as after a crash, a truncation, or files that were deleted or copied separately.
-    Consumers can miss messages or get them twice.
+    A consume queue does not match the commit log, for example after a crash or a truncation, or because files were deleted or copied
+    separately. Consumers can miss messages or get them twice.
   remedy: >-
-    Stop the broker and copy its store. Then move consumequeue away, create an empty file named abort in the store, and start it, so that
+    Stop the broker and back up its store. Then move consumequeue away, create an empty file named abort in the store, and start it, so that
     the queues are rebuilt.
   confirm: Compare `mqadmin topicStatus` with a replica.
   follows: [record-damaged, disk-has-no-space, disk-marked-full]
@@ -404,7 +406,7 @@
   cause: >-
     The broker was asked for an offset that is in none of its files. They expired or were deleted, or a consumer or slave has the offset
     of another store.
-  remedy: If it does not stop, reset the offset of that consumer group, or rebuild the slave that asks for it.
+  remedy: If it does not stop, reset the offset of that consumer group, or rebuild the slave that requests it.
   confirm: Compare the requested offset with firstOffset and lastOffset in the line.
   follows: [slave-ahead-of-master, ha-port-stranger, store-files-have-gap]
 
@@ -412,8 +414,8 @@
   impact: data
   fragments:
     - { text: 'is smaller than minPyOffset', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
-  cause: Files of the commit log were deleted before their messages were entered into the queues, so consumers never get those.
-  remedy: Give the store more room or a longer fileReservedTime, and find out why dispatching is slow.
+  cause: Files of the commit log were deleted before their messages were dispatched to the consume queues, so consumers never receive them.
+  remedy: Give the store more disk space or a longer fileReservedTime, and find out why dispatching is slow.
   confirm: '"Dispatch task fall behind" in broker.log has large values.'
   follows: [disk-cleanup]
 
@@ -425,10 +427,10 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'last shutdown abnormally'
   cause: >-
-    The broker had not shut down cleanly before this start: it was killed, it crashed, or the host went down. It recovers its store by
-    itself.
-  remedy: Stop brokers with SIGTERM, and give them time. If nobody stopped it, look for the OOM killer or an hs_err file.
-  confirm: '`dmesg`, and the end of broker.log before this start.'
+    The broker had not shut down cleanly before this start: it was killed, it crashed, or the host went down. It recovers its store
+    automatically.
+  remedy: Stop brokers with SIGTERM, and give them time. If it was not stopped on purpose, look for the OOM killer or an hs_err file.
+  confirm: Check `dmesg` and the end of broker.log before this start.
 
 - id: recovery-found-end
   impact: notice
@@ -439,8 +441,8 @@
       pattern: 'code 0x0\b'
     - { text: 'truncate dirty logic files', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.0' }
   cause: Recovery found the end of the commit log, and trimmed the queues to it. Ordinary restarts log this.
-  remedy: Nothing.
-  confirm: The broker goes on to "boot success".
+  remedy: No action is needed.
+  confirm: The broker then logs "boot success".
 
 - id: empty-commit-log
   impact: notice
@@ -470,7 +472,7 @@
     - { text: 'Load default transaction message hook service', class: [BrokerController], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Load default discard message hook service', class: [BrokerController], releases: '>=4.9.3 <=5.5.0' }
   cause: No plug-in is installed, so the broker uses its built-in service. Every start logs this.
-  remedy: Nothing. If the broker fails, the reason is in another line.
+  remedy: No action is needed. If the broker fails, the reason is in another line.
   confirm: Healthy brokers log the same.
 
 - id: dispatch-behind
@@ -486,7 +488,7 @@
       pattern: 'commit log (?<bytes>[1-9]\d{7,}) ?bytes'
   cause: >-
     {bytes|Very many} bytes of the commit log are not in the consume queues yet, so consumers do not see those messages. The disk is slow,
-    dispatching has failed, or in controller mode they are not confirmed by the slaves.
+    dispatching has failed, or in controller mode the slaves have not acknowledged them.
   remedy: If the number does not shrink, read store.log for errors of ReputMessageService, and check the SyncStateSet.
   confirm: '`mqadmin brokerStatus` shows dispatchBehindBytes.'
   follows: [record-damaged, queue-out-of-step, disk-marked-full, slow-store]
@@ -500,9 +502,9 @@
     - { text: 'selectMappedBuffer request pos invalid', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'findMappedFileByOffset Exception', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    The broker was asked to read behind the written part of a store file. The log was truncated or lost its end, while a queue, an index
-    or a slave still refers to the old offset.
-  remedy: Nothing, if it stops after a failover or restart. Otherwise compare the replicas, and have the queues rebuilt.
+    The broker was asked to read beyond the written part of a store file. The log was truncated or lost its end, while a queue, an index or
+    a slave still refers to the old offset.
+  remedy: No action is needed if it stops after a failover or restart. Otherwise compare the replicas, and have the queues rebuilt.
   confirm: The position in the line is beyond the end of the log in `mqadmin brokerStatus`.
   follows: [record-damaged, queue-out-of-step, slave-ahead-of-master]
 
@@ -512,7 +514,7 @@
     - { text: 'schedule CQ offset invalid', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'correct delay offset [', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
-    The progress of delayed messages in config/delayOffset.json does not fit their queue, because messages expired or the file comes from
+    The progress of delayed messages in config/delayOffset.json does not match their queue, because messages expired or the file comes from
     another store. Delayed messages can be skipped or repeated.
   remedy: Keep messages for longer than the longest delay, and move delayOffset.json only together with its store.
   confirm: Compare delayOffset.json with `mqadmin topicStatus -t SCHEDULE_TOPIC_XXXX`.
@@ -528,7 +530,7 @@
     - { text: 'ScheduleMessageService put message failed', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'ScheduleMessageService onException', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
   cause: The broker could not store a delayed message that was due. It retries, and later messages of that level wait.
-  remedy: 'Correct what keeps the broker from storing messages: the status or exception in the line names it.'
+  remedy: Fix the problem that prevents the broker from storing messages. The status or exception in the line identifies it.
   confirm: delayOffset.json does not advance.
   follows: [disk-marked-full, store-not-writable, too-few-in-sync, slave-ack-timeout, slave-not-available, write-to-slave]
 
@@ -539,7 +541,7 @@
     - { text: 'Mark index file cannot build flag', class: [IndexService], releases: '>=4.9.3 <=5.5.0' }
   cause: The broker could not create an index file. Queries by key miss new messages, and the broker refuses writes.
   remedy: Check the space and permissions of the index folder, then restart the broker.
-  confirm: '`df -h` and `ls -ld` for the index folder.'
+  confirm: Run `df -h` and `ls -ld` for the index folder.
   follows: [disk-has-no-space, permission-denied, map-failed]
 
 - id: file-not-deleted
@@ -547,8 +549,8 @@
   fragments:
     - { text: 'destroy mapped file[REF:', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'the mappedFile re delete failed', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
-  cause: An expired store file is still in use, usually by a slow read, so its deletion is put off.
-  remedy: 'Nothing, unless the disk fills up: then look for a consumer or slave that hangs, or restart the broker.'
+  cause: An expired store file is still in use, usually by a slow read, so its deletion is postponed.
+  remedy: No action is needed unless the disk fills up. In that case, look for a consumer or slave that hangs, or restart the broker.
   confirm: The file is gone some minutes later.
 
 - id: table-not-saved
@@ -560,10 +562,9 @@
       pattern: 'persist file \S+ exception'
     - { text: 'persist string2File error', class: [Configuration], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'failed to persist config file of', class: [BrokerController], releases: '>=5.1.4 <=5.5.0' }
-  cause: >-
-    The server could not write a table or its configuration file, so changes of topics, offsets or settings are lost at its next start.
-  remedy: Make the file and its folder writable for the server. A file that is mounted alone into a container cannot be replaced.
-  confirm: The exception under the line names the file.
+  cause: The server could not write a table or its configuration file, so changes to topics, offsets or settings are lost at its next start.
+  remedy: Make the file and its folder writable for the server. A file that is mounted individually into a container cannot be replaced.
+  confirm: The exception below the line names the file.
   follows: [permission-denied, disk-has-no-space]
 
 - id: rocksdb-failed
@@ -575,7 +576,8 @@
     - { text: 'Failed to build consume queue in RocksDB', class: [RocksGroupCommitService], releases: '>=5.3.3 <=5.5.0' }
   cause: RocksDB, which holds queues, tables or users of this broker, reported an error.
   remedy: >-
-    Correct what the exception names, usually the disk or the limit of open files. For corruption, restore the folder from a replica.
+    Fix the problem that the exception reports, usually with the disk or the limit of open files. For corruption, restore the folder from a
+    replica.
   confirm: The file LOG in that RocksDB folder has the details.
   rules: [D69]
   follows: [rocksdb-locked, disk-has-no-space, open-files-limit, permission-denied, native-library]
@@ -586,7 +588,7 @@
     - { text: 'message store has shutdown', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'possibly by shutdown', class: [AllocateMappedFileService], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'this may caused by shutdown', class: [FlushDiskWatcher], releases: '>=4.9.3 <=5.5.0' }
-  cause: The broker was shutting down, and refused or interrupted work that was under way.
-  remedy: Nothing, if it was stopped on purpose. Otherwise look for the first error before these lines.
+  cause: The broker was shutting down, and refused or interrupted work in progress.
+  remedy: No action is needed if it was stopped on purpose. Otherwise look for the first error before these lines.
   confirm: broker.log has "Shutdown hook was invoked" if a signal stopped it.
   follows: [store-not-loaded]

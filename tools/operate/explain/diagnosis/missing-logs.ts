@@ -11,14 +11,14 @@ export const whereLogsAre =
 export function missingLogs(causes: readonly Diagnosis[], { groups }: Timeline, evidence: Evidence): string[] {
   const isAbsent = (file: string) => !evidence.sourcesByLog.has(file.replace(/\.log$/, ''));
   const forCause = causes[0]?.findings.length === 0 ? causes[0].signature.see.filter(isAbsent) : [];
-  const missing = forCause.map((file) => `${file}: it can have the reason for the first cause`);
+  const missing = forCause.map((file) => `${file}: it may explain the first cause`);
   for (const { name, terms, withoutStoreLog } of groups) {
     if (withoutStoreLog.length > 0)
       missing.push(`store.log of ${listText(withoutStoreLog)}: without it, data loss in ${name} cannot be ruled out`);
     const unknown = terms.find(({ cause }, i) => i > 0 && cause === 'unknown');
     const file = unknown?.id === null ? 'broker_default.log' : 'controller.log';
     if (unknown !== undefined && isAbsent(file))
-      missing.push(`${file}: it has the reasons for the elections in ${name}`);
+      missing.push(`${file}: it records the reasons for the elections in ${name}`);
   }
   if (
     missing.length === 0 &&

@@ -114,7 +114,7 @@ export async function* zipMembers(file: string): AsyncGenerator<Member> {
   if (end < 0) throw new Error('the archive is incomplete');
   const [length, offset] = [tail.readUInt32LE(end + 12), tail.readUInt32LE(end + 16)];
   if (length > zipDirectoryMax || offset + length > size)
-    throw new Error('it is damaged or in ZIP64 format: unpack it first');
+    throw new Error('it is damaged or in ZIP64 format; unpack it first');
   const directory = await read(offset, length);
   for (let at = 0; at < length; ) {
     const entry = directory.subarray(at);
@@ -126,7 +126,7 @@ export async function* zipMembers(file: string): AsyncGenerator<Member> {
     const start = local + 30 + header.readUInt16LE(26) + header.readUInt16LE(28);
     const bytes = () => {
       if (isEncrypted || (method !== 0 && method !== 8) || start + packed > size)
-        throw new Error('it is encrypted, or in a format other than deflate: unpack it first');
+        throw new Error('it is encrypted, or in a format other than deflate; unpack it first');
       const stored = createReadStream(file, { start, end: start + packed - 1 });
       return method === 0 ? stored : through(stored, createInflateRaw({ chunkSize: chunkBytes }));
     };

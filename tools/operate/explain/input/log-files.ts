@@ -47,13 +47,16 @@ export function findLogs(asked: readonly string[]): FoundFiles {
   );
   for (const [file, origin] of origins) {
     if (configurationName.test(file)) configuration.add(origin);
-    else if (unsupportedArchive.test(file)) skip(file, 'unpack it first (gzip, tar and zip can stay packed)');
+    else if (unsupportedArchive.test(file))
+      skip(file, 'unpack it first (only gzip, tar and zip archives are read directly)');
     else logs.push({ path: file, name: path.relative(base, file) });
   }
   if (logs.length > 0) return { base, logs, configuration: [...configuration], unread };
   if (unread.length > 0) throw new SetupError(`No log was found, and ${unread[0]}.`);
-  const hint = configuration.size > 0 ? ' The doctor checks configuration files without logs.' : '';
-  throw new SetupError(`There is no log in ${paths.join(', ')}: names of logs have .log, .out or .txt.${hint}`);
+  const hint = configuration.size > 0 ? ' To check configuration files without logs, run the doctor.' : '';
+  throw new SetupError(
+    `There is no log in ${paths.join(', ')}. Log file names must contain .log, .out or .txt.${hint}`,
+  );
 }
 
 function isFolder(asked: string): boolean {
@@ -83,7 +86,7 @@ function unlessRefused<T>(place: string, skip: Skip, read: () => T): T | null {
     return read();
   } catch (thrown) {
     const { code, message } = thrown as NodeJS.ErrnoException;
-    if (code === 'EACCES' || code === 'EPERM') skip(place, 'this user may not read it');
+    if (code === 'EACCES' || code === 'EPERM') skip(place, 'permission denied');
     else if (code !== 'ENOENT' && code !== 'ELOOP') skip(place, message);
     return null;
   }

@@ -29,7 +29,7 @@ export function incidentText(incident: Incident): string {
   const parts = [
     hasAnswer ? '' : noAnswer,
     ...causes.slice(0, detailedMax).map(diagnosisText),
-    section('Less likely causes (--json has their remedies)', causes.slice(detailedMax).map(symptomText)),
+    section('Less likely causes (--json includes their remedies)', causes.slice(detailedMax).map(symptomText)),
     [...groups.map(groupSummary), ...zoneLines(incident)].join('\n'),
     ...timelineSections(incident),
     section(
@@ -41,7 +41,7 @@ export function incidentText(incident: Incident): string {
       'Missing logs',
       missingLogs.length === 0 ? [] : [...missingLogs.map(oneLine), wrap(whereLogsAre, width, '  ')],
     ),
-    section('Not understood', notUnderstood(incident)),
+    section('Not recognized', notUnderstood(incident)),
   ];
   return parts.filter((part) => part !== '').join('\n\n');
 }
@@ -102,12 +102,9 @@ function occurrencesText({ count, atMs, lastMs }: Occurrences): string {
 /** No log line names its zone, so this is what the format implies. */
 function zoneLines({ formats }: Incident): string[] {
   if (formats.size === 0) return [];
-  if (!formats.has('release'))
-    return ['Times are those of the logs, in the local time zone of the process that wrote them.'];
-  const others = formats.has('other') ? ' Lines in other formats have the local time of their process.' : '';
-  return [
-    `Times are those of the logs: UTC+8 with Apache's log configuration, whatever the zone of the host.${others}`,
-  ];
+  if (!formats.has('release')) return ['Times are as logged, in the local time zone of the process that wrote them.'];
+  const others = formats.has('other') ? ' Lines in other formats use the local time of their process.' : '';
+  return [`Times are as logged: UTC+8 with Apache's log configuration, regardless of the host's time zone.${others}`];
 }
 
 function notUnderstood({ problems, unrecognized, errors, warnings, causes }: Incident): string[] {

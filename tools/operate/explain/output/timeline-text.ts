@@ -15,7 +15,7 @@ export function groupSummary(group: GroupTimeline): string {
   const { name, fixed, losses } = group;
   if (fixed !== null) return oneLine(`${name} has fixed roles: ${fixedSummary(fixed)}`);
   const [first, ...changes] = masterChanges(group);
-  if (first === undefined) return `${oneLine(name)}: these logs do not say who was master.`;
+  if (first === undefined) return `${oneLine(name)}: these logs do not show which broker was master.`;
   const loss = losses.length === 0 ? '' : ` In ${counted(losses.length, 'place')}, ${lossTitle}.`;
   if (changes.length === 0) return oneLine(`${name} had one master: ${first.master}.${loss}`);
   const isOneDay = day(first.atMs) === day(changes.at(-1)!.atMs);
@@ -30,10 +30,10 @@ export function groupSummary(group: GroupTimeline): string {
 
 function fixedSummary({ address, absences }: FixedMaster): string {
   const [first, ...more] = absences;
-  if (first === undefined) return `${address} was master all the time.`;
+  if (first === undefined) return `${address} was master throughout.`;
   const others = more.length === 0 ? '' : `, and ${more.length} more times`;
-  const until = first.backMs === null ? 'on, and did not come back' : `to ${clock(first.backMs)}`;
-  return `its master ${address} was gone from ${clock(first.atMs)} ${until}${others}, because it ${first.reason}. No slave took over.`;
+  const until = first.backMs === null ? 'onwards and did not return' : `to ${clock(first.backMs)}`;
+  return `its master ${address} was unavailable from ${clock(first.atMs)} ${until}${others}, because it ${first.reason}. No slave took over.`;
 }
 
 /** The events of each group, with the lines that show them. */
@@ -41,7 +41,7 @@ export function timelineSections({ groups, otherLosses, clocks }: Timeline): str
   return [
     ...groups.flatMap(groupSections),
     section(`Unidentified brokers: where ${lossTitle}`, byDay(otherLosses)),
-    section('Clocks that differ', clocks.map(clockText)),
+    section('Clock skew', clocks.map(clockText)),
   ];
 }
 

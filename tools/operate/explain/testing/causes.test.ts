@@ -19,7 +19,7 @@ async function caseText(name: string, version: string | null = null): Promise<st
 test('a queue file of another size is the cause, and the failed start its effect', async () => {
   assert.match(
     await caseText('broker-does-not-start'),
-    /^Likely cause: The broker does not start .* 300000 bytes.* mq-1\/store\.log:4 .* effect The broker gave up .* mappedFileSizeConsumeQueue = 300000.*D65/,
+    /^Likely cause: The broker does not start .* 300000 bytes.* mq-1\/store\.log:4 .* effect The broker aborted its startup .* mappedFileSizeConsumeQueue = 300000.*D65/,
   );
 });
 

@@ -78,7 +78,7 @@ test('one file for each process gives the same result, whatever its name begins 
 
 test('a master with a fixed role that is gone is replaced by nobody', async () => {
   const away =
-    /^broker-a has fixed roles: its master (\S+) was gone from 16:53:1[345] to 16:53:(29|30), because it was killed or crashed\./;
+    /^broker-a has fixed roles: its master (\S+) was unavailable from 16:53:1[345] to 16:53:(29|30), because it was killed or crashed\./;
   assert.match((await answers(path.join(golden, '4.9.7')))[0]!, away);
   // Its own logs give the same result without those of the NameServer.
   assert.match((await answers(path.join(golden, '4.9.7/broker-a-0')))[0]!, away);
@@ -119,7 +119,7 @@ for (const [time, wanted] of [
     'broker-a had 1 failover, starting from 127.0.0.1:28409: at 16:55:03 broker-a-2 took over because 127.0.0.1:28409 was killed or crashed.',
   ],
   ['16:54:41', 'broker-a had one master: broker-a-2.'],
-  ['16:55:04', 'broker-a: these logs do not say who was master.'],
+  ['16:55:04', 'broker-a: these logs do not show which broker was master.'],
 ] as const)
   test(`masters of a DLedger group whose logs begin at ${time} are those that they name`, async () => {
     await using late = await changed(since(time), '4.9.7-dledger');
@@ -128,7 +128,7 @@ for (const [time, wanted] of [
 
 test('a master is not said to be gone before its logs begin', async () => {
   await using late = await changed(since('16:53:22'), '4.9.7');
-  assert.match((await answers(path.join(late.path, 'broker-a-0')))[0]!, / was gone from 16:53:22 to 16:53:30, /);
+  assert.match((await answers(path.join(late.path, 'broker-a-0')))[0]!, / was unavailable from 16:53:22 to 16:53:30, /);
 });
 
 test('a broker that crashed a thousand times is explained in seconds', { timeout: 5000 }, async () => {
@@ -359,12 +359,12 @@ test('a folder that cannot be read is named, and the others are read', async (t)
   const restore = () => isRoot && process.seteuid!(0);
   t.after(restore);
   const found = findLogs([logs.path]);
-  assert.throws(() => findLogs([path.join(logs.path, 'lost+found')]), /^SetupError: .*this user may not read it/);
+  assert.throws(() => findLogs([path.join(logs.path, 'lost+found')]), /^SetupError: .*permission denied/);
   restore();
   chmodSync(path.join(logs.path, 'lost+found'), 0o700);
   assert.deepEqual(found.unread, [
-    'linked.log was not read: this user may not read it',
-    'lost+found was not read: this user may not read it',
+    'linked.log was not read: permission denied',
+    'lost+found was not read: permission denied',
   ]);
   assert.equal(found.logs.length, findLogs([folder]).logs.length);
 });

@@ -48,7 +48,7 @@ function silent(logs: ClusterLogs, broker: Broker, missed: Fact): Disconnect {
     hung !== null
       ? ` (it wrote no log from ${clock(hung.fromMs)} to ${clock(hung.toMs)} either)`
       : logs.wrote(broker, atMs - limitMs / 2, atMs)
-        ? ', although it ran and wrote its log'
+        ? ', although it was running and logging'
         : '';
   return {
     cause: 'silent',
@@ -67,7 +67,7 @@ export function ended(logs: ClusterLogs, broker: Broker, missed: Fact): Disconne
   const start = firstAfter(logs.ownOf('started', broker), atMs);
   if (crash !== undefined && (start === undefined || crash.atMs <= start.atMs))
     return { cause: 'ended', reason: 'was killed or crashed', places: [place, crash.place] };
-  return { cause: 'ended', reason: 'ended, or lost its connection', places: [place] };
+  return { cause: 'ended', reason: 'exited or lost its connection', places: [place] };
 }
 
 function stoppedBy(logs: ClusterLogs, broker: Broker, { atMs, place }: Fact): Disconnect | null {

@@ -88,13 +88,13 @@ function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Ter
   if (seen === undefined) return [];
   const { fact, master, epoch } = seen;
   const id = fact.words.address === undefined ? null : fact.words.id!;
-  const why = 'it was master when these logs begin';
+  const why = 'it was already master at the start of these logs';
   return [{ master, id, epoch, atMs: fact.atMs, cause: null, why, places: [fact.place] }];
 }
 
 type Reason = Pick<Term, 'cause' | 'why' | 'places'>;
 
-const tooLate: Reason = { cause: 'unknown', why: 'the logs begin too late to say why', places: [] };
+const tooLate: Reason = { cause: 'unknown', why: 'the logs start too late to show why', places: [] };
 
 function reasonForFirst(last: Term | undefined): Reason {
   const why =
@@ -119,23 +119,27 @@ function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, ele
     const { cause, reason, places } = disconnect;
     const why = `${last.master} ${reason}`;
     if (gone === undefined) return { cause, why, places };
-    const until = `${why}; from ${clock(gone.atMs)} on no replica could be elected`;
+    const until = `${why}; no replica had been eligible for election since ${clock(gone.atMs)}`;
     return { cause, why: until, places: [...places, gone.place] };
   }
   if (gone !== undefined)
-    return { cause: 'no master', why: `there was no master since ${clock(gone.atMs)}`, places: [gone.place] };
+    return { cause: 'no master', why: `there had been no master since ${clock(gone.atMs)}`, places: [gone.place] };
   // Controllers can have dropped the line that says so, or have begun when it was gone.
   const absence = former === undefined ? null : absenceAt(logs, former, atMs);
   if (absence !== null) return absence;
   const leader = lastUpTo(logs.of('leads'), atMs);
   const isNear = leader !== undefined && leader.atMs >= sinceMs && atMs - leader.atMs < electionMs;
   if (isNear && !hasHeardOf(logs, leader, group, asKnown?.id ?? last.id, atMs)) {
-    const why = `controller ${leader.words.controller} had just begun to lead, and had no heartbeat of ${last.master}`;
+    const why = `controller ${leader.words.controller} had just become leader and had received no heartbeat from ${last.master}`;
     return { cause: 'new controller', why, places: [leader.place] };
   }
   if (atMs - logs.beginOf(election) < togetherMs) return tooLate;
   // While a master is alive, controllers elect another one only for an operator.
-  return { cause: 'asked', why: `an operator requested it: the controllers had not lost ${last.master}`, places: [] };
+  return {
+    cause: 'asked',
+    why: `an operator requested it (the controllers still considered ${last.master} alive)`,
+    places: [],
+  };
 }
 
 /** Whether a controller had heartbeats of a broker since its own start: brokers send them to those that follow, too. */
