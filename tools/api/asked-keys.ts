@@ -45,11 +45,9 @@ function assertKeys(where: string, role: Role, settings: Settings, configs: read
     if (configs.some((config) => config[key] === value)) continue;
     if (keysOf[role].includes(key))
       throw new SetupError(
-        `${where}.${key} cannot be set here: it decides how the servers of the cluster find each other.`,
+        `${where}.${key} cannot be set here: it determines how the servers of the cluster find each other.`,
       );
     const near = nearest(key, keysOf[role]);
-    throw new SetupError(
-      `${where}.${key}: no such key of a ${role}.${near === undefined ? '' : ` Did you mean ${near}?`}`,
-    );
+    throw new SetupError(`${where}.${key}: unknown ${role} key.${near === undefined ? '' : ` Did you mean ${near}?`}`);
   }
 }

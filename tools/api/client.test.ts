@@ -32,7 +32,7 @@ test('a client refuses what it cannot use, before it connects', async () => {
   await using client = createClient({ namesrvAddr: '127.0.0.1:1' });
   assert.throws(() => client.consume('Orders', {} as never), /The group must be a name/);
   await assert.rejects(client.send('', 'x'), /The topic must be a name/);
-  await assert.rejects(client.send('Orders', { order: 1 } as never), /must be a text or bytes/);
+  await assert.rejects(client.send('Orders', { order: 1 } as never), /must be a string or bytes/);
 });
 
 test('a send that nobody can take ends in time, and says what was tried last', async () => {

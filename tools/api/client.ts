@@ -9,7 +9,7 @@ const clientOptions: Checks<ClientOptions> = {
   account: named<Account>({ accessKey: text, secretKey: text }),
 };
 
-/** A client of the cluster behind these NameServers. Connects when it is first used. */
+/** Creates a client for the cluster that these NameServers serve. It connects on first use. */
 export function createClient(options: ClientOptions): Client {
   assertOptions('createClient', options, clientOptions);
   return openClient(options, directDial);

@@ -57,7 +57,7 @@ export class ClusterProcess {
     // Its own `close` never comes when it is this side that closed the channel.
     const errors = once(this.#child.stderr!, 'close');
     this.#child.once('exit', (code, signal) => {
-      void errors.then(() => end(`has ended (${signal ?? `exit code ${code}`})`));
+      void errors.then(() => end(`has exited (${signal ?? `exit code ${code}`})`));
     });
     this.#child.unref();
     this.#child.channel?.unref();
@@ -72,7 +72,7 @@ export class ClusterProcess {
     const waiting = Promise.withResolvers<unknown>();
     const request: Request = { id: this.#requests++, operation, args };
     this.#child.send(request, (failed) => {
-      if (failed) waiting.reject(new Error('The cluster has ended.'));
+      if (failed) waiting.reject(new Error('The cluster has stopped.'));
     });
     // Only now: what cannot be sent has thrown, and nobody waits.
     this.#waiting.set(request.id, waiting);
@@ -100,7 +100,7 @@ export class ClusterProcess {
     try {
       await this.#say(line);
     } catch (thrown) {
-      this.#fail(new Error(`log has thrown: ${errorText(thrown)}`, { cause: thrown }));
+      this.#fail(new Error(`The log callback threw: ${errorText(thrown)}`, { cause: thrown }));
     }
   }
 

@@ -25,5 +25,8 @@ test('a message that cannot be read is told again to the next loop of its group'
   const compressedByLz4 = { f: String(0x101) };
   await broker.send('Orders', '', { more: compressedByLz4 });
   for (const _loop of ['first', 'second'])
-    await assert.rejects(client.consume('Orders', { group: 'billing', idleMs: 0 }).next(), /let the producer use ZLIB/);
+    await assert.rejects(
+      client.consume('Orders', { group: 'billing', idleMs: 0 }).next(),
+      /Configure the producer to use ZLIB/,
+    );
 });

@@ -75,6 +75,6 @@ async function poll(
   const polls = await Promise.allSettled(queues.map(async (queue) => [queue, await consumer.poll(queue, 0)] as const));
   const failed = polls.find((poll) => poll.status === 'rejected');
   const round = polls.flatMap((poll) => (poll.status === 'fulfilled' ? [poll.value] : []));
-  if (queues.length === 0) return { round, failure: `no NameServer knows a topic ${topic}, or none answers.` };
+  if (queues.length === 0) return { round, failure: `no NameServer has a route for topic ${topic}, or none responds.` };
   return { round, failure: failed === undefined ? null : errorText(failed.reason) };
 }

@@ -108,7 +108,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
       const states = await Promise.all([...groups].map((group) => cluster.stateOf(group)));
       return states.flatMap(({ missing }) => missing).join('; ');
     };
-    await until('The cluster is not complete', look, (missing) => missing === '', {
+    await until('The cluster is not fully online', look, (missing) => missing === '', {
       deadlineMs: profile.deadlines.online,
     });
     this.#say('every broker is in its group');
@@ -119,7 +119,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     const group = groupNamed(cluster.plan.servers, brokerName);
     const isRunning = (name: string) => cluster.process(name).state === 'running';
     const look = async () => (await cluster.observer.master(group)).name;
-    return await until(`${group} has no master that runs`, look, isRunning, { deadlineMs: profile.deadlines.switch });
+    return await until(`${group} has no running master`, look, isRunning, { deadlineMs: profile.deadlines.switch });
   }
 
   async syncStateSet(brokerName: string | null): Promise<string[]> {
@@ -127,7 +127,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     const group = groupNamed(cluster.plan.servers, brokerName);
     const replicas = cluster.replicas(group);
     if (replicas[0]!.member!.group.roles !== 'elected')
-      throw new SetupError(`${group} has no SyncStateSet: no controller elects its master.`);
+      throw new SetupError(`${group} has no SyncStateSet, because it is not in controller mode.`);
     const look = async () => (await cluster.observer.record(group))?.inSyncReplicas ?? [];
     const inSync = await until(`${group} has no SyncStateSet`, look, ({ length }) => length > 0, {
       deadlineMs: profile.deadlines.switch,
@@ -169,14 +169,14 @@ export class HostedCluster implements Omit<Operations, 'start'> {
 
   async cut(one: string, other: string): Promise<void> {
     const { uncut } = this.#parts;
-    if (uncut !== null) throw new SetupError(`Nothing can be cut: ${uncut}`);
+    if (uncut !== null) throw new SetupError(`Links cannot be cut: ${uncut}`);
     const [here, there] = [await this.#serversAt(one), await this.#serversAt(other)];
     const links = this.#links.filter(({ from, to }) => {
       const joins = (a: readonly PlannedServer[], b: readonly PlannedServer[]) =>
         a.some(({ name }) => name === from) && b.some(({ name }) => name === to);
       return joins(here, there) || joins(there, here);
     });
-    if (links.length === 0) throw new SetupError(`Nothing to cut: ${one} and ${other} do not talk to each other.`);
+    if (links.length === 0) throw new SetupError(`Nothing to cut: ${one} and ${other} do not connect to each other.`);
     await Promise.all(links.map((link) => this.#blackhole(link)));
     this.#say(`${one} and ${other}: cut`);
   }

@@ -86,7 +86,7 @@ export function openClient({ namesrvAddr, sendTimeoutMs, account }: ClientOption
 function addressesIn(namesrvAddr: string): string[] {
   const addresses = splitAddresses(namesrvAddr ?? '');
   try {
-    if (addresses.length === 0) throw new Error('There is none.');
+    if (addresses.length === 0) throw new Error('No address was given.');
     addresses.forEach(parseAddress);
   } catch (thrown) {
     throw new TypeError(`namesrvAddr must be like "127.0.0.1:9876": ${errorText(thrown)}`, { cause: thrown });
@@ -99,7 +99,7 @@ function messageOf(given: string | Uint8Array | Message): Message {
   const message = typeof given === 'object' && given !== null && 'body' in given ? given : { body: given };
   assertOptions('send', message, messageFields);
   if (typeof message.body === 'string' || ArrayBuffer.isView(message.body)) return message;
-  throw new TypeError(`The body of a message must be a text or bytes: JSON.stringify makes a text of an object.`);
+  throw new TypeError(`The body of a message must be a string or bytes. Use JSON.stringify to send an object.`);
 }
 
 function assertText(what: string, value: unknown): void {

@@ -6,7 +6,7 @@ test('a cluster is not started with an option that it does not know, and the nea
   const wrong = [
     [{ acessControl: true }, 'startCluster has no option "acessControl". Did you mean accessControl?'],
     [{ config: { brokers: {} } }, 'config has no option "brokers". Did you mean broker?'],
-    [{ xyz: 1 }, /^startCluster has no option "xyz"\. It has topology, target, /],
+    [{ xyz: 1 }, /^startCluster has no option "xyz"\. Valid options: topology, target, /],
     [{ log: true }, 'log must be a function, such as console.log, not true.'],
     [{ accessControl: 'false' }, 'accessControl must be true or false, not "false".'],
     [{ signal: new AbortController() }, 'signal must be an AbortSignal, such as t.signal, not an object.'],

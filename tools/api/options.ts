@@ -7,7 +7,7 @@ export type Check = (place: string, value: unknown) => void;
 export type Checks<T> = { readonly [name in keyof T]-?: Check };
 
 export const text = being('a text', (value) => typeof value === 'string');
-export const texts = being('a text or a list of texts', (value) =>
+export const texts = being('a string or an array of strings', (value) =>
   [value].flat().every((one) => typeof one === 'string'),
 );
 export const trueOrFalse = being('true or false', (value) => typeof value === 'boolean');
@@ -18,7 +18,7 @@ export const abortSignal = being(
   'an AbortSignal, such as t.signal',
   (value) => typeof (value as Partial<AbortSignal>).throwIfAborted === 'function',
 );
-export const plain = being('a text, a number, true or false', (value) =>
+export const plain = being('a string, a number or a boolean', (value) =>
   ['string', 'number', 'boolean'].includes(typeof value),
 );
 
@@ -57,7 +57,7 @@ function assertNames<T>(place: string, prefix: string, given: unknown, checks: C
   for (const [name, value] of entriesOf(place, given)) {
     if (!names.includes(name))
       throw new TypeError(
-        `${place} has no option "${name}".${didYouMean(name, names) || ` It has ${names.join(', ')}.`}`,
+        `${place} has no option "${name}".${didYouMean(name, names) || ` Valid options: ${names.join(', ')}.`}`,
       );
     checks[name as keyof T](prefix + name, value);
   }

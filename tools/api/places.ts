@@ -10,7 +10,7 @@ export function groupNamed(servers: readonly PlannedServer[], brokerName: string
   if (brokerName === null && groups.length === 1) return groups[0]!;
   if (brokerName !== null && groups.includes(brokerName)) return brokerName;
   const all = `This cluster has the broker groups ${groups.join(', ')}`;
-  throw new SetupError(brokerName === null ? `${all}: say which one.` : `${all}, and no ${brokerName}.`);
+  throw new SetupError(brokerName === null ? `${all}: specify one.` : `${all}, but not ${brokerName}.`);
 }
 
 /** The server of that name, or all of that role. Throws `SetupError` that names all. */

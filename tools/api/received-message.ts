@@ -37,5 +37,5 @@ function bodyOf({ body, sysFlag, topic, queueId, queueOffset }: StoredMessage): 
   const decompress = decompressors[sysFlag & compressionBits];
   if (decompress !== undefined) return decompress(body);
   const place = `Message ${queueOffset} in queue ${queueId} of ${topic}`;
-  throw new Error(`${place} is compressed in a way that this client cannot read: let the producer use ZLIB.`);
+  throw new Error(`${place} uses a compression type that this client cannot read. Configure the producer to use ZLIB.`);
 }

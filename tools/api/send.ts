@@ -72,7 +72,7 @@ export class Sender {
             queueOffset: queueOffset!,
           };
         }
-        const text = `${place.address} answered code ${code}: ${remark ?? 'no remark'}`;
+        const text = `${place.address} responded with code ${code}: ${remark ?? 'no remark'}`;
         throw passing.has(code) ? new Error(text) : new Final(`The message to ${topic} was refused: ${text}`);
       },
       () => this.#places.delete(topic),
@@ -82,13 +82,13 @@ export class Sender {
   /** Resolves when producers can use every queue of it. */
   async createTopic(topicName: string, queues: number): Promise<void> {
     const config = { topicName, readQueueNums: queues, writeQueueNums: queues, perm: readAndWrite };
-    await this.#retry(`Topic ${topicName} was not made`, async () => {
+    await this.#retry(`Topic ${topicName} was not created`, async () => {
       const { brokerAddrTable } = await this.#operator.clusterInfo();
       const masters = [...brokerAddrTable.values()].flatMap(({ brokerAddrs }) => brokerAddrs.get(MASTER_ID) ?? []);
       if (masters.length === 0) throw new Error('no NameServer lists a master');
       await Promise.all(masters.map((master) => this.#operator.createTopic(master, config)));
       const places = await this.#routeOf(topicName, topicName);
-      if (places.length !== masters.length * queues) throw new Error('its route has other queues');
+      if (places.length !== masters.length * queues) throw new Error('its route has a different number of queues');
       this.#places.set(topicName, Promise.resolve(places));
     });
   }
@@ -121,7 +121,9 @@ export class Sender {
     if (places.length === 0) throw new Error('no NameServer lists a master for it');
     const fitting = queueId === undefined ? places : places.filter((place) => place.queueId === queueId);
     if (fitting.length === 0)
-      throw new Final(`Topic ${topic} has no queue ${queueId}: createTopic('${topic}', { queues: … }) gives it more.`);
+      throw new Final(
+        `Topic ${topic} has no queue ${queueId}. Add queues with createTopic('${topic}', { queues: … }).`,
+      );
     return fitting[this.#turn++ % fitting.length]!;
   }
 

@@ -138,7 +138,7 @@ test('what cannot start says why and what to do', async () => {
       /config\.broker\.minInSyncReplica: .*Did you mean minInSyncReplicas\?/,
     ],
     [{ config: { broker: { listenPort: 1 } } }, /listenPort cannot be set here/],
-    [{ log: () => assert.fail('no space left') }, /log has thrown: no space left/],
+    [{ log: () => assert.fail('no space left') }, /The log callback threw: no space left/],
   ] as const;
   const tried = wrong.map(([options, message]) => assert.rejects(startCluster(options), { message }));
   await Promise.all(tried);

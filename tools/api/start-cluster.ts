@@ -39,8 +39,8 @@ const startOptions: Checks<StartClusterOptions> = {
 };
 
 /**
- * Starts a RocketMQ cluster on free ports of this machine. Resolves when every broker is in its group. It ends by `stop`, at
- * the end of the block that it was declared in by `await using`, or with this process, whatever ends that.
+ * Starts a RocketMQ cluster on free ports of this machine, and resolves when every broker has joined its group. The cluster stops
+ * when you call `stop`, at the end of the block that declares it with `await using`, or when this process exits for any reason.
  */
 export async function startCluster(options: StartClusterOptions = {}): Promise<Cluster> {
   assertOptions('startCluster', options, startOptions);

@@ -37,14 +37,14 @@ test('work that fails for too long, or hangs, does not survive', async () => {
   const ways: Readonly<Record<string, () => unknown>> = {
     'no master': () => Promise.reject(new Error('no master')),
     'status 503': () => ({ ok: false, status: 503 }),
-    'a call has not ended': () => new Promise(() => undefined),
+    'a call has not returned': () => new Promise(() => undefined),
   };
   for (const [text, fail] of Object.entries(ways)) {
     const topic = new Topic();
     let isLost = false;
     const lose = () => (isLost = true);
     const work = (id: string) => (isLost ? fail() : topic.texts.push(id));
-    const message = new RegExp(`did not go on within 0.5 s after the fault: .*${text}`);
+    const message = new RegExp(`did not succeed within 0.5 s after the fault: .*${text}`);
     await assert.rejects(survives(topic, lose, work, soon), { message });
   }
 });
@@ -59,7 +59,7 @@ test('work of which only a part goes on does not survive', async () => {
   };
   await assert.rejects(
     survives(topic, () => (isLost = true), work, soon),
-    /did not go on .*no master of broker-b/,
+    /did not succeed .*no master of broker-b/,
   );
 });
 
@@ -68,14 +68,14 @@ test('a message that was acknowledged and is gone is named', async () => {
   const lose = () => topic.texts.splice(2, 1);
   await assert.rejects(
     survives(topic, lose, (id) => topic.texts.push(id)),
-    /^Error: 1 of \d+ messages are lost that were acknowledged: [\w-]{36}\. .*allAckInSyncStateSet/,
+    /^Error: 1 of \d+ acknowledged messages are lost: [\w-]{36}\. .*allAckInSyncStateSet/,
   );
   const silent = survives(
     new Topic(),
     () => undefined,
     () => undefined,
   );
-  await assert.rejects(silent, /No message in Orders has an id/);
+  await assert.rejects(silent, /No message in Orders contains an id/);
 });
 
 test('a topic that cannot be read to its end says nothing about lost messages', async (t) => {

@@ -12,7 +12,7 @@ const pauseMs = 20;
 const readingMs = 60_000;
 const shownMax = 3;
 const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g;
-const unended = 'a call has not ended';
+const unended = 'a call has not returned';
 
 /**
  * Throws unless the work goes on through a fault, and every message that it has sent is there afterwards.
@@ -73,7 +73,7 @@ class Calls {
       const nowMs = performance.now();
       const isLate = Math.max(this.longestMs, nowMs - this.#lastMs) > this.#withinMs;
       if (isLate || (nowMs > endMs && this.#inARow === 0))
-        throw new Error(`The work did not go on within ${this.#withinMs / 1000} s ${when}: ${this.#failure}`);
+        throw new Error(`The work did not succeed within ${this.#withinMs / 1000} s ${when}: ${this.#failure}`);
       await delay(pauseMs);
     }
   }
@@ -111,7 +111,7 @@ class Calls {
 /** `fetch` does not throw when a service answers that it has failed. */
 function assertOk(answer: unknown): void {
   const { ok, status } = Object(answer) as { readonly ok?: unknown; readonly status?: unknown };
-  if (ok === false) throw new Error(`the answer has status ${String(status)}`);
+  if (ok === false) throw new Error(`the response has status ${String(status)}`);
 }
 
 async function assertKept(
@@ -128,13 +128,15 @@ async function assertKept(
     if (missing.size === 0) return;
     // Others may send for ever.
     if (performance.now() > endMs)
-      throw new Error(`${topic} has more messages than can be read in ${readingMs / 1000} s: take a topic of its own.`);
+      throw new Error(`${topic} has more messages than can be read in ${readingMs / 1000} s. Use a dedicated topic.`);
   }
   if (missing.size === done.length)
-    throw new Error(`No message in ${topic} has an id that the work was given: put it into the body or a property.`);
+    throw new Error(
+      `No message in ${topic} contains an id that was passed to the work function. Put the id in the message body or in a property.`,
+    );
   const first = [...missing].slice(0, shownMax).join(', ');
   throw new Error(
-    `${missing.size} of ${done.length} messages are lost that were acknowledged: ${first}. ` +
-      'Only with allAckInSyncStateSet=true a master acknowledges what its slaves have, too.',
+    `${missing.size} of ${done.length} acknowledged messages are lost: ${first}. ` +
+      'A master waits for its slaves before it acknowledges a message only with allAckInSyncStateSet=true.',
   );
 }
