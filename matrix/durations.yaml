@@ -1,6 +1,6 @@
-# How long each scenario takes with the timings of a profile, in seconds: what `--shard i/n` and `--budget` reckon with.
-# Written by `npm run report -- durations RUN`; a scenario that is not here counts by its time with other timings, or as long
-# as the others on average.
+# How long each scenario takes with the timings of a profile, in seconds. `--shard i/n` and `--budget` use these times.
+# Written by `npm run report -- durations RUN`; a scenario that is not listed is estimated from its time with other timings, or
+# from the average of the others.
 compressed:
   "features/access/failover.feature: a new master knows a user and its rules": 31.4
   "features/access/failover.feature: a new master lacks topics and consumer groups because brokers have no account": 28

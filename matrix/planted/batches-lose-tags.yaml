@@ -7,4 +7,4 @@ changes:
       properties: joinProperties(properties.replace(/(^|\u0002)TAGS\u0001[^\u0002]*/, ''), shared.properties) });
 noticedBy:
   - features/election/losing-a-master.feature:21
-says: messages of batches came without their tags
+says: batched messages arrived without their tags

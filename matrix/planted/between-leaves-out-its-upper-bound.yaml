@@ -7,4 +7,4 @@ changes:
       ordered(operand, '<', high)
 noticedBy:
   - features/client/filters.feature
-says: withheld from consumers that ask for properties
+says: withheld from consumers that filter by properties

@@ -10,5 +10,5 @@ changes:
           storeHost,
 noticedBy:
   - features/pending/transactions.feature
-says: another queue than their producer chose
+says: a different queue than their producer chose
 proves: [CTL-PND-01, CTL-PND-04]

@@ -7,5 +7,5 @@ changes:
           preparedTransactionOffset: half.physicalOffset, properties: half.properties.replace(/(^|\u0002)TAGS\u0001[^\u0002]*/, ''),
 noticedBy:
   - features/pending/transactions.feature
-says: committed messages came without their tags
+says: committed messages arrived without their tags
 proves: [CTL-PND-01, CTL-PND-04]

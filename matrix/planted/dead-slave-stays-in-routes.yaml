@@ -7,4 +7,4 @@ changes:
       if (addr === brokerAddr && brokerId === MASTER_ID) return { clusterName, brokerName, brokerAddr, brokerId };
 noticedBy:
   - features/replication/sync-state-set.feature:45
-says: whose process has ended
+says: whose process has exited

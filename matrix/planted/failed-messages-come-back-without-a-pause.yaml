@@ -12,4 +12,4 @@ changes:
       const dueMs = bornTimestamp + delayMs;
 noticedBy:
   - features/pending/retries.feature
-says: before their pause was over
+says: before their retry delay had elapsed

@@ -7,4 +7,4 @@ changes:
       if (event.nextQueueOffset - 1 <= pull.queueOffset) return false;
 noticedBy:
   - features/election/losing-a-master.feature:21
-says: did not reach a consumer that waited
+says: did not reach a long-polling consumer

@@ -7,4 +7,4 @@ changes:
       for (let i = 0; i < Math.min(length, 8); i++) if (known
 noticedBy:
   - features/election/losing-a-master.feature:21
-says: with another born time
+says: with a different born timestamp

@@ -7,4 +7,4 @@ changes:
       properties.set('RETRY_TOPIC', message.topic);
 noticedBy:
   - features/pending/retries.feature
-says: came again with another topic
+says: retried with a different topic

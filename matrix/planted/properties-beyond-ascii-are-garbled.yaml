@@ -7,4 +7,4 @@ changes:
       bytes.write(message.properties, next + 2, 'latin1');
 noticedBy:
   - features/election/losing-a-master.feature:21
-says: with other properties
+says: with different properties

@@ -7,4 +7,4 @@ changes:
       const lockMaxLiveMs = 6_000;
 noticedBy:
   - features/replication/group-progress.feature:8
-says: while another one held them
+says: while an orderly consumer held their lock

@@ -8,4 +8,4 @@ changes:
 noticedBy:
   - features/pending/together.feature:38
 proves: [CTL-PND-01]
-says: committed messages are there more than once
+says: committed messages are stored more than once

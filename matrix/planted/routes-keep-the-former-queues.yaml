@@ -7,4 +7,4 @@ changes:
       else if (!queues.has(data.brokerName)) queues.set(data.brokerName, data);
 noticedBy:
   - features/election/losing-a-master.feature:21
-says: other queues of a topic
+says: queues that differ from the master

@@ -9,4 +9,4 @@ changes:
           this.#confirmOffset = frame.confirmOffset;
 noticedBy:
   - features/election/losing-a-master.feature:21
-says: lack messages that their master gives out
+says: lack messages that their master serves

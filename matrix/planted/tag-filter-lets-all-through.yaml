@@ -7,4 +7,4 @@ changes:
       return { matchesTagsCode: () => codes.size > 0, matchesRecord: null };
 noticedBy:
   - features/election/losing-a-master.feature
-says: messages with other tags were given to consumers that ask for TagA
+says: messages with other tags were delivered to consumers that filter by TagA

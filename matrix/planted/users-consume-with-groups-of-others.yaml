@@ -7,5 +7,5 @@ changes:
       return refusal;
 noticedBy:
   - features/access/failover.feature:51
-says: consumer group of others
+says: another user's consumer group
 proves: [CTL-ACC-02]

@@ -14,7 +14,7 @@ for (const file of globSync(`*.steps${moduleExtension}`, { cwd: folder })) await
 
 const { stepDefinitions: present, undefinedParameterTypes } = supportCodeLibraryBuilder.buildStepDefinitions();
 if (undefinedParameterTypes.length > 0)
-  throw new Error(`Steps have values of no type: ${JSON.stringify(undefinedParameterTypes)}`);
+  throw new Error(`Steps use undefined parameter types: ${JSON.stringify(undefinedParameterTypes)}`);
 
 /** Does what a feature with this sentence does. */
 async function runStep(world: SwitchlabWorld, sentence: string): Promise<void> {
@@ -26,7 +26,7 @@ async function runStep(world: SwitchlabWorld, sentence: string): Promise<void> {
         found.map((argument) => argument.getValue(world)),
       ));
   }
-  throw new Error(`No step is "${sentence}": matrix/former-steps.yaml names it.`);
+  throw new Error(`matrix/former-steps.yaml refers to the step "${sentence}", which does not exist.`);
 }
 
 for (const [former] of formerSteps()) {

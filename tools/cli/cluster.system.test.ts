@@ -54,7 +54,7 @@ test('a cluster goes on without the command that started it, says how it is, and
 
   const second = await cluster('up', 'pair');
   assert.equal(second.exitCode, 3);
-  assert.match(second.stderr, /up already: .*down/);
+  assert.match(second.stderr, /already running: .*down/);
 
   const lines = up.stdout.matchAll(/^npm run mqadmin -- (.*)$/gm);
   const results = [...lines].map(async ([, line]) => await run('reference-impl/bin/mqadmin.ts', ...line!.split(' ')));
@@ -90,7 +90,7 @@ test('clusters with names stand side by side; their servers can be killed, froze
     refused.map(({ exitCode }) => exitCode),
     [3],
   );
-  assert.match(refused[0]!.stderr, /named one is up already: .*down --name one/);
+  assert.match(refused[0]!.stderr, /named one is already running: .*down --name one/);
   const [one, two] = ups.flatMap(({ exitCode, stdout }) => (exitCode === 0 ? [JSON.parse(stdout) as Document] : []));
   assert.notEqual(one!.namesrvAddr, two!.namesrvAddr);
 

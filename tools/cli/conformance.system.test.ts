@@ -45,7 +45,7 @@ test('steps that do not fit together are a mistake of the feature, not of the ta
   const { scenarios } = JSON.parse(readFileSync(file, 'utf8')) as RunReport;
   assert.deepEqual(
     scenarios.map(({ verdict, failure }) => [verdict, failure]),
-    [['inconclusive', 'The feature is wrong: The scenario has no running group before this step.']],
+    [['inconclusive', 'The feature is wrong: This step needs a running group, but no earlier step starts one.']],
   );
 });
 
@@ -75,6 +75,6 @@ test('a second run of a name that is in use says so and touches nothing', async 
   writeFileSync(file, '');
   const { exitCode, stderr } = await conformance(t, name, 'When the master is killed');
   assert.equal(exitCode, 3, stderr);
-  assert.match(stderr, new RegExp(`${name} is in use by process ${process.pid}\\. Wait until that has ended, or take`));
+  assert.match(stderr, new RegExp(`${name} is in use by process ${process.pid}\\. Wait for it to finish, or choose`));
   assert.ok(existsSync(file));
 });

@@ -48,7 +48,7 @@ test('what npm knows, too, is obeyed without --', async () => {
   const doctor = await npmRun('doctor configs/samples/production --json');
   assert.equal((JSON.parse(doctor.stdout) as { schema: number }).schema, 1);
   const offline = await npmRun('conformance --offline -- features/none --target apache:latest');
-  assert.match(offline.stderr, /nothing may be fetched \(--offline\)/);
+  assert.match(offline.stderr, /--offline prevents downloading it/);
   const drill = await npmRun('drill --dry-run');
   assert.deepEqual([drill.exitCode, drill.stderr], [3, "error: unknown option '--dry-run'"]);
 });

@@ -82,7 +82,7 @@ function accountOf(brokers: readonly Planned[]): Account {
   );
   if (other !== undefined)
     throw new SetupError(
-      'initAuthenticationUser differs between brokers, and clients sign as one user: make it the same.',
+      'initAuthenticationUser differs between brokers, but clients sign as one user. Use the same value on all brokers.',
     );
   return first;
 }

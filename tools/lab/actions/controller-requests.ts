@@ -89,18 +89,18 @@ export class ControllerRequests {
   isAnswered(name: string | null): void {
     if (this.#answer === null)
       throw new ScenarioError(
-        'This step needs another one before it: "When the master requests a smaller SyncStateSet from the leading controller".',
+        'This step requires an earlier step: "When the master requests a smaller SyncStateSet from the leading controller".',
       );
     const { what, code, due } = this.#answer;
     const wanted = name === null ? due : codeNamed(name);
-    if (code !== wanted) throw new ConditionFailure(`${what}: the answer should be ${wanted}, and was ${code}.`);
+    if (code !== wanted) throw new ConditionFailure(`${what}: the response should be ${wanted}, but was ${code}.`);
   }
 
   /** The next new broker will get an id that is higher by so much than before the request. */
   async movesNextId(by: number): Promise<void> {
     const next = await nextId(this.#trial);
     if (next !== this.#nextIdBefore + by)
-      throw new ConditionFailure(`The next broker id should be ${this.#nextIdBefore + by}, and is ${next}.`);
+      throw new ConditionFailure(`The next broker id should be ${this.#nextIdBefore + by}, but is ${next}.`);
   }
 
   async #apply(appliedBrokerId: number, registerCheckCode: string): Promise<number> {

@@ -82,7 +82,7 @@ export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrill
     const enough = producer.acknowledged + acknowledgedBetween.least + random.int(acknowledgedBetween.random);
     const load = { deadlineMs: profile.deadlines.switch, pollMs: 1 };
     await until(
-      'the load goes on',
+      'the load continues',
       () => producer.acknowledged,
       (acknowledged) => acknowledged >= enough,
       load,

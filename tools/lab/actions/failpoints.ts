@@ -46,7 +46,7 @@ export class ArmedFaults {
   /** Throws `Inconclusive` if the failpoint that was armed last is not reached. */
   async awaitLast(): Promise<void> {
     const last = this.#armed.pop();
-    if (last === undefined) throw new ScenarioError('No step before this one begins with "from now on".');
+    if (last === undefined) throw new ScenarioError('No earlier step begins with "from now on".');
     await Promise.all(last.servers.map((server) => hit(this.#trial, server, last.fault)));
   }
 

@@ -30,7 +30,8 @@ export async function hitAll(
     }),
   );
   const all = found.flat();
-  if (all.length === 0) throw new ScenarioError(`This step is about ${words.join(' and ')}, and nobody of them runs.`);
+  if (all.length === 0)
+    throw new ScenarioError(`This step refers to ${words.join(' and ')}, but none of them is running.`);
   await Promise.all(all.map(({ server, wasMaster }) => hit(trial, server, fault, wasMaster)));
   return all.map(({ server }) => server);
 }

@@ -34,7 +34,9 @@ export async function joinUnheard(trial: Trial, slave: PlannedServer): Promise<v
     await cluster.mend(master);
     await link.refuse();
   }
-  throw new Inconclusive(`${slave.name} did not reach its master within ${unheardMs} ms, ${triesMax} times.`);
+  throw new Inconclusive(
+    `${slave.name} did not reach its master within ${unheardMs} ms in any of ${triesMax} attempts.`,
+  );
 }
 
 async function joins(trial: Trial, slave: PlannedServer): Promise<boolean> {

@@ -52,7 +52,7 @@ export class MasterChanges {
     for (const { server, masterEpoch, endBefore, endAfter } of this.#changes) {
       if (masterEpoch <= before)
         throw new ConditionFailure(
-          `The epoch of a new master should be larger: ${server.name} got ${masterEpoch} after ${before}.`,
+          `A new master should have a higher epoch, but ${server.name} got ${masterEpoch} after ${before}.`,
         );
       const entry = epochList.find(({ epoch }) => epoch === masterEpoch);
       if (entry === undefined || entry.startOffset < endBefore || entry.startOffset > endAfter) {

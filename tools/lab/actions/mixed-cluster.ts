@@ -48,6 +48,6 @@ export async function letLead(trial: Trial, party: Party): Promise<void> {
   }
   const leader = await leadingController(trial);
   if (!isOfParty(leader))
-    throw new Inconclusive(`${leader.name} leads the controllers, and is not of the ${partyNames[party]}.`);
+    throw new Inconclusive(`${leader.name} leads the controllers, but does not run the ${partyNames[party]}.`);
   observe('leader', leader.target.name, `${leader.name} leads, of ${leader.target.name}`);
 }

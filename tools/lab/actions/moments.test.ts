@@ -51,5 +51,5 @@ test('an election begins when nobody of the SyncStateSet leads and lives; what n
   await comes(trialWith(false), 'an election begins', 0);
   assert.deepEqual(notes, []);
   await comes(trialWith(true), 'an election begins', 0);
-  assert.match(notes.join(), /^the next step did not wait any longer: an election begins: not within/);
+  assert.match(notes.join(), /^stopped waiting and ran the next step: an election begins: not within/);
 });

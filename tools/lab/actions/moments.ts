@@ -51,7 +51,7 @@ export async function comes(trial: Trial, what: string, sinceMs: number): Promis
     await until(what, look, (isThere) => isThere, { ...trial.within('switch'), pollMs: 20 });
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive)) throw thrown;
-    trial.observe('moment', false, `the next step did not wait any longer: ${thrown.message}`);
+    trial.observe('moment', false, `stopped waiting and ran the next step: ${thrown.message}`);
   }
 }
 

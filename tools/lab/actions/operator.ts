@@ -41,7 +41,7 @@ export async function wipeWrites({ cluster, operator, group }: Trial): Promise<v
 /** Has a broker delete what is old; resolves when its log, which began with its first message, has lost its first files. */
 export async function deleteOldMessages(trial: Trial, server: PlannedServer): Promise<void> {
   const { code, remark } = await trial.ask(server, { code: RequestCode.DELETE_EXPIRED_COMMITLOG });
-  if (code !== 0) throw new ConditionFailure(`${server.name} deletes nothing: ${code} ${remark}`);
+  if (code !== 0) throw new ConditionFailure(`${server.name} refused to delete messages: ${code} ${remark}`);
   const look = async () => (await logEnds(trial, server)).minOffset;
   const deadlineMs = firstDeletionMs + trial.within('online').deadlineMs;
   await until(`${server.name} deletes old messages`, look, (minOffset) => minOffset > 0, { deadlineMs, pollMs: 500 });

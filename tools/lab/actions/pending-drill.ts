@@ -55,7 +55,7 @@ export class PendingDrill implements AsyncDisposable {
       const look = async () => traffic.waiting(await read());
       const none = (waiting: readonly string[]) => waiting.length === 0;
       const deadline = { deadlineMs: deadlineMs + comesAgainMs, pollMs: 250 };
-      await until(`nothing waits in ${topic}`, look, none, deadline);
+      await until(`no message is pending in ${topic}`, look, none, deadline);
       return traffic.violations(await read());
     });
     return (await Promise.all(settling)).flat();

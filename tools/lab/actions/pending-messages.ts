@@ -80,7 +80,7 @@ const kinds: readonly Kind[] = [
       });
       const summary = () => {
         const asked = new Set(traffic.steps.filter(({ what }) => what === 'asked').map(({ key }) => key)).size;
-        return `${number('sent')} transactions ended as decided, ${asked} of them when asked`;
+        return `${number('sent')} transactions ended as decided, ${asked} of them by a transaction check`;
       };
       return { traffic, count, summary };
     },
@@ -129,7 +129,7 @@ const kinds: readonly Kind[] = [
         waiting: number('given') - number('acknowledged'),
       });
       const summary = () =>
-        `${number('sent')} messages, given out ${number('given')} times and acknowledged ${number('acknowledged')} times`;
+        `${number('sent')} messages, delivered ${number('given')} times and acknowledged ${number('acknowledged')} times`;
       return { traffic, count, summary };
     },
     waits: () => popWaits,
@@ -176,7 +176,7 @@ const kinds: readonly Kind[] = [
     ends: 'every message is consumed once, and comes again only when it was not acknowledged',
     topic: 'SwitchlabForgotten',
     since5: 'POP consumers',
-    ...single(startForgetful, 'a message that was never acknowledged was given out again'),
+    ...single(startForgetful, 'a message that was never acknowledged was redelivered'),
     waits: () => ({ ...popWaits, quietMs: 500 }),
   },
 ];
@@ -239,7 +239,7 @@ export class PendingMessages implements AsyncDisposable {
     const isMeant = ({ ends }: Kind) => ends === text;
     const kind = [...this.#begun.keys()].find(isMeant);
     if (kind === undefined)
-      throw new ScenarioError(`This step needs another one before it: "Given ${kinds.find(isMeant)!.begins}".`);
+      throw new ScenarioError(`This step requires an earlier step: "Given ${kinds.find(isMeant)!.begins}".`);
     const begun = this.#begun.get(kind)!;
     const { traffic, summary } = begun;
     const { options, observe } = this.#trial;
@@ -272,7 +272,7 @@ export class PendingMessages implements AsyncDisposable {
     const master = await this.#trial.master();
     const { release, name } = master.target;
     if (since5 !== undefined && release === 'old')
-      throw new Unsupported(`${name} has no ${since5}: they came with 5.0.`);
+      throw new Unsupported(`${name} has no ${since5}: they were added in 5.0.`);
     const heirs = isElected ? await this.#trial.slaves() : [];
     for (const topicName of [topic, ...(comesAgainIn === undefined ? [] : [comesAgainIn(topic)])])
       for (const server of [master, ...heirs])

@@ -41,7 +41,7 @@ export class PinnedProducer implements AsyncDisposable {
     const enough = (acknowledged: number) => acknowledged >= proofAnswers;
     const look = () => producer.acknowledged;
     await until(
-      'the old master acknowledges the producer that knows only it',
+      'the old master acknowledges sends from the producer pinned to it',
       look,
       enough,
       this.#trial.within('switch'),
@@ -53,7 +53,7 @@ export class PinnedProducer implements AsyncDisposable {
     const answered = () => this.#since(sinceMs).filter(({ outcome }) => outcome !== 'SEND_OK');
     const enough = (rows: readonly Attempt[]) => rows.length >= proofAnswers;
     const deadline = { ...this.#trial.within('switch'), id: 'old-master-withholds-acknowledgement' };
-    const rows = await until('it answers without an acknowledgement', answered, enough, deadline);
+    const rows = await until('it responds without an acknowledgement', answered, enough, deadline);
     this.nothingIsAcknowledged(sinceMs);
     const { operator, traffic, group } = this.#trial;
     const from = { topic: traffic.topic, brokerName: group, address: addressOf(this.#server!), consumer: name };
@@ -66,7 +66,7 @@ export class PinnedProducer implements AsyncDisposable {
     const early = rows.find(({ key }) => given.has(key));
     if (early)
       throw new ConditionFailure(
-        `The old master gave message ${early.key} to a consumer, although no other replica has it.`,
+        `The old master delivered message ${early.key} to a consumer, although no other replica has it.`,
       );
   }
 

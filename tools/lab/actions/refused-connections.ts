@@ -20,8 +20,7 @@ export class RefusedConnections {
   }
 
   async end(): Promise<void> {
-    if (this.#links.length === 0)
-      throw new ScenarioError('No step before this one makes the controllers refuse connections.');
+    if (this.#links.length === 0) throw new ScenarioError('No earlier step makes the controllers refuse connections.');
     await Promise.all(this.#links.splice(0).map((link) => link.heal()));
   }
 }

@@ -84,11 +84,11 @@ export class ReportedLogs implements AsyncDisposable {
       info !== undefined && info.masterBrokerId !== null && info.masterBrokerId !== masterId;
     const info = await until('a slave is elected', look, isAnother, this.#trial.within('switch'));
     const elected = info!.masterBrokerId!;
-    const text = `replica ${elected} was elected, whose log ends at ${maxOffsets.get(elected)! / gib} GiB`;
+    const text = `replica ${elected} was elected with a log that ends at ${maxOffsets.get(elected)! / gib} GiB`;
     observe('elected', elected, text);
     if (elected !== longestSlaveId)
       throw new ConditionFailure(
-        `${text}; that of replica ${longestSlaveId} ends at ${maxOffsets.get(longestSlaveId)! / gib} GiB.`,
+        `${text}; the log of replica ${longestSlaveId} ends at ${maxOffsets.get(longestSlaveId)! / gib} GiB.`,
         { id: 'longest-log-elected' },
       );
   }

@@ -107,7 +107,7 @@ async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
   const { cluster } = trial;
   const { controllerStorePath, kvConfigPath } = cluster.configOf(server);
   const data = server.role === 'controller' ? controllerStorePath : kvConfigPath;
-  if (typeof data !== 'string') throw new ConditionFailure(`${server.name} has no data of its own that could be lost.`);
+  if (typeof data !== 'string') throw new ConditionFailure(`${server.name} has no data that could be lost.`);
   if (server.role === 'controller') await access(data);
   await removeOwnedAsync(data, 'private');
   if (server.role === 'controller' && cluster.running('controller').length === 0) trial.epochsSinceMs = Date.now();
@@ -118,7 +118,7 @@ async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {
   const prepared = trial.cluster.prepared(server.name);
   const peers = String(prepared.config.controllerDLegerPeers).split(';');
   const fewer = peers.filter((peer) => !peer.endsWith(`-${addressOf(other!)}`));
-  assert(fewer.length === peers.length - 1, 'a controller names every other one in its peers');
+  assert(fewer.length === peers.length - 1, 'a controller lists all the others as peers');
   prepared.reconfigure({ config: { ...prepared.config, controllerDLegerPeers: fewer.join(';') } });
 }
 

@@ -25,5 +25,5 @@ export async function measureSpeed(trial: Trial): Promise<void> {
   const client = clientOptions(cluster, cluster.addresses('namesrv'), 'new');
   const measured = await measureSends({ ...load, client, topic: topicName, serializeType: SerializeType.ROCKETMQ });
   const speed = Math.round(measured.acknowledgedPerSecond);
-  observe(speedObservation, speed, `${speed} sends a second were acknowledged, with ${load.inFlight} at a time`);
+  observe(speedObservation, speed, `${speed} sends per second were acknowledged, with ${load.inFlight} in flight`);
 }

@@ -86,11 +86,9 @@ export async function startForgetful(options: PendingOptions, trial: Trial): Pro
     trial.within('switch'),
   );
   const isDone = (name: string) => name.endsWith(`@${reviveGroup}`);
-  await everySlaveHas(trial, 'the progress of the master with messages of POP consumers', (offsets) =>
-    Object.keys(offsets).some(isDone),
-  );
+  await everySlaveHas(trial, "the master's progress with POP messages", (offsets) => Object.keys(offsets).some(isDone));
   await sent(forgotten);
-  await until('a POP consumer takes another message', has('given', forgotten), Boolean, trial.within('switch'));
+  await until('a POP consumer receives another message', has('given', forgotten), Boolean, trial.within('switch'));
   const ending = resources.move();
   return {
     waiting: () => unconsumed(steps),

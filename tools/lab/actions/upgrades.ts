@@ -13,7 +13,7 @@ export async function upgrade(trial: Trial, who: string): Promise<void> {
   const { cluster, faults, options, observe } = trial;
   if (!options.beginsOn)
     throw new ScenarioError(
-      'This step needs another one before the cluster starts, such as: Given servers that begin on "apache:5.3.3".',
+      'This step requires another step before the cluster starts, such as: Given servers that begin on "apache:5.3.3".',
     );
   for (const server of await serversOf(trial, who)) {
     const prepared = cluster.prepared(server.name);
@@ -22,7 +22,7 @@ export async function upgrade(trial: Trial, who: string): Promise<void> {
       prepared.process.state === 'running' && faults.open.every(({ process }) => process !== server.process);
     if (isWell) await hit(trial, server, 'terminated');
     prepared.reconfigure({ target: server.target });
-    observe('upgraded', server.name, `${server.name} is ${server.target.name} from its next start on`);
+    observe('upgraded', server.name, `${server.name} runs ${server.target.name} after its next start`);
     if (!isWell) continue;
     await cluster.mend(server);
     await (server.role === 'broker' ? areInSync(trial, [server]) : areListed(trial, trial.running));

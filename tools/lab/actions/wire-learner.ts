@@ -88,7 +88,7 @@ export class WireLearner implements AsyncDisposable {
     const { maxOffset, epoch, epochs } = this.#introduction!;
     const listed = await this.#trial.operator.brokerEpoch(addressOf(this.#master!));
     const starts = withBytes(listed.epochList);
-    const text = `told: end ${maxOffset}, epoch ${epoch}, epochs ${JSON.stringify(epochs)}`;
+    const text = `handshake: log end ${maxOffset}, epoch ${epoch}, epochs ${JSON.stringify(epochs)}`;
     this.#trial.observe('handshake', maxOffset, text);
     const isEnd = maxOffset > 0 && maxOffset >= this.#endBefore && maxOffset <= listed.maxOffset;
     if (!isEnd || epoch !== starts.at(-1)?.epoch || JSON.stringify(withBytes(epochs)) !== JSON.stringify(starts))
@@ -109,14 +109,15 @@ export class WireLearner implements AsyncDisposable {
   /** Frames follow each other without a gap, and together they are the log of the master. */
   isTheLogOfTheMaster(): void {
     const gap = this.#frames.find((frame, i) => i > 0 && frame.offset !== endOf(this.#frames[i - 1]!));
-    if (gap !== undefined) throw new ConditionFailure(`A frame begins at ${gap.offset}, not at the end of the last.`);
+    if (gap !== undefined)
+      throw new ConditionFailure(`A frame begins at ${gap.offset}, not at the end of the previous frame.`);
     const copied = createHash('sha256');
     for (const bytes of this.#log) copied.update(bytes);
     const digest = copied.digest('hex');
     const text = `${this.#frames.length} frames from ${this.#frames[0]!.offset} to ${this.#end}`;
     this.#trial.observe('copied', this.#end, text);
     const wanted = this.#digestOfMaster();
-    if (digest !== wanted) throw new ConditionFailure(`${text}: they are not the log of the master.`);
+    if (digest !== wanted) throw new ConditionFailure(`${text}: they differ from the master's log.`);
   }
 
   /** Every frame lies within one epoch of the master and names an epoch with its start as the master lists it. */
@@ -127,19 +128,20 @@ export class WireLearner implements AsyncDisposable {
     for (const frame of this.#frames) {
       const cut = starts.find((start) => start > frame.offset && start < endOf(frame));
       if (cut !== undefined)
-        throw new ConditionFailure(`${describe(frame)} goes on behind ${cut}, where an epoch begins.`);
+        throw new ConditionFailure(`${describe(frame)} extends beyond ${cut}, where an epoch begins.`);
       if (!listed.has(`${frame.epoch} from ${frame.epochStartOffset}`))
         throw new ConditionFailure(`${describe(frame)} names an epoch that the master does not list.`);
     }
     const crossed = starts.filter((start) => start > this.#frames[0]!.offset && start < this.#end);
     if (crossed.length === 0)
-      throw new ConditionFailure('The copied log has one epoch only, so that no frame could cross into another.');
+      throw new ConditionFailure('The copied log has only one epoch, so no frame could cross into another.');
   }
 
   /** No frame confirms more than there was, nor less than the one before it. */
   confirmsNothingUnwritten(): void {
     const beyond = this.#confirmed.find((confirmOffset) => confirmOffset < 0 || confirmOffset > this.#end);
-    if (beyond !== undefined) throw new ConditionFailure(`A frame confirms ${beyond} of ${this.#end}.`);
+    if (beyond !== undefined)
+      throw new ConditionFailure(`A frame has confirm offset ${beyond}, but the log ends at ${this.#end}.`);
     const { epoch: masterEpoch } = this.#introduction!;
     const address = addressOf(this.#master!);
     const samples = this.#confirmed.map((confirmOffset) => ({ address, masterEpoch, confirmOffset }));
@@ -149,7 +151,8 @@ export class WireLearner implements AsyncDisposable {
   /** The last frame confirms everything: every replica has it. */
   confirmsTheEnd(): void {
     const last = this.#confirmed.at(-1);
-    if (last !== this.#end) throw new ConditionFailure(`The last frame confirms ${last} of ${this.#end}.`);
+    if (last !== this.#end)
+      throw new ConditionFailure(`The last frame has confirm offset ${last}, but the log ends at ${this.#end}.`);
   }
 
   /** Reports its end; the master counts this connection with it. */

@@ -56,7 +56,9 @@ export async function areLostWhileAway(trial: Trial): Promise<void> {
   const { hitSlave, lostMaster } = trial.faults;
   const lost = await countLost(trial, whileAway((hitSlave ?? lostMaster).atMs, lostMaster.doneMs));
   if (lost === 0)
-    throw new ConditionFailure('Some messages should be lost, and none is: the elected replica had all of them.');
+    throw new ConditionFailure(
+      'Some messages should have been lost, but none was: the elected replica had all of them.',
+    );
 }
 
 async function countLost(trial: Trial, mayLose: LossWindow): Promise<number> {

@@ -75,7 +75,7 @@ export async function areRefused(trial: Trial, code: number, text: string): Prom
   const other = rows.find((row) => row.code !== code || !row.remark?.includes(text));
   if (other)
     throw new ConditionFailure(
-      `Sends should be refused with ${code} ${text}, and one was refused with ${other.code} ${other.remark}.`,
+      `Sends should be refused with ${code} ${text}, but one was refused with ${other.code} ${other.remark}.`,
     );
   const first = since(trial).find((row) => row.outcome === 'refused')!;
   const afterMs = first.answeredMs - trial.faults.lastMs;
@@ -169,7 +169,7 @@ export async function comeUnevenly(trial: Trial, server: PlannedServer): Promise
   // Chance may make the first ones alike.
   const uneven = (times: readonly number[]) => times.length >= proofAnswers && spread(times) >= jitterMs.least;
   const times = await until(
-    `sends take uneven times while packets between ${server.name} and its slaves come late`,
+    `send latency varies while packets between ${server.name} and its slaves are delayed`,
     () => answerTimes(trial, server),
     uneven,
     trial.within('switch'),
@@ -183,7 +183,7 @@ export async function comeUnevenly(trial: Trial, server: PlannedServer): Promise
   trial.observe('uneven', spread(times), text);
   // A message goes to a slave, and its answer comes back.
   if (soonestMs < 2 * jitterMs.least - roundingMs)
-    throw new ConditionFailure(`${text}: packets between ${server.name} and its slaves did not come late.`);
+    throw new ConditionFailure(`${text}: packets between ${server.name} and its slaves were not delayed.`);
 }
 
 /** How long sends took to be acknowledged that left since the last fault of a server, ms. */
@@ -206,7 +206,7 @@ export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): 
     throw new Inconclusive(`${server.name} left the SyncStateSet before sends could wait for it.`);
   const giver = seen?.isFromSlave === true ? 'a slave' : 'the master';
   if (seen)
-    throw new ConditionFailure(`${giver} gave out ${seen.key} although ${server.name} does not have it.`, {
+    throw new ConditionFailure(`${giver} delivered ${seen.key} although ${server.name} does not have it.`, {
       id: 'delivered-only-when-confirmed',
     });
 }
@@ -216,11 +216,11 @@ export async function areKeptBack(trial: Trial, server: PlannedServer): Promise<
   const { operator, traffic, group, faults } = trial;
   const alone = faults.hitSlave;
   if (alone === undefined)
-    throw new ScenarioError('This step needs slaves that are lost: add "When 2 slaves are killed".');
+    throw new ScenarioError('This step needs slaves that are down: add "When 2 slaves are killed".');
   const keys = new Set(since(trial, alone.doneMs).map(({ key }) => key));
   const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
   const poll = async () => (await drainBroker(operator, from)).filter(({ key }) => keys.has(key)).map(({ key }) => key);
-  const what = `${server.name} gives out nothing that it alone has`;
+  const what = `${server.name} delivers no unreplicated message`;
   await throughout(what, poll, (given) => given.length === 0, trial.within('quiet'), describeKeys('it returned'));
 }
 
@@ -232,7 +232,7 @@ export async function areDelivered(trial: Trial, outcome: OutcomeKind): Promise<
     const seen = new Set(trial.traffic.ledger.deliveries.map(({ key }) => key));
     return wanted.filter(({ key }) => !seen.has(key)).map(({ key }) => key);
   };
-  const what = `what ended with ${outcome} is delivered`;
+  const what = `messages that ended with ${outcome} are delivered`;
   await until(
     what,
     missing,

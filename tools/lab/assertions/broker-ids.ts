@@ -23,7 +23,7 @@ export async function knownIds(trial: Trial): Promise<readonly ReplicaIdentity[]
 /** Every id at the address of a replica: one that lost its identity has two. */
 export async function idsOf(trial: Trial, server: PlannedServer): Promise<readonly ReplicaIdentity[]> {
   const own = replicasAt(await trial.record(), trial.cluster.addressOf(server));
-  if (own.length === 0) throw new NotYet(`The controllers know no id of ${server.name}.`);
+  if (own.length === 0) throw new NotYet(`The controllers have no broker id for ${server.name}.`);
   return own;
 }
 
@@ -33,7 +33,7 @@ export async function nextId(trial: Trial): Promise<number> {
   const header = { clusterName: await clusterNameOf(trial), brokerName: trial.group };
   const answer = await trial.ask(await leadingController(trial), { code, extFields: encodeHeader(request, header) });
   if (answer.code !== ResponseCode.SUCCESS)
-    throw new NotYet(`The controllers name no next id: ${answer.code} ${answer.remark}`);
+    throw new NotYet(`The controllers returned no next broker id: ${answer.code} ${answer.remark}`);
   return decodeHeader(response, answer.extFields).nextBrokerId!;
 }
 

@@ -46,6 +46,6 @@ function faultsOf(event: Timed, brokers: ReadonlySet<string>): Fault[] {
   }
   if (event.kind !== 'process' || !brokers.has(event.process) || event.what === 'serves') return [];
   const { process, what } = event;
-  const isAway = { what: `${process} is away`, ends: what === 'started' || what === 'SIGCONT' };
+  const isAway = { what: `${process} is down`, ends: what === 'started' || what === 'SIGCONT' };
   return what === 'started' ? [isAway, { what: `${process} joins`, ends: false }] : [isAway];
 }

@@ -9,7 +9,7 @@ export async function onlySlavesAreConnected(trial: Trial): Promise<void> {
   const slaves = (await trial.slaves()).length;
   const master = addressOf(await trial.master());
   const only = ({ haConnectionInfo }: HaStatus) => haConnectionInfo.length === slaves;
-  const what = `the master counts ${slaves} replication connections, those of its slaves`;
+  const what = `the master counts ${slaves} replication connections, one for each slave`;
   await until(
     what,
     () => trial.operator.haStatus(master),

@@ -33,7 +33,7 @@ export class ControllerRecord {
     assertBrokerIds(this.#trial.options.targets, 'The record');
     const isLed = ({ masterBrokerId, inSyncReplicas }: ReplicasInfo) =>
       masterBrokerId !== null && inSyncReplicas.length >= inSyncLeast;
-    const what = `a master leads ${inSyncLeast} replicas in sync`;
+    const what = `a master leads ${inSyncLeast} in-sync replicas`;
     this.#before = await until(
       what,
       () => this.#trial.record(),
@@ -123,7 +123,7 @@ export class ControllerRecord {
       );
     if (!memberIds(this.remembered).includes(now.masterBrokerId!))
       throw new ConditionFailure(
-        `Replica ${now.masterBrokerId} was elected, and was not in the SyncStateSet: ${memberIds(this.remembered).join(', ')}.`,
+        `Replica ${now.masterBrokerId} was elected, but was not in the SyncStateSet: ${memberIds(this.remembered).join(', ')}.`,
       );
     const afterMs = Date.now() - startedMs;
     const what = `replica ${now.masterBrokerId} was elected for epoch ${now.masterEpoch} after ${afterMs} ms`;
@@ -177,12 +177,12 @@ export class ControllerRecord {
   async followsTheOperator(): Promise<void> {
     const named = this.#named;
     if (named === null)
-      throw new ScenarioError('This step needs another one before it: "When an operator elects another replica".');
+      throw new ScenarioError('This step requires an earlier step: "When an operator elects another replica".');
     await this.remember(1);
     const { masterBrokerId, masterEpoch } = this.remembered;
     if (masterBrokerId !== named.masterBrokerId || masterEpoch !== named.masterEpoch)
       throw new ConditionFailure(
-        `The controllers should have replica ${named.masterBrokerId} as master, and have ${text(this.remembered)}.`,
+        `The controllers should have replica ${named.masterBrokerId} as master, but have ${text(this.remembered)}.`,
       );
   }
 
@@ -216,7 +216,7 @@ export class ControllerRecord {
 function known<T>(before: T | null): T {
   if (before !== null) return before;
   throw new ScenarioError(
-    'This step compares with the time before a fault, and no step before it kills or pauses a server.',
+    'This step compares with the state before a fault, but no earlier step kills or pauses a server.',
   );
 }
 

@@ -7,12 +7,12 @@ import { TrialCondition } from './trial-condition.ts';
 /** Every running controller names the same group and the same leader, which runs, and lists every member as a peer. */
 export async function areOneGroup(trial: Trial): Promise<void> {
   const { controllers } = await new TrialCondition(trial, 'one group').until(
-    'every controller names the same leader',
+    'every controller reports the same leader',
     trial.within('switch'),
   );
   const reports = controllers.flatMap(({ metadata }) => metadata ?? []);
   const { group, controllerLeaderId, peers } = reports[0]!;
-  const text = `${reports.length} of ${peers.length} members of ${group} name ${controllerLeaderId} their leader`;
+  const text = `${reports.length} of ${peers.length} members of ${group} report ${controllerLeaderId} as leader`;
   trial.observe('controllers', reports.length, text);
 }
 
@@ -58,7 +58,7 @@ export async function reportDifferentPeers(trial: Trial): Promise<void> {
     counts.filter((count) => count === size - 1).length === 1 &&
     counts.filter((count) => count === size).length === size - 1;
   await until(
-    'one controller reports a peer less than the others',
+    'one controller reports one peer fewer than the others',
     poll,
     differ,
     trial.within('switch'),

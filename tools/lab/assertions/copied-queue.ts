@@ -56,7 +56,7 @@ export async function appendsToSingleQueue(trial: Trial, server: PlannedServer):
   const offset = await sendToSingleQueue(trial, server);
   if (offset !== copiedMessages)
     throw new ConditionFailure(
-      `${server.name} stored a message at queue offset ${offset}, and the queue had ${copiedMessages} messages.`,
+      `${server.name} stored a message at queue offset ${offset}, but the queue had ${copiedMessages} messages.`,
       { id: 'next-queue-offset', fields: { offset: String(offset) } },
     );
 }

@@ -52,7 +52,7 @@ async function refusalOf(trial: Trial, master: PlannedServer, slave: PlannedServ
     );
     if (code === ResponseCode.SUCCESS) return null;
     const signer = account === null ? `${brokerAccount} is missing` : `it signs as ${account.accessKey}`;
-    return `${master.name} lets ${slave.name} copy no topics, groups and offsets (${code}, ${remark}): ${signer}`;
+    return `${master.name} does not allow ${slave.name} to copy topics, groups and offsets (${code}, ${remark}): ${signer}`;
   } finally {
     await client.close();
   }

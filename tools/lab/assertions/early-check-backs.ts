@@ -30,6 +30,6 @@ export function askedTooEarly(
   return violationsOf(
     'asked-in-time',
     early,
-    `transactions were asked about before transactionTimeOut, ${timeOutMs} ms, was over`,
+    `transactions were checked before transactionTimeOut, ${timeOutMs} ms, had elapsed`,
   );
 }

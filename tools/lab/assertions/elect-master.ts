@@ -41,5 +41,5 @@ export async function cannotBeElected(trial: Trial, server: PlannedServer): Prom
   const code = await until('the controllers answer electMaster', ask, () => true, trial.within('switch'));
   trial.observe('electMaster', code, `electMaster of ${server.name}: code ${code}`);
   if (code !== ResponseCode.CONTROLLER_ELECT_MASTER_FAILED)
-    throw new ConditionFailure(`The controllers should refuse to elect ${server.name}, and answered ${code}.`);
+    throw new ConditionFailure(`The controllers should refuse to elect ${server.name}, but responded with ${code}.`);
 }

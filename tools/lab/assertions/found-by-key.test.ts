@@ -32,5 +32,5 @@ test('the newest message is looked for by its key, and one that another took the
   const queryMessage: Operator['queryMessage'] = async (to, request) =>
     (await operator.queryMessage(to, request)).filter((message) => message.queueOffset < 4);
   const [found] = await unfound(given, { ...operator, queryMessage });
-  assert.match(found!.text, /^1 keys of a message do not lead to it.*"7-new-4"/);
+  assert.match(found!.text, /^1 key lookups do not return their message.*"7-new-4"/);
 });

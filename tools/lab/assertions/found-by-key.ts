@@ -49,7 +49,7 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
     if (isMissed && (await isReadable(operator, address, message)))
       unfound.push({ key, message: message.key, address });
   }
-  return violationsOf('index', unfound, 'keys of a message do not lead to it', { id: 'key-lookup' });
+  return violationsOf('index', unfound, 'key lookups do not return their message', { id: 'key-lookup' });
 }
 
 /** Only a master is asked. */

@@ -58,7 +58,7 @@ export class GivenUser {
     const { outcome } = await reader.send(address, 'PID_reader', queue, { body: Buffer.from('not allowed') });
     if (outcome.kind === 'refused' && outcome.code === ResponseCode.NO_PERMISSION) return;
     throw new ConditionFailure(
-      `The new master should refuse what the user sends, and answered ${outcome.kind} (${outcome.code}, ${outcome.remark}).`,
+      `The new master should refuse the user's sends, but responded with ${outcome.kind} (${outcome.code}, ${outcome.remark}).`,
     );
   }
 }
@@ -71,6 +71,6 @@ async function assertCannotTakePart(reader: Operator, address: string): Promise<
   );
   if (code !== ResponseCode.NO_PERMISSION)
     throw new ConditionFailure(
-      `The new master should refuse a user who reads with the consumer group of others, and answered with code ${code}.`,
+      `The new master should refuse a user who reads with another user's consumer group, but responded with code ${code}.`,
     );
 }

@@ -32,7 +32,7 @@ export async function isKept(trial: Trial): Promise<void> {
   const poll = () => queues().map((rows) => rows.filter(({ what }) => what === 'found').length);
   const all = (masters: readonly number[]) => masters.length > 0 && masters.every((count) => count > 1);
   await until(
-    'consumers come to the new master',
+    'consumers switch to the new master',
     poll,
     all,
     trial.within('switch'),
@@ -41,8 +41,8 @@ export async function isKept(trial: Trial): Promise<void> {
   const { progress } = traffic.ledger;
   const calm = calmTimesOf(trial);
   const violations = progressKept(progress, calm);
-  const text = violations[0]?.text ?? 'consumer groups go on where they were';
+  const text = violations[0]?.text ?? 'consumer groups resume at their committed offsets';
   observe('progress', violations.length === 0, text);
   assertNone(violations, options.evidenceFolder);
-  if (!provesProgress(progress, calm)) throw new Inconclusive('No slave had the time to copy what was committed.');
+  if (!provesProgress(progress, calm)) throw new Inconclusive('No slave had time to copy the committed offsets.');
 }

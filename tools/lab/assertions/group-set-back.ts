@@ -47,7 +47,7 @@ export class GroupSetBack {
   /** This replica lets the group begin where the operator set it. */
   async isKeptBy(server: PlannedServer): Promise<void> {
     const offset = (await this.#trial.operator.consumerOffsets(addressOf(server)))[this.#key]?.[queueId] ?? null;
-    const text = `${server.name} lets the consumer group begin at ${offset}, and an operator had set it to ${setTo}`;
+    const text = `${server.name} starts the consumer group at offset ${offset}, but an operator had reset it to ${setTo}`;
     this.#trial.observe('set back', offset ?? 'nowhere', text);
     if (offset !== setTo) throw new ConditionFailure(`${text}.`, { id: 'offset-reset-kept' });
   }

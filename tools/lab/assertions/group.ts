@@ -133,8 +133,12 @@ export async function trafficOutlivesTheTail(trial: Trial): Promise<void> {
   await trafficFlows(trial);
   const ageMs = () => Date.now() - trial.traffic.firstAcknowledgedMs;
   const isOld = (age: number) => age > 2 * replicationLagMs;
-  await until('some messages are older than replication may lag', ageMs, isOld, trial.within('switch'), (age) =>
-    Number.isFinite(age) ? `the oldest was acknowledged only ${age} ms ago` : 'none was acknowledged',
+  await until(
+    'some messages are older than the allowed replication lag',
+    ageMs,
+    isOld,
+    trial.within('switch'),
+    (age) => (Number.isFinite(age) ? `the oldest was acknowledged only ${age} ms ago` : 'none was acknowledged'),
   );
 }
 
@@ -152,7 +156,7 @@ export async function findsNoRoute(trial: Trial): Promise<void> {
     poll,
     (tried) => tried > 0,
     { ...trial.within('switch'), expected: 'a producer tries to send' },
-    () => 'no send ended',
+    () => 'no send completed',
   );
   await trial.traffic.stop();
   const { acknowledged } = trial.traffic;
@@ -177,7 +181,7 @@ export async function refuseRoutes({ cluster, controllers, observe }: Trial): Pr
       return refusalCode(thrown)!;
     });
     if (typeof answer !== 'number')
-      throw new ConditionFailure(`${controller.name} answers routes: ${JSON.stringify(answer)}`);
-    observe('route', answer, `${controller.name} refuses to answer a route: code ${answer}`);
+      throw new ConditionFailure(`${controller.name} serves routes: ${JSON.stringify(answer)}`);
+    observe('route', answer, `${controller.name} refuses a route request: code ${answer}`);
   }
 }

@@ -37,7 +37,7 @@ export async function beginsAt(trial: Trial, server: PlannedServer, file: 'first
 export async function masterHasWhatFollows(trial: Trial, server: PlannedServer): Promise<void> {
   const { maxOffset } = await answered(trial, server);
   const { minOffset } = await answered(trial, await trial.master());
-  const text = `the log of ${server.name} ends at ${maxOffset}, that of the master begins at ${minOffset}`;
+  const text = `the log of ${server.name} ends at ${maxOffset}, and the master's log begins at ${minOffset}`;
   trial.observe('goes on', minOffset <= maxOffset, text);
   if (minOffset > maxOffset) throw new ConditionFailure(text);
 }

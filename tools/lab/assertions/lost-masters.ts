@@ -26,7 +26,7 @@ export function reportLostMasters({ faults: list, cluster, traffic, observe }: T
     const what = `${fault.server.name} ${faults[fault.name].what} as master`;
     const then =
       awayMs === null
-        ? 'no replica took over before a server came back'
+        ? 'no replica took over before a server recovered'
         : `sends were acknowledged again after ${awayMs} ms`;
     observe(masterObservations.away, awayMs ?? noSuccessor, `${what}: ${then}`);
     observe(masterObservations.lost, count, `${what}: ${count} acknowledged messages are lost`);

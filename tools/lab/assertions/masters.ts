@@ -121,7 +121,7 @@ export async function isElected(trial: Trial, winner: PlannedServer): Promise<vo
   const master = records!.get(trial.group)!.masterAddress;
   const text = `${trial.replicas.find((replica) => addressOf(replica) === master)?.name} was elected`;
   trial.observe('elected', master!, text);
-  if (master !== addressOf(winner)) throw new ConditionFailure(`${winner.name} should have been elected, and ${text}.`);
+  if (master !== addressOf(winner)) throw new ConditionFailure(`${winner.name} should have been elected, but ${text}.`);
   await isMaster(trial, winner);
 }
 
@@ -139,7 +139,7 @@ export async function isReplacedInTime(trial: Trial): Promise<void> {
   });
   const afterMs = Date.now() - atMs;
   trial.observe('detected', afterMs, `the controllers elected another master ${afterMs} ms after the fault`);
-  const text = `the master was replaced after ${afterMs} ms of silence, and should have been after ${leastMs} ms at the earliest`;
+  const text = `the master was replaced after ${afterMs} ms of silence, before the minimum of ${leastMs} ms`;
   if (afterMs < leastMs) throw tooEarly(text, leastMs - afterMs, atMs - timeoutMs);
 }
 
@@ -151,7 +151,7 @@ export function areUniqueByEpoch(trial: Trial): void {
   const sources = (rows: typeof observations) => new Set(rows.map(({ source }) => source)).size;
   const text = [...epochs].map(([epoch, rows]) => `${epoch} by ${sources(rows)} sources`);
   trial.observe('epochs seen', epochs.size, `epochs with a master: ${text.join(', ')}`);
-  if (epochs.size === 0) throw new ConditionFailure('No server ever named a master.');
+  if (epochs.size === 0) throw new ConditionFailure('No server ever reported a master.');
 }
 
 /** An epoch had two masters, or somebody who knew of one went back to an earlier one. */

@@ -47,7 +47,7 @@ export async function caughtUpLogs(
   };
   const none = (texts: readonly string[]) => texts.length === 0;
   try {
-    await until('replicas in sync have what was acknowledged', missing, none, { ...deadline, pollMs: 200 });
+    await until('in-sync replicas have all acknowledged messages', missing, none, { ...deadline, pollMs: 200 });
   } catch (thrown) {
     // What is missing is for the checker to report.
     if (!(thrown instanceof ConditionFailure)) throw thrown;

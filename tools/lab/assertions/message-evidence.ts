@@ -36,7 +36,7 @@ export async function messageEvidence(trial: Trial, mayLose: readonly LossWindow
   };
   const none = (lost: readonly string[]) => lost.length === 0;
   try {
-    await until('what was acknowledged is readable', poll, none, { ...trial.within('switch'), pollMs: 200 });
+    await until('every acknowledged message is readable', poll, none, { ...trial.within('switch'), pollMs: 200 });
   } catch (thrown) {
     // What is lost is for the checker to report, unless nobody could read anything.
     if (seen.readable === null || !(thrown instanceof ConditionFailure || (await isAtRest(trial, thrown))))

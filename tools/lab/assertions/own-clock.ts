@@ -15,7 +15,7 @@ export async function haveItsTime(trial: Trial, server: PlannedServer): Promise<
   };
   const isItsTime = (ms: number) => ms > clockJumpMs / 2;
   const newestMs = await until(
-    `${server.name} stores messages ahead of time`,
+    `${server.name} stores messages with a future timestamp`,
     aheadMs,
     isItsTime,
     trial.within('switch'),
@@ -24,5 +24,5 @@ export async function haveItsTime(trial: Trial, server: PlannedServer): Promise<
         ? `its newest message was ${ms} ms ahead, after a clock jump of ${clockJumpMs} ms`
         : 'it returned no message',
   );
-  trial.observe('clock', newestMs, `${server.name} stored a message with a time that comes in ${newestMs} ms`);
+  trial.observe('clock', newestMs, `${server.name} stored a message with a timestamp ${newestMs} ms in the future`);
 }

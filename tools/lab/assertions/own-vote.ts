@@ -23,7 +23,7 @@ interface VoteRequest {
 export async function votesForItselfAlone(trial: Trial, server: PlannedServer): Promise<void> {
   const absent = trial.controllers.find(({ process }) => trial.cluster.process(process).state !== 'running');
   if (absent === undefined)
-    throw new ScenarioError('This step needs a controller that does not run: add "And 2 controllers are killed".');
+    throw new ScenarioError('This step needs a controller that is down: add "And 2 controllers are killed".');
   const { host, port } = parseAddress(absent.ports[0].listens);
   const listener = createRemotingServer({ release: 'new', log: silentLog, bindAddress: host, port });
   let received: VoteRequest | null = null;
@@ -32,7 +32,7 @@ export async function votesForItselfAlone(trial: Trial, server: PlannedServer): 
   await listener.start();
   try {
     const poll = async () => {
-      if (received === null) throw new NotYet(`${server.name} has not asked for a vote.`);
+      if (received === null) throw new NotYet(`${server.name} has not requested a vote.`);
       const { localId: candidate, remoteId: own } = received;
       const request = { ...received, localId: own, remoteId: candidate, leaderId: own };
       const { body } = await trial.ask(server, { code: DLedgerCode.VOTE, body: Buffer.from(JSON.stringify(request)) });
@@ -48,9 +48,9 @@ export async function votesForItselfAlone(trial: Trial, server: PlannedServer): 
       { ...trial.within('switch'), expected: `${server.name} grants or refuses a second vote in its own term` },
       (seen) => `it answered ${seen.voteResult} in term ${seen.term}`,
     );
-    const text = `${server.name} asked for votes in term ${term}, and answered ${voteResult} when asked for its own`;
+    const text = `${server.name} requested votes in term ${term}, and answered ${voteResult} to another candidate's vote request`;
     if (voteResult === 'ACCEPT')
-      throw new BrokenPromise(`${text}: it voted twice, and two controllers can lead in one term.`);
+      throw new BrokenPromise(`${text}: it voted twice, so two controllers can become leader in one term.`);
     trial.observe('vote', voteResult, text);
   } finally {
     await listener.stop();

@@ -60,7 +60,7 @@ export async function becomeEqual(
   };
   const none = (found: readonly Violation[]) => found.length === 0;
   await until(
-    'replicas tell the same history',
+    'replicas report the same epoch history',
     violations,
     none,
     {
@@ -134,7 +134,7 @@ export async function keepTheirEpochs(trial: Trial, servers: Servers): Promise<v
   for (const { server, epochList } of await historiesOf(trial, servers)) {
     if (starts(epochList.slice(0, before.length)) === starts(before)) continue;
     throw new ConditionFailure(
-      `The epoch list of ${server.name} should begin with ${starts(before)}, and is ${starts(epochList)}.`,
+      `The epoch list of ${server.name} should begin with ${starts(before)}, but is ${starts(epochList)}.`,
       {
         expected: `the epoch list of ${server.name} begins with ${epochsText(before)}`,
         seen: `it had ${epochsText(epochList)}`,

@@ -52,7 +52,7 @@ export async function sendsNeedNoRecheck(trial: Trial, master: PlannedServer): P
     return slowestMs;
   };
   await until(
-    `${sendsInRow} sends in a row take less than a second each`,
+    `${sendsInRow} consecutive sends take less than a second each`,
     slowestOfSeries,
     (slowestMs) => slowestMs < recheckMs,
     { ...trial.within('switch'), id: 'single-sends-quick' },

@@ -22,7 +22,7 @@ export async function everyoneHas(trial: Trial, role: Role, key: string, value: 
 
 async function reportedConfig(trial: Trial, server: PlannedServer): Promise<ReadonlyMap<string, string>> {
   const { code, remark, body } = await trial.ask(server, { code: getConfig[server.role] });
-  if (code !== 0) throw new ConditionFailure(`${server.name} does not tell its configuration: ${code} ${remark}`);
+  if (code !== 0) throw new ConditionFailure(`${server.name} did not return its configuration: ${code} ${remark}`);
   const lines = (body?.toString() ?? '').split('\n').filter((line) => line.includes('='));
   return new Map(lines.map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]));
 }

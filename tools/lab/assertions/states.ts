@@ -128,6 +128,6 @@ export async function holds(trial: Trial, who: string, state: string): Promise<v
   const servers = await serversOf(trial, who);
   const row = states[servers[0]!.role][state];
   if (row === undefined)
-    throw new ScenarioError(`"${state}" is never true of ${who}: it is about servers of another role.`);
+    throw new ScenarioError(`"${state}" cannot be true of ${who}: it applies to servers with another role.`);
   await row(trial, servers);
 }

@@ -73,7 +73,7 @@ export async function leaveInTime(trial: Trial, servers: Servers): Promise<void>
   for (const server of servers) {
     const { atMs } = trial.faults.of(server);
     const afterMs = await leaves(trial, { server, atMs });
-    const text = `${server.name} left the SyncStateSet after ${afterMs} ms, and should have after ${leastMs} ms at the earliest`;
+    const text = `${server.name} left the SyncStateSet after ${afterMs} ms, before the minimum of ${leastMs} ms`;
     if (afterMs < leastMs) throw tooEarly(text, leastMs - afterMs, atMs - leastMs);
   }
 }
@@ -113,7 +113,7 @@ export async function hasNotChanged(trial: Trial): Promise<void> {
   const { syncStateSetEpoch } = await trial.record();
   if (syncStateSetEpoch !== before)
     throw new ConditionFailure(
-      `The SyncStateSet should not change, and did: its epoch went from ${before} to ${syncStateSetEpoch}.`,
+      `The SyncStateSet should not change, but its epoch went from ${before} to ${syncStateSetEpoch}.`,
     );
 }
 
@@ -160,6 +160,6 @@ export async function countAsDeadInTime(trial: Trial, servers: Servers): Promise
     const text = `${server.name} counted as dead after ${afterMs} ms`;
     trial.observe('dead', afterMs, text);
     if (afterMs < leastMs)
-      throw tooEarly(`${text}, and should have after ${leastMs} ms at the earliest`, leastMs - afterMs, atMs - limitMs);
+      throw tooEarly(`${text}, before the minimum of ${leastMs} ms`, leastMs - afterMs, atMs - limitMs);
   }
 }

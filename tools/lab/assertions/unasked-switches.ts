@@ -37,7 +37,7 @@ export function failoverFailure(
   const Failure = busy === undefined ? ConditionFailure : Inconclusive;
   if (later === undefined) return new Failure(`There was ${text}`, { kind: 'failover', failover, busy });
   const { details } = later;
-  return new Failure(`${later.message}\nBefore that came ${text}`, {
+  return new Failure(`${later.message}\nThis was preceded by ${text}`, {
     ...details,
     failover,
     busy: busy ?? details.busy,

@@ -34,7 +34,7 @@ test('a loss names who acknowledged the messages, and what was going on then', (
   assert.deepEqual(
     told.map(({ text }) => text),
     [
-      '2 acknowledged messages are lost. broker-a-0 acknowledged the first of them when this was so: broker-a-1 is killed, the SyncStateSet is broker-a-0 and broker-a-1',
+      '2 acknowledged messages are lost. broker-a-0 acknowledged the first of them in this state: broker-a-1 is killed, the SyncStateSet is broker-a-0 and broker-a-1',
       'stored twice',
     ],
   );

@@ -22,7 +22,7 @@ export function withLossContext(
   );
   const set = record === undefined ? [] : [`the SyncStateSet is ${record.inSync.join(' and ')}`];
   const state = [...openFaults(before), ...set];
-  const then = state.length === 0 ? '' : ` when this was so: ${state.join(', ')}`;
+  const then = state.length === 0 ? '' : ` in this state: ${state.join(', ')}`;
   const who = storedBy(first) ?? record?.master ?? first.brokerName;
   const what = `acknowledged messages are lost. ${who} acknowledged the first of them${then}`;
   const [text, singular] = [`${lost.length} ${what}`, lost.length === 1 ? what : undefined];

@@ -10,6 +10,9 @@ export async function afterwards<T>(phase: string, run: () => Promise<T>): Promi
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure) || thrown.details.phase !== undefined) throw thrown;
     const Failure = thrown instanceof BrokenPromise ? BrokenPromise : ConditionFailure;
-    throw new Failure(`${thrown.message}\nThat was after the last step, when ${phase}.`, { ...thrown.details, phase });
+    throw new Failure(`${thrown.message}\nThis happened after the last step, when ${phase}.`, {
+      ...thrown.details,
+      phase,
+    });
   }
 }

@@ -124,7 +124,7 @@ export class Audit {
     const own = endingsOf(options, isGenerated, cluster.faults.hasHitControllers).filter(
       (ending) => isGenerated || endingsFolder === undefined || claimEnding(endingsFolder, ending, traits),
     );
-    await afterwards('everybody runs again', async () => {
+    await afterwards('all servers are running again', async () => {
       await this.#heal();
       if (own.length === 0) return;
       await this.#changes.restore();
@@ -157,7 +157,7 @@ export class Audit {
     if (!this.#trial.isElected) return false;
     const look = () => hasSuccessor(this.#trial);
     const deadline = this.#trial.within('switch');
-    return await until('controllers tell who is in sync', look, () => true, deadline);
+    return await until('the controllers report the SyncStateSet', look, () => true, deadline);
   }
 
   async #restart(ending: 'planned' | 'killed', options: EndingOptions): Promise<Violation[]> {
@@ -211,7 +211,7 @@ export class Audit {
     const { observer } = this.#trial.cluster;
     const master = await observer.master(this.#trial.group).catch(() => null);
     const isServed = observer.running('broker').some(({ name }) => name === master?.name);
-    if (!isServed) this.#leavesOut('tables and routes, as no master runs in the end');
+    if (!isServed) this.#leavesOut('tables and routes, because no master is running');
     return isServed;
   }
 
@@ -219,12 +219,12 @@ export class Audit {
   async #hasTopic(address: string): Promise<boolean> {
     const { operator, traffic } = this.#trial;
     const isThere = (await operator.topicConfigs(address))[traffic.topic] !== undefined;
-    if (!isThere) this.#leavesOut('messages, as the master lacks their topic');
+    if (!isThere) this.#leavesOut('messages, because the master lacks their topic');
     return isThere;
   }
 
   #leavesOut(what: string): void {
-    this.#trial.observe('not checked', what, `not checked in the end: ${what}`);
+    this.#trial.observe('not checked', what, `not checked in the final audit: ${what}`);
   }
 
   /** What a step threw. When a promise was broken before that, the failure is its consequence, and the message begins with it. */
@@ -245,7 +245,7 @@ export class Audit {
     const look = async () => (found = await this.#changes.forgotten());
     const isNone = (forgotten: readonly Violation[]) => this.#known.unexplained(forgotten).length === 0;
     // What is still forgotten then is for the audit to say.
-    await until('tables are whole', look, isNone, { deadlineMs: copyingMs }).catch(() => undefined);
+    await until('metadata tables are complete', look, isNone, { deadlineMs: copyingMs }).catch(() => undefined);
     return found;
   }
 
@@ -267,7 +267,11 @@ export class Audit {
   get #stolenQueues(): Violation[] {
     const { hasTraffic } = this.#trial;
     const stolen = hasTraffic ? this.#trial.traffic.stolenQueues : [];
-    return violationsOf('queue-lock', stolen, 'queues were given to a consumer while another one held them in order');
+    return violationsOf(
+      'queue-lock',
+      stolen,
+      'queues were assigned to a consumer while an orderly consumer held their lock',
+    );
   }
 
   /** Brokers whose log is in files that can be looked at. */

@@ -26,5 +26,5 @@ export function idsGivenTwice(
       else if (owner !== broker) twice.set(`${id} ${broker}`, { id, before: owner, after: broker, atMs });
     }
   }
-  return violationsOf('broker-ids', [...twice.values()], 'ids of brokers were given to another broker');
+  return violationsOf('broker-ids', [...twice.values()], 'broker ids were reassigned to another broker');
 }

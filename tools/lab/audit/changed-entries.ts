@@ -46,7 +46,7 @@ export const entries = {
     },
   },
   permission: {
-    what: `the right of ${changedGroup} to read ${changedTopic}`,
+    what: `the permission of ${changedGroup} to read ${changedTopic}`,
     read: async (operator, address) => `readable=${await operator.mayRead(address, changedGroup, changedTopic)}`,
   },
   offset: { what: `the offset of the consumer group ${changedGroup}`, read: offsetOf(changedGroup) },

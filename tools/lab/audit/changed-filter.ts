@@ -32,5 +32,5 @@ export async function givenByFormerFilter(trial: Trial, address: string): Promis
       await client.close();
     }
   }
-  return violationsOf('filter', given, 'messages were given to consumers that ask for others since their restart');
+  return violationsOf('filter', given, 'messages were delivered to restarted consumers whose new filter excludes them');
 }

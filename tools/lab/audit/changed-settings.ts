@@ -33,7 +33,7 @@ export class ChangedSettings {
     const said = this.#before.get(name) ?? [];
     const undone = Object.entries(settings).filter(([, value], i) => said[i] !== undefined && said[i] !== value);
     const rows = undone.map(([key, value]) => ({ broker: name, key, value }));
-    return violationsOf('settings', rows, 'settings were undone by the next change of an operator');
+    return violationsOf('settings', rows, "settings were reverted by an operator's next change");
   }
 
   /** Returns settings that brokers have lost since, by a restart. */
@@ -43,6 +43,6 @@ export class ChangedSettings {
       const after = now.get(broker) ?? before;
       return String(after) === String(before) ? [] : [{ broker, before, after }];
     });
-    return violationsOf('settings', lost, 'brokers forgot settings of an operator when they restarted');
+    return violationsOf('settings', lost, "brokers lost an operator's settings when they restarted");
   }
 }

@@ -48,7 +48,7 @@ export function flappingSet(history: readonly Timed[], group: string): Violation
     : [
         violation(
           'sync-state-set',
-          '1 replica joins and leaves the SyncStateSet over and over',
+          '1 replica repeatedly joins and leaves the SyncStateSet',
           [{ atMs: restless.atMs, changes: changesAfter(restless) }],
           { id: 'sync-state-set-flapping' },
         ),

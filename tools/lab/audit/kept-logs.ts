@@ -37,7 +37,7 @@ export class KeptLogs {
       const isReplaced = before !== undefined && now?.file === before.file && now.identity !== before.identity;
       return isReplaced ? [{ broker: name, file: path.basename(now.file) }] : [];
     });
-    return violationsOf('log-kept', again, 'brokers threw their whole log away, and copied it anew');
+    return violationsOf('log-kept', again, 'brokers discarded their whole log and copied it again');
   }
 }
 

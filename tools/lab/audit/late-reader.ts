@@ -48,12 +48,12 @@ export async function answersWithheld(trial: Trial): Promise<Violation[]> {
     await delay(lateMs);
     socket.resume();
     const areAll = (answers: number) => answers === questions;
-    await until('a client that reads late has its answers', () => seen.answers, areAll, trial.within('online'));
+    await until('a slow reader receives every response', () => seen.answers, areAll, trial.within('online'));
     return [];
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure)) throw thrown;
     const rows = [{ address, questions, answers: seen.answers }];
-    return violationsOf('answers', rows, 'clients that did not read for a moment wait for answers in vain');
+    return violationsOf('answers', rows, 'clients that paused reading never received all their responses');
   } finally {
     socket.destroy();
   }

@@ -42,7 +42,7 @@ async function wrongQueues(trial: Trial): Promise<Violation[]> {
   let wrong: Awaited<ReturnType<typeof look>> = [];
   try {
     await until(
-      'routes are right',
+      'the routes are correct',
       async () => (wrong = await look()),
       (found) => found.length === 0,
       trial.within('switch'),
@@ -51,7 +51,7 @@ async function wrongQueues(trial: Trial): Promise<Violation[]> {
   } catch (thrown) {
     // After so long it is wrong on a busy machine, too. Without any answer the failure says why.
     if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive) || wrong.length === 0) throw thrown;
-    const what = 'NameServers tell other queues of a topic than its master has, or a broker twice';
+    const what = "NameServers report queues that differ from the master's, or list a broker twice";
     return violationsOf('routes', wrong, what);
   }
 }

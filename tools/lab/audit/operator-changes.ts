@@ -179,7 +179,7 @@ function mismatch(
   made: readonly Change[],
 ): Violation {
   const last = made.at(-1)!;
-  const text = `${broker}, the ${role}, has ${value} for ${entries[last.entry].what}, and an operator had made it ${last.value}`;
+  const text = `${broker}, the ${role}, has ${value} for ${entries[last.entry].what}, but an operator had set it to ${last.value}`;
   return { check: 'operator-changes', fields: { role, entry: last.entry, seen: value }, text, rows: made };
 }
 

@@ -31,7 +31,7 @@ export async function laggingControllers(trial: Trial): Promise<Violation[]> {
     return [];
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure)) throw thrown;
-    return violationsOf('controller-log', seen, 'controllers that run do not come to have the same log');
+    return violationsOf('controller-log', seen, 'running controllers do not converge on the same log');
   }
 }
 

@@ -46,7 +46,7 @@ export async function lostReplies(trial: Trial): Promise<Violation[]> {
   return violationsOf(
     'replies',
     [{ address, seen: [...seen] }],
-    'replies did not reach a producer that had connected anew',
+    'replies did not reach a producer that had reconnected',
     { fields: { responses: [...seen].join('\n') } },
   );
 }

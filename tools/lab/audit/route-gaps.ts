@@ -66,5 +66,5 @@ export function assertedGaps(history: readonly Timed[], nowMs: number): Violatio
   );
   const seconds = ({ fromMs, untilMs }: RouteGap) => Math.round((Math.min(untilMs, nowMs) - fromMs) / 100) / 10;
   const rows = long.map((gap) => ({ namesrv: gap.namesrv, broker: gap.broker, seconds: seconds(gap) }));
-  return occurrencesOf('routes', rows, 'a NameServer left out a broker that ran, so that clients did not find it');
+  return occurrencesOf('routes', rows, 'a NameServer omitted a running broker, so clients could not find it');
 }

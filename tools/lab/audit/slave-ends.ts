@@ -41,14 +41,10 @@ export async function withheldBySlaves(trial: Trial): Promise<Violation[]> {
   };
   const none = (lacking: readonly object[]) => lacking.length === 0;
   try {
-    await until(`slaves give out ${traffic.topic} as their master does`, look, none, trial.within('online'));
+    await until(`slaves serve ${traffic.topic} as their master does`, look, none, trial.within('online'));
     return [];
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure) || seen.lacking.length === 0) throw thrown;
-    return violationsOf(
-      'slave-ends',
-      seen.lacking,
-      'queues of slaves in sync lack messages that their master gives out',
-    );
+    return violationsOf('slave-ends', seen.lacking, 'queues of in-sync slaves lack messages that their master serves');
   }
 }

@@ -48,7 +48,7 @@ export class SteadyWrites implements Disposable {
     };
     try {
       await until(
-        'what was acknowledged is readable',
+        'every acknowledged message is readable',
         countPending,
         (count) => count === 0,
         this.#trial.within('switch'),

@@ -60,7 +60,7 @@ export async function loseMaster(trial: Trial): Promise<void> {
   await write(trial);
   if (trial.isElected) await haveCaughtUp(trial);
   const look = () => trial.isElected && hasSuccessor(trial);
-  if (await until('controllers tell who is in sync', look, () => true, trial.within('switch'))) {
+  if (await until('the controllers report the SyncStateSet', look, () => true, trial.within('switch'))) {
     // Only with this setting is it a mistake for a master that is cut off to acknowledge, and that fault takes longer than a kill.
     const waitsForAll = isOn(cluster.configOf(await trial.master()).allAckInSyncStateSet);
     return await replace(trial, waitsForAll && canBeCutOff(trial) ? 'disconnected' : 'killed');

@@ -60,15 +60,15 @@ export class WaitingMessages {
     };
     const isNone = (texts: readonly string[]) => texts.length === 0;
     try {
-      await until('messages that waited are delivered', look, isNone, this.#trial.within('switch'));
+      await until('scheduled messages are delivered', look, isNone, this.#trial.within('switch'));
     } catch (thrown) {
       if (!(thrown instanceof ConditionFailure)) throw thrown;
-      const text = 'messages that had to wait for their time are not delivered';
+      const text = 'scheduled messages are not delivered';
       return violationsOf('waiting', rowsOf(missing()), text, { id: 'undelivered' });
     }
     if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
     const twice = delivered.filter((text, index) => delivered.indexOf(text) < index);
-    return violationsOf('waiting', rowsOf(twice), 'messages that had to wait for their time are delivered twice');
+    return violationsOf('waiting', rowsOf(twice), 'scheduled messages are delivered twice');
   }
 
   /** Whether a process was killed or another broker was master since they were sent. */

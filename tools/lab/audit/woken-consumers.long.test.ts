@@ -21,5 +21,5 @@ test('a consumer that waits for a message gets it at once, or the broker is told
     return answer;
   };
   const found = await sleptOn({ ...operator, pull: late }, 'broker-a', broker.address);
-  assert.match(found[0]!.text, /^3 messages did not reach a consumer that waited for them/);
+  assert.match(found[0]!.text, /^3 messages did not reach a long-polling consumer/);
 });

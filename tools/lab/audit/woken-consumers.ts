@@ -43,6 +43,6 @@ export async function sleptOn(operator: Operator, group: string, address: string
   return violationsOf(
     'held-pull',
     late,
-    'messages did not reach a consumer that waited for them, while others could read them',
+    'messages did not reach a long-polling consumer, although other consumers could read them',
   );
 }

@@ -102,7 +102,10 @@ test('a message that a consumer got, and that is gone, was given out too early, 
   const switched = { ...evidence, readable, replicas: [] };
   const { violations } = checkHistory(switched);
   assert.deepEqual(checks(violations), ['given-out-stays']);
-  assert.match(violations[0]!.text, /^master 127\.0\.0\.1:10911 of broker-a gave 1 messages .* at 02:30:00\.000Z, and/);
+  assert.match(
+    violations[0]!.text,
+    /^master 127\.0\.0\.1:10911 of broker-a delivered 1 messages .* at 02:30:00\.000Z, and/,
+  );
   const slave = { ...given, isFromSlave: true as const };
   const [told] = checkHistory({ ...switched, deliveries: [slave] }).violations;
   assert.match(told!.text, /^slave 127\.0\.0\.1:10911 of broker-a gave /);

@@ -120,9 +120,9 @@ export function confirmed(attempts: readonly Attempt[], readable: readonly Deliv
 export function sendsText(attempts: readonly Attempt[], tally: Tally, readable: readonly Delivery[]): string {
   const [acknowledged, refused, unknown] = (['SEND_OK', 'refused', 'unknown'] as const).map((end) => tally.count(end));
   const half = attempts.length - acknowledged! - refused! - unknown!;
-  const stored = half === 0 ? '' : ` ${half} stored without the replicas asked for,`;
+  const stored = half === 0 ? '' : ` ${half} stored but not flushed or replicated in time,`;
   const late = recovered(attempts, readable).length;
-  return `${attempts.length} sends: ${acknowledged} acknowledged,${stored} ${refused} refused, ${unknown} without an answer (${late} of them stored)`;
+  return `${attempts.length} sends: ${acknowledged} acknowledged,${stored} ${refused} refused, ${unknown} without a response (${late} of them stored)`;
 }
 
 function isIn({ afterMs, untilMs }: LossWindow, ms: number, lateMs = 0): boolean {

@@ -15,5 +15,5 @@ export function inChosenQueue(steps: readonly Chosen[], log: readonly Delivery[]
   const chosen = new Map(steps.flatMap(({ key, queueId }) => (queueId === undefined ? [] : [[key, queueId]])));
   const others = log.filter(({ key, queueId }) => chosen.has(key) && chosen.get(key) !== queueId);
   const rows = others.map((row) => ({ key: row.key, chosen: chosen.get(row.key), found: queueName(row) }));
-  return violationsOf('chosen-queue', rows, `${what} came into another queue than their producer chose`);
+  return violationsOf('chosen-queue', rows, `${what} were stored in a different queue than their producer chose`);
 }

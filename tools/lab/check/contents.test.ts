@@ -49,13 +49,16 @@ test('what a broker drops or changes is named', () => {
   assert.equal(without('KEYS'), 'without their keys');
   assert.equal(without('colour'), 'without their properties');
   assert.equal(without('length'), 'without their properties');
-  assert.equal(other('TAGS'), 'with other tags');
-  assert.equal(other('KEYS'), 'with other keys');
-  assert.equal(other('colour'), 'with other properties');
+  assert.equal(other('TAGS'), 'with different tags');
+  assert.equal(other('KEYS'), 'with different keys');
+  assert.equal(other('colour'), 'with different properties');
   const message = stored(key);
-  assert.equal(alterationOf(key, { ...message, bornTimestamp: 5 }).altered, 'with another born time');
-  assert.equal(alterationOf(key, { ...message, body: message.body.subarray(1) }).altered, 'with another body');
-  assert.equal(alterationOf(key, { ...message, body: Buffer.alloc(message.body.length) }).altered, 'with another body');
+  assert.equal(alterationOf(key, { ...message, bornTimestamp: 5 }).altered, 'with a different born timestamp');
+  assert.equal(alterationOf(key, { ...message, body: message.body.subarray(1) }).altered, 'with a different body');
+  assert.equal(
+    alterationOf(key, { ...message, body: Buffer.alloc(message.body.length) }).altered,
+    'with a different body',
+  );
 });
 
 test('a message without properties is known by its body, and one of others by nothing', () => {
@@ -72,9 +75,9 @@ test('each difference is reported once, with the number of messages, and only of
   const sent = ['a', 'b', 'c'].map((key) => ({ key }));
   const tags = 'without their tags';
   assert.deepEqual(contentsKept(sent, [row('a'), row('stranger', tags)]), []);
-  const rows = [row('a', tags), row('a', tags), row('b', tags), row('c', 'with another body'), row('c')];
+  const rows = [row('a', tags), row('a', tags), row('b', tags), row('c', 'with a different body'), row('c')];
   const texts = contentsKept(sent, rows).map(({ text }) => text.split(':')[0]);
-  assert.deepEqual(texts, ['2 messages came without their tags', '1 messages came with another body']);
+  assert.deepEqual(texts, ['2 messages arrived without their tags', '1 messages arrived with a different body']);
   const batch = sent.map(({ key }) => ({ key, sentAs: 'batch' as const }));
-  assert.match(contentsKept(batch, rows)[0]!.text, /^2 messages of batches came without their tags: /);
+  assert.match(contentsKept(batch, rows)[0]!.text, /^2 batched messages arrived without their tags: /);
 });

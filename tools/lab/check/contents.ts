@@ -92,8 +92,10 @@ export function alterationOf(key: string, message: Stored): Alteration {
     length === undefined || born === undefined ? 'without their properties' : null,
     difference('properties', colourOf(key), colour),
     difference('properties', String(rankOf(key)), rank),
-    born === undefined || born === String(bornTimestamp) ? null : 'with another born time',
-    Number(length ?? body.length) === body.length && bodyOf(key, body.length).equals(body) ? null : 'with another body',
+    born === undefined || born === String(bornTimestamp) ? null : 'with a different born timestamp',
+    Number(length ?? body.length) === body.length && bodyOf(key, body.length).equals(body)
+      ? null
+      : 'with a different body',
   ];
   const words = new Set(found.filter((one) => one !== null));
   if (words.size === 0) return {};
@@ -101,7 +103,7 @@ export function alterationOf(key: string, message: Stored): Alteration {
 }
 
 /** How messages were sent, where it may matter, and what they are called then. */
-const sentAsText = { batch: 'messages of batches', large: 'large messages', ordered: 'messages in order' } as const;
+const sentAsText = { batch: 'batched messages', large: 'large messages', ordered: 'ordered messages' } as const;
 
 /** A message that somebody sent: a row of the ledger. */
 interface Sent {
@@ -124,7 +126,7 @@ export function contentsKept(sent: readonly Sent[], rows: readonly Read[], what?
   if (altered.length === 0) return [];
   const kinds = new Map(sent.map(({ key, sentAs }) => [key, sentAs === undefined ? what : sentAsText[sentAs]]));
   const own = new Map(altered.filter(({ key }) => kinds.has(key)).map((row) => [row.key, row]));
-  const groups = [...groupBy(own.values(), ({ key, altered }) => `${kinds.get(key) ?? 'messages'} came ${altered}`)];
+  const groups = [...groupBy(own.values(), ({ key, altered }) => `${kinds.get(key) ?? 'messages'} arrived ${altered}`)];
   return groups
     .sort(([, a], [, b]) => b.length - a.length)
     .flatMap(([how, group]) => {
@@ -140,7 +142,7 @@ export function contentsKept(sent: readonly Sent[], rows: readonly Read[], what?
 
 function difference(what: string, wanted: string | undefined, found: string | undefined): string | null {
   if (found === wanted) return null;
-  return found === undefined ? `without their ${what}` : `with other ${what}`;
+  return found === undefined ? `without their ${what}` : `with different ${what}`;
 }
 
 /** Of the texts of keys that differ in their last digits only, the hash codes are neighbours: the mixing spreads them. */

@@ -27,20 +27,20 @@ test('a consumer that asks for a tag gets all messages with it, as far as it has
 });
 
 test('messages with other tags, withheld ones and those out of order are told', () => {
-  const asked = 'consumers that ask for TagA';
+  const asked = 'consumers that filter by TagA';
   const stranger = log.find(({ key }) => tagOf(key) !== 'TagA')!;
   const withStranger = log.filter((row) => row === stranger || tagged.includes(row));
   assert.deepEqual(found(readUpTo(log.length, withStranger)), [
-    `filter: 1 messages with other tags were given to ${asked}`,
+    `filter: 1 messages with other tags were delivered to ${asked}`,
   ]);
   const [first, second, ...others] = tagged as [Delivery, Delivery, ...Delivery[]];
   const lacking = readUpTo(log.length, [first, ...others]);
   assert.deepEqual(found(lacking), [`filter: 1 messages were withheld from ${asked}`]);
   assert.deepEqual(found(lacking, null), []);
   assert.deepEqual(found({ ...readUpTo(log.length, tagged), sentBack: [{ nextBeginOffset: 1 }] }), [
-    `filter-position: 1 answers send ${asked} back to messages that they have passed`,
+    `filter-position: 1 pull responses send ${asked} back to messages that they have passed`,
   ]);
   assert.deepEqual(found(readUpTo(log.length, [second, first, ...others])), [
-    'consumed-in-order: 1 messages came to a consumer in order behind later ones',
+    'consumed-in-order: 1 messages reached an orderly consumer out of order',
   ]);
 });

@@ -26,16 +26,16 @@ export function filteredRight(
   const withheld = (readable ?? []).filter((row) => filter.wants(row.key) && !got.has(row.key) && isPassed(row));
   const late = readable === null ? [] : behindLaterOnes(rows);
   const isTag = filter.expressionType === 'TAG';
-  const asked = `consumers that ask for ${isTag ? filter.expression : 'properties'}`;
+  const asked = `consumers that filter by ${isTag ? filter.expression : 'properties'}`;
   return [
     ...violationsOf(
       'filter',
       others,
-      `messages ${isTag ? 'with other tags' : 'that do not match'} were given to ${asked}`,
+      `messages ${isTag ? 'with other tags' : 'that do not match'} were delivered to ${asked}`,
     ),
     ...violationsOf('filter', withheld, `messages were withheld from ${asked}`),
-    ...violationsOf('filter-position', sentBack, `answers send ${asked} back to messages that they have passed`),
-    ...violationsOf('consumed-in-order', late, 'messages came to a consumer in order behind later ones'),
+    ...violationsOf('filter-position', sentBack, `pull responses send ${asked} back to messages that they have passed`),
+    ...violationsOf('consumed-in-order', late, 'messages reached an orderly consumer out of order'),
   ];
 }
 

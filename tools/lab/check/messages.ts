@@ -38,8 +38,8 @@ export function exactlyOnce(attempts: readonly Attempt[], log: readonly Delivery
     }
   }
   return [
-    ...violationsOf('exactly-once', excess, 'messages are stored too often'),
-    ...violationsOf('exactly-once', misplaced, 'acknowledged messages are not where the broker said'),
+    ...violationsOf('exactly-once', excess, 'messages are stored more often than they were sent'),
+    ...violationsOf('exactly-once', misplaced, 'acknowledged messages are not at the acknowledged offset'),
   ];
 }
 
@@ -66,7 +66,7 @@ export function oneValuePerPlace(attempts: readonly Attempt[], deliveries: reado
     if (first === undefined) seen.set(place, row);
     else if (first.key !== row.key) conflicts.push({ place, firstKey: first.key, laterKey: row.key });
   }
-  return violationsOf('one-value-per-place', conflicts, 'queue offsets changed their message');
+  return violationsOf('one-value-per-place', conflicts, 'queue offsets returned different messages');
 }
 
 /**

@@ -47,9 +47,9 @@ export function popKept(steps: readonly PopStep[]): Violation[] {
     }
   }
   return [
-    ...violationsOf('pop-delivered', lost, 'messages were given to no consumer'),
-    ...violationsOf('pop-invisible', early, 'messages were given out again while they were invisible'),
-    ...violationsOf('pop-acknowledged', again, 'messages were given out again after they had been acknowledged'),
+    ...violationsOf('pop-delivered', lost, 'messages were never delivered to a consumer'),
+    ...violationsOf('pop-invisible', early, 'messages were redelivered while they were invisible'),
+    ...violationsOf('pop-acknowledged', again, 'messages were redelivered after they had been acknowledged'),
     ...contentsKept(steps, steps, 'messages of a POP consumer'),
   ];
 }

@@ -26,7 +26,7 @@ export function progressCopyMs(stretch = 1): number {
 export function progressKept(rows: readonly Progress[], calm: readonly CalmTime[]): Violation[] {
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
   const behind = [...queues.values()].flatMap((queue) => furtherBack(queue, calm));
-  return occurrencesOf('group-progress', behind, 'a new master sent a consumer group back');
+  return occurrencesOf('group-progress', behind, "a new master moved a consumer group's offset backwards");
 }
 
 /** Of one group in one queue: what each new master had, where that is less than it must have. */

@@ -46,7 +46,10 @@ test('two masters in one epoch, and an epoch that goes back, are named', () => {
       assert.deepEqual(masterEpochMonotone(observations), []);
       const last = observations.at(-1)!;
       assert.match(texts(oneMasterPerEpoch([...observations, { ...last, masterAddress: 'other:1' }])), /other:1/);
-      assert.match(texts(masterEpochMonotone([...observations, { ...last, masterEpoch: 0 }])), /went back/);
+      assert.match(
+        texts(masterEpochMonotone([...observations, { ...last, masterEpoch: 0 }])),
+        /master epoch of .* decreased/,
+      );
     }),
   );
 });

@@ -43,7 +43,7 @@ export function masterEpochMonotone(observations: readonly MasterObservation[]):
   const sources = groupBy(observations, (row) => `${row.brokerName} by ${row.source}`);
   return [...sources].flatMap(([source, rows]) => {
     const fall = fallOf(rows, ({ masterEpoch }) => masterEpoch);
-    return fall === null ? [] : violation('master-epoch-monotone', `the master epoch of ${source} went back`, fall);
+    return fall === null ? [] : violation('master-epoch-monotone', `the master epoch of ${source} decreased`, fall);
   });
 }
 
@@ -52,7 +52,7 @@ export function confirmOffsetMonotone(samples: readonly ConfirmSample[]): Violat
   const roles = groupBy(samples, (row) => `${row.address} in epoch ${row.masterEpoch}`);
   return [...roles].flatMap(([role, rows]) => {
     const fall = fallOf(rows, ({ confirmOffset }) => confirmOffset);
-    return fall === null ? [] : violation('confirm-offset-monotone', `the confirm offset of ${role} went down`, fall);
+    return fall === null ? [] : violation('confirm-offset-monotone', `the confirm offset of ${role} decreased`, fall);
   });
 }
 

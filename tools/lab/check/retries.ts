@@ -27,8 +27,8 @@ export function retriesKept(steps: readonly RetryStep[], topic: string): Violati
   const early = [...groupBy(steps, ({ key }) => key).values()].flatMap(tooEarly);
   const renamed = given.filter((row) => row.topic !== topic);
   return [
-    ...violationsOf('retry-pause', early, 'messages on which a consumer failed came again before their pause was over'),
-    ...violationsOf('retry-topic', renamed, 'messages on which a consumer failed came again with another topic'),
+    ...violationsOf('retry-pause', early, 'failed messages were retried before their retry delay had elapsed'),
+    ...violationsOf('retry-topic', renamed, 'failed messages were retried with a different topic'),
     ...contentsKept(steps, given, 'messages on which a consumer failed'),
   ];
 }

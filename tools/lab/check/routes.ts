@@ -39,7 +39,7 @@ export function staleEntries(listed: ListedGroup, expected: ExpectedGroup): stri
   const dead = [...addresses].flatMap((address) => {
     const broker = brokerAt(address);
     if (broker === undefined) return stale(`the address ${address}, which no broker of ${group} has any more`);
-    return broker.isGone ? stale(`${broker.name}, whose process has ended`) : [];
+    return broker.isGone ? stale(`${broker.name}, whose process has exited`) : [];
   });
   const formerIds = brokerAddrs.flatMap(([id, address]) => {
     const { name, brokerId = null } = brokerAt(address) ?? {};
@@ -51,8 +51,8 @@ export function staleEntries(listed: ListedGroup, expected: ExpectedGroup): stri
   return [
     ...dead,
     ...formerIds,
-    ...(isEmpty && isInCluster ? [stale(`the group ${group}, whose brokers have all ended`)] : []),
-    ...listedOf(isEmpty ? ownTopics : []).map((name) => stale(`the topic ${name}, whose brokers have all ended`)),
+    ...(isEmpty && isInCluster ? [stale(`the group ${group}, whose brokers have all exited`)] : []),
+    ...listedOf(isEmpty ? ownTopics : []).map((name) => stale(`the topic ${name}, whose brokers have all exited`)),
     ...listedOf(deletedTopics).map((name) => stale(`the deleted topic ${name}`)),
   ];
 }

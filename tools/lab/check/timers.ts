@@ -45,7 +45,7 @@ export function timersKept(steps: readonly TimerStep[], log: readonly TimedDeliv
   return [
     ...violationsOf('timer-delivered', lost, 'timer messages were not delivered'),
     ...violationsOf('timer-once', doubled, 'timer messages were delivered more than once'),
-    ...violationsOf('timer-not-early', early, 'timer messages came before their time'),
+    ...violationsOf('timer-not-early', early, 'timer messages were delivered early'),
     ...violationsOf('recalled-never', unwanted, 'timer messages were delivered although they were recalled'),
     ...inChosenQueue(steps, log, 'timer messages'),
     ...contentsKept(steps, log, 'timer messages'),

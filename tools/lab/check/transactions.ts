@@ -38,8 +38,8 @@ export function transactionsKept(steps: readonly TransactionStep[], log: readonl
   const shown = found.filter(({ decision, places }) => decision === 'ROLLBACK_MESSAGE' && places.length > 0);
   return [
     ...violationsOf('committed-delivered', lost, 'committed messages are missing'),
-    ...violationsOf('committed-once', doubled, 'committed messages are there more than once'),
-    ...violationsOf('rolled-back-never', shown, 'messages are there although they were rolled back'),
+    ...violationsOf('committed-once', doubled, 'committed messages are stored more than once'),
+    ...violationsOf('rolled-back-never', shown, 'messages are readable although they were rolled back'),
     ...inChosenQueue(steps, log, 'committed messages'),
     ...contentsKept(steps, log, 'committed messages'),
   ];

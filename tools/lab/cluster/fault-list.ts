@@ -54,9 +54,7 @@ export class FaultList {
   of(server: PlannedServer): InjectedFault {
     const fault = this.#faults.findLast((one) => one.server === server);
     if (fault === undefined)
-      throw new ScenarioError(
-        `This step is about a fault of ${server.name}, and no step before it kills or pauses it.`,
-      );
+      throw new ScenarioError(`This step refers to a fault of ${server.name}, but no earlier step kills or pauses it.`);
     return fault;
   }
 
@@ -65,7 +63,7 @@ export class FaultList {
     const lost = this.#brokers.findLast(({ wasMaster }) => wasMaster);
     if (lost === undefined)
       throw new ScenarioError(
-        'This step is about a lost master, and no step before it kills, pauses or disconnects one: add "When the master is killed".',
+        'This step refers to a lost master, but no earlier step kills, pauses or disconnects one: add "When the master is killed".',
       );
     return lost;
   }

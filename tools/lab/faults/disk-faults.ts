@@ -19,7 +19,9 @@ export function byFile(name: string, value: number): Effect {
     inject({ name: server, env }) {
       const folder = env[ownVariable];
       if (folder === undefined)
-        throw new Unsupported(`Only Switchlab's own server can have this fault, and ${server} is another.`);
+        throw new Unsupported(
+          `Only Switchlab's own server supports this fault, and ${server} runs another implementation.`,
+        );
       writeFileSync(path.join(folder, name), String(value));
     },
     mend({ env }) {
@@ -67,7 +69,7 @@ function pointsOf({ name, env }: FaultyServer, names: readonly string[]): Failpo
   const folder = env[failpointsVariable];
   if (folder === undefined) throw new Unsupported(`${name} runs without failpoints, which disk faults need.`);
   const points = failpoints.filter((point) => names.includes(point.name) && existsSync(path.join(folder, point.name)));
-  if (points.length === 0) throw new Unsupported(`${name} cannot have this disk fault.`);
+  if (points.length === 0) throw new Unsupported(`${name} does not support this disk fault.`);
   if (!existsSync(journalIn(folder)))
     throw new Unsupported(
       `${name} has written no file through RocketMQ's classes, so the lab cannot control its disk.`,

@@ -6,10 +6,10 @@ import type { Fault } from './faulty-server.ts';
 export type FailpointFaultName = 'action@point';
 
 const actions: Readonly<Record<string, { readonly what: string; readonly how: string; readonly order: Order }>> = {
-  held: { what: 'is held', how: 'waits there until the fault ends', order: 'hold' },
-  delayed: { what: 'is delayed', how: `waits there for ${failpointDelayMs} ms each time`, order: 'delay' },
-  failed: { what: 'gets an exception', how: 'throws there each time', order: 'fail' },
-  killed: { what: 'is killed', how: 'SIGKILL while it waits there', order: 'hold' },
+  held: { what: 'is held', how: 'waits at the failpoint until the fault ends', order: 'hold' },
+  delayed: { what: 'is delayed', how: `waits at the failpoint for ${failpointDelayMs} ms each time`, order: 'delay' },
+  failed: { what: 'gets an exception', how: 'throws at the failpoint each time', order: 'fail' },
+  killed: { what: 'is killed', how: 'SIGKILL while it waits at the failpoint', order: 'hold' },
 };
 
 function faultAt(point: Failpoint, action: string): Fault {

@@ -24,7 +24,7 @@ const table = {
   },
   terminated: {
     what: 'is terminated',
-    how: 'SIGTERM, as operators stop it',
+    how: 'SIGTERM: a graceful shutdown',
     endsProcess: true,
     inject: ({ process }) => process.stop(),
     mend: ({ process }) => process.start(),
@@ -37,13 +37,13 @@ const table = {
   },
   disconnected: {
     what: 'is disconnected',
-    how: 'nothing gets through between it and other servers, and clients still reach it',
+    how: 'all traffic between it and other servers is dropped; clients can still reach it',
     inject: (server) => cutLinks(server, ({ link }) => link.blackhole()),
     mend: heal,
   },
   'no-controllers': {
     what: 'cannot reach the controllers',
-    how: 'what it sends to controllers is lost, and it still hears them',
+    how: 'traffic to the controllers is dropped; traffic from them still arrives',
     inject: (server) =>
       cutLinks(server, ({ link, isOutgoing, peer }) =>
         peer === 'controller' ? link.blackhole([isOutgoing ? 'upstream' : 'downstream']) : Promise.resolve(),
@@ -52,7 +52,7 @@ const table = {
   },
   'no-answers': {
     what: 'receives nothing from the controllers',
-    how: 'what controllers send to it is lost, and they still hear it',
+    how: 'traffic from the controllers is dropped; traffic to them still arrives',
     inject: (server) =>
       cutLinks(server, ({ link, isOutgoing, peer }) =>
         peer === 'controller' ? link.blackhole([isOutgoing ? 'downstream' : 'upstream']) : Promise.resolve(),
@@ -61,7 +61,7 @@ const table = {
   },
   'no-brokers': {
     what: 'cannot reach the brokers',
-    how: 'no connection that it opens to a broker works: of a controller, brokers miss the notice of a new master',
+    how: 'its connections to brokers fail; if it is a controller, brokers are not notified of a new master',
     inject: (server) =>
       cutLinks(server, ({ link, isOutgoing, peer }) =>
         isOutgoing && peer === 'broker' ? link.blackhole() : Promise.resolve(),
@@ -70,19 +70,19 @@ const table = {
   },
   'slow-network': {
     what: 'has a slow network',
-    how: `whatever it sends to other servers, or gets from them, takes ${latencyMs} ms`,
+    how: `traffic to and from other servers is delayed by ${latencyMs} ms`,
     inject: (server) => cutLinks(server, ({ link }) => link.slow(latencyMs)),
     mend: heal,
   },
   jitter: {
     what: 'has network jitter',
-    how: `whatever it sends to other servers, or gets from them, takes ${jitterMs.least} to ${jitterMs.most} ms, each packet another time`,
+    how: `traffic to and from other servers is delayed by ${jitterMs.least} to ${jitterMs.most} ms, varying by packet`,
     inject: (server) => cutLinks(server, ({ link }) => link.slow(jitterMs.least, jitterMs.most)),
     mend: heal,
   },
   'small-packets': {
     what: 'has a network that splits packets',
-    how: 'whatever it sends to other servers, or gets from them, arrives in pieces of 1 to 30 bytes',
+    how: 'traffic to and from other servers arrives in pieces of 1 to 30 bytes',
     inject: (server) => cutLinks(server, ({ link }) => link.slice()),
     mend: heal,
   },
@@ -93,18 +93,18 @@ const table = {
   },
   'full-disk': {
     what: 'has a full disk',
-    how: 'it finds its disk full, and a broker refuses messages',
+    how: 'its disk appears full, so a broker refuses messages',
     ...fullDisk,
   },
   'clock-jump': {
     what: 'has a clock that jumps',
-    how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back in the end; for Switchlab's own server`,
+    how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back when the fault ends; only for Switchlab's own server`,
     isOwn: true,
     ...byFile('clock', clockJumpMs),
   },
   'power-loss': {
     what: 'loses power',
-    how: 'it is killed, and what it has not flushed is lost',
+    how: 'it is killed, and unflushed data is lost',
     endsProcess: true,
     ...powerLoss,
   },
@@ -137,13 +137,14 @@ export function faultNamed(name: string): FaultName {
   const found = allFaultNames.find((one) => one === name);
   if (found !== undefined) return found;
   throw new SetupError(
-    `There is no fault "${name}".${didYouMean(name, allFaultNames) || ` It is one of ${faultNames.join(', ')}, or a fault at a failpoint.`}`,
+    `There is no fault "${name}".${didYouMean(name, allFaultNames) || ` Use one of ${faultNames.join(', ')}, or a fault at a failpoint.`}`,
   );
 }
 
 /** What somebody else did to a link before stays as it is. */
 async function cutLinks({ name, links }: FaultyServer, cut: (linked: FaultyLink) => Promise<void>): Promise<void> {
-  if (links.length === 0) throw new Unsupported(`Connections of ${name} are direct in this cluster: none can be cut.`);
+  if (links.length === 0)
+    throw new Unsupported(`Connections of ${name} are not proxied in this cluster, so they cannot be cut.`);
   const whole = links.filter(({ link }) => link.fault === 'none');
   if (whole.length === 0) throw new Inconclusive(`Every connection of ${name} has a fault already.`);
   await Promise.all(whole.map(cut));

@@ -39,7 +39,7 @@ export async function claimClusterFolder(name: ClusterName, say: (line: string) 
   try {
     if (readLocalCluster(name)!.starting === undefined) throw taken(name);
     if (!isNew) {
-      say('An earlier start of this cluster did not finish: replacing what it left.');
+      say('An earlier start of this cluster did not finish. Replacing its leftovers.');
       await killServersOf(name);
       emptyOwned(folder, 'private', ['lock']);
     }
@@ -61,13 +61,13 @@ export async function unfinishedStart(name: ClusterName, cluster: LocalCluster):
 export async function killServersOf(name: ClusterName): Promise<number> {
   const found = killMarked(markOf(name));
   const left = () => killMarked(markOf(name));
-  await until('its servers have ended', left, (count) => count === 0, { deadlineMs: killedDeadlineMs });
+  await until('its servers have exited', left, (count) => count === 0, { deadlineMs: killedDeadlineMs });
   return found;
 }
 
 function taken(name: ClusterName): SetupError {
   const [status, down] = ['status', 'down'].map((verb) => ownCommand('cluster', `${verb}${nameOption(name)}`));
   const which = name === null ? 'A cluster' : `A cluster named ${name}`;
-  const beside = name === null ? ' `--name <name>` starts another one beside it.' : '';
-  return new SetupError(`${which} is up already: \`${status}\` shows it, \`${down}\` ends it.${beside}`);
+  const beside = name === null ? ' `--name <name>` starts a second cluster.' : '';
+  return new SetupError(`${which} is already running: \`${status}\` shows it, and \`${down}\` stops it.${beside}`);
 }

@@ -24,7 +24,7 @@ import { groupsOf, serversOf } from './status.ts';
 export async function hitServer(name: ClusterName, process: LocalProcess, fault: FaultName): Promise<void> {
   if (!isStillAlive(process)) {
     if (fault === 'killed') return;
-    throw new SetupError(`${process.name} does not run.`);
+    throw new SetupError(`${process.name} is not running.`);
   }
   await faults[fault].inject(faultyServer(name, process));
 }
@@ -66,7 +66,9 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
     const { launch } = process;
     if (launch === undefined) {
       const again = ['down', 'up'].map((verb) => `\`${ownCommand('cluster', `${verb}${nameOption(name)}`)}\``);
-      throw new SetupError(`An older Switchlab started this cluster and did not say how: ${again.join(', then ')}.`);
+      throw new SetupError(
+        `An older version of Switchlab started this cluster and did not record its start commands. Run ${again.join(', then ')}.`,
+      );
     }
     const again = { ...process, ...launchAlone({ ...process, launch }, name) };
     writeLocalCluster(name, { ...cluster, processes: cluster.processes.map((one) => (one === process ? again : one)) });
@@ -74,11 +76,11 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
   });
   const poll = async () => {
     if (!isStillAlive(started))
-      throw new ProcessExit(`${started.name} ended by itself.\n${lastLines(started.logFile)}`);
+      throw new ProcessExit(`${started.name} exited unexpectedly.\n${lastLines(started.logFile)}`);
     return await serversOf({ processes: [started] });
   };
   const serve = (servers: Awaited<ReturnType<typeof poll>>) => servers.every(({ ready }) => ready);
-  await until(`${started.name} does not serve`, poll, serve, { deadlineMs });
+  await until(`${started.name} is not serving requests`, poll, serve, { deadlineMs });
 }
 
 /**
@@ -90,7 +92,7 @@ export async function serverNamed(cluster: LocalCluster, server: string, group?:
   const groups = await groupsOf(cluster);
   const names = groups.map((one) => one.group).join(', ');
   if (group === undefined && groups.length > 1)
-    throw new SetupError(`Each of the groups ${names} has a master: name one by \`--group\`.`);
+    throw new SetupError(`Each of the groups ${names} has a master: choose one with \`--group\`.`);
   const found = groups.find((one) => group === undefined || one.group === group);
   if (found === undefined) throw new SetupError(`This cluster has no group ${group}: it has ${names || 'no broker'}.`);
   if (found.master === null) throw new SetupError(`${found.group} has no master now.`);

@@ -33,7 +33,7 @@ export function launchAlone(
   if (child.pid === undefined || start === null) {
     // Nobody would know of what it left.
     if (child.pid !== undefined) signalGroup(child.pid, 'SIGKILL');
-    throw new SetupError(`${name}: ${launch.command} cannot be started, or ended at once.`);
+    throw new SetupError(`${name}: ${launch.command} could not be started, or exited immediately.`);
   }
   return { pid: child.pid, start };
 }

@@ -68,7 +68,7 @@ const nameForm = /^[A-Za-z0-9][\w.-]{0,63}$/;
 export function clusterFolder(name: ClusterName = null): string {
   if (name === null) return path.join(stateRoot(), 'cluster');
   if (!nameForm.test(name))
-    throw new SetupError(`"${name}" cannot name a cluster: use up to 64 letters, digits, dots, _ and -.`);
+    throw new SetupError(`"${name}" is not a valid cluster name: use up to 64 letters, digits, dots, _ and -.`);
   return path.join(stateRoot(), 'clusters', name);
 }
 
@@ -106,7 +106,7 @@ export function readLocalCluster(name: ClusterName = null): LocalCluster | null 
     return cluster as LocalCluster;
   } catch (thrown) {
     const down = ownCommand('cluster', `down${nameOption(name)}`);
-    throw new SetupError(`${file} is damaged: ${errorText(thrown)}. \`${down}\` ends the cluster.`, { cause: thrown });
+    throw new SetupError(`${file} is damaged: ${errorText(thrown)}. \`${down}\` stops the cluster.`, { cause: thrown });
   }
 }
 

@@ -48,7 +48,7 @@ export interface UpOptions {
 
 /** A JVM boots, and learns from the brokers, whatever the profile. */
 const proxyReadyMs = 60_000;
-const noLinks = 'a standing cluster has no proxies on its links.';
+const noLinks = 'a cluster started with `cluster up` has no proxies on its links.';
 
 /**
  * Starts a cluster that goes on when this process has ended. Resolves when every process serves and every group is complete.
@@ -94,7 +94,9 @@ export async function standUp(options: UpOptions): Promise<LocalCluster> {
     for (const wave of startWaves(plan.processes)) await startWave(wave, folder, options, record);
     const poll = () => groupsOf(cluster);
     const { online } = profile.deadlines;
-    const whole = until('every group is complete', poll, (groups) => groups.every(isComplete), { deadlineMs: online });
+    const whole = until('every group is fully online', poll, (groups) => groups.every(isComplete), {
+      deadlineMs: online,
+    });
     await within(whole, Number.POSITIVE_INFINITY, interrupted);
     if (proxy !== null) {
       const started = await launchProxy(name, proxy, folder, plan, ports);
@@ -128,7 +130,7 @@ async function startWave(
   const serving = started.map(async ({ prepared, process }) => {
     const poll = async () => {
       if (isStillAlive(process)) return await prepared.isReady();
-      throw new ProcessExit(`${process.name} ended by itself.\n${lastLines(process.logFile)}`);
+      throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLines(process.logFile)}`);
     };
     await until(`${process.name} serves`, poll, (ready) => ready, { deadlineMs: profile.deadlines.ready });
     say(`${process.name} serves`);
@@ -139,7 +141,7 @@ async function startWave(
 async function proxyServes(process: LocalProcess, { interrupted, say }: UpOptions): Promise<void> {
   const poll = async () => {
     if (!isStillAlive(process))
-      throw new ProcessExit(`${process.name} ended by itself.\n${lastLines(process.logFile)}`);
+      throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLines(process.logFile)}`);
     return (await serversOf({ processes: [process] })).every(({ ready }) => ready);
   };
   const serving = until(`${process.name} serves`, poll, (ready) => ready, { deadlineMs: proxyReadyMs });

@@ -30,8 +30,8 @@ export async function cacheFolder(...parts: string[]): Promise<string> {
   try {
     await mkdir(folder, { recursive: true });
   } catch (thrown) {
-    const what = `The cache folder ${folder} cannot be made (${errorText(thrown)}).`;
-    throw new SetupError(`${what} Name another place by XDG_CACHE_HOME.`, { cause: thrown });
+    const what = `The cache folder ${folder} cannot be created (${errorText(thrown)}).`;
+    throw new SetupError(`${what} Set XDG_CACHE_HOME to another folder.`, { cause: thrown });
   }
   return folder;
 }

@@ -94,7 +94,7 @@ async function lockMarked(folder: string): Promise<FolderLock> {
 
 function inUse(folder: string, holder: string): SetupError {
   return new SetupError(
-    `${shownPath(folder)} is in use by ${holder}. Wait until that has ended, or take another --name.`,
+    `${shownPath(folder)} is in use by ${holder}. Wait for it to finish, or choose another --name.`,
   );
 }
 

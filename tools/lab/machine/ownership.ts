@@ -77,7 +77,7 @@ export function registerScratch(folder: string): Disposable {
 }
 
 /** Throws `SetupError` unless Switchlab may delete or overwrite `target`. */
-export function assertOwned(target: string, proof: Proof, remedy = 'It is left as it is.'): void {
+export function assertOwned(target: string, proof: Proof, remedy = 'It was left unchanged.'): void {
   const reason = whyNotOwned(target, proof);
   if (reason !== null) throw new SetupError(`${reason}. ${remedy}`);
 }

@@ -75,7 +75,7 @@ test('an exit that nobody asked for is remembered, with the end of the log', asy
   await child.start();
   await assert.rejects(child.waitReady(5000), (thrown) => {
     assert.ok(thrown instanceof ProcessExit);
-    assert.match(thrown.message, /dies ended by itself: exit code 7\.\n[^]*last words$/);
+    assert.match(thrown.message, /dies exited unexpectedly: exit code 7\.\n[^]*last words$/);
     return true;
   });
   assert.ok(child.unexpectedExit instanceof ProcessExit);
@@ -85,7 +85,7 @@ test('a process that ignores SIGTERM fails the stop and is killed', async () => 
   await using child = nodeProcess('stubborn', `process.on('SIGTERM', () => {}); ${serve}`);
   await child.start();
   await child.waitReady(5000);
-  await assert.rejects(child.stop(300), /still ran 0\.3 s after SIGTERM/);
+  await assert.rejects(child.stop(300), /was still running 0\.3 s after SIGTERM/);
   assert.ok(gone(child.pid));
 });
 

@@ -69,7 +69,7 @@ test('a link is followed: what is written to the copy never reaches the original
   writeFileSync(at('copy/commitlog/0000'), 'changed');
   assert.equal(readFileSync(at('elsewhere/0000'), 'utf8'), 'original');
   symlinkSync(at('store'), at('store/again'));
-  await assert.rejects(filesOfTree(at('store')), /store\/again is a link to a folder that it lies in/);
+  await assert.rejects(filesOfTree(at('store')), /store\/again is a symbolic link to a folder that contains it/);
 });
 
 test('copying ends when it is told to', async () => {

@@ -35,7 +35,7 @@ const holesLeast = 32 * partBytes;
 export async function filesOfTree(folder: string, name = '', around: readonly string[] = []): Promise<TreeFile[]> {
   const here = path.join(folder, name);
   const real = await realpath(here);
-  if (around.includes(real)) throw new Error(`${here} is a link to a folder that it lies in.`);
+  if (around.includes(real)) throw new Error(`${here} is a symbolic link to a folder that contains it.`);
   const files: TreeFile[] = [];
   for (const entry of (await readdir(here)).sort()) {
     const below = path.join(name, entry);

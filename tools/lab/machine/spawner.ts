@@ -51,7 +51,7 @@ export class Spawner {
     this.#process.on('message', (reply: SpawnerReply) => this.#listeners.get(reply.id)?.(reply));
     for (const event of ['error', 'disconnect'])
       this.#process.on(event, () => {
-        for (const [id, listen] of this.#listeners) listen({ id, kind: 'failed', reason: 'the spawner has ended' });
+        for (const [id, listen] of this.#listeners) listen({ id, kind: 'failed', reason: 'the spawner has exited' });
       });
   }
 

@@ -21,7 +21,7 @@ test('without a Toxiproxy the built-in server serves, and says why it does', asy
     assert.equal(server.name, 'built-in');
     assert.equal(
       server.text,
-      'Links: the built-in server, because there is no Toxiproxy, and TOXIPROXY_MIRROR=none forbids fetching one.',
+      'Links: the built-in server, because there is no Toxiproxy, and TOXIPROXY_MIRROR=none prevents downloading it.',
     );
     assert.deepEqual(await new Toxiproxy(server.url!).getAll(), {});
   });
@@ -40,7 +40,10 @@ test('who asks for Toxiproxy where there is none is told how to get it', async (
 
 test('another word than those two is refused', async () => {
   await withEnv({ SWITCHLAB_LINKS: 'toxi' }, async () => {
-    await assert.rejects(startLinkServer({ runFolder: '/nowhere' }), /SWITCHLAB_LINKS is "toxi": it can be builtin or/);
+    await assert.rejects(
+      startLinkServer({ runFolder: '/nowhere' }),
+      /SWITCHLAB_LINKS is "toxi": it must be builtin, toxiproxy or unset/,
+    );
   });
 });
 
@@ -59,10 +62,7 @@ test('a Toxiproxy that does not serve is replaced, and leaves nothing behind', a
   const env = { TOXIPROXY_BIN: program, TMPDIR: folder.path, SWITCHLAB_LINKS: '' };
   await withEnv(env, async () => {
     await using server = await startLinkServer({ runFolder: folder.path });
-    assert.match(
-      server.text,
-      /^Links: the built-in server, because .*broken does not serve; .*toxiproxy\.log may say why/,
-    );
+    assert.match(server.text, /^Links: the built-in server, because .*broken is not responding; see .*toxiproxy\.log/);
     assert.ok(!server.text.includes('\n'));
   });
   await withEnv({ ...env, SWITCHLAB_LINKS: 'toxiproxy' }, async () => {

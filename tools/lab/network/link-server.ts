@@ -39,7 +39,7 @@ const builtIn = path.join(import.meta.dirname, 'builtin', `program${moduleExtens
 function wishedServer(): 'builtin' | 'toxiproxy' | null {
   const wish = process.env.SWITCHLAB_LINKS || null;
   if (wish === null || wish === 'builtin' || wish === 'toxiproxy') return wish;
-  throw new SetupError(`SWITCHLAB_LINKS is "${wish}": it can be builtin or toxiproxy, or not be set.`);
+  throw new SetupError(`SWITCHLAB_LINKS is "${wish}": it must be builtin, toxiproxy or unset.`);
 }
 
 /**
@@ -49,12 +49,12 @@ function wishedServer(): 'builtin' | 'toxiproxy' | null {
  */
 export async function startLinkServer({ runFolder, stop }: LinkServerOptions): Promise<LinkServer> {
   const wish = wishedServer();
-  let why = 'SWITCHLAB_LINKS asks for it';
+  let why = 'SWITCHLAB_LINKS selects it';
   if (wish !== 'builtin') {
     const started = await startToxiproxy(runFolder, stop);
     if (typeof started !== 'string') return started;
     if (wish === 'toxiproxy')
-      throw new SetupError(`SWITCHLAB_LINKS asks for Toxiproxy, but ${started}.\n${howToGetToxiproxy}`);
+      throw new SetupError(`SWITCHLAB_LINKS selects Toxiproxy, but ${started}.\n${howToGetToxiproxy}`);
     why = started.split('\n')[0]!.replace(/\.$/, '');
   }
   try {
@@ -110,7 +110,7 @@ async function start({ command, args, logFile }: Program) {
     await server.start();
     await server.waitReady(readyDeadlineMs);
   } catch (thrown) {
-    throw new Error(`${command} does not serve; ${logFile} may say why. ${errorText(thrown)}`, { cause: thrown });
+    throw new Error(`${command} is not responding; see ${logFile}. ${errorText(thrown)}`, { cause: thrown });
   }
   const started = resources.move();
   return { url, version, [Symbol.asyncDispose]: () => started.disposeAsync() };

@@ -178,7 +178,7 @@ onBothServers('links', (url) => {
       unbreakable: null,
       note: unnoted,
     });
-    await assert.rejects(useless.slow(100), /did not bite/);
+    await assert.rejects(useless.slow(100), /had no effect/);
   });
 
   test('silence proves nothing when the server itself is silent', async () => {
@@ -194,7 +194,7 @@ onBothServers('links', (url) => {
       unbreakable: null,
       note: unnoted,
     });
-    await assert.rejects(useless.freeze(), /not proved/);
+    await assert.rejects(useless.freeze(), /could not be verified/);
   });
 
   test('a link without proxies, a second fault and a heal without fault are inconclusive', async () => {

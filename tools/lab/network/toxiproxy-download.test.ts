@@ -68,7 +68,7 @@ test('the release is taken from the mirror, whole and executable', async () => {
 test('another file than the release is refused', async () => {
   await fails(
     (_, response) => response.end('something else'),
-    /server-os-cpu is not the release: its SHA-256 is another/,
+    /server-os-cpu is not the expected release: its SHA-256 does not match/,
   );
 });
 
@@ -86,8 +86,8 @@ test('nothing is asked for where that is forbidden or senseless', async () => {
   const file = path.join(folder.path, 'server');
   const refuses = (env: NodeJS.ProcessEnv, reason: RegExp, platform = 'os-cpu') =>
     withEnv(env, () => assert.rejects(downloadToxiproxy(file, { ...release, platform }), reason));
-  await refuses({ SWITCHLAB_OFFLINE: '1' }, /--offline forbids/);
-  await refuses({ SWITCHLAB_OFFLINE: '', TOXIPROXY_MIRROR: 'none' }, /TOXIPROXY_MIRROR=none forbids/);
+  await refuses({ SWITCHLAB_OFFLINE: '1' }, /--offline prevents downloading/);
+  await refuses({ SWITCHLAB_OFFLINE: '', TOXIPROXY_MIRROR: 'none' }, /TOXIPROXY_MIRROR=none prevents downloading/);
   await refuses({ SWITCHLAB_OFFLINE: '', TOXIPROXY_MIRROR: 'ftp://127.0.0.1' }, /not a URL that begins with http/);
   await refuses({ SWITCHLAB_OFFLINE: '', TOXIPROXY_MIRROR: 'http://127.0.0.1:1' }, /no release for other/, 'other');
 });

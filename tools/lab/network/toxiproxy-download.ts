@@ -52,14 +52,14 @@ export async function downloadToxiproxy(
   { platform = platformHere(), sums = sha256, answerMs = 5_000, wholeMs = 60_000, stop }: Download = {},
 ): Promise<void> {
   const mirror = process.env.TOXIPROXY_MIRROR || releases;
-  if (isOffline()) throw new Error('--offline forbids fetching one');
-  if (mirror === 'none') throw new Error('TOXIPROXY_MIRROR=none forbids fetching one');
+  if (isOffline()) throw new Error('--offline prevents downloading it');
+  if (mirror === 'none') throw new Error('TOXIPROXY_MIRROR=none prevents downloading it');
   if (sums[platform] === undefined) throw new Error(`there is no release for ${platform}`);
   const address = addressOf(mirror, `v${toxiproxyVersion}/toxiproxy-server-${platform}`);
   console.error(`Fetching Toxiproxy ${toxiproxyVersion} from ${address.url}`);
   const program = await fetchWhole(address, { answerMs, wholeMs, stop });
   if (createHash('sha256').update(program).digest('hex') !== sums[platform])
-    throw new Error(`${address.url} is not the release: its SHA-256 is another`);
+    throw new Error(`${address.url} is not the expected release: its SHA-256 does not match`);
   const scratch = `${file}-${process.pid}`;
   await writeFile(scratch, program, { mode: 0o755 });
   await rename(scratch, file);

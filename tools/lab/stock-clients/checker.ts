@@ -50,10 +50,10 @@ function disturbances(attempts: readonly Attempt[], deliveries: readonly Deliver
   const again = [...groupBy(deliveries, ({ key }) => key).values()].flatMap((rows) => rows.slice(1));
   return [
     ...(failed.length > 0
-      ? [countedViolation('undisturbed', failed.length, 'sends failed, and no master was lost', failed)]
+      ? [countedViolation('undisturbed', failed.length, 'sends failed although no master was lost', failed)]
       : []),
     ...(again.length > 0
-      ? [countedViolation('undisturbed', again.length, 'messages came again, and no master was lost', again)]
+      ? [countedViolation('undisturbed', again.length, 'messages were redelivered although no master was lost', again)]
       : []),
   ];
 }

@@ -62,7 +62,7 @@ export class ClientPair implements AsyncDisposable {
       this.#assertWell();
       return this.ledger.attempts[0] ?? null;
     };
-    const first = await until('a first send has ended', look, (attempt) => attempt !== null, producedDeadline);
+    const first = await until('the first send has completed', look, (attempt) => attempt !== null, producedDeadline);
     await this.#producer[Symbol.asyncDispose]();
     return first!;
   }

@@ -67,7 +67,7 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => vo
     const [{ exitCode, signal }] = await Promise.all([child, read]);
     if (exitCode === 0) return;
     const how = signal ?? `exit code ${exitCode}`;
-    failure ??= new ProcessExit(`${title} ended with ${how}:\n${lastLines(logFile)}`);
+    failure ??= new ProcessExit(`${title} exited with ${how}:\n${lastLines(logFile)}`);
   };
   const ended = watch();
   return {

@@ -15,15 +15,15 @@ import { javaArguments } from './java-client.ts';
 
 /** What published clients can do, by the names of `features/Features.java`. Those of `grpc` need a Proxy. */
 export const clientFeatures = {
-  timer: 'messages for a certain time, and their recall',
-  transaction: 'transactions, also those that the broker has to ask about',
-  pop: 'a push consumer that pops (clientRebalance=false)',
-  sql: 'a subscription by an SQL92 expression',
+  timer: 'timer messages, and their recall',
+  transaction: 'transactions, including those that the broker has to check',
+  pop: 'a push consumer in POP mode (clientRebalance=false)',
+  sql: 'a subscription with an SQL92 expression',
   request: 'request and reply',
   'grpc-simple': 'gRPC: a simple consumer',
   'grpc-push': 'gRPC: a push consumer with an SQL92 expression, and a message that is refused once',
-  'grpc-fifo': 'gRPC: messages in order',
-  'grpc-delay': 'gRPC: messages for a certain time',
+  'grpc-fifo': 'gRPC: ordered messages',
+  'grpc-delay': 'gRPC: timer messages',
   'grpc-transaction': 'gRPC: transactions',
 } as const;
 export type ClientFeature = keyof typeof clientFeatures;
@@ -99,6 +99,6 @@ export async function runFeatures(run: FeatureRun): Promise<boolean> {
   if (failed?.status === 'rejected') throw failed.reason;
   // It ends with 1 when a feature fails, and has said so.
   if (verdicts.length < features.length)
-    throw program.failure ?? new ProcessExit(`The client ended early:\n${lastLines(logFile)}`);
+    throw program.failure ?? new ProcessExit(`The client exited early:\n${lastLines(logFile)}`);
   return verdicts.every((verdict) => verdict === 'works');
 }

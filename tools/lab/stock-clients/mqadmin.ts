@@ -54,9 +54,9 @@ export class StockTools {
     const wrong = await Promise.all(commands.map((command) => ask(command, facts, options)));
     for (const command of commands.filter((_, i) => wrong[i] !== '')) {
       const look = async () => ask(command, await factsOf(options), options);
-      await until(`mqadmin ${command} prints what is so`, look, (text) => text === '', { deadlineMs: againMs });
+      await until(`mqadmin ${command} prints the actual state`, look, (text) => text === '', { deadlineMs: againMs });
     }
-    trial.observe('tools', true, `mqadmin ${version}: ${commands.join(', ')} print what is so`);
+    trial.observe('tools', true, `mqadmin ${version}: ${commands.join(', ')} print the actual state`);
   }
 }
 

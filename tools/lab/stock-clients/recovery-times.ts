@@ -21,7 +21,7 @@ export function recoveryTimes({ attempts, deliveries, lostAtMs, isStoredElsewher
   if (elsewhere.length === 0) throw new Inconclusive('Every message was sent before the master was lost.');
   const keys = new Set(elsewhere.map(({ key }) => key));
   const delivered = deliveries.filter(({ key, readMs }) => keys.has(key) && readMs >= lostAtMs);
-  if (delivered.length === 0) throw new ConditionFailure('No message that the new master took was delivered.');
+  if (delivered.length === 0) throw new ConditionFailure('No message that the new master accepted was delivered.');
   const first = (times: readonly number[]) => Math.min(...times) - lostAtMs;
   return {
     sendMs: first(elsewhere.map(({ answeredMs }) => answeredMs)),

@@ -44,6 +44,6 @@ test('a delivered message', () => {
 });
 
 test('what a library prints is no row', () => {
-  assert.throws(() => deliveryOf('SLF4J: no providers were found.', 'T'), /no row: SLF4J/);
+  assert.throws(() => deliveryOf('SLF4J: no providers were found.', 'T'), /cannot be parsed: SLF4J/);
   assert.throws(() => attemptOf('', 'T'), /no row/);
 });

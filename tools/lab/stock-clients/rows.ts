@@ -45,7 +45,7 @@ export function deliveryOf(line: string, topic: string): Delivery {
 
 function split(line: string, count: number): string[] {
   const columns = line.split('\t');
-  if (columns.length !== count) throw new Error(`A stock client printed what is no row: ${line}`);
+  if (columns.length !== count) throw new Error(`A stock client printed a line that cannot be parsed: ${line}`);
   return columns;
 }
 

@@ -50,7 +50,7 @@ export class StockWork implements AsyncDisposable {
   async findsNoRoute(clientName: string): Promise<void> {
     await this.#prepare(clientName);
     const { outcome, code, remark } = await this.#running.pair.firstSend();
-    const text = `a send of ${clientName} came to: ${outcome}, ${remark ?? `code ${code}`}`;
+    const text = `a send of ${clientName} ended with ${outcome}, ${remark ?? `code ${code}`}`;
     this.#trial.observe('no route', outcome === 'refused', text);
     if (outcome !== 'refused' || !noRoute.test(remark ?? '')) throw new ConditionFailure(`Expected no route; ${text}`);
   }
@@ -71,7 +71,7 @@ export class StockWork implements AsyncDisposable {
     const { name, version, routePollMs } = client;
     const { evidenceFolder, observe } = this.#trial.options;
     writeRecovery({ client: name, version, fault, ...times, routePollMs }, evidenceFolder);
-    const text = `${name}: first send acknowledged ${times.sendMs} ms after the master ${fault}, first delivery of what the new one took after ${times.deliveryMs} ms`;
+    const text = `${name}: first send acknowledged ${times.sendMs} ms after the master ${fault}, first delivery from the new master after ${times.deliveryMs} ms`;
     observe('recovery', times.sendMs, text);
   }
 
@@ -83,7 +83,7 @@ export class StockWork implements AsyncDisposable {
     const { operator, options } = this.#trial;
     const { attempts, deliveries } = this.#running.pair.ledger;
     const log = await drain(operator, stockTopic.topicName, 'verdict');
-    const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${repeats(deliveries)} of them again`;
+    const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${repeats(deliveries)} of them duplicates`;
     options.observe('ledger', messages, text);
     assertNone(checkClientRun({ attempts, deliveries, log, lostAtMs }), options.evidenceFolder);
   }
@@ -111,7 +111,7 @@ export class StockWork implements AsyncDisposable {
   }
 
   get #running() {
-    if (this.#work === null) throw new ScenarioError('No stock client of the scenario is at work before this step.');
+    if (this.#work === null) throw new ScenarioError('This step needs a stock client, but no earlier step starts one.');
     return this.#work;
   }
 }

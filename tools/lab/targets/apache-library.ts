@@ -109,7 +109,7 @@ export async function jarsOfArtifact(dependency: Dependency): Promise<string> {
   return await withLock(folder, async () => {
     if (existsSync(lib)) return lib;
     if (isOffline())
-      throw new SetupError(`${artifact} ${version} is not in the cache, and nothing may be fetched (--offline).`);
+      throw new SetupError(`${artifact} ${version} is not in the cache, and --offline prevents downloading it.`);
     await requireMaven();
     const scratch = path.join(folder, 'fetch');
     await removeOwnedAsync(scratch, 'private');

@@ -115,7 +115,7 @@ test('latest is the newest release that can be downloaded completely, and a newe
   assert.equal(stdout, 'apache:5.6.1,apache:4.9.7');
   assert.match(
     stderr,
-    /^apache:latest is 5\.6\.1\. Newer, but not whole in the repository that `mvn` uses: 5\.10\.0\.$/m,
+    /^apache:latest is 5\.6\.1\. Newer, but incomplete in the repository that `mvn` uses: 5\.10\.0\.$/m,
   );
 });
 
@@ -167,7 +167,7 @@ test('offline nobody is asked: the cache serves', async (context) => {
   const offline = { SWITCHLAB_OFFLINE: '1' };
   assert.match(
     (await here.settle('apache:latest', offline)).stdout,
-    /SetupError: There is no apache:latest.*--offline/,
+    /SetupError: Cannot resolve apache:latest.*--offline/,
   );
   assert.match((await here.settle('apache:5.6.0', offline)).stdout, /Unknown target "apache:5\.6\.0".*apache:5\.5\.1/);
   assert.deepEqual(here.calls(), []);

@@ -31,7 +31,7 @@ export function distributionOf(folder: string): string {
   const found = distributionsIn(isCheckout(folder) ? path.join(folder, 'distribution/target') : folder);
   if (found.includes(path.join(folder))) return folder;
   if (found.length > 1)
-    throw new SetupError(`${folder} contains several distributions: name one of ${found.join(', ')}.`);
+    throw new SetupError(`${folder} contains several distributions: specify one of ${found.join(', ')}.`);
   if (found.length === 0 && isCheckout(folder))
     throw new SetupError(`${folder} is a source checkout without a built distribution: run \`${buildCommand}\` there.`);
   return found[0] ?? folder;
@@ -68,5 +68,7 @@ export async function unpackedDistribution(archive: string): Promise<string> {
 async function unpacker(archive: string): Promise<[string, ...string[]]> {
   if (!archive.endsWith('.zip')) return ['tar', '-xzf', archive];
   if (await whichCommand('unzip')) return ['unzip', '-q', archive];
-  throw new SetupError(`Unpacking ${archive} needs \`unzip\`: install it, or unpack the archive and name its folder.`);
+  throw new SetupError(
+    `Unpacking ${archive} needs \`unzip\`: install it, or unpack the archive and specify its folder.`,
+  );
 }

@@ -20,7 +20,7 @@ test('a target file has the capabilities that it lists, or else those of the rel
   assert.deepEqual(declared(''), []);
   assert.deepEqual(declared('rocketmq: 5.3.3'), ofApache);
   assert.deepEqual(declared('rocketmq: 5.3.3\ncapabilities: [no-redelivery]'), ['no-redelivery']);
-  assert.throws(() => declared('capabilities: [fast]'), /"fast" is unknown, known are synchronous-metadata/);
+  assert.throws(() => declared('capabilities: [fast]'), /"fast" is unknown; valid values are synchronous-metadata/);
 });
 
 test('for planted defects our server declares only what an Apache release does', (t) => {

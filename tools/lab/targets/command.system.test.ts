@@ -113,10 +113,10 @@ test('its output is that since its start, whatever lines it prints', async () =>
 test('one that ends early fails with its last words, or with none', async () => {
   await assert.rejects(start("console.log('no disk'); process.exit(3);"), (thrown) => {
     assert.ok(thrown instanceof ProcessExit);
-    assert.match(thrown.message, /namesrv-0 ended by itself: exit code 3\.\n[^]*no disk$/);
+    assert.match(thrown.message, /namesrv-0 exited unexpectedly: exit code 3\.\n[^]*no disk$/);
     return true;
   });
-  await assert.rejects(start(''), /namesrv-0 ended by itself: exit code 0/);
+  await assert.rejects(start(''), /namesrv-0 exited unexpectedly: exit code 0/);
 });
 
 test('one that ends after it was ready fails the scenario that does not notice', async () => {
@@ -129,13 +129,13 @@ test('one that ends after it was ready fails the scenario that does not notice',
     (state) => state === 'ended',
     { deadlineMs: 5_000 },
   );
-  assert.throws(() => cluster.assertNoUnexpectedExit(), /ended by itself: exit code 9/);
+  assert.throws(() => cluster.assertNoUnexpectedExit(), /exited unexpectedly: exit code 9/);
 });
 
 test('one that ignores its stop signal fails the stop, and is gone', async () => {
   await using cluster = await start(`${serve}\nprocess.on('SIGTERM', () => {});`);
   const namesrv = cluster.process('namesrv-0');
-  await assert.rejects(namesrv.stop(300), /still ran 0\.3 s after SIGTERM, and was killed/);
+  await assert.rejects(namesrv.stop(300), /was still running 0\.3 s after SIGTERM, and was killed/);
   assert.equal(namesrv.state, 'ended');
 });
 
@@ -198,14 +198,14 @@ test('a file that means nothing is refused with its place', () => {
     ['name: x\nrelease: newer', /release: must be one of old, new/],
     [`${whole}colour: red`, /has unknown keys: colour/],
     [`${whole}stopp: {}`, /:4 has unknown keys: stopp \(did you mean stop\?\)/],
-    ["name: x\nrelease: new\ncommands: { broker: [x, '{port}'] }", /\{port\} is unknown, known are \{config\}/],
+    ["name: x\nrelease: new\ncommands: { broker: [x, '{port}'] }", /\{port\} is unknown; valid values are \{config\}/],
     [`${whole}supports: [flying]`, /"flying" is unknown/],
     [`${whole}supports: [namesrv]`, /namesrv has no command/],
     [`${whole}lacks: { CTL-RIB-04: none }`, /no feature has the tag @CTL-RIB-04/],
     [`${whole}profile: quick`, /profile: must be one of compressed, tuned, documented/],
     [
       "name: x\nrelease: new\ncommands: { controller: [x], broker: [x, '{dials}'] }",
-      /\{dials\} is given to the broker alone/,
+      /\{dials\} is passed only to the broker/,
     ],
     [`${whole}stop: { signal: SIGSTOP }`, /signal: must be one of SIGTERM/],
     [`${whole}ready: { output: '(' }`, /output: Invalid regular expression/],

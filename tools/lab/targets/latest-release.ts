@@ -21,17 +21,17 @@ async function find(): Promise<string> {
   const releases = (registry?.releases ?? listedReleases()).filter((version) => major(version) >= 5);
   if (registry === null) {
     for (const version of releases)
-      if (await isInstalled(version, 'new')) return told(version, ' Maven was not asked, or did not answer.');
-    if (isOffline()) throw new SetupError(`There is no apache:latest: ${whyMissing()}`);
+      if (await isInstalled(version, 'new')) return told(version, ' Maven was not queried or did not respond.');
+    if (isOffline()) throw new SetupError(`Cannot resolve apache:latest: ${whyMissing()}`);
   }
   const passedOver: string[] = [];
   for (const version of releases) {
     const { missing } = await installApache(version, 'new');
-    const newer = `Newer, but not whole in the repository that \`mvn\` uses: ${passedOver.join(', ')}.`;
+    const newer = `Newer, but incomplete in the repository that \`mvn\` uses: ${passedOver.join(', ')}.`;
     if (missing.length === 0) return told(version, passedOver.length === 0 ? '' : ` ${newer}`);
     passedOver.push(version);
   }
-  throw new SetupError(`There is no apache:latest: ${whyMissing()}`);
+  throw new SetupError(`Cannot resolve apache:latest: ${whyMissing()}`);
 }
 
 function told(version: string, more: string): string {

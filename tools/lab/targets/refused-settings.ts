@@ -15,6 +15,6 @@ export function refusedSettings(target: Target, valueOf: (key: string) => string
   return notBuilt(target.release, valueOf).map(({ key, value, why }) => ({
     key,
     value,
-    why: `Switchlab's own server does not start with it: ${why}`,
+    why: `Switchlab's own server does not start with this setting: ${why}`,
   }));
 }

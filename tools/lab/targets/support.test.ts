@@ -9,6 +9,6 @@ test('restarts lead from one release in controller mode to another, unless broke
   assert.equal(why('5.3.3', '5.5.0'), null);
   assert.equal(why('5.0.0', '5.1.0'), null);
   assert.match(why('4.9.7', '5.5.0') ?? '', /^apache:4\.9\.7 has no controller mode/);
-  assert.match(why('5.1.0', '5.1.4') ?? '', /know brokers by address/);
-  assert.match(why('5.3.3', 'reference:new') ?? '', /two targets of one kind/);
+  assert.match(why('5.1.0', '5.1.4') ?? '', /identify brokers by address/);
+  assert.match(why('5.3.3', 'reference:new') ?? '', /two targets of the same kind/);
 });

@@ -32,7 +32,7 @@ export type TargetFile = ReturnType<typeof readTargetFile>;
 const filled = z.union([z.string(), z.number(), z.boolean()]).transform((value, context) => {
   for (const [braces, name] of String(value).matchAll(inBraces)) {
     if (placeholders.some((placeholder) => placeholder === name)) continue;
-    context.addIssue(`${braces} is unknown, known are {${placeholders.join('}, {')}}`);
+    context.addIssue(`${braces} is unknown; valid values are {${placeholders.join('}, {')}}`);
   }
   return String(value);
 });
@@ -42,7 +42,7 @@ const texts = z.array(z.union([z.string(), z.number()]).transform(String));
 /** Names that other targets may have: in reports and in the cache of the matrix it would stand for them. */
 const reserved = /^(reference|apache|dist):/;
 const ownName = text.refine((name) => !reserved.test(name), {
-  error: ({ input }) => `another target is called ${String(input)}: name it otherwise`,
+  error: ({ input }) => `another target is called ${String(input)}: choose a different name`,
 });
 
 const pattern = text.transform((written, context) => {
@@ -55,11 +55,11 @@ const pattern = text.transform((written, context) => {
 });
 
 const ability = z.enum(abilities, {
-  error: ({ input }) => `"${String(input)}" is unknown, known are ${abilities.join(', ')}`,
+  error: ({ input }) => `"${String(input)}" is unknown; valid values are ${abilities.join(', ')}`,
 });
 
 const capability = z.enum(allCapabilities, {
-  error: ({ input }) => `"${String(input)}" is unknown, known are ${allCapabilities.join(', ')}`,
+  error: ({ input }) => `"${String(input)}" is unknown; valid values are ${allCapabilities.join(', ')}`,
 });
 
 /** Tags of features, with or without @, each with a reason. */
@@ -157,7 +157,10 @@ function targetFile(here: string) {
       for (const placeholder of ['dials', 'hosts'] as const) {
         const told = toldOf(placeholder, commands, environment);
         if (told.length === 1 && diallers(commands).length === 2)
-          refuse('commands', `{${placeholder}} is given to the ${told[0]} alone: give it to controllers and brokers`);
+          refuse(
+            'commands',
+            `{${placeholder}} is passed only to the ${told[0]}: pass it to both controllers and brokers`,
+          );
       }
     });
 }

@@ -75,7 +75,7 @@ test('paths of targets hold in any working folder', () => {
 test('what is younger than a release of the run is unsupported, and what is about other releases', () => {
   const old = parseTargets('apache:5.1.0');
   assertSupported(old, ['@CTL-BRK-05', '@CTL-PAR-10']);
-  assert.throws(() => assertSupported(old, ['@CTL-ID-07']), /CTL-ID-07, which is about 5\.1\.1 and later/);
+  assert.throws(() => assertSupported(old, ['@CTL-ID-07']), /CTL-ID-07, which applies to 5\.1\.1 and later/);
   assertSupported(parseTargets('apache:5.1.1'), ['@CTL-ID-07']);
   assertReleases(old, { broker: '<=5.1.0', controller: '<=5.1.0' });
   assert.throws(() => assertReleases(old, { controller: '>=5.1.1' }), /--controller-target/);

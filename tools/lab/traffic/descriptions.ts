@@ -20,7 +20,7 @@ const remarkLengthMax = 120;
 function endOf(rows: readonly Attempt[]): string {
   const { outcome, code, remark } = rows.at(-1)!;
   const why = remark ? ` (${remark.slice(0, remarkLengthMax)})` : '';
-  if (outcome === 'unknown') return `got no answer${why}`;
+  if (outcome === 'unknown') return `got no response${why}`;
   if (outcome !== 'refused') return `ended with ${outcome}`;
   return `${rows.length === 1 ? 'was' : 'were'} refused${code === null ? '' : ` with code ${code}`}${why}`;
 }

@@ -48,7 +48,7 @@ export async function drainAs<R>(
       nextOffset = (messages.at(-1)?.queueOffset ?? nextOffset - 1) + 1;
     }
     if (nextOffset < maxOffset) {
-      const text = `${from.address} gave ${from.topic}/${queue.queueId} up to ${nextOffset} of ${maxOffset}.`;
+      const text = `${from.address} returned ${from.topic}/${queue.queueId} only up to offset ${nextOffset} of ${maxOffset}.`;
       throw new SwitchlabError('BODY_MALFORMED', text);
     }
   }

@@ -16,7 +16,7 @@ test('a full disk makes a scenario inconclusive, at its next poll and at its end
   const { attempts } = honestRun(1, 20);
   for (const row of attempts) ledger.attempted(row);
   const told = (thrown: Error) =>
-    thrown instanceof Inconclusive && /attempts\.jsonl could not be written: .*ENOSPC.*Make room/.test(thrown.message);
+    thrown instanceof Inconclusive && /attempts\.jsonl could not be written: .*ENOSPC.*Free space/.test(thrown.message);
   const poll = () => {
     try {
       ledger.assertWritten();

@@ -24,7 +24,7 @@ export class LineFile {
   /** Throws `Inconclusive` once a write has failed. */
   assertWritten(): void {
     if (this.#failure === null) return;
-    const text = `${this.#file} could not be written: ${errorText(this.#failure)}. Make room on that disk, or choose another folder, and run again.`;
+    const text = `${this.#file} could not be written: ${errorText(this.#failure)}. Free space on that disk, or choose another folder, and run again.`;
     throw new Inconclusive(text, { cause: this.#failure });
   }
 

@@ -241,7 +241,7 @@ export class Traffic implements AsyncDisposable {
     };
     const all = ({ undelivered }: ReturnType<typeof poll>) => undelivered.length === 0;
     await until(
-      'what was acknowledged is delivered',
+      'every acknowledged message is delivered',
       poll,
       all,
       { ...this.#options.deadline, id: 'acknowledged-delivered' },

@@ -115,7 +115,7 @@ export async function leadingController(trial: Trial): Promise<PlannedServer> {
   const isThere = (address: string | null) => named(address) !== undefined;
   return named(
     await until('the controllers have a leader', poll, isThere, trial.within('switch'), (address) =>
-      address === null ? 'they named none' : `they named ${nameAt(trial, address)}, which is not running`,
+      address === null ? 'they reported none' : `they reported ${nameAt(trial, address)}, which is not running`,
     ),
   )!;
 }

@@ -15,7 +15,7 @@ const processes = { 'namesrv-0': 'NameServer', 'controller-0': 'controller', 'br
 /** Boots every process, and a pair, again and again; prints the medians. */
 export async function benchBoot(targets: Targets): Promise<void> {
   console.log(
-    `Median of ${runs} after one warm-up; ${availableParallelism()} cores; ready: it answers a request, asked every 30 ms.`,
+    `Median of ${runs} after one warm-up; ${availableParallelism()} cores; a server is ready when it answers a request (polled every 30 ms).`,
   );
   const times: Record<string, number[]> = {};
   const note = (what: string, ms: number) => (times[what] ??= []).push(ms);
@@ -52,7 +52,7 @@ async function bootPair(targets: Targets, note: (what: string, ms: number) => vo
   const options = { ...optionsIn(folder.path, targets), topology: pair, observe: () => undefined };
   await using trial = await Trial.start(options);
   await isOnline(trial);
-  note('from nothing to a pair in the SyncStateSet', performance.now() - startMs);
+  note('cold start until both replicas are in the SyncStateSet', performance.now() - startMs);
 }
 
 function optionsIn(folder: string, targets: Targets): ClusterOptions {

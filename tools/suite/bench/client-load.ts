@@ -68,9 +68,9 @@ export async function startClientLoad(classPath: readonly string[], options: Cli
 
   async function next(word: string): Promise<string[]> {
     const { value, done } = await lines.next();
-    if (done) throw new ProcessExit(`The Java client ended:\n${lastLines(logFile)}`);
+    if (done) throw new ProcessExit(`The Java client exited:\n${lastLines(logFile)}`);
     const [first, ...rest] = value.split(' ');
-    if (first !== word) throw new Error(`The client said "${value}" instead of "${word}".`);
+    if (first !== word) throw new Error(`The client printed "${value}" instead of "${word}".`);
     return rest;
   }
 

@@ -37,14 +37,14 @@ const work: Readonly<Record<string, (round: number) => string>> = {
 /** Apache's Java client against each target in turn, again and again; prints the medians, and the ratios in pairs of a round. */
 export async function benchClients({ targets, rounds }: ClientsBenchOptions): Promise<void> {
   console.log(
-    `Java client ${clientVersion}: ${threads} threads send for ${sendMs / 1000} s, one message after the other; a push consumer ` +
-      `takes up to ${consumed} messages. Median of ${rounds} rounds after ${warmUps} of warm-up.`,
+    `Java client ${clientVersion}: ${threads} threads send for ${sendMs / 1000} s, one message at a time each; a push consumer ` +
+      `receives up to ${consumed} messages. Median of ${rounds} rounds after ${warmUps} of warm-up.`,
   );
   console.log(
-    `${availableParallelism()} cores for servers and clients. Every JVM has the whole compiler and 1 GiB of heap. ASYNC_FLUSH, 4 queues.`,
+    `${availableParallelism()} cores for servers and clients. Every JVM has full JIT compilation and 1 GiB of heap. ASYNC_FLUSH, 4 queues.`,
   );
   const classPath = await prepareClientLoad();
-  const ratios = targets.length > 1 ? ['messages/s : last', 'broker CPU : last'] : [];
+  const ratios = targets.length > 1 ? ['messages/s vs last', 'broker CPU vs last'] : [];
   const heading = ['messages/s', 'broker CPU µs', 'slave CPU µs', 'client CPU µs', ...ratios];
   for (const shape of Object.keys(shapes) as (keyof typeof shapes)[]) {
     await using resources = new AsyncDisposableStack();

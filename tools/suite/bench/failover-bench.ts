@@ -43,18 +43,18 @@ const losses: Readonly<Record<string, Loss>> = {
  */
 export async function benchFailover({ targets, profile, runs }: FailoverBenchOptions): Promise<void> {
   console.log(
-    `From the loss of a master to the first send that another replica acknowledged, ${runs} times each, profile ${profile}.`,
+    `Time from the loss of a master to the first send acknowledged by another replica, ${runs} runs each, profile ${profile}.`,
   );
   console.log(
     `Pair with allAckInSyncStateSet, three controllers, one NameServer; ${availableParallelism()} cores. One producer, ` +
-      `${pace.rate} sends/s, each tried once; it asks for routes every ${pace.pollNameServerInterval} ms.`,
+      `${pace.rate} sends/s, without retries; it polls routes every ${pace.pollNameServerInterval} ms.`,
   );
   const rows: string[][] = [];
   for (const target of targets) {
     for (const [what, loss] of Object.entries(losses)) {
       const times = await measure(target, profile, runs, loss);
       rows.push(rowOfTimes(`${target.new.version}: ${what}`, times));
-      console.log(`measured: ${target.new.version}, ${what}: ${times.join(', ')} ms; nothing acknowledged was lost`);
+      console.log(`measured: ${target.new.version}, ${what}: ${times.join(', ')} ms; no acknowledged message was lost`);
     }
   }
   console.log(`\n${table(['failover', 'median ms', 'least', 'most'], rows)}`);

@@ -6,7 +6,9 @@ import { table } from './table.ts';
 
 /** What one broker costs by the number of its topics, of its connections, and by the size of its log: a table for each. */
 export async function benchGrowth(targets: Targets): Promise<void> {
-  console.log('CPU time of one broker, from start to ready where it says so. Read the growth, not the figure.');
+  console.log(
+    'CPU time of one broker; start times run from launch to ready. Compare how the figures grow, not their absolute values.',
+  );
   for (const measure of [growthOfTopics, growthOfConnections, growthOfLog]) {
     const { what, rows } = await measure(targets);
     const heading = Object.keys(rows[0]!);

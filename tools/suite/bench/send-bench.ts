@@ -41,10 +41,10 @@ const readyDeadlineMs = 20_000;
 /** Measures every combination and prints the table. Throws when a send was not acknowledged. */
 export async function benchSend(targets: Targets, inFlight: number): Promise<void> {
   console.log(
-    `${inFlight} sends in flight on one connection, ASYNC_FLUSH, 4 queues. Every receiver in turn, ${rounds} rounds of ${measureMs / 1000} s: medians.`,
+    `${inFlight} sends in flight on one connection, ASYNC_FLUSH, 4 queues. Receivers are measured in turn; median of ${rounds} rounds of ${measureMs / 1000} s.`,
   );
   console.log(
-    `${availableParallelism()} cores; producer, master, slave, NameServer and controller are a process each, bound to no core.`,
+    `${availableParallelism()} cores; producer, master, slave, NameServer and controller are separate processes, not pinned to cores.`,
   );
   await using resources = new AsyncDisposableStack();
   const receivers: Record<string, Receiver> = { [naive]: await startNaive(resources) };

@@ -38,7 +38,7 @@ test('releases that are bad in the middle are found, one alone too', () => {
 
 test('releases that are good in the middle are found', () => {
   const { text } = search({ ...all('fails'), '5.3.1': 'passes', '5.3.2': 'passes' });
-  assert.equal(text, 'The scenario fails already in 5.0.0; passes again in 5.3.1; fails again from 5.3.3 on.');
+  assert.equal(text, 'The scenario already fails in 5.0.0; passes again in 5.3.1; fails again from 5.3.3 on.');
 });
 
 test('when all pass, all are run; when all fail, both ends and the middle', () => {
@@ -53,9 +53,9 @@ test('when all pass, all are run; when all fail, both ends and the middle', () =
 test('for a release without an answer its neighbour is run', () => {
   const { tested, text } = search({ '5.0.0': 'none', '5.1.0': 'none', '5.5.0': 'none', '5.4.0': 'fails' });
   assert.deepEqual(tested.slice(0, 5), ['5.0.0', '5.1.0', '5.1.1', '5.5.0', '5.4.0']);
-  assert.equal(text, 'The scenario fails from 5.4.0 on. No answer from 5.0.0, 5.1.0, 5.5.0.');
+  assert.equal(text, 'The scenario fails from 5.4.0 on. No result for 5.0.0, 5.1.0, 5.5.0.');
   const middle = search({ '5.3.1': 'none', ...all('fails', releases.slice(6)) });
-  assert.equal(middle.text, 'The scenario fails from 5.3.2 on (perhaps from 5.3.1). No answer from 5.3.1.');
+  assert.equal(middle.text, 'The scenario fails from 5.3.2 on (perhaps from 5.3.1). No result for 5.3.1.');
   assert.deepEqual(middle.changes, [{ release: '5.3.2', to: 'fails', perhaps: ['5.3.1'] }]);
 });
 
@@ -63,5 +63,5 @@ test('a single release is enough for an answer, and without any there is none', 
   assert.deepEqual(search({ '5.3.3': 'fails' }, ['5.3.3']).text, 'The scenario fails in 5.3.3.');
   const silent = search(all('none'));
   assert.equal(silent.tested.length, releases.length);
-  assert.match(silent.text, /^It is not known where the scenario fails\. No answer from 5\.0\.0, /);
+  assert.match(silent.text, /^It is not known in which releases the scenario fails\. No result for 5\.0\.0, /);
 });

@@ -58,16 +58,15 @@ export function changesOf(releases: readonly string[], answers: Answers): Change
 /** `The scenario fails from 5.3.2 on; passes again in 5.3.4. No answer from 5.1.2.` */
 export function sentenceOf(releases: readonly string[], answers: Answers): string {
   const silent = releases.filter((release) => answers.get(release) === 'none');
-  return [
-    answerOfAll(releases, answers),
-    ...(silent.length === 0 ? [] : [`No answer from ${silent.join(', ')}.`]),
-  ].join(' ');
+  return [answerOfAll(releases, answers), ...(silent.length === 0 ? [] : [`No result for ${silent.join(', ')}.`])].join(
+    ' ',
+  );
 }
 
 function answerOfAll(releases: readonly string[], answers: Answers): string {
   const known = releases.filter((release) => ['passes', 'fails'].includes(answers.get(release) ?? 'none'));
   const [first, last] = [known[0], known.at(-1)];
-  if (first === undefined) return 'It is not known where the scenario fails.';
+  if (first === undefined) return 'It is not known in which releases the scenario fails.';
   const changes = changesOf(releases, answers);
   const isBadFirst = answers.get(first) === 'fails';
   if (changes.length === 0) {
@@ -79,7 +78,7 @@ function answerOfAll(releases: readonly string[], answers: Answers): string {
     const text = to === 'fails' ? `fails${again} from ${release} on` : `passes${again} in ${release}`;
     return perhaps.length === 0 ? text : `${text} (perhaps ${to === 'fails' ? 'from' : 'in'} ${perhaps[0]})`;
   });
-  return `The scenario ${[...(isBadFirst ? [`fails already in ${first}`] : []), ...texts].join('; ')}.`;
+  return `The scenario ${[...(isBadFirst ? [`already fails in ${first}`] : []), ...texts].join('; ')}.`;
 }
 
 /** @param candidates their ends have answers */

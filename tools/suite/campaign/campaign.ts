@@ -59,7 +59,7 @@ export async function runCampaign({ name, given, stop, screen, ...stage }: Campa
     generated.sort((a, b) => b.actions.length - a.actions.length);
     const runs = await run(
       generated.flatMap((schedule) => given.map((own) => ({ ...schedule, ...own }))),
-      'new ones',
+      'new schedules',
     );
     keepEvidence(runs, noteNew(runs));
     // After the findings: a campaign that is killed in between runs these schedules again.

@@ -33,7 +33,10 @@ export function causeOf(scenario: ScenarioResult): Cause | null {
   };
 }
 
-/** Campaign folders store these texts and compare them when a campaign continues, so their wording must not change. */
+/**
+ * Campaign folders store these texts and compare them when a campaign continues, so their wording must not change. A reworded failure
+ * message needs a row in `former-causes.ts`.
+ */
 function keyOf({ kind, wait, message }: FailureDetails): string {
   if (wait === undefined) return closed(capital(withoutData(message.split('\n')[0]!)[0]));
   if (kind === 'lapse') return `This was so for a while, and then no longer: ${wait.condition}.`;

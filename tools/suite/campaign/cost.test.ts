@@ -18,7 +18,7 @@ test('what masters cost is read from observations, and told in a sentence', () =
   assert.deepEqual(masters[2], { awayMs: null, lost: 3 });
   assert.equal(
     answerOf(masters),
-    'Of 3 lost masters: 2 lost messages (at most 41), 14.5 s without a master on average, 21.0 s at worst. 1 had no successor until a server came back.',
+    'Of 3 lost masters: 2 lost messages (at most 41), 14.5 s without a master on average, 21.0 s at worst. 1 had no successor until a server recovered.',
   );
   assert.equal(
     answerOf([{ awayMs: 800, lost: 0 }]),

@@ -33,7 +33,7 @@ export function answerOf(masters: readonly CostOfMaster[]): string {
   const time =
     away.length === 0 ? '' : `, ${secondsText(mean)} without a master on average, ${secondsText(most(away))} at worst`;
   const alone = masters.length - away.length;
-  const rest = alone === 0 ? '' : ` ${alone} had no successor until a server came back.`;
+  const rest = alone === 0 ? '' : ` ${alone} had no successor until a server recovered.`;
   return `Of ${counted(masters.length, 'lost master')}: ${messages}${time}.${rest}`;
 }
 

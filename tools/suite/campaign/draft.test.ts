@@ -51,7 +51,7 @@ test('a violation is written as a scenario that can be run, and a report in whic
     '# Acknowledged messages are lost when the master is killed\n',
     '## RocketMQ version\n\n- acme\\_mq \\*1\\*\n\n## Describe',
     'which began at 00:16:43.000 UTC',
-    'It showed in 4 of 5 runs',
+    'It occurred in 4 of 5 runs',
     String.raw`| \`broker\` | \`initAuthenticationUser\` | \`{"username":"a\|b","password":"***"}\` |`.replaceAll(
       '\\`',
       '`',
@@ -61,7 +61,7 @@ test('a violation is written as a scenario that can be run, and a report in whic
     'See?\n\nNo acknowledged message is lost.\n',
     'Instead?\n\n2 messages of @<!-- -->somebody in \\<b\\> are lost.\n\n````\n',
     '| 0.00 | `controller-0: master broker-a-0, epoch 1` |',
-    '| 0.25 | `broker-a-0 loses power: it is killed, and what it has not flushed is lost` |',
+    '| 0.25 | `broker-a-0 loses power: it is killed, and unflushed data is lost` |',
     '| 0.50 | `broker-a-0: SIGKILL` |',
     '| 1.25 | `controller-0: master broker-a-1, epoch 2` |',
     '| 2.00 | `over: drop everything: broker-a-0 to broker-a-1` |',

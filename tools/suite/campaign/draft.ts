@@ -48,7 +48,7 @@ export async function writeDraft(folder: string, violation: Violation): Promise<
   const settings = Object.entries(schedule.settings).map(([key, value]) => [key, blankedValue(key, value)]);
   const feature = [
     'Feature: Found by a campaign',
-    `  ${reportTitle(report)} showed it in ${shown} of ${plays} runs.`,
+    `  ${reportTitle(report)} reproduced it in ${shown} of ${plays} runs.`,
     '',
     `${scenarioOf({ ...schedule, settings: Object.fromEntries(settings) }, title)}\n`,
   ].join('\n');
@@ -57,10 +57,10 @@ export async function writeDraft(folder: string, violation: Violation): Promise<
   const java = /apache:|dist:/.test(Object.keys(versions).join()) ? await javaVersion() : null;
   const parts = [
     `# ${capital(asText(title))}`,
-    'This is a draft. Nobody has sent it. Read it, and check whether the issue is known, before you do.',
+    'This is a draft and has not been submitted. Before you submit it, review it and check whether the issue is already known.',
     ...environmentParts([...Object.values(versions), ...former], java),
     '## Describe the Bug',
-    `${closed(capital(asText(title)))} It showed in ${shown} of ${plays} runs of the same steps.`,
+    `${closed(capital(asText(title)))} It occurred in ${shown} of ${plays} runs of the same steps.`,
     ...settingsParts(report, scenario),
     '## Steps to Reproduce',
     `Save this scenario as \`${featureFile}\` in a checkout of Switchlab. It starts the servers and does the rest.`,

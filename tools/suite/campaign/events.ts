@@ -32,8 +32,7 @@ export function eventsOf(
       .concat(marks.filter(({ atMs }) => atMs >= beginMs));
   });
   rows.unshift(...unseenFaults(timeline));
-  if (violation !== null && momentMs < toMs)
-    rows.push({ atMs: momentMs, text: 'the first message that is wrong was sent' });
+  if (violation !== null && momentMs < toMs) rows.push({ atMs: momentMs, text: 'the first affected message was sent' });
   return rows.sort((a, b) => a.atMs - b.atMs);
 }
 

@@ -26,6 +26,20 @@ test('a campaign that was killed while it wrote goes on, as often as that happen
   }
 });
 
+test('a finding that was stored in a former wording is not found again', async () => {
+  await using folder = await temporaryFolder();
+  const showing = (text: string) => ({ ...run, cause: { text, isKnown: false }, runFolder: folder.path });
+  const former = showing('timer-early: … timer messages came before their time');
+  const present = showing('timer-early: … timer messages were delivered early');
+  const before = new Journal(folder.path);
+  before.add([former]);
+  before.noteNew([former]);
+
+  const resumed = new Journal(folder.path);
+  assert.deepEqual(resumed.noteNew([present]), []);
+  assert.deepEqual(resumed.entries[0]!.cause, present.cause);
+});
+
 test('what a campaign without a name found outlives the runs after it', async () => {
   await using folder = await temporaryFolder();
   const names = Array.from({ length: 30 }, (_, i) => `2026-01-01T00-${10 + i}-00-000Z-reference`);

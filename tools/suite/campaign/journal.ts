@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { gravity } from '../report/reason.ts';
 import type { Cause } from './cause.ts';
 import { type CostOfMaster, costsIn } from './cost.ts';
+import { presentCause } from './former-causes.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import { oldAction, oldFindingCheck } from '../report/old-formats.ts';
@@ -142,7 +143,9 @@ function hasList(value: unknown, key: string): boolean {
 
 function findingsIn(file: string): Finding[] {
   const stored = JSON.parse(readFileSync(file, 'utf8'), fromStored) as (Omit<Finding, 'check'> & Partial<Finding>)[];
-  return stored.map((finding) => Object.assign({ check: oldFindingCheck(finding.cause) }, finding));
+  return stored.map((finding) =>
+    Object.assign({ check: oldFindingCheck(finding.cause) }, finding, { cause: presentCause(finding.cause) }),
+  );
 }
 
 function linesIn(file: string): JournalEntry[] {
@@ -151,5 +154,10 @@ function linesIn(file: string): JournalEntry[] {
   const end = bytes.lastIndexOf('\n') + 1;
   truncateSync(file, end);
   const lines = bytes.toString('utf8', 0, end).split('\n').slice(0, -1);
-  return lines.map((line) => JSON.parse(line, fromStored) as JournalEntry);
+  return lines.map((line) => withPresentCause(JSON.parse(line, fromStored) as JournalEntry));
+}
+
+function withPresentCause(entry: JournalEntry): JournalEntry {
+  const { cause } = entry;
+  return cause === null || cause.isKnown ? entry : { ...entry, cause: { ...cause, text: presentCause(cause.text) } };
 }

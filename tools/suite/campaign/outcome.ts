@@ -14,7 +14,7 @@ export function renderOutcome({ entries, findings, folder }: Journal): string {
   const found = findings.map((finding, i) => `${i + 1}. ${findingText(finding, timesOf(finding), place)}`);
   return [
     `${counted(entries.length, 'schedule')} run: ${counted(findings.length, 'violation')} found.`,
-    ...(undecided === 0 ? [] : [`${undecided} said nothing, because the machine was too busy.`]),
+    ...(undecided === 0 ? [] : [`${undecided} inconclusive, because the machine was too busy.`]),
     ...(found.length === 0 ? [] : ['', ...found]),
     ...(known.size === 0 ? [] : ['', 'Known issues:']),
     ...[...known].map(([text, own]) => `- ${text} (${counted(own.length, 'time')})`),
@@ -29,10 +29,11 @@ export function exitCodeOf({ entries, findings }: Pick<Journal, 'entries' | 'fin
 function findingText(finding: Finding, times: number, place: (name: string) => string): string {
   const { cause, schedule, shown, plays, evidence, folder } = finding;
   const seen = `${cause} (${counted(times, 'schedule')})`;
-  if (plays === 0) return `${seen}\n   Not run again yet. Evidence: ${place(evidence)}`;
-  if (shown === 0) return `${seen}\n   Unsteady: ${plays} more runs did not show it. Evidence: ${place(evidence)}`;
+  if (plays === 0) return `${seen}\n   Not rerun yet. Evidence: ${place(evidence)}`;
+  if (shown === 0)
+    return `${seen}\n   Intermittent: ${plays} more runs did not reproduce it. Evidence: ${place(evidence)}`;
   const actions = schedule.actions.map(
     (action) => `${action.at === null ? '' : `as soon as ${action.at}, `}${stepText(action)}`,
   );
-  return `${seen}\n   ${shown} of ${plays} runs show it after ${actions.join('; ')}\n   Scenario and draft of a report: ${place(folder)}`;
+  return `${seen}\n   ${shown} of ${plays} runs reproduce it after ${actions.join('; ')}\n   Scenario and draft bug report: ${place(folder)}`;
 }

@@ -24,7 +24,7 @@ export function givenBy(typed: string): OfFiles {
   const group = deployment.groups.find(({ replicas }) => inControllerMode(replicas[0]!));
   if (group === undefined)
     throw new SetupError(
-      `${typed}: no broker is in controller mode, and a campaign is about failovers. See ${sample}.`,
+      `${typed}: no broker is in controller mode, which a campaign needs to test failovers. See ${sample}.`,
     );
   const pairs = group.replicas[0]!.facts.pairs.filter(({ key }) => deciding.test(key));
   return {

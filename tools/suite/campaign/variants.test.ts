@@ -35,7 +35,7 @@ test('each variant has its own masters, and its price', () => {
   const text = compareVariants(variants, entries, new Map([[variants[1]!, 12_345]]));
   const [one, other] = text.split('\n');
   assert.match(one!, /production: Of 1 lost master: none lost messages, 11\.0 s .* at worst\.$/);
-  assert.match(other!, /1 lost messages \(at most 7\).* It takes 12,345 sends a second\.$/);
+  assert.match(other!, /1 lost messages \(at most 7\).* Throughput: 12,345 sends per second\.$/);
 });
 
 test('a folder that is not there is answered with a command that can be tried', () => {

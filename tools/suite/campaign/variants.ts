@@ -20,7 +20,7 @@ export function variantsOf(typed: readonly string[]): Variant[] {
   const [one, other] = variants;
   if (one !== undefined && isDeepStrictEqual(one.given, other?.given))
     throw new SetupError(
-      `${one.name} and ${other!.name} do not differ in anything that decides what a failover costs.`,
+      `${one.name} and ${other!.name} do not differ in any setting that affects data loss or downtime in a failover.`,
     );
   return variants;
 }
@@ -56,7 +56,7 @@ export function compareVariants(
       isDeepStrictEqual({ group, settings, controllers }, variant.given),
     );
     const speed = speeds.get(variant);
-    const price = speed === undefined ? '' : ` It takes ${speed.toLocaleString('en')} sends a second.`;
+    const price = speed === undefined ? '' : ` Throughput: ${speed.toLocaleString('en')} sends per second.`;
     return `With ${variant.name}: ${answerOf(own.flatMap(({ masters }) => masters))}${price}`;
   });
   return lines.join('\n');

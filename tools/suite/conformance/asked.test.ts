@@ -21,6 +21,6 @@ test('a run says before it begins how many scenarios this machine or the release
     const young = { tags: ['@CTL-CFG-11'], clients: [] };
     assert.equal(
       await lackingText([plain, withGo, young, young], parseTargets('apache:5.1.0')),
-      '3 of 4 scenarios cannot run: this machine has no go (1); the tested release does not have what they are about (2).',
+      '3 of 4 scenarios cannot run: this machine has no go (1); the tested release lacks the feature that they test (2).',
     );
   }));

@@ -51,7 +51,7 @@ async function lackOf({ tags, clients }: Asked, targets: Targets): Promise<strin
     assertSupported(targets, tags);
     return null;
   } catch (thrown) {
-    if (thrown instanceof Unsupported) return 'the tested release does not have what they are about';
+    if (thrown instanceof Unsupported) return 'the tested release lacks the feature that they test';
     throw thrown;
   }
 }

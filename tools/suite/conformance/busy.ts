@@ -11,7 +11,7 @@ export function busyText({ scenarios, profile }: Pick<RunReport, 'scenarios' | '
   const own = scenarios.filter(isStarved);
   if (own.length === 0) return null;
   const patient = profile === patientProfile ? '' : `, or with --profile ${patientProfile}, which waits longer`;
-  return `This machine was busy during ${counted(own.length, 'scenario')} that did not pass: run them again when less else runs${patient}.`;
+  return `This machine was busy during ${counted(own.length, 'scenario')} that did not pass. Run them again under less load${patient}.`;
 }
 
 function isStarved(result: ScenarioResult): boolean {

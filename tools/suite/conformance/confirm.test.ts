@@ -54,5 +54,5 @@ test('when the first few, each of another feature, all fail again, the others st
 test('no more than twenty are run again', async () => {
   const { played, said } = await confirm(many(30), () => 'pass');
   assert.equal(played.length, 20);
-  assert.deepEqual(said, ['10 failures not run again: 20 were.']);
+  assert.deepEqual(said, ['10 failures not run again: the limit is 20.']);
 });

@@ -38,7 +38,7 @@ export async function confirmFailures(
   const left = failed.filter((result) => !second.has(placeOf(result))).length;
   if (left > 0)
     say(
-      `${counted(left, 'failure')} not run again: ${isBroken ? `the first ${first.length} failed again` : `${most} were`}.`,
+      `${counted(left, 'failure')} not run again: ${isBroken ? `the first ${first.length} failed again` : `the limit is ${most}`}.`,
     );
   return results.map((result) => joined(result, second.get(placeOf(result))));
 }

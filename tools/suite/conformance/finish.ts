@@ -16,7 +16,7 @@ import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 export function runFolderOf(name: string): string {
   if (/^\w[\w.-]*(\/\w[\w.-]*)*$/.test(name)) return path.join(resultsFolder(), name);
   throw new SetupError(
-    `--name "${name}": a run is named by letters, digits, ".", "-" and "_", below another run by "/".`,
+    `--name "${name}": a run name may contain letters, digits, ".", "-" and "_". Use "/" to nest it under another run.`,
   );
 }
 
@@ -49,8 +49,8 @@ export function typedRun(typed: string): string {
   const hint = didYouMean(typed, runs);
   throw new SetupError(
     runs.length === 0
-      ? `There is no run "${typed}", nor any other: ${ownCommand('conformance')} starts one.`
-      : `There is no run "${typed}".${hint} The newest: ${runs.slice(0, newestMax).join(', ')}.`,
+      ? `There is no run "${typed}", and no other run exists. Start one with ${ownCommand('conformance')}.`
+      : `There is no run "${typed}".${hint} Most recent runs: ${runs.slice(0, newestMax).join(', ')}.`,
   );
 }
 

@@ -33,7 +33,7 @@ export async function assertSelects({ features, typed, tags, leftOut }: Selectio
   for (const { tags: others, needs } of leftOut) {
     expressions.push(`(${others})`);
     if ((await selectScenarios(features, expressions.join(' and '))).length === 0)
-      throw new UnfitRelease(`Nothing of ${features.join(' ')} can run: ${needs}`);
+      throw new UnfitRelease(`No scenario in ${features.join(' ')} can run: ${needs}`);
   }
 }
 
@@ -53,7 +53,7 @@ async function withoutScenario(feature: string): Promise<SetupError> {
   const place = withoutLines(feature);
   const lines = (await selectScenarios([place], null)).map(({ line }) => line).sort((a, b) => a - b);
   if (place === feature || lines.length === 0) return new SetupError(`There is no scenario in ${place}.`);
-  return new SetupError(`${feature}: no scenario is at this line. They are at ${lines.join(', ')}.`);
+  return new SetupError(`${feature}: no scenario starts at this line. Scenarios start at ${lines.join(', ')}.`);
 }
 
 function withoutTag(features: readonly string[], typed: string): SetupError {

@@ -31,14 +31,17 @@ async function check(asked: Partial<Request>): Promise<void> {
 const refused: readonly (readonly [asked: Partial<Request>, said: RegExp])[] = [
   [{ features: ['features/compatability'] }, /no such file or folder\. Did you mean features\/compatibility\?/],
   [{ features: [table, 'features/typo'] }, /^features\/typo: no such file or folder\./],
-  [{ features: [`${table}:1`] }, /table\.feature:1: no scenario is at this line\. They are at \d+, /],
+  [{ features: [`${table}:1`] }, /table\.feature:1: no scenario starts at this line\. Scenarios start at \d+, /],
   [{ tags: 'CTL-CMP-07' }, /tags begin with @\. Write --tags "@CTL-CMP-07"/],
   [{ tags: '@CTL-CMP-007' }, /no scenario has @CTL-CMP-007\. Did you mean @CTL-CMP-07\?/],
   [{ features: ['features/identity'], tags: '@CTL-CMP-07' }, /no scenario in features\/identity has these tags/],
-  [{ features: ['features/mixed'] }, /need a second implementation: add --guest/],
-  [{ features: ['features/mixed/old-brokers.feature'], guest: 'reference:new' }, /of an old release: add --guest/],
-  [{ features: ['features/identity'], client: 'go' }, /--client-target go takes part in features\/comp/],
-  [{ features: [table], guest: 'apache:5.3.3' }, /--guest apache:5\.3\.3 takes part in features\/mixed/],
+  [{ features: ['features/mixed'] }, /need a second implementation\. For example, add --guest/],
+  [
+    { features: ['features/mixed/old-brokers.feature'], guest: 'reference:new' },
+    /of an old release\. For example, add --guest/,
+  ],
+  [{ features: ['features/identity'], client: 'go' }, /--client-target go is used only in features\/comp/],
+  [{ features: [table], guest: 'apache:5.3.3' }, /--guest apache:5\.3\.3 is used only in features\/mixed/],
 ];
 
 for (const [asked, said] of refused)

@@ -45,19 +45,20 @@ function typedTags({ tags }: Request): string | null {
 /** What these targets have no processes for: a guest of that release, brokers known by their address. */
 function leftOutOf(targets: Targets): LeftOut[] {
   const { guest } = targets;
-  const oldGuest = 'its scenarios need a second implementation of an old release: add --guest apache:4.9.7, for one.';
-  const anyGuest = 'its scenarios need a second implementation: add --guest apache:5.3.3, for one.';
+  const oldGuest =
+    'its scenarios need a second implementation of an old release. For example, add --guest apache:4.9.7.';
+  const anyGuest = 'its scenarios need a second implementation. For example, add --guest apache:5.3.3.';
   const all = [
     guest === null && { tags: 'not @mixed', needs: anyGuest },
     guest?.release === 'old' && { tags: 'not @mixed or @old-guest', needs: anyGuest },
     guest?.release === 'new' && { tags: 'not @old-guest', needs: oldGuest },
     !knowsBrokersByAddress(targets) && {
       tags: 'not @identity-by-address',
-      needs: 'its scenarios are about releases up to 5.1.0: name one, such as --target apache:5.1.0.',
+      needs: 'its scenarios apply to releases up to 5.1.0. Specify one, such as --target apache:5.1.0.',
     },
     !isApache(targets.new) && {
       tags: 'not @from-apache',
-      needs: 'its scenarios are about releases of Apache RocketMQ: name one, such as --target apache:5.3.3.',
+      needs: 'its scenarios apply to Apache RocketMQ releases. Specify one, such as --target apache:5.3.3.',
     },
   ];
   return all.filter((one) => one !== false);
@@ -74,10 +75,10 @@ export async function assertSense(request: Request, targets: Targets, tags: stri
   await assertSelects({ features, typed: request.tags, tags: typedTags(request), leftOut: leftOutOf(targets) });
   if (client !== null && !(await selectScenarios(features, tags)).some(({ uri }) => uri === clientFeature))
     throw new SetupError(
-      `--client-target ${client} takes part in ${clientFeature} only, and nothing of it is selected.`,
+      `--client-target ${client} is used only in ${clientFeature}, but no scenario there is selected.`,
     );
   if (guest !== null && (await selectScenarios(features, `(${tags}) and @mixed`)).length === 0)
-    throw new SetupError(`--guest ${guest} takes part in features/mixed only, and nothing of it is selected.`);
+    throw new SetupError(`--guest ${guest} is used only in features/mixed, but no scenario there is selected.`);
   if (labDefect !== null && !targets.all.some(({ name }) => name.startsWith('reference')))
-    throw new SetupError(`--lab-defect breaks the reference, and the target is ${target}.`);
+    throw new SetupError(`--lab-defect works only with the target reference, but the target is ${target}.`);
 }

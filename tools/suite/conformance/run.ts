@@ -144,7 +144,7 @@ export async function runConformance(
     const results = readScenarioResults(messages);
     // Something is selected, or this run had not begun.
     if (results.length === 0)
-      throw new Error('The feature runner broke down before its first scenario; see its output above.');
+      throw new Error('The feature runner crashed before its first scenario; see its output above.');
     const assessed = assess(results, runFolder);
     if (!request.confirm) return assessed;
     return await confirmFailures(assessed, {
@@ -164,7 +164,7 @@ export async function runConformance(
     const again = { ...settings, runFolder: folder, computing: 1 };
     const order = { selected: { paths: pathsOf(some), tags }, parallel: 1, settings: again };
     const ended: ScenarioResult[] = [];
-    screen.say(`Running again what has failed, each alone: ${counted(some.length, 'scenario')}`);
+    screen.say(`Rerunning failures one at a time: ${counted(some.length, 'scenario')}`);
     {
       const expected = some.map(({ uri, line, durationMs }) => ({ uri, line, seconds: durationMs / 1000 }));
       using progress = new Progress(expected, {

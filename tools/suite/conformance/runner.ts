@@ -70,7 +70,7 @@ export class Runner implements AsyncDisposable {
         else if (message.what === last) leave(() => resolve(message as Extract<RunnerMessage, { what: W }>));
       };
       const end = (code: number | null, signal: string | null) =>
-        leave(() => reject(new Error(`The feature runner ended with ${signal ?? code}; see its output above.`)));
+        leave(() => reject(new Error(`The feature runner exited with ${signal ?? code}; see its output above.`)));
       const leave = (settle: () => void) => {
         runner.off('message', hear).off('exit', end);
         settle();

@@ -80,7 +80,7 @@ function shortest(sentences: readonly string[]): string[] {
 
 /** For people: the steps that have some words, with examples, and what must come before them. */
 export function renderSteps(steps: readonly ListedStep[]): string {
-  if (steps.length === 0) return `No step has these words. All steps: ${ownCommand('list', 'steps')}`;
+  if (steps.length === 0) return `No step contains these words. All steps: ${ownCommand('list', 'steps')}`;
   return [...Map.groupBy(steps, ({ topic }) => topic)].map(renderTopic).join('\n');
 }
 

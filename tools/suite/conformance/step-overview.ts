@@ -55,5 +55,5 @@ function rows(texts: readonly string[]): string[] {
   return lines;
 }
 
-const notes = `What is in (…) can be left out. {place} is a server by its number, such as the second replica. Each step can follow Given, When, Then or And.
-With a word, such as "slow disk" or "partition", the list has examples and says what must come before a step: ${ownCommand('list', 'steps partition')}`;
+const notes = `Text in (…) is optional. {place} is a server identified by its position, such as the second replica. Each step can follow Given, When, Then or And.
+With a word, such as "slow disk" or "partition", the list shows examples and the prerequisites of each step: ${ownCommand('list', 'steps partition')}`;

@@ -9,8 +9,8 @@ test('a step that nothing fits is message with the nearest one, one that fits tw
   const steps = 'tools/suite/conformance/fixture/wrong.steps.ts';
   const wrong = await findWrongSteps({ paths: [feature], tags: '' }, await loadSteps(steps));
   assert.deepEqual(wrong.map(renderWrongStep), [
-    `${feature}:8: several steps fit "a step fits twice":\n  a step fits twice  (${steps}:4)\n  a step fits {word}  (${steps}:5)`,
-    `${feature}:9: there is no step "a stap that is there". The nearest one:\n  a step that is there  (${steps}:3)`,
-    `${feature}:10: there is no step "nothing of the kind was ever written", and none is near. All steps: ${ownCommand('list', 'steps')}`,
+    `${feature}:8: several steps match "a step fits twice":\n  a step fits twice  (${steps}:4)\n  a step fits {word}  (${steps}:5)`,
+    `${feature}:9: there is no step "a stap that is there". The closest match:\n  a step that is there  (${steps}:3)`,
+    `${feature}:10: there is no step "nothing of the kind was ever written", and none is similar. All steps: ${ownCommand('list', 'steps')}`,
   ]);
 });

@@ -81,8 +81,8 @@ function stepLines(node: object): (readonly [id: string, line: number])[] {
 export function renderWrongStep({ uri, line, text, candidates, ambiguous }: WrongStep): string {
   const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);
   const head = `${uri}:${line}: `;
-  if (ambiguous) return [`${head}several steps fit "${text}":`, ...places].join('\n');
+  if (ambiguous) return [`${head}several steps match "${text}":`, ...places].join('\n');
   if (places.length === 0)
-    return `${head}there is no step "${text}", and none is near. All steps: ${ownCommand('list', 'steps')}`;
-  return [`${head}there is no step "${text}". The nearest one:`, ...places].join('\n');
+    return `${head}there is no step "${text}", and none is similar. All steps: ${ownCommand('list', 'steps')}`;
+  return [`${head}there is no step "${text}". The closest match:`, ...places].join('\n');
 }

@@ -103,7 +103,7 @@ function filesOf(pattern: string): string[] {
   const exclude = ({ name }: Dirent) => name.endsWith('.test.ts');
   const entries = globSync(pattern, { cwd: projectRoot, withFileTypes: true, exclude });
   const files = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => path.join(parentPath, name));
-  if (files.length === 0) throw new Error(`${pattern} names no file of the project.`);
+  if (files.length === 0) throw new Error(`${pattern} matches no file in the project.`);
   return files;
 }
 

@@ -14,7 +14,7 @@ export function renderMatrixHtml(matrix: Matrix, table: CompatibilityTable): str
 <a class="skip" href="#line-ups">Skip to the tables</a>
 <main><header class="top ${overallOf(matrix)}"><h1>Compatibility matrix</h1><p class="verdict">${escape(sentenceOf(matrix))}</p>${renderFacts(matrix)}</header>
 ${renderDiffering(matrix, table)}${renderLeftOut(matrix)}
-<section aria-labelledby="line-ups"><h2 id="line-ups">Version pairs</h2><p>Passed: as the documentation says.</p>${matrix.lineUps.map((lineUp) => renderLineUp(lineUp, table)).join('\n')}</section></main></body></html>
+<section aria-labelledby="line-ups"><h2 id="line-ups">Version pairs</h2><p>“Passed” means that the behaviour matches the documentation.</p>${matrix.lineUps.map((lineUp) => renderLineUp(lineUp, table)).join('\n')}</section></main></body></html>
 `;
 }
 
@@ -39,7 +39,7 @@ function renderDiffering(matrix: Matrix, { brokers, nameservers }: Compatibility
     ({ lineUp, cell }) =>
       `<tr><td>${badge(cell.verdict)}</td><td>${link(cell, `${brokers[cell.broker]} with ${nameservers[cell.nameservers]}`)}</td><td>${escape(titleOf(lineUp))}</td><td>${escape(cell.reason ?? '')}</td></tr>`,
   );
-  return `<section aria-labelledby="attention"><h2 id="attention">Not as documented, or open</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows.join('')}</tbody></table></section>`;
+  return `<section aria-labelledby="attention"><h2 id="attention">Not as documented, or inconclusive</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows.join('')}</tbody></table></section>`;
 }
 
 function renderLeftOut(matrix: Matrix): string {

@@ -73,5 +73,7 @@ function nameOf(old: string, young: string): string {
 function assertRelease(text: string, release: string): void {
   const target = parseOneTarget(text);
   if (target.release === release) return;
-  throw new SetupError(`--${release} ${text}: it is of the ${target.release} release, name it by --${target.release}.`);
+  throw new SetupError(
+    `--${release} ${text}: this target counts as the ${target.release} release. Pass it with --${target.release}.`,
+  );
 }

@@ -200,6 +200,6 @@ test('a budget leaves out cells; what was run before costs nothing; what nothing
     assert.ok(missing.includes(facet), facet);
 });
 
-test('a pattern of sources that names no file any more is an error', () => {
-  assert.throws(() => contents(['tools/cli/gone.ts']), /tools\/cli\/gone.ts names no file/);
+test('a pattern of sources that matches no file any more is an error', () => {
+  assert.throws(() => contents(['tools/cli/gone.ts']), /tools\/cli\/gone.ts matches no file/);
 });

@@ -119,7 +119,7 @@ test('a cell that no shard has, or shards of another state of the project, are n
     /is in two of these shards/,
   );
   const younger = { ...shardOf(2), judge: 'another' };
-  assert.throws(() => mergeMatrices([found(shardOf(1)), found(younger)], 'x'), /the state of the project differ/);
+  assert.throws(() => mergeMatrices([found(shardOf(1)), found(younger)], 'x'), /project sources differ/);
 });
 
 test('what is not all shards of one matrix is not merged', () => {

@@ -22,12 +22,12 @@ const shared = ['seed', 'judge', 'lineUps'] as const;
 export function mergeMatrices(found: readonly FoundMatrix[], run: string): Matrix {
   const matrices = found.map(({ matrix }) => matrix);
   const [first, ...others] = matrices;
-  if (first === undefined) throw new SetupError('Name the runs to merge.');
+  if (first === undefined) throw new SetupError('Specify the runs to merge.');
   assertAllShards(matrices);
   const other = others.find((matrix) => shared.some((key) => identity(matrix)[key] !== identity(first)[key]));
   if (other)
     throw new SetupError(
-      `${first.run} and ${other.run} are of different matrices: seed, targets, profile or the state of the project differ.`,
+      `${first.run} and ${other.run} belong to different matrices: their seed, targets, profile or project sources differ.`,
     );
   const lineUps = first.lineUps.map((lineUp, i): MatrixLineUp => {
     const cells = lineUp.cells.map((cell, c) => {

@@ -65,7 +65,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
         return [];
       });
     const isAsPlanned = hashOfSources() === options.sourcesHash;
-    if (!isAsPlanned) warn(`${lineUp.name}: sources changed meanwhile, so it is not kept for later runs.`);
+    if (!isAsPlanned) warn(`${lineUp.name}: the sources changed during the run, so the result is not cached.`);
     for (const { key, cell } of todo) {
       const result = results.find((one) => one.requirements.includes(cell.requirement));
       // Its turn may never have come.

@@ -104,7 +104,7 @@ function renderLeftOut(matrix: Matrix): string[] {
   const more = lines.length - leftOutMax;
   return [
     '',
-    `Skipped, because ${matrix.budget?.seconds} s were not enough (run it again to go on):`,
+    `Skipped, because ${matrix.budget?.seconds} s were not enough (run the same command to resume):`,
     ...lines.slice(0, leftOutMax),
     ...(more > 0 ? [`  and ${more} more version pairs, in matrix.json`] : []),
     untestedText(matrix, leftOutMax),

@@ -38,7 +38,7 @@ export function readMatrix(folder: string): Matrix | null {
   const matrix = parse(readFileSync(found, 'utf8'));
   if (matrix?.schema === matrixSchema) return matrix;
   throw new SetupError(
-    `${found} is not a matrix of this version (schema ${matrix?.schema ?? 'unknown'}). Run the matrix again to get a new one.`,
+    `${found} is not a matrix from this version of Switchlab (schema ${matrix?.schema ?? 'unknown'}). Run the matrix again to get a new one.`,
   );
 }
 

@@ -44,7 +44,7 @@ export function plantedDefects(names: readonly string[] = []): readonly PlantedD
   const stranger = names.find((name) => !known.includes(name));
   if (stranger !== undefined)
     throw new SetupError(
-      `There is no planted defect "${stranger}".${didYouMean(stranger, known)} They are: ${known.join(', ')}.`,
+      `There is no planted defect "${stranger}".${didYouMean(stranger, known)} Available defects: ${known.join(', ')}.`,
     );
   return names.length === 0
     ? all.filter(({ missed }) => missed === undefined)
@@ -58,7 +58,7 @@ export function altered({ name, changes }: PlantedDefect, file: string, source: 
     const parts = result.split(from);
     if (parts.length !== 2)
       throw new SetupError(
-        `matrix/planted/${name}.yaml: ${file} has this ${parts.length - 1} times, and not once: ${from.trim()}`,
+        `matrix/planted/${name}.yaml: ${file} must contain this text exactly once, but contains it ${parts.length - 1} times: ${from.trim()}`,
       );
     result = parts.join(to);
   }

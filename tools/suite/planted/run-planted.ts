@@ -64,12 +64,19 @@ function runFeatures({ name }: PlantedDefect, folder: string, asked: readonly st
   return runInChild(`planted-${name}`, [...asked, '--seed', String(seed)], stop, env);
 }
 
+const outcomeLabels: Readonly<Record<PlantedResult['outcome'], string>> = {
+  noticed: 'detected',
+  'noticed, and the reason misleads': 'detected, but the reported reason is misleading',
+  inconclusive: 'inconclusive',
+  MISSED: 'MISSED',
+};
+
 /** A few lines for each, and how many were noticed. */
 export function renderPlanted(results: readonly PlantedResult[]): string {
   const rows = results.map(
     ({ name, harm, outcome, reason, seconds }) =>
-      `${outcome}  ${name} (${seconds} s)\n  planted: ${harm}\n  said: ${reason ?? 'nothing: every scenario passed'}`,
+      `${outcomeLabels[outcome]}  ${name} (${seconds} s)\n  planted: ${harm}\n  reported: ${reason ?? 'nothing: every scenario passed'}`,
   );
   const noticed = results.filter(({ outcome }) => outcome === 'noticed').length;
-  return [...rows, `${noticed} of ${results.length} planted defects were noticed.`].join('\n\n');
+  return [...rows, `${noticed} of ${results.length} planted defects were detected.`].join('\n\n');
 }

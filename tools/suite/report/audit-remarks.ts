@@ -16,7 +16,7 @@ export function auditRemarks(scenarios: readonly Pick<ScenarioResult, 'observati
   return [
     ...(issues.length === 0
       ? []
-      : [`The final audit found known issues, which fail no scenario: ${issues.join(', ')}.`]),
+      : [`The final audit found known issues, which do not fail any scenario: ${issues.join(', ')}.`]),
     ...(skipped.length === 0
       ? []
       : [`Not checked, because the target does not declare the capability: ${skipped.join('; ')}.`]),

@@ -80,7 +80,7 @@ export function renderComparison({ verdicts, observed, durations }: Comparison):
     ...part('Worse', worse.map(result)),
     ...part('Better, or new', rest.map(result)),
     ...part(
-      'Other observations',
+      'Changed observations',
       observed.map(({ scenario, what, from, to }) => `  ${labelOf(what)}: ${from} -> ${to}  ${scenario}`),
     ),
     ...part(
@@ -99,7 +99,7 @@ function answerOf(worse: number, changes: number): string {
 const labels: Readonly<Record<string, string>> = {
   ...verdictWords,
   ledger: 'messages sent',
-  starved: 'delay of the machine, ms',
+  starved: 'machine delay, ms',
   switches: 'fails over',
 };
 

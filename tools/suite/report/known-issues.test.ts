@@ -109,7 +109,7 @@ test('what passes although the list of known issues says that it fails, fails', 
   const passed = scenario('CTL-DSN-01', 'pass', step('no queue is lost', null));
   const verdictOn = (releases: readonly TargetRelease[], sometimes = false) =>
     assess(passed, { shows: [{ ...shown, sometimes }] }, releases).verdict;
-  assert.match(assess(passed, { shows: [shown] }).failure!, /correct matrix\/known-issues\/queues-vanish\.yaml/);
+  assert.match(assess(passed, { shows: [shown] }).failure!, /Correct matrix\/known-issues\/queues-vanish\.yaml/);
   assert.equal(verdictOn(tested), 'fail');
   assert.equal(verdictOn(tested, true), 'pass');
   assert.equal(verdictOn(inRole('broker', '5.3.3', false)), 'pass', 'a build of somebody may have corrected it');

@@ -133,7 +133,7 @@ export function applyKnownIssues(
     const always = (issue: KnownIssue) => scenariosOf(issue).filter(({ sometimes }) => sometimes !== true);
     const wrong = issues.find((one) => one.mustShow && always(one).some((shown) => namesScenario(shown, result)));
     if (!wrong) return result;
-    const failure = `A known issue of ${wrong.affected} makes this scenario fail, but it passes: correct matrix/known-issues/${wrong.id}.yaml.`;
+    const failure = `A known issue of ${wrong.affected} should make this scenario fail, but it passed. Correct matrix/known-issues/${wrong.id}.yaml.`;
     return { ...result, verdict: 'fail', failure, failureDetails: { kind: 'error', message: failure } };
   });
 }

@@ -20,12 +20,12 @@ const shared = ['schema', 'target', 'guest', 'roles', 'labDefect', 'profile', 's
  */
 export function mergeReports(reports: readonly RunReport[], run: string): RunReport {
   const [first] = reports;
-  if (first === undefined) throw new SetupError('Name the runs to merge.');
+  if (first === undefined) throw new SetupError('Specify the runs to merge.');
   for (const report of reports) {
     const other = shared.find((key) => textOf(report, key) !== textOf(first, key));
     if (other === undefined) continue;
     const values = `${JSON.stringify(first[other])} and ${JSON.stringify(report[other])}`;
-    throw new SetupError(`${first.run} and ${report.run} are of different runs: ${other} is ${values}.`);
+    throw new SetupError(`${first.run} and ${report.run} are not shards of the same run: ${other} is ${values}.`);
   }
   assertAllShards(reports);
   const scenarios = reports.flatMap((report) => report.scenarios).sort(byPlace);
@@ -53,15 +53,17 @@ function textOf(report: RunReport, key: (typeof shared)[number]): string | undef
 /** Throws `SetupError` unless these are all shards of something, each once. */
 export function assertAllShards(reports: readonly Pick<RunReport, 'run' | 'shard'>[]): void {
   const whole = reports.find(({ shard }) => shard === null);
-  if (whole) throw new SetupError(`${whole.run} is not a shard: run it with --shard i/n, or give the shards alone.`);
+  if (whole) throw new SetupError(`${whole.run} is not a shard: run it with --shard i/n, or pass only shards.`);
   const of = reports[0]!.shard!.of;
   const indexes = reports.map(({ shard }) => shard!.index);
   const wrong = reports.find(({ shard }) => shard!.of !== of);
   if (wrong)
-    throw new SetupError(`${wrong.run} is shard ${wrong.shard!.index} of ${wrong.shard!.of}, others are of ${of}.`);
+    throw new SetupError(
+      `${wrong.run} is shard ${wrong.shard!.index} of ${wrong.shard!.of}, but the others belong to a set of ${of}.`,
+    );
   const missing = Array.from({ length: of }, (_, i) => i + 1).filter((index) => !indexes.includes(index));
   if (missing.length > 0) throw new SetupError(`Shard ${missing.join(', ')} of ${of} is missing.`);
-  if (indexes.length > of) throw new SetupError(`A shard is there twice: ${indexes.join(', ')} of ${of}.`);
+  if (indexes.length > of) throw new SetupError(`A shard was given twice: ${indexes.join(', ')} of ${of}.`);
 }
 
 /** Copies what the shards left into the folder of the merged run. */

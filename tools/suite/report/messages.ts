@@ -152,7 +152,7 @@ export class MessageStream {
     const failed = deciding(failures);
     const startedMs = toMs(started.timestamp);
     const endedMs = this.#finishedMs.get(started.id);
-    const unended = endedMs === undefined ? labFailure(`never ended${this.#because()}`) : { failure: null };
+    const unended = endedMs === undefined ? labFailure(`never finished${this.#because()}`) : { failure: null };
     const observations = this.#observations.get(started.id) ?? [];
     const verdict = verdictOf(failed, endedMs);
     const { failureDetails: _notRun, ...scenario } = this.#notRun(testCase);
@@ -184,7 +184,7 @@ export class MessageStream {
       durationMs: 0,
       steps: [],
       observations: [],
-      ...labFailure(`not played${this.#because()}`),
+      ...labFailure(`not run${this.#because()}`),
       deviation: null,
       evidence: null,
       ledger: null,
@@ -194,7 +194,7 @@ export class MessageStream {
   }
 
   #because(): string {
-    return this.#exception === null ? '' : `, the runner ended before: ${this.#exception}`;
+    return this.#exception === null ? '' : `, because the runner exited early: ${this.#exception}`;
   }
 
   #step(step: StepFinished, testCase: NonNullable<MessageEnvelope['testCase']>, pickle: Pickle): StepResult {

@@ -28,7 +28,7 @@ export interface FailureContext {
 const stepStates: Readonly<Record<string, string>> = {
   UNDEFINED: 'No such step exists.',
   AMBIGUOUS: 'Several steps match this text.',
-  PENDING: 'The step is not written yet.',
+  PENDING: 'The step is not implemented yet.',
 };
 
 export function plainFailure(failure: FailureDetails, context: FailureContext = {}): PlainFailure {
@@ -46,7 +46,7 @@ export function plainFailure(failure: FailureDetails, context: FailureContext = 
 /** Without a wait or a preceding failover, the message itself says that the machine was busy. */
 function circumstances({ kind, wait, busy, failover }: FailureDetails): string[] {
   if (failover !== undefined && kind !== 'failover')
-    return [`Before that came ${failoverText(failover)}${busy === undefined ? '' : `, while ${busy}`}.`];
+    return [`This was preceded by ${failoverText(failover)}${busy === undefined ? '' : `, while ${busy}`}.`];
   if (wait === undefined || busy === undefined) return [];
   if (kind === 'lapse' || wait.waitedMs === undefined) return [`This happened while ${busy}.`];
   return [`The wait was extended to ${waitedText(wait.waitedMs)}, because ${busy}.`];
@@ -67,7 +67,7 @@ const errorLengthMax = 240;
 
 /** For a wait without a description of its own, and one whose last poll threw. */
 function ofLastPoll({ last, lastIsJson }: FailedWait): string {
-  if (['false', 'null', 'undefined', '[]', ''].includes(last)) return 'that was not so at the last poll';
+  if (['false', 'null', 'undefined', '[]', ''].includes(last)) return 'the condition was false at the last poll';
   const line = last.trim().split('\n')[0]!;
   if (lastIsJson) return `the last poll returned ${shortened(readableJson(line))}`;
   return `the last poll reported: ${shortened(readableMessage(line), errorLengthMax)}`;

@@ -76,7 +76,7 @@ test('a wait without a description shows its last value or error without JSON', 
   const seenOf = async (value: unknown) => plainFailure(await neverTrue('it is so', value)).seen;
   assert.equal(await seenOf({ master: null, slaves: ['a', 'b'] }), 'the last poll returned master none, slaves [a, b]');
   assert.equal(await seenOf(3), 'the last poll returned 3');
-  assert.equal(await seenOf(false), 'that was not so at the last poll');
+  assert.equal(await seenOf(false), 'the condition was false at the last poll');
   const long = Array.from({ length: 100 }, (_, i) => ({ key: `k${i}` }));
   assert.match(await seenOf(long), /^the last poll returned \[\(key k0\), [^"{]* …$/);
   const throwing = () => Promise.reject(new NotYet('No controller is running.'));
@@ -132,7 +132,7 @@ test('an unexpected failover is the failure, or is named after it', () => {
   const failover = { from: 'a', to: 'b', masterEpoch: 2, atMs: 0 } as MasterSwitch;
   assert.equal(
     plainFailure(failoverFailure(failover, new ConditionFailure('Nothing is served.')).details).text,
-    'Nothing is served. Before that came an unexpected failover: b took over from a in epoch 2.',
+    'Nothing is served. This was preceded by an unexpected failover: b took over from a in epoch 2.',
   );
   assert.equal(
     plainFailure(failoverFailure(failover).details).text,

@@ -61,8 +61,8 @@ test('what a runner that broke down did not end, or never began, is there, and s
     [
       ['pass', undefined],
       ['fail', results[1]!.failure!.split('\n')[0]],
-      ['inconclusive', 'never ended, the runner ended before: worker 2 is gone'],
-      ...results.slice(3).map(() => ['inconclusive', 'not played, the runner ended before: worker 2 is gone']),
+      ['inconclusive', 'never finished, because the runner exited early: worker 2 is gone'],
+      ...results.slice(3).map(() => ['inconclusive', 'not run, because the runner exited early: worker 2 is gone']),
     ],
   );
   assert.deepEqual(

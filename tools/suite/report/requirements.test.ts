@@ -79,7 +79,7 @@ test('a table of examples without a row tests nothing', () => {
 test('scenarios and reasons for all are whole', () => {
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin));
   assert.equal(isWhole(coverage), true);
-  assert.match(renderCoverage(coverage), /3 of 4 have a scenario \(75 %\), .*1 a reason, 0 are MISSING/);
+  assert.match(renderCoverage(coverage), /3 of 4 have a scenario \(75 %\), .*1 untested with a reason, 0 are MISSING/);
 });
 
 test('an unknown tag is named with its file', () => {

@@ -173,5 +173,5 @@ function share(covered: readonly Covered[]): string {
   const has = count('scenario') + count('stale');
   const proved = covered.filter(({ provedBy }) => provedBy.length > 0).length;
   const percent = Math.floor((100 * has) / covered.length);
-  return `${has} of ${covered.length} have a scenario (${percent} %), ${proved} ${proved === 1 ? 'is' : 'are'} proved by a planted defect, ${count('reason')} a reason, ${count('MISSING')} are MISSING`;
+  return `${has} of ${covered.length} have a scenario (${percent} %), ${proved} ${proved === 1 ? 'is' : 'are'} proved by a planted defect, ${count('reason')} untested with a reason, ${count('MISSING')} are MISSING`;
 }

@@ -7,20 +7,20 @@ import { failureKinds } from '../../base/failure.ts';
 const verdict = z.enum(verdicts).meta({
   id: 'verdict',
   description:
-    'deviates: a known issue of the release, one of those in matrix/known-issues. inconclusive: the test could not be carried out, or it failed and did not fail when run again. unsupported: the tested server, or this machine, lacks what the scenario needs.',
+    'deviates: a known issue of the release, one of those in matrix/known-issues. inconclusive: the test could not be carried out, or it failed and did not fail when run again. unsupported: the tested server or this machine lacks what the scenario needs.',
 });
 
 const count = z.int().min(0);
 const ms = z.number().min(0);
 const value = z.union([z.string(), z.number(), z.boolean()]);
 const failure = z.string().nullable().describe('Message of the first step that did not pass.');
-const evidence = z.string().nullable().describe('Folder with its files, below that of the run.');
+const evidence = z.string().nullable().describe('Folder with its files, relative to the folder of the run.');
 
 const fields = z.record(z.string(), z.string()).describe('Values that distinguish failures of the same check.');
 
 const singleFailure = z.strictObject({
   kind: z.enum(failureKinds),
-  message: z.string().describe('For people. Its wording may change.'),
+  message: z.string().describe('Human-readable message. Its wording may change.'),
   id: z.string().optional().describe('Stable name of the wait or assertion, if it has one.'),
   expected: z.string().optional(),
   seen: z.string().optional(),
@@ -28,7 +28,7 @@ const singleFailure = z.strictObject({
   wait: z
     .strictObject({
       condition: z.string(),
-      deadlineMs: ms.describe('On an idle machine. Of a lapse, how long the condition had to hold.'),
+      deadlineMs: ms.describe('The deadline on an idle machine. For a lapse, how long the condition had to hold.'),
       waitedMs: ms.optional(),
       last: z.string().describe('What the last poll returned or threw, possibly truncated.'),
       lastIsJson: z.boolean(),
@@ -49,7 +49,10 @@ const failureDetails = singleFailure
   .extend({
     consequence: singleFailure.optional().describe("The step's own failure, if an earlier violation is the cause."),
   })
-  .meta({ id: 'failureDetails', description: 'A failure as values. Reports of earlier versions do not have it.' })
+  .meta({
+    id: 'failureDetails',
+    description: 'Structured details of a failure. Absent in reports from earlier versions.',
+  })
   .optional();
 
 export const step = z
@@ -67,8 +70,8 @@ export const step = z
 
 export const observation = z
   .strictObject({
-    what: z.string().describe('What was looked at: online, traffic, switches, ledger, timing …'),
-    value: z.union([z.boolean(), z.number(), z.string()]).describe('What was seen.'),
+    what: z.string().describe('What was observed: online, traffic, switches, ledger, timing …'),
+    value: z.union([z.boolean(), z.number(), z.string()]).describe('The observed value.'),
     text: z.string().describe('One sentence.'),
     atMs: z.number(),
   })
@@ -81,7 +84,7 @@ export const ledger = z.strictObject({
     'Stored, but not flushed or replicated in time: FLUSH_DISK_TIMEOUT, FLUSH_SLAVE_TIMEOUT, SLAVE_NOT_AVAILABLE.',
   ),
   refused: count,
-  unknown: count.describe('Timed out: stored or not.'),
+  unknown: count.describe('Timed out: the message may or may not be stored.'),
   delivered: count,
 });
 
@@ -96,9 +99,9 @@ const recovery = z.strictObject({
   client: z.string().describe('java:5.3.3, go'),
   version: z.string(),
   fault: z.string().describe('What happened to the master: is killed'),
-  sendMs: ms.describe('Until another broker first acknowledged a message.'),
-  deliveryMs: ms.describe('Until a message of that broker was first delivered.'),
-  routePollMs: z.number().describe('How often the client asks for routes.'),
+  sendMs: ms.describe('Time until another broker first acknowledged a message.'),
+  deliveryMs: ms.describe('Time until a message from that broker was first delivered.'),
+  routePollMs: z.number().describe('How often the client polls routes.'),
 });
 
 export const scenarioRun = z
@@ -107,7 +110,7 @@ export const scenarioRun = z
 
 export const scenario = z
   .strictObject({
-    uri: z.string().describe("Feature file, below the project's folder."),
+    uri: z.string().describe("Feature file, relative to the project's folder."),
     line: count,
     feature: z.string(),
     rule: z.string(),
@@ -130,15 +133,15 @@ export const scenario = z
         z.strictObject({
           check: z.string(),
           text: z.string(),
-          summary: z.string().optional().describe('text without its rows.'),
-          singular: z.string().optional().describe('summary without its count, if that is one.'),
+          summary: z.string().optional().describe('The field text without its example rows.'),
+          singular: z.string().optional().describe('The field summary without its count, if the count is 1.'),
           examples: z.array(z.string()).optional().describe('The rows in text, each as JSON.'),
         }),
       )
       .describe(
-        'Rules that the messages break, the first found first; violations.json in the folder of the scenario has the messages.',
+        'Violated invariants, in the order in which they were found. violations.json in the folder of the scenario lists the messages.',
       ),
-    asked: z.array(asked).describe('Keys that the scenario set to something else than the documented default.'),
+    asked: z.array(asked).describe('Keys that the scenario set to a value other than the documented default.'),
     recovery: recovery
       .optional()
       .describe(
@@ -148,7 +151,7 @@ export const scenario = z
       .array(scenarioRun)
       .optional()
       .describe(
-        'Both runs of a scenario that failed and ran again, alone. If only the first failed, the scenario is flaky and its verdict inconclusive. All else in the scenario is of the first run.',
+        'Both runs of a scenario that failed and ran again, alone. If only the first failed, the scenario is flaky and its verdict inconclusive. All other fields of the scenario describe the first run.',
       ),
   })
   .meta({ id: 'scenario' });
@@ -162,7 +165,7 @@ export const selection = z.strictObject({
 
 export const report = z
   .strictObject({
-    schema: z.literal(reportSchema).describe('Another number: another shape.'),
+    schema: z.literal(reportSchema).describe('Version of this format. It changes when the structure changes.'),
     run: z.string().describe('Name of the folder in test-results.'),
     target: z.string().describe('As given: reference, apache:5.3.3,apache:4.9.7 …'),
     guest: z.string().nullable().describe('Second implementation in mixed groups.'),
@@ -170,27 +173,32 @@ export const report = z
       .record(z.string(), z.string())
       .optional()
       .describe(
-        'Targets of single kinds of server, in place of those in target; client: the published client that takes part.',
+        'Targets for individual roles, which override target. The key client names the published client that takes part.',
       ),
     titles: z
       .record(z.string(), z.string())
       .optional()
       .describe('Name and version of each target file, by its path in target, guest and roles.'),
-    labDefect: z.string().optional().describe("Defect that was injected into Switchlab's own server; absent: none."),
+    labDefect: z
+      .string()
+      .optional()
+      .describe("Defect that was injected into Switchlab's own server. Absent if there is none."),
     profile: z.string(),
     seed: z.int().min(1),
     selection: selection.describe('What the run was asked to test.'),
     shard: shard.nullable().describe('Part of the selection that this run tested; null for all of it.'),
     startedMs: z.number(),
-    durationMs: z.number().describe('Of joined shards the sum.'),
-    versions: z.record(z.string(), z.string()).describe('What ran, by name.'),
-    scenarios: z.array(scenario).describe('By feature file and line; a row of an outline is a scenario of its own.'),
+    durationMs: z.number().describe('For merged shards, the sum of their durations.'),
+    versions: z.record(z.string(), z.string()).describe('Versions of the software that ran, by name.'),
+    scenarios: z
+      .array(scenario)
+      .describe('Sorted by feature file and line. Each row of an outline is a separate scenario.'),
     left: count
       .optional()
-      .describe('Of a run that was interrupted: how many scenarios it had still to end, which are not among these.'),
+      .describe('For an interrupted run, the number of unfinished scenarios. They are not listed in scenarios.'),
   })
   .meta({
     title: `report.json of Switchlab, schema ${reportSchema}`,
     description:
-      'One conformance run, or the shards of one joined. Times are ms since the epoch, durations ms. A scenario that was not reached because the runner broke down is inconclusive, has no steps and begins at 0.',
+      'One conformance run, or its merged shards. Times are in ms since the epoch, and durations are in ms. A scenario that was not reached because the runner crashed is inconclusive, has no steps and begins at 0.',
   });

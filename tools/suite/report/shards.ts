@@ -13,9 +13,9 @@ export type Durations = Readonly<Record<string, number>>;
 export type DurationsByProfile = Readonly<Record<string, Durations>>;
 
 const durationsFile = path.join(projectRoot, 'matrix/durations.yaml');
-const header = `# How long each scenario takes with the timings of a profile, in seconds: what \`--shard i/n\` and \`--budget\` reckon with.
-# Written by \`npm run report -- durations RUN\`; a scenario that is not here counts by its time with other timings, or as long
-# as the others on average.
+const header = `# How long each scenario takes with the timings of a profile, in seconds. \`--shard i/n\` and \`--budget\` use these times.
+# Written by \`npm run report -- durations RUN\`; a scenario that is not listed is estimated from its time with other timings, or
+# from the average of the others.
 `;
 
 /** Something that takes time, by a name that orders what takes equally long. */

@@ -52,11 +52,9 @@ export function remarks({ scenarios }: Results): string {
   const flaky = scenarios.filter(isUnsteady).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
-    inconclusive === 0
-      ? ''
-      : `${inconclusive} inconclusive: the test could not be carried out, so the question is open.`,
-    flaky === 0 ? '' : `${flaky} of them flaky: failed once, and not when run again alone.`,
-    unsupported === 0 ? '' : `${unsupported} not supported: the tested release, or this machine, lacks what they need.`,
+    inconclusive === 0 ? '' : `${inconclusive} inconclusive: the test could not be carried out, so there is no result.`,
+    flaky === 0 ? '' : `${flaky} of them flaky: failed once, but not when rerun alone.`,
+    unsupported === 0 ? '' : `${unsupported} not supported: the tested release or this machine lacks what they need.`,
     ...auditRemarks(scenarios),
   ]
     .filter((text) => text !== '')
@@ -93,6 +91,6 @@ const reasonLengthMax = 600;
 /** Why it did not pass, in a few sentences: the first says what was expected and what was seen instead. Empty when it passed. */
 export function reasonOf(scenario: ScenarioResult): string {
   const found = reasonFor(scenario)?.text ?? '';
-  const all = isUnsteady(scenario) ? `It failed once, and not when run again alone. The first time: ${found}` : found;
+  const all = isUnsteady(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;
   return shortened(all, reasonLengthMax);
 }

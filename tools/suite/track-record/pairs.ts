@@ -54,7 +54,7 @@ async function pairOf(
   const bad = await firstAvailable(
     proof.on === undefined ? listedReleases().filter((one) => satisfies(one, affected)) : [proof.on],
   );
-  if (bad.length === 0) throw new SetupError(`Maven provides no complete release that has ${id}.`);
+  if (bad.length === 0) throw new SetupError(`Maven provides no complete release affected by ${id}.`);
   const isFixed = (one: string) => fixed !== null && gte(one, fixed) && !satisfies(one, affected);
   return [...bad, ...(await firstAvailable(listedReleases().filter(isFixed).reverse()))];
 }

@@ -21,14 +21,14 @@ function parsed(body: string): unknown {
 }
 
 function fieldsOf(value: unknown): Fields {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw refusals.body('no JSON object');
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw refusals.body('not a JSON object');
   return value as Fields;
 }
 
 /** A field of the type that its default has; the default where it is absent or null. */
 function field<T extends string | number | boolean>(fields: Fields, name: string, absent: T): T {
   const value = fields[name] ?? absent;
-  if (typeof value !== typeof absent) throw refusals.body(`${name} is no ${typeof absent}`);
+  if (typeof value !== typeof absent) throw refusals.body(`${name} is not a ${typeof absent}`);
   return value as T;
 }
 
@@ -39,7 +39,7 @@ export function parseProxy(body: string, absent: ProxyFields): ProxyFields {
 /** Each item serves unless it says otherwise. */
 export function parseProxies(body: string, absent: ProxyFields): ProxyFields[] {
   const items = parsed(body);
-  if (!Array.isArray(items)) throw refusals.body('no JSON array');
+  if (!Array.isArray(items)) throw refusals.body('not a JSON array');
   return items.map((item) => proxyOf(item, absent));
 }
 
@@ -84,6 +84,6 @@ function parseAttributes(fields: Fields, type: string, absent: Attributes): Attr
   const given = fieldsOf(fields.attributes ?? {});
   const numbers = toxics[type]!.attributes.map((name) => [name, field(given, name, absent[name] ?? 0)] as const);
   const wrong = numbers.find(([, value]) => !Number.isSafeInteger(value));
-  if (wrong !== undefined) throw refusals.body(`${wrong[0]} is no whole number`);
+  if (wrong !== undefined) throw refusals.body(`${wrong[0]} is not an integer`);
   return Object.fromEntries(numbers);
 }

@@ -24,7 +24,7 @@ export async function growthOfConnections(targets: Targets): Promise<Growth> {
       await setTimeout(idleMs);
       const idle = (broker.cpuMs() - before).toFixed(0);
       const send = (await sendMicros(broker)).toFixed(1);
-      rows.push({ connections: size, [`idle ms in ${idleMs / 1000} s`]: idle, 'a send on another µs': send });
+      rows.push({ connections: size, [`idle ms in ${idleMs / 1000} s`]: idle, 'one send µs': send });
     }
   } finally {
     for (const socket of sockets) socket.destroy();

@@ -20,7 +20,7 @@ export async function growthOfTopics(targets: Targets): Promise<Growth> {
     const oneMoreMs = await createTopics(broker);
     brokers.push({
       broker,
-      row: { topics: size, 'start ms': startMs.toFixed(0), 'one more ms': oneMoreMs.toFixed(2) },
+      row: { topics: size, 'start ms': startMs.toFixed(0), 'add a topic ms': oneMoreMs.toFixed(2) },
     });
   }
   // Offsets and topics are written once more after a start.

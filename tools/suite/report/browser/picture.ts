@@ -14,7 +14,7 @@ const marginPx = 16;
 
 const executablePath = await findChromium();
 if (!page.endsWith('.html') || !file.endsWith('.png') || executablePath === null) {
-  console.error(executablePath === null ? howToGetChromium : 'Name an HTML page, and the .png to write.');
+  console.error(executablePath === null ? howToGetChromium : 'Specify an HTML page and the .png file to write.');
   process.exit(3);
 }
 // Root has no sandbox to put it in; the page is our own.

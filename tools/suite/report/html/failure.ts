@@ -33,7 +33,7 @@ export function renderCause(scenario: ScenarioResult, { step }: Failure): string
   const more =
     data === null
       ? ''
-      : `<details><summary>What was seen, as data</summary><pre tabindex="0">${escape(data.slice(0, dataMax))}</pre></details>`;
+      : `<details><summary>Raw data</summary><pre tabindex="0">${escape(data.slice(0, dataMax))}</pre></details>`;
   return `<section class="why"><h4>Why</h4><p><b>${escape(reasonOf(scenario))}</b></p>${at}${more}</section>`;
 }
 
@@ -69,14 +69,14 @@ function renderSettings(scenario: ScenarioResult, failure: Failure): string {
   const named = keysNamedBy(scenario, failure);
   const untouched = [...named].filter((key) => !asked.some((setting) => setting.key === key));
   const keys = untouched.map((key) => `<code>${escape(key)}</code>`).join(', ');
-  const rest = untouched.length === 0 ? '' : `<p>This is about ${keys}, which the scenario does not set.</p>`;
+  const rest = untouched.length === 0 ? '' : `<p>This check involves ${keys}, which the scenario does not set.</p>`;
   if (asked.length === 0) return rest === '' ? '<p>The scenario sets nothing beyond the profile.</p>' : rest;
   const namedFirst = [...asked].sort((a, b) => Number(named.has(b.key)) - Number(named.has(a.key)));
   const lines = namedFirst.map(({ of, key, value, default: usual }) => {
     const tag = named.has(key) ? ' class="hit"' : '';
     return `<tr${tag}><td>${escape(of)}</td><td><code>${escape(key)}</code></td><td>${escape(String(value))}</td><td>${escape(usual === null ? 'none' : String(usual))}</td></tr>`;
   });
-  return `${rest}<h4>Settings that differ from the defaults</h4><div class="scroll" tabindex="0"><table><thead><tr><th scope="col">of</th><th scope="col">key</th><th scope="col">value</th><th scope="col">default</th></tr></thead><tbody>${lines.join('')}</tbody></table></div>`;
+  return `${rest}<h4>Settings that differ from the defaults</h4><div class="scroll" tabindex="0"><table><thead><tr><th scope="col">applies to</th><th scope="col">key</th><th scope="col">value</th><th scope="col">default</th></tr></thead><tbody>${lines.join('')}</tbody></table></div>`;
 }
 
 /** Keys of configurations, as requirement, rule and step name them. */
@@ -88,7 +88,7 @@ function keysNamedBy({ requirements, rule, name }: ScenarioResult, { step }: Fai
   return new Set([...statements, rule, name, step?.text ?? ''].join(' ').match(/\b[a-z]+(?:[A-Z][a-z]+){2,}\b/g));
 }
 
-const noRoom = '<p>The logs are in the folder below; here they would make the page too large.</p>';
+const noRoom = '<p>The logs are too large for this page. They are in the folder below.</p>';
 
 function renderLogs(scenario: ScenarioResult, evidence: Evidence, failure: Failure, budget: ExcerptBudget): string {
   if (evidence.logs.length === 0) return '';

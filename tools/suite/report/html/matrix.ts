@@ -27,7 +27,7 @@ export function renderMatrix(report: RunReport, others: readonly RunReport[]): s
     return `<tr><th scope="row">${escape(name)}</th>${found.join('')}</tr>`;
   });
   const head = columns.map(([, name]) => `<th scope="col">${escape(name)}</th>`).join('');
-  return `<section aria-labelledby="compatibility"><h2 id="compatibility">Which brokers work with which NameServers</h2><p>Passed: as the documentation says.</p><table class="mx"><thead><tr><td></td>${head}</tr></thead><tbody>${rows.join('')}</tbody></table></section>
+  return `<section aria-labelledby="compatibility"><h2 id="compatibility">Which brokers work with which NameServers</h2><p>“Passed” means that the behaviour matches the documentation.</p><table class="mx"><thead><tr><td></td>${head}</tr></thead><tbody>${rows.join('')}</tbody></table></section>
 `;
 }
 

@@ -9,7 +9,7 @@ export function renderRecovery({ recovery }: ScenarioResult): string {
   if (recovery === undefined) return '';
   const { client, version, fault, sendMs, deliveryMs, routePollMs } = recovery;
   const times = `sends were acknowledged again after ${durationText(sendMs)}, and new messages delivered after ${durationText(deliveryMs)}`;
-  return `<p><b>Client ${escape(nameOf({ client, version }))}</b>, when the master ${escape(fault)}: ${times}. It asks NameServers for routes every ${durationText(routePollMs)}.</p>`;
+  return `<p><b>Client ${escape(nameOf({ client, version }))}</b>, when the master ${escape(fault)}: ${times}. It polls the NameServers for routes every ${durationText(routePollMs)}.</p>`;
 }
 
 /** All that the run measured, side by side; empty without any. */
@@ -28,7 +28,7 @@ export function renderRecoveries(scenarios: readonly ScenarioResult[]): string {
     'the master',
     'could not send for',
     'got no new messages for',
-    'asks for routes every',
+    'polls routes every',
     'scenario',
   ];
   return `<section aria-labelledby="recovery"><h2 id="recovery">How long clients were interrupted</h2><p>From the loss of the master until the new master first acknowledged a message, and until that message was delivered.</p><div class="scroll" tabindex="0"><table><thead><tr>${head

@@ -51,7 +51,7 @@ function renderObservations({ observations, startedMs }: ScenarioResult): string
   const lines = observations.map(
     ({ atMs, text }) => `<li><small>${secondsText(atMs - startedMs, 2)}</small> ${escape(text.slice(0, 600))}</li>`,
   );
-  return `<h4>Seen on the way</h4><ul>${lines.join('')}</ul>`;
+  return `<h4>Observations</h4><ul>${lines.join('')}</ul>`;
 }
 
 function renderSteps(steps: readonly StepResult[]): string {

@@ -18,7 +18,7 @@ const sendWords: Readonly<Record<SendEnd, string>> = {
 export const timelineKey = `<details class="key"><summary>How to read the timelines</summary><ul>
 <li>✕ killed (SIGKILL), ■ stopped (SIGTERM), ❚❚ paused (SIGSTOP), ▶ resumed, ▼ what the scenario failed on</li>
 <li>SyncStateSet: the numbers of the in-sync replicas, such as “0, 1” for broker-a-0 and broker-a-1</li>
-<li>Messages are shown when their answer came. Stored only: stored, but not flushed or replicated in time. Timed out: perhaps stored. The smallest counts are drawn larger than they are.</li></ul></details>`;
+<li>Messages are shown at the time of their response. Stored only: stored, but not flushed or replicated in time. Timed out: possibly stored. Very small counts are enlarged to be visible.</li></ul></details>`;
 
 const columns = 120;
 const stripHeight = 16;
@@ -53,7 +53,7 @@ export function renderTimeline(
 
 function momentLane({ momentMs, violation }: Failure, span: Span): Lane {
   const atMs = Math.min(momentMs, span.toMs);
-  const text = violation === null ? 'the check failed' : 'first message that is wrong';
+  const text = violation === null ? 'the check failed' : 'first affected message';
   return { label: 'failure', bars: [], marks: [{ atMs, kind: 'moment', text }] };
 }
 

@@ -29,10 +29,10 @@ function renderRun(report: RunReport): string {
     ...Object.entries(versions),
     ['profile', profile],
     ['seed', String(seed)],
-    ...(shard === null ? [] : [['shard', `${shard.index} of ${shard.of}; this page has no others`] as const]),
+    ...(shard === null ? [] : [['shard', `${shard.index} of ${shard.of}; this page shows only this shard`] as const]),
     ['started', `${new Date(startedMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`],
     ['took', durationText(durationMs)],
     ['run', run],
   ];
-  return `<details class="about"><summary>About this run, and how to repeat it</summary>${factsList(facts)}<p class="again">Run all of it again: ${command(replayRunCommand(report))}</p></details>`;
+  return `<details class="about"><summary>About this run, and how to repeat it</summary>${factsList(facts)}<p class="again">Repeat the whole run: ${command(replayRunCommand(report))}</p></details>`;
 }

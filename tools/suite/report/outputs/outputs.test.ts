@@ -61,11 +61,11 @@ test('a report is read wherever it lies, and whatever has saved it', async () =>
   writeFileSync(file, Buffer.from(`\ufeff${JSON.stringify(report)}`, 'utf16le'));
   assert.deepEqual(readReport(file).report, report);
   mkdirSync(path.join(folder.path, 'matrix'));
-  assert.throws(() => readReport(path.join(folder.path, 'matrix')), /matrix has no report\.json\. Of a matrix/);
+  assert.throws(() => readReport(path.join(folder.path, 'matrix')), /matrix has no report\.json\. For a matrix/);
 });
 
 test('when a page has no room for more logs, none are read', () => {
   const failure = { step: null, violation: null, momentMs: 0, rows: [], offending: new Set<string>() };
   const evidence = { folder: '/nowhere', timeline: [], attempts: [], violations: [], logs: ['broker-a-0.log'] };
-  assert.match(renderSurroundings(failed, failure, evidence, { left: -1 }), /would make the page too large/);
+  assert.match(renderSurroundings(failed, failure, evidence, { left: -1 }), /too large for this page/);
 });

@@ -34,11 +34,13 @@ export function reportToGitHub(
 export function readReport(place: string): { readonly report: RunReport; readonly folder: string } {
   const file = place.endsWith('.json') ? place : path.join(place, 'report.json');
   if (!existsSync(file))
-    throw new SetupError(`${place} has no report.json. Of a matrix name one of the folders in it.`);
+    throw new SetupError(`${place} has no report.json. For a matrix, specify one of its subfolders.`);
   const report = parseReport(file);
   if (report?.schema !== reportSchema) {
     const found =
-      report === null ? 'is not a report' : `is a report of another version (schema ${String(report.schema)})`;
+      report === null
+        ? 'is not a report'
+        : `was written by another version of Switchlab (schema ${String(report.schema)})`;
     throw new SetupError(`${file} ${found}. Run the scenarios again to get a new one.`);
   }
   return { report, folder: path.dirname(file) };
