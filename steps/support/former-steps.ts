@@ -6,7 +6,7 @@ import { formerSteps, playedFor } from '../../tools/lab/settings/former-steps.ts
 import './params.ts';
 import type { SwitchlabWorld } from './world.ts';
 
-// Features that were written for a former version go on working: `matrix/former-steps.yaml` says which sentences do today what
+// Features that were written for a former version keep working: `matrix/former-steps.yaml` says which sentences do today what
 // each of its texts did. Nothing is defined twice.
 
 const folder = path.join(import.meta.dirname, '..');

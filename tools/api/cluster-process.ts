@@ -39,7 +39,7 @@ export class ClusterProcess {
         // A cluster for tests waits for no download.
         SWITCHLAB_LINKS: 'builtin',
         ...env,
-        // Paths in messages and options are those of whoever calls.
+        // Paths in messages and options are relative to the caller.
         INIT_CWD: process.cwd(),
       },
     });

@@ -21,7 +21,7 @@ export interface StartRequest {
 export interface Started {
   readonly servers: readonly Server[];
   readonly logFolder: string;
-  /** Announced to dialled address, where they differ. */
+  /** Maps announced addresses to the addresses to connect to, where they differ. */
   readonly dials: Readonly<Record<string, string>>;
   readonly account: Account | null;
   /** After that time a fault has shown. */

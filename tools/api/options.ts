@@ -47,7 +47,7 @@ export function mapping(check: Check): Check {
   };
 }
 
-/** Throws `TypeError` for a name that is not there, which would be passed over otherwise, and for a value that cannot be used. */
+/** Throws `TypeError` for a name that is not there, which would be ignored otherwise, and for a value that cannot be used. */
 export function assertOptions<T>(call: string, given: unknown, checks: Checks<T>): void {
   assertNames(call, '', given, checks);
 }

@@ -4,7 +4,7 @@ import type { MessageQueue } from '../../reference-impl/client/queues.ts';
 
 /**
  * Where the loops of one client are, by group, topic and queue. A master that is lost may take the offsets of the last seconds
- * with it: a client that goes on does not get again what it has had, as stock clients do not either.
+ * with it: a client that continues does not get again what it has had, as stock clients do not either.
  */
 export type Positions = Map<string, number>;
 

@@ -17,7 +17,7 @@ const defaultTopicQueueNums = 4;
 const readAndWrite = 6;
 const againMs = 50;
 
-/** Refusals after which the stock client tries another broker: another attempt can mend them. */
+/** Refusals after which the stock client tries another broker: a retry can succeed. */
 const passing: ReadonlySet<number | null> = new Set([
   ResponseCode.SYSTEM_ERROR,
   ResponseCode.SYSTEM_BUSY,
@@ -26,7 +26,7 @@ const passing: ReadonlySet<number | null> = new Set([
   ResponseCode.TOPIC_NOT_EXIST,
 ]);
 
-/** What another attempt cannot mend. */
+/** An error that a retry cannot fix. */
 class Final extends Error {}
 
 /** Sends each message until a master acknowledges it. */

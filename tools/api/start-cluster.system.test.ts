@@ -74,7 +74,7 @@ test('a message survives the master, its group goes on where it stopped, and not
   assert.ok(!existsSync(cluster.logFolder));
   assert.deepEqual(processState(), before);
   assert.ok(lines.some((line) => /killed/.test(line)));
-  await assert.rejects(cluster.master(), /has ended/);
+  await assert.rejects(cluster.master(), /has stopped/);
 });
 
 test('a master with a slow disk answers late until it is mended', async () => {

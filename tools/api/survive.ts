@@ -15,7 +15,7 @@ const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g;
 const unended = 'a call has not returned';
 
 /**
- * Throws unless the work goes on through a fault, and every message that it has sent is there afterwards.
+ * Throws unless the work continues through a fault, and every message that it has sent is there afterwards.
  * @param quietMs after that time every fault has shown
  * @returns the longest time without a success, ms
  */
@@ -65,7 +65,7 @@ class Calls {
     void this.#run();
   }
 
-  /** Resolves when so many calls have succeeded from now on; throws when they do not go on in time. */
+  /** Resolves when so many calls have succeeded from now on; throws when they do not succeed in time. */
   async steady(when: string): Promise<void> {
     const endMs = performance.now() + this.#withinMs;
     this.#inARow = 0;

@@ -64,7 +64,7 @@ export function withAccessControl<P extends Planned>(
   return { processes, account };
 }
 
-/** Whether a broker checks who asks, as far as its release reads these keys. */
+/** Whether a broker has access control enabled, as far as its release reads these keys. */
 export function asksForIt({ aclEnable, authenticationEnabled, authorizationEnabled }: Settings): boolean {
   return [aclEnable, authenticationEnabled, authorizationEnabled].some(isOn);
 }

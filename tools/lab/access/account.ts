@@ -52,6 +52,6 @@ function fieldsOf(text: string): Readonly<Record<string, string | number | null>
   try {
     return Object(JSON.parse(text)) as Record<string, string | number | null>;
   } catch {
-    return {}; // whoever asked says what it must be
+    return {}; // the caller says what it must be
   }
 }

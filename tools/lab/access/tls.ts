@@ -22,7 +22,7 @@ export interface TlsOfProcesses<P> {
 
 /**
  * Settles the TLS of processes by the `tls.` options that each is given. Where a certificate is not on this machine, or TLS would
- * fail with it, all are made anew, with an authority of their own. Throws CONFIG_FILE_UNREADABLE.
+ * fail with it, all are regenerated, with an authority of their own. Throws CONFIG_FILE_UNREADABLE.
  * @param folder takes certificates and settings
  */
 export function settleTls<P>(given: ReadonlyMap<P, JavaProperties>, folder: string): TlsOfProcesses<P> {

@@ -14,6 +14,6 @@ export async function healEverything(trial: Trial): Promise<void> {
     }),
   );
   await isOnline(trial);
-  // What was lost before is never delivered, and for the next step to judge.
+  // What was lost before is never delivered, and for the next step to check.
   await trial.traffic.acknowledges();
 }

@@ -7,7 +7,7 @@ import type { Trial } from '../trial/trial.ts';
 
 /** A master that hears nothing gives up its connection after 3 s, and the controllers then count it as dead. */
 const unheardMs = 2_500;
-/** A slave of Apache RocketMQ that finds no master dials again after that long, one of others perhaps sooner. */
+/** A slave of Apache RocketMQ that finds no master reconnects after that long, one of others perhaps sooner. */
 const dialMs = 5_000;
 /** The first try is at once. In the second the master is cut off that much before the slave is expected, then ever earlier. */
 const earlierMs = 700;
@@ -52,7 +52,7 @@ async function joins(trial: Trial, slave: PlannedServer): Promise<boolean> {
   }
 }
 
-/** Time until a slave that lost its master at `apartMs` is about to dial again, less `leadMs`; never negative. */
+/** Time until a slave that lost its master at `apartMs` is about to reconnect, less `leadMs`; never negative. */
 function untilNextDial(apartMs: number, leadMs: number): number {
   const lateMs = (Date.now() - apartMs + leadMs) % dialMs;
   return dialMs - lateMs;

@@ -39,7 +39,7 @@ export async function comes(trial: Trial, what: string, sinceMs: number): Promis
   const eve = eves[what];
   let isNow = false;
   const look = () => {
-    // Whoever is frozen answers nobody: the others are heard meanwhile.
+    // A frozen server does not respond: the others are heard meanwhile.
     void observer.pollAll();
     void eve?.isNow(trial).then(
       (is) => (isNow ||= is),

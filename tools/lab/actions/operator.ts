@@ -53,7 +53,7 @@ export async function giveTopicToSlaves(trial: Trial): Promise<void> {
   await Promise.all(slaves.map((slave) => trial.operator.createTopic(addressOf(slave), trafficTopic)));
 }
 
-/** This replica registers with every NameServer anew, as the master that it takes itself for: none lists it as that. */
+/** This replica registers with every NameServer again, as the master that it takes itself for: none lists it as that. */
 export async function registerAgain(trial: Trial, server: PlannedServer): Promise<void> {
   // A broker registers with each new topic.
   const newTopic = { topicName: `${topic}-of-the-old-master`, readQueueNums: 1, writeQueueNums: 1, perm: 6 };

@@ -29,7 +29,7 @@ export class Partition {
   }
 
   /**
-   * What some send, requests and answers alike, does not arrive at the others; the way back is open. Whoever misses the controllers
+   * What some send, requests and answers alike, does not arrive at the others; the reverse direction is open. Whoever misses the controllers
    * notices it late: such a cut stays for as long as the profile looks before the next step.
    */
   async cut(from: string, to: string): Promise<void> {
@@ -64,7 +64,7 @@ export class Partition {
     this.#cut.clear();
   }
 
-  /** Bytes travel upstream on the link that their sender dialled, downstream on the one that their receiver dialled. */
+  /** Bytes travel upstream on the link that their sender opened, downstream on the one that their receiver opened. */
   #hold(sender: PlannedServer, receiver: PlannedServer): void {
     this.#add(sender, receiver, 'upstream');
     this.#add(receiver, sender, 'downstream');
@@ -87,7 +87,7 @@ export class Partition {
   }
 }
 
-/** A link has one fault at a time: a cut that grows is made anew. */
+/** A link has one fault at a time: a cut that grows is recreated. */
 async function make(cut: Cut): Promise<void> {
   if (cut.made === cut.streams.size) return;
   if (cut.made > 0) await cut.link.heal();

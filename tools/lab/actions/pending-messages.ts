@@ -39,7 +39,7 @@ interface Kind {
   readonly comesAgainIn?: (topic: string) => string;
   /** What only brokers since 5.0 have, in words. */
   readonly since5?: string;
-  /** How many have come to their end, and how many wait, before the scenario goes on. Default: `enough` of both. */
+  /** How many have come to their end, and how many wait, before the scenario continues. Default: `enough` of both. */
   readonly least?: { readonly ended: number; readonly waiting: number };
   readonly start: (options: PendingOptions, trial: Trial) => Begun | Promise<Begun>;
   /** What was sent last comes to its end so much later, at most, and what comes twice comes so late, ms. */
@@ -197,7 +197,7 @@ function single(
   };
 }
 
-/** Kinds that go on through any fault, as steps say that they are there: what must become of each. */
+/** Kinds that continue through any fault, as steps say that they are there: what must become of each. */
 export const steadyPending: Readonly<Record<string, string>> = Object.fromEntries(
   kinds.filter(({ least }) => least === undefined).map(({ begins, ends }) => [begins, ends]),
 );

@@ -30,7 +30,7 @@ export class PinnedProducer implements AsyncDisposable {
   async follow(server: PlannedServer): Promise<void> {
     const { cluster, traffic, group } = this.#trial;
     this.#server = server;
-    // Whichever replica a route names, this client dials the one.
+    // Whichever replica a route names, this client connects to the same one.
     const onlyOne = cluster.replicas(group).map((replica) => [addressOf(replica), server.ports[0].listens] as const);
     const client = {
       ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'),

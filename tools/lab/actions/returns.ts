@@ -51,7 +51,7 @@ export const ways: Readonly<Record<string, Way>> = {
   ' with a version counter of 3000000000 in its topic table': { change: raiseTopicVersion },
 };
 
-/** Ends what was done to them. Whoever does not run starts with the data that it has; all serve when it resolves. */
+/** Ends what was done to them. A server that is not running starts with the data that it has; all serve when it resolves. */
 export async function comeBack(trial: Trial, who: string, way: Way): Promise<void> {
   const servers = await serversOf(trial, who);
   if (way.change !== undefined) await end(trial, servers);

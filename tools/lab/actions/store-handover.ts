@@ -4,7 +4,7 @@ import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** A broker that stops, and another one that goes on with its store. */
+/** A broker that stops, and another one that takes over its store. */
 export class StoreHandover {
   readonly #trial: Trial;
   #written: readonly string[] = [];

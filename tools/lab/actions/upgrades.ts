@@ -6,7 +6,7 @@ import { hit } from './faults.ts';
 
 /**
  * Takes servers to the release under test, one after the other: each is terminated and starts again. Before the next one stops, a broker is
- * in sync, and NameServers list the group. Whoever has a fault keeps it, and runs that release from its next start on. Nothing for one that has
+ * in sync, and NameServers list the group. A server that has a fault keeps it, and runs that release from its next start on. Nothing for one that has
  * it already.
  */
 export async function upgrade(trial: Trial, who: string): Promise<void> {

@@ -211,7 +211,7 @@ export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): 
     });
 }
 
-/** This replica gives consumers nothing of what was sent since the others were lost: whoever is master next may lack it. */
+/** This replica gives consumers nothing of what was sent since the others were lost: the next master may lack it. */
 export async function areKeptBack(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group, faults } = trial;
   const alone = faults.hitSlave;

@@ -38,7 +38,7 @@ export async function withRefusedCopy(trial: Trial, thrown: unknown): Promise<un
 
 async function refusalOf(trial: Trial, master: PlannedServer, slave: PlannedServer): Promise<string | null> {
   const account = innerUser(trial.cluster.configOf(slave));
-  // Brokers connect from the address that may be on a white list, other clients of the lab do not.
+  // Brokers connect from the address that may be on an allow list, other clients of the lab do not.
   const client = createRemotingClient({
     ...clientOptions(trial.cluster, [], 'new'),
     account,

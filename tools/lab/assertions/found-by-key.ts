@@ -41,7 +41,7 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
     const range = { topic: traffic.topic, maxNum: 64, beginTimestamp: 0, endTimestamp };
     const found = await operator.queryMessage(address, { ...range, key }).catch((thrown: unknown) => {
       if (refusalCode(thrown) === null) throw thrown;
-      // A broker of release 4 that checks who asks refuses queries of newer clients: they sign another text.
+      // A broker of release 4 with access control refuses queries of newer clients: they sign another text.
       return refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND ? [] : null;
     });
     const isMissed = found?.some((one) => keyOf(one) === message.key) === false;

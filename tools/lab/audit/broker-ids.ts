@@ -4,7 +4,7 @@ import type { RecordEvent, Timed } from '../run/timeline.ts';
 
 /**
  * Ids of a group that controllers gave to two brokers: the first one may come back with it.
- * @param sinceMs controllers that lost all of their data begin anew
+ * @param sinceMs controllers that lost all of their data start over
  */
 export function idsGivenTwice(
   history: readonly Timed[],

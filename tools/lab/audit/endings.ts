@@ -19,7 +19,7 @@ const names = Object.keys(endings) as Ending[];
 
 /**
  * How a scenario ends.
- * @param isGenerated a campaign wrote it, and plays it under other titles until it knows what shows again: then all end alike, in two ways
+ * @param isGenerated a campaign wrote it, and runs it under other titles until it knows what shows again: then all end alike, in two ways
  * @param hasHitControllers others have led since: what they decide about the next masters must outlive a restart too
  */
 export function endingsOf(

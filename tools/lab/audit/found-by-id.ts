@@ -15,7 +15,7 @@ export async function unfoundIds(trial: Trial): Promise<Violation[]> {
   const { cluster, operator, traffic } = trial;
   const { name, address } = await trial.listedMaster();
   const master = cluster.server(name);
-  // One of release 4 that checks who asks refuses newer clients: they sign another text.
+  // One of release 4 with access control refuses newer clients: they sign another text.
   if (master.target.release === 'old') return [];
   const given = traffic.ledger.deliveries.filter((row) => row.address === address);
   return await misplaced(operator, given, Number(cluster.configOf(master).mappedFileSizeCommitLog));

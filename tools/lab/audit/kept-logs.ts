@@ -11,18 +11,18 @@ export interface LogOwner {
 
 interface FirstFile {
   readonly file: string;
-  /** Another one after the file was deleted and made anew. */
+  /** Another one after the file was deleted and recreated. */
   readonly identity: string;
 }
 
 /**
- * Knows with which files the logs of brokers began. A slave that throws its log away and copies it anew has the same messages in the end:
+ * Knows with which files the logs of brokers began. A slave that throws its log away and copies it again has the same messages in the end:
  * only the files tell.
  */
 export class KeptLogs {
   readonly #first = new Map<string, FirstFile>();
 
-  /** Logs that have begun since the last look are known from now on. */
+  /** Logs that have begun since the last poll are known from now on. */
   look(owners: readonly LogOwner[]): void {
     for (const { name, commitLog } of owners) {
       const first = firstFileOf(commitLog);

@@ -208,7 +208,7 @@ export function valuesOf(
       const first = masters.findIndex((name) => name !== master);
       return masters.slice(first === -1 ? masters.length : first);
     };
-    // Slaves copy from whoever is master then, and drop what that one lacks.
+    // Slaves copy from the master at that time, and drop what that one lacks.
     const isCopied = calm.some(({ fromMs, untilMs }) => {
       const doneMs = Math.max(fromMs, answeredMs) + copiedMs;
       return doneMs <= Math.min(untilMs, nowMs) && followersUntil(doneMs).every(isKnownTo);

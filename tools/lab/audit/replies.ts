@@ -16,7 +16,7 @@ const answerMs = 5_000;
 const heardMs = 100;
 const triesMost = 5;
 
-/** A producer that waits for a reply connects anew before its first connection has ended. Tells when the reply does not reach it. */
+/** A producer that waits for a reply reconnects before its first connection has ended. Tells when the reply does not reach it. */
 export async function lostReplies(trial: Trial): Promise<Violation[]> {
   const { cluster, group } = trial;
   const { address } = await trial.listedMaster();

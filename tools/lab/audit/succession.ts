@@ -29,7 +29,7 @@ export async function hasSuccessor({ cluster, group, controllers }: Trial): Prom
 
 /**
  * The master is cut off while clients still send to it, and comes back as a slave that cuts its log; then the next one is killed. After
- * each, replication goes on. Tells which queues have less than before.
+ * each, replication continues. Tells which queues have less than before.
  */
 export async function replaceTwice(trial: Trial): Promise<Violation[]> {
   const found: Violation[] = [];

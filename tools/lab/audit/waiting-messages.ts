@@ -14,7 +14,7 @@ const dueMs = [1_000, 2_000, 3_000];
 /** Nobody sends more. */
 const readMost = 32;
 
-/** Messages that a master holds back for a moment, and that whoever is master later must deliver. */
+/** Messages that a master holds back for a moment, and that a later master must deliver. */
 export class WaitingMessages {
   readonly #trial: Trial;
   readonly #acknowledged: string[] = [];
@@ -30,7 +30,7 @@ export class WaitingMessages {
   /** Also more than once. */
   async send(): Promise<void> {
     const { operator, group, cluster } = this.#trial;
-    // A timer that has seen a later time goes on from there.
+    // A timer that has seen a later time continues from there.
     if (cluster.observer.history.some((event) => event.kind === 'fault' && event.fault === 'clock-jump')) return;
     const { name, address } = await this.#trial.listedMaster();
     this.#first ??= { master: name, sentMs: Date.now() };

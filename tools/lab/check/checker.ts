@@ -52,7 +52,7 @@ export interface CheckResult {
 
 /** Under the default settings, what was acknowledged so long before a fault must have been replicated. */
 export const replicationLagMs = 2_000;
-/** A master may notice the loss of its slave, and go on without it, so much earlier than the lab. */
+/** A master may notice the loss of its slave, and continue without it, so much earlier than the lab. */
 const noticeMs = 500;
 /** What a broker answered just before it was lost comes to the client so much later, at most. */
 const arrivalMs = 1_000;

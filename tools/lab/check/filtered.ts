@@ -39,7 +39,7 @@ export function filteredRight(
   ];
 }
 
-/** Messages that came for the first time when the consumer had later ones of their queue. What comes again is passed over. */
+/** Messages that came for the first time when the consumer had later ones of their queue. Redeliveries are ignored. */
 function behindLaterOnes(rows: readonly Delivery[]): Delivery[] {
   const last = new Map<string, number>();
   const seen = new Set<string>();

@@ -19,7 +19,7 @@ export function progressCopyMs(stretch = 1): number {
 }
 
 /**
- * A new master lets consumer groups go on where they were, as far as its copy can reach: not further back than what they had
+ * A new master lets consumer groups resume where they were, as far as its copy can reach: not further back than what they had
  * committed `progressCopyMs` before the end of the last calm time of the old master.
  * @param rows in the order in which they were noted
  */

@@ -2,7 +2,7 @@ import type { Evidence } from './checker.ts';
 import type { Attempt, Delivery } from './ledger.ts';
 
 /**
- * Splits a long run into rounds, so that judging after each fault does not walk everything since the start. A round has what
+ * Splits a long run into rounds, so that checking after each fault does not walk everything since the start. A round has what
  * came since the last one and whatever belongs to the same messages, however old; and the attempts of the round before,
  * behind which those of this one must lie.
  */

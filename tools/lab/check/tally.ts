@@ -1,6 +1,6 @@
 import type { Attempt, Delivery, OutcomeKind } from './ledger.ts';
 
-/** What a ledger comes to so far, kept while its rows come in: whoever looks often must not walk all of them. */
+/** What a ledger comes to so far, kept while its rows come in: a frequent poller must not walk all of them. */
 export class Tally {
   readonly #outcomes = new Map<string, number>();
   readonly #delivered = new Set<string>();

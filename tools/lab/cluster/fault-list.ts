@@ -29,7 +29,7 @@ export class FaultList {
     return () => void (entry.doneMs = Date.now());
   }
 
-  /** Names of the faults that a server still has, the last one first. They count as mended from now on. */
+  /** Names of the faults that a server still has, the last one first. They count as cleared from now on. */
   takeFaultsOf(server: PlannedServer): FaultName[] {
     const open = this.#faults.filter((fault) => fault.server === server && !fault.isCleared).reverse();
     for (const fault of open) fault.isCleared = true;
@@ -89,7 +89,7 @@ export class FaultList {
     return this.#faults.some(({ server }) => server.role === 'controller');
   }
 
-  /** When the last fault of a broker came, 0 without any: what sends are judged from. */
+  /** When the last fault of a broker came, 0 without any: what sends are checked from. */
   get lastMs(): number {
     return this.#brokers.at(-1)?.atMs ?? 0;
   }

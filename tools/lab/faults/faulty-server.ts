@@ -47,7 +47,7 @@ export interface FaultyProcess {
 
 export interface FaultyLink {
   readonly link: Link;
-  /** The server dials; otherwise it is dialled. */
+  /** The server opens the connection; otherwise it accepts it. */
   readonly isOutgoing: boolean;
   /** Role of the server at the other end. */
   readonly peer: Role;

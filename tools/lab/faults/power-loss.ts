@@ -5,7 +5,7 @@ import { copyTree, filesOfTree } from '../machine/sparse-copy.ts';
 import type { FaultyProcess } from './faulty-server.ts';
 import { removeOwned } from '../machine/ownership.ts';
 
-/** How long the server goes on while nothing reaches its disk any more, ms. */
+/** How long the server keeps running while nothing reaches its disk any more, ms. */
 const lastMomentMs = 500;
 
 /**

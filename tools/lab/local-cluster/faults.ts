@@ -54,7 +54,7 @@ function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): Fa
   };
 }
 
-/** Lets a frozen process go on, or starts one that has ended, with its data. Resolves when it serves. */
+/** Resumes a frozen process, or starts one that has ended, with its data. Resolves when it serves. */
 async function startServer(name: ClusterName, server: string, deadlineMs: number): Promise<void> {
   const started = await withLock(clusterFolder(name), async () => {
     const cluster = readLocalCluster(name)!;

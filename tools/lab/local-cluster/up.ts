@@ -51,7 +51,7 @@ const proxyReadyMs = 60_000;
 const noLinks = 'a cluster started with `cluster up` has no proxies on its links.';
 
 /**
- * Starts a cluster that goes on when this process has ended. Resolves when every process serves and every group is complete.
+ * Starts a cluster that keeps running when this process has ended. Resolves when every process serves and every group is complete.
  * Interrupted or failed, it ends what it started and removes what it made. Throws `SetupError` while another one stands,
  * `ProcessExit`, `ConditionFailure`.
  */

@@ -2,7 +2,7 @@ import { systemErrorText } from '../../base/system-errors.ts';
 
 /**
  * Whoever reads the output may stop, as `head` does after its lines. From now on that is no error: what is written then is lost,
- * and the work goes on to its end. It also goes on when the output is a file on a full disk, but that is reported, and the exit
+ * and the work runs to completion. It also continues when the output is a file on a full disk, but that is reported, and the exit
  * code is 3.
  */
 export function outliveReaders(): void {

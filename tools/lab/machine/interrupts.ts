@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 const interrupting = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Aborts, with the signal's name as reason, when this process is asked to end. Asked again it goes on winding down: a
+ * Aborts, with the signal's name as reason, when this process is asked to end. Asked again it continues winding down: a
  * terminal tells every process of a job, and the start script passes on what it was told.
  */
 export function interruption(): AbortSignal {

@@ -12,7 +12,7 @@ export function signalGroup(group: number, name: NodeJS.Signals): void {
   }
 }
 
-/** Resolves when no process of the group runs any more. Unbounded: whoever waits has a deadline, and SIGKILL ends them. */
+/** Resolves when no process of the group runs any more. Unbounded: the caller has a deadline, and SIGKILL ends them. */
 export async function groupEnd(group: number): Promise<void> {
   while (isGroupRunning(group)) await delay(pollMs);
 }

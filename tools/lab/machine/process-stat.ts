@@ -16,7 +16,7 @@ export function processStat(pid: number | string): ProcessStat | null {
   } catch {
     return null; // ENOENT, ESRCH: it has ended
   }
-  // The second field is the command in brackets and may hold blanks; the third follows the last bracket.
+  // The second field is the command in brackets and may contain spaces; the third follows the last bracket.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const field = (number: number) => fields[number - 3]!;
   return {

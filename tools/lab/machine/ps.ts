@@ -6,7 +6,7 @@ export interface ProcessStat {
   readonly state: string;
   /** Process group. */
   readonly group: number;
-  /** When it started, as text without blanks or dashes: with it a pid names one process for ever. */
+  /** When it started, as text without spaces or dashes: with it a pid names one process for ever. */
   readonly start: string;
   /** In user space and in the kernel, since its start. */
   readonly cpuSeconds: number;

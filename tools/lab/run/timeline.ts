@@ -33,7 +33,7 @@ export interface ProcessEvent {
   readonly isExit?: true;
 }
 
-/** `refused`, `blackholed`, `frozen`, `slowed`, `sliced` or `healed`; names of the servers that dials and that is dialled. */
+/** `refused`, `blackholed`, `frozen`, `slowed`, `sliced` or `healed`; names of the connecting server and its destination. */
 export interface LinkEvent {
   readonly kind: 'link';
   readonly link: readonly [from: string, to: string];

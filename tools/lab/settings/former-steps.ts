@@ -31,7 +31,7 @@ export function formerTextsOf(sentence: string): string[] {
   return formerSteps().flatMap(([former, now]) => (now.some((text) => says(text, sentence)) ? [former] : []));
 }
 
-/** What is played today for a sentence of a former version, in order; none for a sentence of today. */
+/** What is run today for a sentence of a former version, in order; none for a sentence of today. */
 export function sentencesNowOf(sentence: string): string[] {
   return formerSteps().flatMap(([former]) => (says(former, sentence) ? playedFor(former, sentence) : []));
 }

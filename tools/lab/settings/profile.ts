@@ -6,7 +6,7 @@ import { readNamedYaml } from '../../base/input/yaml-file.ts';
 /** Timings of a run: configuration keys by role, and how long the lab waits. */
 export interface Profile {
   readonly name: string;
-  /** Brokers check who asks. */
+  /** Brokers have access control enabled. */
   readonly accessControl: boolean;
   readonly keys: Readonly<Record<Role, Settings>>;
   /** Environment variables of every process; what no configuration key can say. */
@@ -55,7 +55,7 @@ const profileFile = z.strictObject({
   }),
 });
 
-/** Ends the name of a profile with which brokers check who asks. */
+/** Ends the name of a profile with which brokers have access control enabled. */
 const withAccessControl = '+access-control';
 
 /** Reads `configs/profiles/<name>.yaml`; its name may end in `+access-control`. Throws `SetupError`. */

@@ -35,7 +35,7 @@ export class StockTools {
   /**
    * One JVM for each command, all at once: they wait more than they compute. Those that failed are asked again, one by one:
    * a tool gives up on its own requests after 3 s, which a busy machine can make it wait. Exit codes say nothing, so the
-   * texts are judged; they are in the evidence. The group: two in controller mode, both in the SyncStateSet; its traffic is
+   * texts are checked; they are in the evidence. The group: two in controller mode, both in the SyncStateSet; its traffic is
    * stopped. Throws `ConditionFailure` with the differences, `Unsupported` for releases whose answers this mqadmin does not
    * read.
    */

@@ -170,7 +170,7 @@ type Commands = Readonly<Record<Role, readonly string[]>>;
 const diallers = (commands: Commands) =>
   (['controller', 'broker'] as const).filter((role) => commands[role].length > 0);
 
-/** Roles that dial others and are told how by this placeholder. One that dials past the lab would make cuts look proved. */
+/** Roles that connect to others and are told how by this placeholder. One that bypasses the lab would make cuts look proved. */
 export function toldOf(placeholder: Placeholder, commands: Commands, environment: Readonly<Record<string, string>>) {
   const variables = Object.values(environment);
   return diallers(commands).filter((role) =>

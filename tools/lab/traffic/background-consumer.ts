@@ -15,7 +15,7 @@ export interface BackgroundConsumerOptions {
   readonly pollNameServerInterval: number;
   /** Which broker of each set is read; 0 the master. */
   readonly brokerId: number;
-  /** Goes on from what the broker stores when a queue comes back into the route, as a client does that lost it. */
+  /** Resumes from what the broker stores when a queue comes back into the route, as a client does that lost it. */
   readonly followsBroker?: boolean;
   /** Time between two commits of a queue, ms; 0: after every poll that brings something. */
   readonly commitInterval: number;

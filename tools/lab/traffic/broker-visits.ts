@@ -10,7 +10,7 @@ export interface VisitedBroker {
   readonly address: string;
 }
 
-/** Visits that go on until they are stopped. */
+/** Visits that continue until they are stopped. */
 export interface BrokerVisits {
   /** Ends visits that still wait for an answer. */
   stop(): Promise<void>;
@@ -19,7 +19,7 @@ export interface BrokerVisits {
 const pauseMs = 750;
 
 /**
- * Visits every broker that the route of a topic lists, again and again, through every fault. A visit that fails is passed over, and one that
+ * Visits every broker that the route of a topic lists, again and again, through every fault. A visit that fails is skipped, and one that
  * hangs keeps no other broker waiting.
  */
 export function visitBrokers(

@@ -77,7 +77,7 @@ export function wholeRecordsEnd(folder: string, endOffset: number): number {
     let size = recordSizeAt(view, at, bytes.length - at);
     for (; size > 0 && isIntact(bytes, view, at, size); size = recordSizeAt(view, at, bytes.length - at)) at += size;
     end = startOffset + (size === blankRecord ? bytes.length : at);
-    // The log goes on behind a mark only: a broker makes the next segment before it has anything to write there.
+    // The log continues only after a mark: a broker makes the next segment before it has anything to write there.
     if (size !== blankRecord) break;
   }
   return end;

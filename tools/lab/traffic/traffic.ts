@@ -163,7 +163,7 @@ export class Traffic implements AsyncDisposable {
     this.#producers = await Promise.all(producers.map(start));
   }
 
-  /** Starts one more producer on the topic, in the same ledger. Whoever asks for it stops it. */
+  /** Starts one more producer on the topic, in the same ledger. The caller stops it. */
   async beside(own: ProducerBeside): Promise<BackgroundProducer> {
     const { client, topic, seed, pace } = this.#options;
     return await startBackgroundProducer({
@@ -251,7 +251,7 @@ export class Traffic implements AsyncDisposable {
     );
   }
 
-  /** Sends no more, waits for what is in flight; the consumer goes on. */
+  /** Sends no more, waits for what is in flight; the consumer keeps running. */
   async stopProducing(): Promise<void> {
     const producers = this.#producers;
     await Promise.all(producers.map((producer) => producer.stop()));

@@ -38,7 +38,7 @@ const losses: Readonly<Record<string, Loss>> = {
 };
 
 /**
- * Takes the master away `runs` times for each kind of loss; prints the medians. The ledger of every cluster is judged at
+ * Takes the master away `runs` times for each kind of loss; prints the medians. The ledger of every cluster is checked at
  * its end: throws when an acknowledged message is lost, or no other replica takes over in the time of the profile.
  */
 export async function benchFailover({ targets, profile, runs }: FailoverBenchOptions): Promise<void> {

@@ -21,7 +21,7 @@ interface Gap {
 /**
  * The release to run next, null when all is known: both ends, the middle, then the middle of what lies between a release that
  * passes and one that fails. While nothing fails every release is run, as one alone may be bad. A release that gave no answer
- * is passed over for its neighbour.
+ * is skipped in favour of its neighbour.
  * @param releases the oldest first
  */
 export function nextRelease(releases: readonly string[], answers: Answers): string | null {

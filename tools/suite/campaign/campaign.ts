@@ -55,7 +55,7 @@ export async function runCampaign({ name, given, stop, screen, ...stage }: Campa
     const generated = Array.from({ length: inARound / given.length }, () =>
       generateSchedule(random, weigh, given[0], targets.new.isReference),
     );
-    // Whoever begins last goes on alone in the end.
+    // The schedule that starts last runs alone at the end.
     generated.sort((a, b) => b.actions.length - a.actions.length);
     const runs = await run(
       generated.flatMap((schedule) => given.map((own) => ({ ...schedule, ...own }))),

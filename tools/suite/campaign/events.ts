@@ -10,7 +10,7 @@ export interface RunEvent {
   readonly text: string;
 }
 
-/** What goes on all the time says nothing. */
+/** Events that occur all the time are not informative. */
 const usual = ['starts', 'runs'];
 
 /** What was done to a cluster and what came of it, in order. It begins with the first action, and with how things were then. */

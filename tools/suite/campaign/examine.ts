@@ -41,7 +41,7 @@ interface Batch {
 
 /**
  * Runs what was found again, makes it as small as it can be, and writes down what others need to see it. A violation that does not show
- * again keeps its first evidence, and comes here again with another schedule that showed it. What is stopped meanwhile goes on with the campaign.
+ * again keeps its first evidence, and comes here again with another schedule that showed it. What is stopped meanwhile resumes with the campaign.
  */
 export async function examine(finding: Finding, examination: Examination): Promise<void> {
   const { journal, stop, places, run, noteNew, write } = examination;

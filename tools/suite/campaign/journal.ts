@@ -46,7 +46,7 @@ export function campaignName(begins: Date): string {
   return `campaign-${begins.toISOString().replaceAll(/[:.]/g, '-')}`;
 }
 
-/** What a campaign knows, in its folder: started again with the same name, it goes on from there. */
+/** What a campaign knows, in its folder: started again with the same name, it resumes from there. */
 export class Journal {
   readonly folder: string;
   readonly entries: JournalEntry[];
@@ -150,7 +150,7 @@ function findingsIn(file: string): Finding[] {
 
 function linesIn(file: string): JournalEntry[] {
   const bytes = readFileSync(file);
-  // Whoever was killed while writing leaves half a line at the end, and the next one would go on in it.
+  // A process that was killed while writing leaves half a line at the end, and the next one would continue that line.
   const end = bytes.lastIndexOf('\n') + 1;
   truncateSync(file, end);
   const lines = bytes.toString('utf8', 0, end).split('\n').slice(0, -1);

@@ -14,7 +14,7 @@ interface Work {
 }
 
 /**
- * Shares the time of a campaign until it is stopped. On a release of Apache one finding can take an hour to shrink: so new schedules go on
+ * Shares the time of a campaign until it is stopped. On a release of Apache one finding can take an hour to shrink: so new schedules keep running
  * meanwhile, and a graver finding takes its place.
  */
 export async function takeTurns({ journal, stop, inARound, runRound, examine }: Work): Promise<void> {

@@ -21,7 +21,7 @@ export function runFolderOf(name: string): string {
 }
 
 /**
- * The folder of a run, empty, and no other run's until disposal. Throws `SetupError` when a run of that name goes on, or the
+ * The folder of a run, empty, and no other run's until disposal. Throws `SetupError` when a run of that name is in progress, or the
  * folder holds anything but results.
  * @param inputs absolute paths of what the command reads
  */

@@ -4,7 +4,7 @@ import { counted, secondsText } from '../../base/text/units.ts';
 import type { ScenarioEvent } from './runner.ts';
 import type { Screen } from './screen.ts';
 
-/** A scenario that is to be played, and how long it is known to take. */
+/** A scenario that is to be run, and how long it is known to take. */
 export interface Expected {
   readonly uri: string;
   readonly line: number;

@@ -28,7 +28,7 @@ async function removeIfOurs(run: string): Promise<void> {
   }
 }
 
-/** A run that goes on writes messages all the time, while its folder is as old as its start. */
+/** A run in progress writes messages all the time, while its folder is as old as its start. */
 function lastWrittenMs(run: string): number {
   const places = [path.join(run, messagesFile), run];
   return Math.max(...places.map((place) => statSync(place, { throwIfNoEntry: false })?.mtimeMs ?? 0));

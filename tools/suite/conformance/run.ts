@@ -48,7 +48,7 @@ interface Surroundings {
 }
 
 /**
- * Judges a target by the selected features, and leaves their evidence in the folder of the run. What is temporary lies where
+ * Tests a target with the selected features, and leaves their evidence in the folder of the run. What is temporary lies where
  * `watchedScratch` says, which the caller has started.
  * Throws `SetupError` when the run cannot be what it is asked to be.
  */
@@ -65,7 +65,7 @@ export async function runConformance(
   await assertSense(request, targets, tags);
   const assess = assessorOf(targets);
   const run = request.name ?? ownName(startedMs, withTitles(target, targets.titles).join(','));
-  // A named run starts anew: results of the former one must not be taken for its own.
+  // A named run starts from scratch: results of the former one must not be taken for its own.
   const { path: runFolder } = held.use(await holdRunFolder(run, inputsOf(request)));
   await reapOrphans();
   const { parallel, computing } = placesOf(request, targets);
@@ -190,7 +190,7 @@ export async function runConformance(
     return assessed;
   }
 
-  /** For what is message before the end: a known issue is no failure. */
+  /** For what is reported before the end: a known issue is no failure. */
   function assessOne(result: ScenarioResult): ScenarioResult {
     return assess([result], runFolder)[0]!;
   }

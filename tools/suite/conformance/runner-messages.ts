@@ -4,7 +4,7 @@ import type { Asked } from './asked.ts';
 import type { Selected } from './step-library.ts';
 import type { WrongStep } from './wrong-steps.ts';
 
-/** What the runner is message to do; it does one thing at a time. */
+/** What the runner is told to do; it does one thing at a time. */
 export type Order =
   | { readonly do: 'check'; readonly selected: Selected }
   | {

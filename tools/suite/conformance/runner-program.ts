@@ -12,8 +12,8 @@ import { environment, loadSteps, runConfigurationOf } from './step-library.ts';
 import { findWrongSteps } from './wrong-steps.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
-// Loads the steps once, then does what it is message: checks the texts of features, and plays scenarios in worker threads.
-// ScenarioEvent again, they need no other process; whoever message it what to do tells it by closing the channel that it is over.
+// Loads the steps once, then does what it is told: checks the texts of features, and runs scenarios in worker threads.
+// Retries need no other process. The parent closes the channel when the run is over.
 
 outliveReaders();
 const tell = (message: RunnerMessage) => process.send!(message);
@@ -50,7 +50,7 @@ async function obey(order: Order): Promise<void> {
   tell({ what: 'checked', wrong, asked: asked.scenarios });
 }
 
-// An error ends the process, which whoever waits for an answer is message.
+// An error ends the process, which is reported to any caller that waits for an answer.
 process.on('uncaughtException', (thrown) => {
   const text = systemErrorText(thrown);
   if (text === null) {

@@ -8,17 +8,17 @@ import type { Selected } from './step-library.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
 
-/** What is message while scenarios are played. */
+/** What is reported while scenarios are run. */
 export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'ended' }>;
 
-/** A process that has the steps and plays scenarios. It ends when `stop` aborts, and with its disposal. */
+/** A process that has the steps and runs scenarios. It ends when `stop` aborts, and with its disposal. */
 export class Runner implements AsyncDisposable {
   readonly #process: ChildProcess;
   readonly #ended: Promise<unknown>;
   readonly #stop: AbortSignal;
   readonly #kill = () => this.#process.kill();
 
-  /** @param settings of the run, as far as they are known: each play has its own */
+  /** @param settings of the run, as far as they are known: each execution has its own */
   constructor(settings: RunSettings, stop: AbortSignal) {
     this.#process = fork(path.join(import.meta.dirname, `runner-program${moduleExtension}`), {
       execArgv: ['--disable-warning=ExperimentalWarning'],
@@ -26,7 +26,7 @@ export class Runner implements AsyncDisposable {
       // What steps print of their own is no part of what a command answers.
       stdio: ['ignore', 2, 2, 'ipc'],
     });
-    // Whoever waits for an answer is message of its end.
+    // A caller that waits for an answer is notified of its exit.
     this.#process.on('error', () => undefined);
     this.#ended = once(this.#process, 'exit');
     this.#stop = stop;

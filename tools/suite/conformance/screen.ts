@@ -11,7 +11,7 @@ export interface Screen {
   end(): void;
 }
 
-/** In a log nothing is replaced: there it is message from time to time. */
+/** In a log nothing is replaced: there it is reported from time to time. */
 const logEveryMs = 30_000;
 
 /** A terminal shows what is so now below the lines that stay; whatever else takes lines. */

@@ -59,7 +59,7 @@ export async function planScenarios(
   return [...chosen.filter((scenario) => !waits(scenario)), ...longestFirst(chosen.filter(waits))];
 }
 
-/** Cucumber keeps the scenarios of a file together. A long one that begins last goes on alone in the end. */
+/** Cucumber keeps the scenarios of a file together. A long one that starts last runs alone at the end. */
 function longestFirst(scenarios: readonly PlannedScenario[]): PlannedScenario[] {
   const files = [...Map.groupBy(scenarios, ({ uri }) => uri).values()];
   const longest = (own: readonly PlannedScenario[]) => Math.max(...own.map(({ seconds }) => seconds));

@@ -50,7 +50,7 @@ export function hashOfFeature(feature: string): string {
   ]);
 }
 
-/** Of everything of this project that runs, anew at each call: line-ups that start later run later sources. */
+/** Of everything of this project that runs, recomputed at each call: line-ups that start later run later sources. */
 export function hashOfSources(): string {
   return hashOf(contents([table, ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']));
 }

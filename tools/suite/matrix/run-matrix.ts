@@ -86,7 +86,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   }
   return write(planned);
 
-  /** The recorded durations are those of another machine: what is left of a budget is filled anew by the pace so far. */
+  /** The recorded durations are those of another machine: what is left of a budget is refilled by the pace so far. */
   function fittingNow(budgetSeconds: number): ReadonlySet<string> {
     const elapsed = (Date.now() - startedMs) / 1000;
     const expected = [...tried].reduce((sum, [key, seconds]) => (refusals.has(key) ? sum : sum + seconds), 0);

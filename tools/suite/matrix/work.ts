@@ -27,7 +27,7 @@ export interface WorkOptions {
   readonly cells: readonly DocumentedCell[];
   /** Null: what suits the targets. */
   readonly profile: string | null;
-  /** Brokers check who asks. */
+  /** Brokers have access control enabled. */
   readonly accessControl?: boolean;
   readonly seed: number;
   /** Hash of everything but the targets. */

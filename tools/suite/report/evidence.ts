@@ -90,7 +90,7 @@ function ledgerSummary(attempts: readonly Attempt[], delivered: number): LedgerS
 export function readLines<T>(file: string): T[] {
   if (!existsSync(file)) return [];
   const lines = readFileSync(file, 'utf8').split('\n');
-  // Whoever was killed while writing leaves half a line at the end, which says nothing.
+  // A process that was killed while writing leaves half a line at the end, which says nothing.
   return lines.slice(0, -1).map((line) => JSON.parse(line) as T);
 }
 

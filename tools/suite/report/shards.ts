@@ -86,7 +86,7 @@ function sumOf(durations: Durations, names: readonly string[]): number {
   return names.reduce((sum, name) => sum + durations[name]!, 0);
 }
 
-/** Takes over what a run took; scenarios that are in none of its features, or were not judged in it, stay. */
+/** Takes over what a run took; scenarios that are in none of its features, or were not tested in it, stay. */
 export function recordDurations({ scenarios, profile }: RunReport): number {
   const seconds = (ms: number) => Math.max(0.1, Math.round(ms / 100) / 10);
   const ended = nameEach(scenarios).filter(([, { verdict }]) => ['pass', 'deviates', 'fail'].includes(verdict));

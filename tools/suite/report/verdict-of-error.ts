@@ -10,7 +10,7 @@ const verdictsByClass: Readonly<Record<string, Verdict>> = {
   BrokenPromise: 'fail',
   /** A process of the target ended by itself. */
   ProcessExit: 'fail',
-  /** The target gave no answer that the step could go on with. */
+  /** The target gave no answer that the step could continue with. */
   NotYet: 'fail',
   /** The same, of the lab's clients: a refusal, a broken frame or body, a connection that closed, no answer in time. */
   RefusedError: 'fail',

@@ -57,7 +57,7 @@ export function createApi(): Server {
         // One after the other: what the last request has begun is done for the next.
         turn = turn.then(async () => send(response, await answerTo(request, body, proxies)));
       },
-      () => response.destroy(), // whoever asked went away before the end of the question
+      () => response.destroy(), // the client disconnected before the end of the request
     );
   });
 }

@@ -4,11 +4,11 @@ export interface Sink {
   write(bytes: Buffer, readMs: number): boolean;
   /** Nothing follows. */
   end(): void;
-  /** Set by whoever writes here. */
+  /** Set by the writer. */
   onRoom: () => void;
 }
 
-/** What goes on next: so many bytes of the first chunk that waits, and not before that time. */
+/** What is forwarded next: so many bytes of the first chunk that waits, and not before that time. */
 export interface Piece {
   readonly length: number;
   readonly atMs: number;

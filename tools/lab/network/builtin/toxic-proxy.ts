@@ -38,7 +38,7 @@ export function endpointOf(address: string): { host: string; port: number } {
   return { host: host.replace(/^\[(.*)\]$/, '$1'), port: Number(port) };
 }
 
-/** A port whose connections go on to `upstream`, through toxics that act on open and new ones alike. */
+/** A port whose connections are forwarded to `upstream`, through toxics that act on open and new ones alike. */
 export class ToxicProxy {
   readonly name: string;
   listen: string;

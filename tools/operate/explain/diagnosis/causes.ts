@@ -28,7 +28,7 @@ const relatedMs = 60 * minuteMs;
 const settlingMs = 2 * minuteMs;
 /** Clients and slaves ask the NameServers for new addresses at this interval. */
 const routeRefreshMs = 30_000;
-/** A symptom has stopped if the logs go on for so long without it. */
+/** A symptom has stopped if the logs continue for so long without it. */
 const quietMs = 5 * minuteMs;
 
 export function rankCauses({ matches, unexplained, formats }: Evidence, timeline: Timeline): Ranking {

@@ -40,7 +40,7 @@ export function termsOf(logs: ClusterLogs, group: string): Term[] {
   const isDecided = (turn: Fact) =>
     (electionsByEpoch.get(epochOf(turn))?.[0]!.atMs ?? Infinity) <= turn.atMs + togetherMs;
   const changes = [...elections, ...turns.filter((turn) => !isDecided(turn))];
-  // Epochs are right where clocks are not, unless controllers have lost their data: then they begin anew.
+  // Epochs are right where clocks are not, unless controllers have lost their data: then they start over.
   const isAnew =
     new Set(changes.map((fact) => `${epochOf(fact)} ${fact.atMs}`)).size > new Set(changes.map(epochOf)).size;
   const order = (a: Fact, b: Fact) => (isAnew ? a.atMs - b.atMs : epochOf(a) - epochOf(b));

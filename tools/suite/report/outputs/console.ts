@@ -17,7 +17,7 @@ export function renderRun(report: RunReport, others: readonly RunReport[], table
   return [renderSummary(report), ...(figures === '' ? [] : [figures]), renderFigures(report)].join('\n\n');
 }
 
-/** The answer, and what needs a look. */
+/** The answer, and what needs attention. */
 export function renderSummary(report: RunReport): string {
   const rest = remarks(report);
   return [

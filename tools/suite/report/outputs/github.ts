@@ -8,7 +8,7 @@ import { markdownTable } from '../../../base/text/table.ts';
 /** Rows of the summary: GitHub cuts a step's summary at 1 MiB. */
 const rowsMax = 200;
 
-/** GitHub Markdown for `GITHUB_STEP_SUMMARY`: the answer, what needs a look, and how to repeat the run. */
+/** GitHub Markdown for `GITHUB_STEP_SUMMARY`: the answer, what needs attention, and how to repeat the run. */
 export function renderStepSummary(report: RunReport): string {
   const { scenarios, shard, profile, seed } = report;
   const part = shard === null ? '' : `Shard ${shard.index} of ${shard.of}. `;

@@ -56,7 +56,7 @@ function parseReport(file: string): RunReport | null {
 }
 
 /**
- * Of everything else that was judged by the compatibility table the run with most of it, the newest of those, so that they
+ * Of everything else that was tested by the compatibility table the run with most of it, the newest of those, so that they
  * can stand side by side. Shards and runs of a broken reference are none.
  */
 export function readOtherReports(folder: string, report: RunReport): RunReport[] {
