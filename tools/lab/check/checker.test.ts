@@ -108,7 +108,7 @@ test('a message that a consumer got, and that is gone, was given out too early, 
   );
   const slave = { ...given, isFromSlave: true as const };
   const [told] = checkHistory({ ...switched, deliveries: [slave] }).violations;
-  assert.match(told!.text, /^slave 127\.0\.0\.1:10911 of broker-a gave /);
+  assert.match(told!.text, /^slave 127\.0\.0\.1:10911 of broker-a delivered /);
   assert.deepEqual(checkHistory({ ...switched, mayLose: [tailBefore(given.readMs)] }).violations, []);
   assert.deepEqual(checkHistory({ ...switched, givesOutSafely: false }).violations, []);
 });

@@ -45,5 +45,5 @@ test('a delivered message', () => {
 
 test('what a library prints is no row', () => {
   assert.throws(() => deliveryOf('SLF4J: no providers were found.', 'T'), /cannot be parsed: SLF4J/);
-  assert.throws(() => attemptOf('', 'T'), /no row/);
+  assert.throws(() => attemptOf('', 'T'), /cannot be parsed/);
 });

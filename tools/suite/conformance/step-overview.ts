@@ -4,7 +4,7 @@ import type { ListedStep } from './step-list.ts';
 
 const width = 140;
 const separator = ' · ';
-/** Values of a place are message in the step itself when there is one example, or few and short ones. */
+/** Values of a place are shown in the step itself when there is one example, or few and short ones. */
 const inlineMost = 30;
 /** Other places with few values stand beside each other. */
 const shortMost = 60;
