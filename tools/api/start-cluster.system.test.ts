@@ -74,7 +74,7 @@ test('a message survives the master, its group goes on where it stopped, and not
   assert.ok(!existsSync(cluster.logFolder));
   assert.deepEqual(processState(), before);
   assert.ok(lines.some((line) => /killed/.test(line)));
-  await assert.rejects(cluster.master(), /has ended/);
+  await assert.rejects(cluster.master(), /has stopped/);
 });
 
 test('a master with a slow disk answers late until it is mended', async () => {
@@ -138,7 +138,7 @@ test('what cannot start says why and what to do', async () => {
       /config\.broker\.minInSyncReplica: .*Did you mean minInSyncReplicas\?/,
     ],
     [{ config: { broker: { listenPort: 1 } } }, /listenPort cannot be set here/],
-    [{ log: () => assert.fail('no space left') }, /log has thrown: no space left/],
+    [{ log: () => assert.fail('no space left') }, /The log callback threw: no space left/],
   ] as const;
   const tried = wrong.map(([options, message]) => assert.rejects(startCluster(options), { message }));
   await Promise.all(tried);

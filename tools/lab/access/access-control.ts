@@ -64,7 +64,7 @@ export function withAccessControl<P extends Planned>(
   return { processes, account };
 }
 
-/** Whether a broker checks who asks, as far as its release reads these keys. */
+/** Whether a broker has access control enabled, as far as its release reads these keys. */
 export function asksForIt({ aclEnable, authenticationEnabled, authorizationEnabled }: Settings): boolean {
   return [aclEnable, authenticationEnabled, authorizationEnabled].some(isOn);
 }
@@ -82,7 +82,7 @@ function accountOf(brokers: readonly Planned[]): Account {
   );
   if (other !== undefined)
     throw new SetupError(
-      'initAuthenticationUser differs between brokers, and clients sign as one user: make it the same.',
+      'initAuthenticationUser differs between brokers, but clients sign as one user. Use the same value on all brokers.',
     );
   return first;
 }

@@ -39,7 +39,7 @@ export async function comes(trial: Trial, what: string, sinceMs: number): Promis
   const eve = eves[what];
   let isNow = false;
   const look = () => {
-    // Whoever is frozen answers nobody: the others are heard meanwhile.
+    // A frozen server does not respond: the others are heard meanwhile.
     void observer.pollAll();
     void eve?.isNow(trial).then(
       (is) => (isNow ||= is),
@@ -51,7 +51,7 @@ export async function comes(trial: Trial, what: string, sinceMs: number): Promis
     await until(what, look, (isThere) => isThere, { ...trial.within('switch'), pollMs: 20 });
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive)) throw thrown;
-    trial.observe('moment', false, `the next step did not wait any longer: ${thrown.message}`);
+    trial.observe('moment', false, `stopped waiting and ran the next step: ${thrown.message}`);
   }
 }
 

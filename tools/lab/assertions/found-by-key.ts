@@ -41,7 +41,7 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
     const range = { topic: traffic.topic, maxNum: 64, beginTimestamp: 0, endTimestamp };
     const found = await operator.queryMessage(address, { ...range, key }).catch((thrown: unknown) => {
       if (refusalCode(thrown) === null) throw thrown;
-      // A broker of release 4 that checks who asks refuses queries of newer clients: they sign another text.
+      // A broker of release 4 with access control refuses queries of newer clients: they sign another text.
       return refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND ? [] : null;
     });
     const isMissed = found?.some((one) => keyOf(one) === message.key) === false;
@@ -49,7 +49,7 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
     if (isMissed && (await isReadable(operator, address, message)))
       unfound.push({ key, message: message.key, address });
   }
-  return violationsOf('index', unfound, 'keys of a message do not lead to it', { id: 'key-lookup' });
+  return violationsOf('index', unfound, 'key lookups do not return their message', { id: 'key-lookup' });
 }
 
 /** Only a master is asked. */

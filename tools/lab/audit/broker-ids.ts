@@ -4,7 +4,7 @@ import type { RecordEvent, Timed } from '../run/timeline.ts';
 
 /**
  * Ids of a group that controllers gave to two brokers: the first one may come back with it.
- * @param sinceMs controllers that lost all of their data begin anew
+ * @param sinceMs controllers that lost all of their data start over
  */
 export function idsGivenTwice(
   history: readonly Timed[],
@@ -26,5 +26,5 @@ export function idsGivenTwice(
       else if (owner !== broker) twice.set(`${id} ${broker}`, { id, before: owner, after: broker, atMs });
     }
   }
-  return violationsOf('broker-ids', [...twice.values()], 'ids of brokers were given to another broker');
+  return violationsOf('broker-ids', [...twice.values()], 'broker ids were reassigned to another broker');
 }

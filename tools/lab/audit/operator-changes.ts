@@ -179,7 +179,7 @@ function mismatch(
   made: readonly Change[],
 ): Violation {
   const last = made.at(-1)!;
-  const text = `${broker}, the ${role}, has ${value} for ${entries[last.entry].what}, and an operator had made it ${last.value}`;
+  const text = `${broker}, the ${role}, has ${value} for ${entries[last.entry].what}, but an operator had set it to ${last.value}`;
   return { check: 'operator-changes', fields: { role, entry: last.entry, seen: value }, text, rows: made };
 }
 
@@ -208,7 +208,7 @@ export function valuesOf(
       const first = masters.findIndex((name) => name !== master);
       return masters.slice(first === -1 ? masters.length : first);
     };
-    // Slaves copy from whoever is master then, and drop what that one lacks.
+    // Slaves copy from the master at that time, and drop what that one lacks.
     const isCopied = calm.some(({ fromMs, untilMs }) => {
       const doneMs = Math.max(fromMs, answeredMs) + copiedMs;
       return doneMs <= Math.min(untilMs, nowMs) && followersUntil(doneMs).every(isKnownTo);

@@ -14,7 +14,7 @@ const dueMs = [1_000, 2_000, 3_000];
 /** Nobody sends more. */
 const readMost = 32;
 
-/** Messages that a master holds back for a moment, and that whoever is master later must deliver. */
+/** Messages that a master holds back for a moment, and that a later master must deliver. */
 export class WaitingMessages {
   readonly #trial: Trial;
   readonly #acknowledged: string[] = [];
@@ -30,7 +30,7 @@ export class WaitingMessages {
   /** Also more than once. */
   async send(): Promise<void> {
     const { operator, group, cluster } = this.#trial;
-    // A timer that has seen a later time goes on from there.
+    // A timer that has seen a later time continues from there.
     if (cluster.observer.history.some((event) => event.kind === 'fault' && event.fault === 'clock-jump')) return;
     const { name, address } = await this.#trial.listedMaster();
     this.#first ??= { master: name, sentMs: Date.now() };
@@ -60,15 +60,15 @@ export class WaitingMessages {
     };
     const isNone = (texts: readonly string[]) => texts.length === 0;
     try {
-      await until('messages that waited are delivered', look, isNone, this.#trial.within('switch'));
+      await until('scheduled messages are delivered', look, isNone, this.#trial.within('switch'));
     } catch (thrown) {
       if (!(thrown instanceof ConditionFailure)) throw thrown;
-      const text = 'messages that had to wait for their time are not delivered';
+      const text = 'scheduled messages are not delivered';
       return violationsOf('waiting', rowsOf(missing()), text, { id: 'undelivered' });
     }
     if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
     const twice = delivered.filter((text, index) => delivered.indexOf(text) < index);
-    return violationsOf('waiting', rowsOf(twice), 'messages that had to wait for their time are delivered twice');
+    return violationsOf('waiting', rowsOf(twice), 'scheduled messages are delivered twice');
   }
 
   /** Whether a process was killed or another broker was master since they were sent. */

@@ -52,7 +52,7 @@ export interface CheckResult {
 
 /** Under the default settings, what was acknowledged so long before a fault must have been replicated. */
 export const replicationLagMs = 2_000;
-/** A master may notice the loss of its slave, and go on without it, so much earlier than the lab. */
+/** A master may notice the loss of its slave, and continue without it, so much earlier than the lab. */
 const noticeMs = 500;
 /** What a broker answered just before it was lost comes to the client so much later, at most. */
 const arrivalMs = 1_000;
@@ -120,9 +120,9 @@ export function confirmed(attempts: readonly Attempt[], readable: readonly Deliv
 export function sendsText(attempts: readonly Attempt[], tally: Tally, readable: readonly Delivery[]): string {
   const [acknowledged, refused, unknown] = (['SEND_OK', 'refused', 'unknown'] as const).map((end) => tally.count(end));
   const half = attempts.length - acknowledged! - refused! - unknown!;
-  const stored = half === 0 ? '' : ` ${half} stored without the replicas asked for,`;
+  const stored = half === 0 ? '' : ` ${half} stored but not flushed or replicated in time,`;
   const late = recovered(attempts, readable).length;
-  return `${attempts.length} sends: ${acknowledged} acknowledged,${stored} ${refused} refused, ${unknown} without an answer (${late} of them stored)`;
+  return `${attempts.length} sends: ${acknowledged} acknowledged,${stored} ${refused} refused, ${unknown} without a response (${late} of them stored)`;
 }
 
 function isIn({ afterMs, untilMs }: LossWindow, ms: number, lateMs = 0): boolean {

@@ -19,14 +19,14 @@ export function progressCopyMs(stretch = 1): number {
 }
 
 /**
- * A new master lets consumer groups go on where they were, as far as its copy can reach: not further back than what they had
+ * A new master lets consumer groups resume where they were, as far as its copy can reach: not further back than what they had
  * committed `progressCopyMs` before the end of the last calm time of the old master.
  * @param rows in the order in which they were noted
  */
 export function progressKept(rows: readonly Progress[], calm: readonly CalmTime[]): Violation[] {
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
   const behind = [...queues.values()].flatMap((queue) => furtherBack(queue, calm));
-  return occurrencesOf('group-progress', behind, 'a new master sent a consumer group back');
+  return occurrencesOf('group-progress', behind, "a new master moved a consumer group's offset backwards");
 }
 
 /** Of one group in one queue: what each new master had, where that is less than it must have. */

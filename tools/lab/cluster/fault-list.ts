@@ -29,7 +29,7 @@ export class FaultList {
     return () => void (entry.doneMs = Date.now());
   }
 
-  /** Names of the faults that a server still has, the last one first. They count as mended from now on. */
+  /** Names of the faults that a server still has, the last one first. They count as cleared from now on. */
   takeFaultsOf(server: PlannedServer): FaultName[] {
     const open = this.#faults.filter((fault) => fault.server === server && !fault.isCleared).reverse();
     for (const fault of open) fault.isCleared = true;
@@ -54,9 +54,7 @@ export class FaultList {
   of(server: PlannedServer): InjectedFault {
     const fault = this.#faults.findLast((one) => one.server === server);
     if (fault === undefined)
-      throw new ScenarioError(
-        `This step is about a fault of ${server.name}, and no step before it kills or pauses it.`,
-      );
+      throw new ScenarioError(`This step refers to a fault of ${server.name}, but no earlier step kills or pauses it.`);
     return fault;
   }
 
@@ -65,7 +63,7 @@ export class FaultList {
     const lost = this.#brokers.findLast(({ wasMaster }) => wasMaster);
     if (lost === undefined)
       throw new ScenarioError(
-        'This step is about a lost master, and no step before it kills, pauses or disconnects one: add "When the master is killed".',
+        'This step refers to a lost master, but no earlier step kills, pauses or disconnects one: add "When the master is killed".',
       );
     return lost;
   }
@@ -91,7 +89,7 @@ export class FaultList {
     return this.#faults.some(({ server }) => server.role === 'controller');
   }
 
-  /** When the last fault of a broker came, 0 without any: what sends are judged from. */
+  /** When the last fault of a broker came, 0 without any: what sends are checked from. */
   get lastMs(): number {
     return this.#brokers.at(-1)?.atMs ?? 0;
   }

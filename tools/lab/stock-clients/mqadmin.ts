@@ -35,7 +35,7 @@ export class StockTools {
   /**
    * One JVM for each command, all at once: they wait more than they compute. Those that failed are asked again, one by one:
    * a tool gives up on its own requests after 3 s, which a busy machine can make it wait. Exit codes say nothing, so the
-   * texts are judged; they are in the evidence. The group: two in controller mode, both in the SyncStateSet; its traffic is
+   * texts are checked; they are in the evidence. The group: two in controller mode, both in the SyncStateSet; its traffic is
    * stopped. Throws `ConditionFailure` with the differences, `Unsupported` for releases whose answers this mqadmin does not
    * read.
    */
@@ -54,9 +54,9 @@ export class StockTools {
     const wrong = await Promise.all(commands.map((command) => ask(command, facts, options)));
     for (const command of commands.filter((_, i) => wrong[i] !== '')) {
       const look = async () => ask(command, await factsOf(options), options);
-      await until(`mqadmin ${command} prints what is so`, look, (text) => text === '', { deadlineMs: againMs });
+      await until(`mqadmin ${command} prints the actual state`, look, (text) => text === '', { deadlineMs: againMs });
     }
-    trial.observe('tools', true, `mqadmin ${version}: ${commands.join(', ')} print what is so`);
+    trial.observe('tools', true, `mqadmin ${version}: ${commands.join(', ')} print the actual state`);
   }
 }
 

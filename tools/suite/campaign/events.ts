@@ -10,7 +10,7 @@ export interface RunEvent {
   readonly text: string;
 }
 
-/** What goes on all the time says nothing. */
+/** Events that occur all the time are not informative. */
 const usual = ['starts', 'runs'];
 
 /** What was done to a cluster and what came of it, in order. It begins with the first action, and with how things were then. */
@@ -32,8 +32,7 @@ export function eventsOf(
       .concat(marks.filter(({ atMs }) => atMs >= beginMs));
   });
   rows.unshift(...unseenFaults(timeline));
-  if (violation !== null && momentMs < toMs)
-    rows.push({ atMs: momentMs, text: 'the first message that is wrong was sent' });
+  if (violation !== null && momentMs < toMs) rows.push({ atMs: momentMs, text: 'the first affected message was sent' });
   return rows.sort((a, b) => a.atMs - b.atMs);
 }
 

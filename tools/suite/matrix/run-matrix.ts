@@ -65,7 +65,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
         return [];
       });
     const isAsPlanned = hashOfSources() === options.sourcesHash;
-    if (!isAsPlanned) warn(`${lineUp.name}: sources changed meanwhile, so it is not kept for later runs.`);
+    if (!isAsPlanned) warn(`${lineUp.name}: the sources changed during the run, so the result is not cached.`);
     for (const { key, cell } of todo) {
       const result = results.find((one) => one.requirements.includes(cell.requirement));
       // Its turn may never have come.
@@ -86,7 +86,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   }
   return write(planned);
 
-  /** The recorded durations are those of another machine: what is left of a budget is filled anew by the pace so far. */
+  /** The recorded durations are those of another machine: what is left of a budget is refilled by the pace so far. */
   function fittingNow(budgetSeconds: number): ReadonlySet<string> {
     const elapsed = (Date.now() - startedMs) / 1000;
     const expected = [...tried].reduce((sum, [key, seconds]) => (refusals.has(key) ? sum : sum + seconds), 0);
