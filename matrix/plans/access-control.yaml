@@ -1,12 +1,12 @@
 title: Move a cluster in controller mode from accounts in plain_acl.yml to users and rules
 about: >-
-  Brokers with aclEnable become brokers with authenticationEnabled and authorizationEnabled, one replica after another, the
-  master last. Each makes users of the accounts in its plain_acl.yml when it starts. Clients go on signing as they do. What ends:
-  white addresses, and rights that plain_acl.yml does not name, which traces and questions for offsets need. Refused requests get
-  code 16 instead of 1.
+  The brokers switch from aclEnable to authenticationEnabled and authorizationEnabled, one replica at a time, the master
+  last. At startup, each broker creates users from the accounts in its plain_acl.yml. Clients keep their credentials. IP
+  allow lists no longer apply. Message traces and offset queries now need permissions that plain_acl.yml does not list.
+  Rejected requests get response code 16 instead of 1.
 goal: access-control
 rank: 2
-takeIf: NameServers and controllers run the new release already, or the release stays
+takeIf: NameServers and controllers already run the new release, or the release does not change
 outage: each master restarts once, and another replica takes its place
 requirements: [CTL-ACC-01, CTL-ACC-02, CTL-ACC-03, CTL-OPS-04]
 from: '>=5.3.0'
@@ -29,9 +29,9 @@ stages:
         requirement: CTL-ACC-02
         hand:
           - >-
-            Find out who comes without an account: scripts, monitoring and others whose address is in
-            globalWhiteRemoteAddresses. Give each an account in the plain_acl.yml of every broker, and have it sign. Users have
-            no white addresses.
+            Find the clients that connect without an account: scripts, monitoring and others whose address is in
+            globalWhiteRemoteAddresses. Give each an account in the plain_acl.yml of every broker, and configure the client
+            with its credentials. The new access control has no IP allow list that skips authentication.
       - do: { check: online }
         on: replicas
         requirement: CTL-ACC-02
@@ -39,7 +39,7 @@ stages:
           - >-
             In the plain_acl.yml of every broker, add RMQ_SYS_TRACE_TOPIC=PUB to the topicPerms of accounts whose clients send
             traces. The files must be the same on all brokers.
-  - title: Move each slave
+  - title: Migrate each slave
     for: each slave
     steps:
       - do: stop
@@ -54,7 +54,7 @@ stages:
       - &upgrade
         do: { upgrade: to }
         requirement: CTL-ACC-03
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - &set
         do:
@@ -69,7 +69,7 @@ stages:
         requirement: CTL-ACC-03
         hand:
           - { use: change }
-          - 'The credentials are those of an account of plain_acl.yml that has admin: true, the same on every broker.'
+          - 'Use the credentials of an account that has admin: true in plain_acl.yml. Use the same account on every broker.'
         rollback:
           do:
             restore:
@@ -86,7 +86,7 @@ stages:
         requirement: CTL-BRK-19
         hand:
           - { use: change }
-          - 'Without it, a master of the new release can acknowledge messages that no slave has.'
+          - 'Without this change, a master on the new release can acknowledge messages that no slave has.'
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]
@@ -105,11 +105,11 @@ stages:
         requirement: CTL-ACC-02
         hand:
           - >-
-            Clients that ask for offsets or statistics of a topic need the right Get. Grant it to each such user with the
-            mqadmin command updateAcl and the actions Sub,Get. Users and rules are not copied between brokers: do the same on
-            each. This lists the present rules:
+            Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with
+            the mqadmin command updateAcl and the actions Sub,Get. Users and rules are not replicated, so repeat this on
+            every broker. To list the current rules:
           - { read: [mqadmin, listAcl, -b, '{address}'] }
-  - title: Move each master
+  - title: Migrate each master
     for: each master
     steps:
       - do: stop
@@ -126,7 +126,7 @@ stages:
       - *synchronous
       - *start
       - *rights
-  - title: End the migration
+  - title: Finish the migration
     for: once
     steps:
       - do: { unset: [migrateAuthFromV1Enabled] }
@@ -134,7 +134,7 @@ stages:
         requirement: CTL-ACC-02
         hand:
           - { use: change }
-          - 'That needs no restart. With that key, a user that you delete comes back at the next start.'
+          - 'No restart is needed. While this key is set, a user that you delete is created again at the next start.'
         rollback:
           do: { set: { migrateAuthFromV1Enabled: true } }
           hand: [{ use: undo }]

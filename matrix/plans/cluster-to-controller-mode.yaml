@@ -1,10 +1,10 @@
 title: 'Move the whole cluster to controller mode: NameServers, controllers, broker groups'
 about: >-
   NameServers are upgraded one by one, then the controllers start, then each broker group is upgraded and moved to controller
-  mode with the data that it has.
+  mode with its existing data.
 goal: controller-mode
 rank: 1
-outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups go on
+outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups stay available
 requirements: [CTL-UPG-01, CTL-UPG-02, CTL-UPG-03, CTL-UPG-08]
 from: '<5.0.0'
 to: '>=5.1.1'

@@ -1,11 +1,11 @@
 title: Upgrade a cluster in controller mode from 5.0.0 or 5.1.0, with slaves fully caught up
 about: >-
-  Controllers of 5.1.1 and later cannot read the data of older ones. New controllers start without data while the
-  brokers go on. Then each group refuses writes until its slaves have caught up, stops, and starts again with the new
+  Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the
+  brokers keep running. Then each group refuses writes until its slaves have caught up, stops, and starts again with the new
   release, the old master first.
 goal: new-release
 rank: 1
-outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups go on
+outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups stay available
 requirements: [CTL-UPG-09, CTL-UPG-10, CTL-UPG-11, CTL-UPG-12, CTL-UPG-13, CTL-UPG-14]
 from: '>=5.0.0 <5.1.1'
 to: '>=5.1.1'
@@ -25,7 +25,7 @@ stages:
         requirement: CTL-UPG-10
         before: [online]
         after: [stopped, acknowledged]
-        hand: ['Stop the controller:', { use: stop }, 'Brokers go on, and cannot switch from now on.']
+        hand: ['Stop the controller:', { use: stop }, 'The brokers keep running, but failover is not possible from now on.']
         rollback:
           do: start
           after: [serves, led]
@@ -34,7 +34,7 @@ stages:
         on: controllers
         requirement: CTL-UPG-09
         hand:
-          - 'Back up the data of the controller into a new folder:'
+          - 'Back up the controller''s data to a new folder:'
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
       - do: { clear: { except: [] } }
@@ -43,8 +43,8 @@ stages:
         before: [stopped]
         hand:
           - >-
-            Empty {store}. Without controllerStorePath that is DledgerController in the home folder up to 5.1.4, and
-            DLedgerController from 5.2.0 on.
+            Empty {store}. If controllerStorePath is not set, the data is in the user's home folder: in DledgerController up
+            to 5.1.4, and in DLedgerController from 5.2.0 on.
         rollback: { do: { copy: { from: kept } }, hand: ['Empty {store}, and restore the backup:', { run: [cp, -a, '{store}.kept/.', '{store}/'] }] }
       - do: { upgrade: to }
         on: controllers
@@ -56,9 +56,9 @@ stages:
         requirement: CTL-UPG-09
         after: [serves, led, group unknown, acknowledged]
         hand:
-          - 'Start the controller of the new release:'
+          - 'Start the controller on the new release:'
           - { use: start }
-          - 'Once the controllers have a leader, they must know no broker yet:'
+          - 'Once the controllers have a leader, check that they list no brokers yet:'
           - { read: [mqadmin, getSyncStateSet, -a, '{address}', -b, '{group}'] }
         rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }
   - title: Upgrade the broker group
@@ -86,7 +86,8 @@ stages:
         requirement: CTL-UPG-03
         hand:
           - >-
-            Wait until commitLogMaxOffset has not changed for a minute, since sends that were under way are still acknowledged:
+            Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still
+            acknowledged:
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
       - do: { wait: aligned }
         on: replicas
@@ -105,14 +106,14 @@ stages:
         before: [online, aligned]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
-        noReturn: Controllers of the new release do not know brokers of the old one that start again.
+        noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.
       - do: stop
         on: master
         requirement: CTL-UPG-11
         before: [online]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
-        noReturn: Controllers of the new release do not know brokers of the old one that start again.
+        noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.
       - do: { delete: [epochFileCheckpoint, epochFileCheckpoint.bak] }
         on: replicas
         requirement: CTL-UPG-12
@@ -120,19 +121,19 @@ stages:
         after: [no epoch file]
         hand:
           - >-
-            Delete epochFileCheckpoint and epochFileCheckpoint.bak. Without storePathEpochFile they are in store below the home
-            folder up to 5.1.0, and in {store} from 5.1.1 on: delete both.
+            Delete epochFileCheckpoint and epochFileCheckpoint.bak. If storePathEpochFile is not set, they are in ~/store up
+            to 5.1.0, and in {store} from 5.1.1 on. Delete them in both places.
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-11
         before: [stopped]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-19
         hand:
           - { use: change }
-          - 'Without it, a master of the new release can acknowledge messages that no slave has.'
+          - 'Without this change, a master on the new release can acknowledge messages that no slave has.'
       - do: start
         on: master
         requirement: CTL-UPG-13

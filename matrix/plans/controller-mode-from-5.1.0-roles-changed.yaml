@@ -1,7 +1,7 @@
 title: 'Wrong order, to show the loss: upgrade from 5.0.0 or 5.1.0 and start a slave first'
 about: >-
-  Controllers without data make the first broker the master. A slave that lags behind becomes master, and the messages
-  that it does not have are lost. This plan only shows the loss.
+  Controllers without data elect the first broker that starts. A slave that lags behind becomes master, and the messages that
+  it does not have are lost. This plan only shows the loss.
 requirements: [CTL-UPG-15]
 from: '>=5.0.0 <5.1.1'
 to: '>=5.1.1'
@@ -21,7 +21,7 @@ stages:
         requirement: CTL-UPG-10
         before: [online]
         after: [stopped, acknowledged]
-        hand: ['Stop the controller:', { use: stop }, 'Brokers go on, and cannot switch from now on.']
+        hand: ['Stop the controller:', { use: stop }, 'The brokers keep running, but failover is not possible from now on.']
         rollback:
           do: start
           after: [serves, led]
@@ -30,7 +30,7 @@ stages:
         on: controllers
         requirement: CTL-UPG-09
         hand:
-          - 'Back up the data of the controller into a new folder:'
+          - 'Back up the controller''s data to a new folder:'
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
       - do: { clear: { except: [] } }
@@ -39,8 +39,8 @@ stages:
         before: [stopped]
         hand:
           - >-
-            Empty {store}. Without controllerStorePath that is DledgerController in the home folder up to 5.1.4, and
-            DLedgerController from 5.2.0 on.
+            Empty {store}. If controllerStorePath is not set, the data is in the user's home folder: in DledgerController up
+            to 5.1.4, and in DLedgerController from 5.2.0 on.
         rollback: { do: { copy: { from: kept } }, hand: ['Empty {store}, and restore the backup:', { run: [cp, -a, '{store}.kept/.', '{store}/'] }] }
       - do: { upgrade: to }
         on: controllers
@@ -52,9 +52,9 @@ stages:
         requirement: CTL-UPG-09
         after: [serves, led, group unknown, acknowledged]
         hand:
-          - 'Start the controller of the new release:'
+          - 'Start the controller on the new release:'
           - { use: start }
-          - 'Once the controllers have a leader, they must know no broker yet:'
+          - 'Once the controllers have a leader, check that they list no brokers yet:'
           - { read: [mqadmin, getSyncStateSet, -a, '{address}', -b, '{group}'] }
         rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }
   - title: Upgrade the broker group
@@ -66,19 +66,19 @@ stages:
         before: [online]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
-        noReturn: Controllers of the new release do not know brokers of the old one that start again.
+        noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.
       - do: { wait: not aligned }
         on: replicas
         requirement: CTL-UPG-15
         hand:
-          - 'Nothing is to be done. The master goes on taking messages, which the slaves of {group} lack from now on.'
+          - 'No action is needed. The master keeps accepting messages, so the slaves of {group} fall behind.'
       - do: stop
         on: master
         requirement: CTL-UPG-15
         before: [online]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
-        noReturn: Controllers of the new release do not know brokers of the old one that start again.
+        noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.
       - do: { delete: [epochFileCheckpoint, epochFileCheckpoint.bak] }
         on: replicas
         requirement: CTL-UPG-12
@@ -86,19 +86,19 @@ stages:
         after: [no epoch file]
         hand:
           - >-
-            Delete epochFileCheckpoint and epochFileCheckpoint.bak. Without storePathEpochFile they are in store below the home
-            folder up to 5.1.0, and in {store} from 5.1.1 on: delete both.
+            Delete epochFileCheckpoint and epochFileCheckpoint.bak. If storePathEpochFile is not set, they are in ~/store up
+            to 5.1.0, and in {store} from 5.1.1 on. Delete them in both places.
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-11
         before: [stopped]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-19
         hand:
           - { use: change }
-          - 'Without it, a master of the new release can acknowledge messages that no slave has.'
+          - 'Without this change, a master on the new release can acknowledge messages that no slave has.'
       - do: start
         on: slaves
         requirement: CTL-UPG-15
@@ -107,7 +107,7 @@ stages:
         harm:
           unless: aligned
           what: >-
-            A slave with a shorter log becomes master, and what only the old master has is lost.
+            A slave with a shorter log becomes master, and the messages that only the old master has are lost.
           counted: acknowledged messages
       - do: start
         on: master

@@ -1,13 +1,13 @@
 title: Upgrade a cluster in controller mode from 5.0.0 or 5.1.0, with slaves that lag behind
 about: >-
-  Controllers of 5.1.1 and later cannot read the data of older ones. New controllers start without data while the
-  brokers go on. Then each group stops and starts again with the new release, the old master first. Slaves of Apache
-  releases up to 5.5.0 do not join with a log that is shorter than their master's: empty their stores before they start,
-  or take the plan with slaves fully caught up.
+  Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the
+  brokers keep running. Then each group stops and starts again with the new release, the old master first. On Apache releases
+  up to 5.5.0, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores
+  before they start, or use the plan with slaves fully caught up.
 goal: new-release
 rank: 2
 takeIf: writes may stop only while the master restarts, and you can empty the stores of the slaves
-outage: each group refuses writes while its master restarts; the other groups go on
+outage: each group refuses writes while its master restarts; the other groups stay available
 requirements: [CTL-UPG-09, CTL-UPG-10, CTL-UPG-11, CTL-UPG-12, CTL-UPG-13, CTL-UPG-14]
 from: '>=5.0.0 <5.1.1'
 to: '>=5.1.1'
@@ -27,7 +27,7 @@ stages:
         requirement: CTL-UPG-10
         before: [online]
         after: [stopped, acknowledged]
-        hand: ['Stop the controller:', { use: stop }, 'Brokers go on, and cannot switch from now on.']
+        hand: ['Stop the controller:', { use: stop }, 'The brokers keep running, but failover is not possible from now on.']
         rollback:
           do: start
           after: [serves, led]
@@ -36,7 +36,7 @@ stages:
         on: controllers
         requirement: CTL-UPG-09
         hand:
-          - 'Back up the data of the controller into a new folder:'
+          - 'Back up the controller''s data to a new folder:'
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
       - do: { clear: { except: [] } }
@@ -45,8 +45,8 @@ stages:
         before: [stopped]
         hand:
           - >-
-            Empty {store}. Without controllerStorePath that is DledgerController in the home folder up to 5.1.4, and
-            DLedgerController from 5.2.0 on.
+            Empty {store}. If controllerStorePath is not set, the data is in the user's home folder: in DledgerController up
+            to 5.1.4, and in DLedgerController from 5.2.0 on.
         rollback: { do: { copy: { from: kept } }, hand: ['Empty {store}, and restore the backup:', { run: [cp, -a, '{store}.kept/.', '{store}/'] }] }
       - do: { upgrade: to }
         on: controllers
@@ -58,9 +58,9 @@ stages:
         requirement: CTL-UPG-09
         after: [serves, led, group unknown, acknowledged]
         hand:
-          - 'Start the controller of the new release:'
+          - 'Start the controller on the new release:'
           - { use: start }
-          - 'Once the controllers have a leader, they must know no broker yet:'
+          - 'Once the controllers have a leader, check that they list no brokers yet:'
           - { read: [mqadmin, getSyncStateSet, -a, '{address}', -b, '{group}'] }
         rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }
   - title: Upgrade the broker group
@@ -72,14 +72,14 @@ stages:
         before: [online]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
-        noReturn: Controllers of the new release do not know brokers of the old one that start again.
+        noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.
       - do: stop
         on: master
         requirement: CTL-UPG-11
         before: [online]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
-        noReturn: Controllers of the new release do not know brokers of the old one that start again.
+        noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.
       - do: { delete: [epochFileCheckpoint, epochFileCheckpoint.bak] }
         on: replicas
         requirement: CTL-UPG-12
@@ -87,19 +87,19 @@ stages:
         after: [no epoch file]
         hand:
           - >-
-            Delete epochFileCheckpoint and epochFileCheckpoint.bak. Without storePathEpochFile they are in store below the home
-            folder up to 5.1.0, and in {store} from 5.1.1 on: delete both.
+            Delete epochFileCheckpoint and epochFileCheckpoint.bak. If storePathEpochFile is not set, they are in ~/store up
+            to 5.1.0, and in {store} from 5.1.1 on. Delete them in both places.
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-11
         before: [stopped]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-19
         hand:
           - { use: change }
-          - 'Without it, a master of the new release can acknowledge messages that no slave has.'
+          - 'Without this change, a master on the new release can acknowledge messages that no slave has.'
       - do: start
         on: master
         requirement: CTL-UPG-13

@@ -1,6 +1,6 @@
 title: Move controllers into the NameServers
 about: >-
-  Each controller moves into the NameServer of its host, one after another. It keeps its address, its place in the Raft
+  One at a time, each controller moves into the NameServer on its host. It keeps its address, its membership in the Raft
   group and its data.
 goal: embedded-controllers
 rank: 1
@@ -41,10 +41,10 @@ stages:
       - do: { set: { enableControllerInNamesrv: true } }
         on: its NameServer
         requirement: CTL-DEP-01
-        hand: [{ use: change }, 'Add the keys of the controller as it had them, including its controllerStorePath.']
+        hand: [{ use: change }, 'Also add the controller''s settings unchanged, including controllerStorePath.']
         rollback:
           do: { restore: [enableControllerInNamesrv] }
-          hand: [{ use: undo }, 'Remove the keys of the controller from it, too.']
+          hand: [{ use: undo }, 'Also remove the controller''s settings from this file.']
       - do: start
         on: its NameServer
         requirement: CTL-DEP-01

@@ -1,7 +1,8 @@
-title: Replace a single controller by three
+title: Replace a single controller with three
 about: >-
-  Controllers read the members of their Raft group from their files, and members cannot join while it runs. The
-  controller that has the data starts first: two new ones would be a majority without data.
+  Controllers read the members of their Raft group from their configuration files, and members cannot be added while the
+  group is running. The controller that has the data starts first, because the two new ones would form a majority without
+  data.
 goal: more-controllers
 rank: 1
 outage: each master restarts once, and another replica takes its place
@@ -17,7 +18,7 @@ start:
   controllers: apart
   replicasLeast: 2
 stages:
-  - title: Restart the single controller with the peer list of three
+  - title: Restart the single controller with all three in its peer list
     for: once
     steps:
       - do: stop
@@ -25,7 +26,7 @@ stages:
         requirement: CTL-DEP-06
         before: [online]
         after: [stopped, acknowledged]
-        hand: ['Stop the controller:', { use: stop }, 'Brokers go on without it, and cannot switch.']
+        hand: ['Stop the controller:', { use: stop }, 'The brokers keep running without it, but failover is not possible.']
         rollback:
           do: start
           after: [serves, led]
@@ -34,7 +35,7 @@ stages:
         on: controllers
         requirement: CTL-CFG-05
         hand:
-          - 'Back up the data of the controller into a new folder:'
+          - 'Back up the controller''s data to a new folder:'
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
         rollback:
@@ -54,7 +55,7 @@ stages:
         hand:
           - 'Start the controller that has the data before any other:'
           - { use: start }
-          - 'It is no leader before a second one is there.'
+          - 'It cannot become the leader until a second controller is running.'
         rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }
   - title: Start each new controller
     for: each joining controller
@@ -66,7 +67,7 @@ stages:
         hand:
           - 'Start a new controller:'
           - { use: start }
-          - 'It must name the leader, and the same master as before:'
+          - 'Check that it reports the leader, and the same master as before:'
           - { read: [mqadmin, getControllerMetaData, -a, '{address}'] }
           - { read: [mqadmin, getSyncStateSet, -a, '{address}', -b, '{group}'] }
         rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }

@@ -1,7 +1,7 @@
 title: Move controllers out of the NameServers
 about: >-
-  Each embedded controller becomes a process of its own, one after another. It keeps its address, its place in the Raft
-  group and its data. For brokers it is a controller that restarts.
+  One at a time, each embedded controller becomes a standalone process. It keeps its address, its membership in the Raft
+  group and its data. To the brokers, this looks like a controller restart.
 goal: standalone-controllers
 rank: 1
 outage: none; controllers and NameServers restart one by one
@@ -45,6 +45,6 @@ stages:
         requirement: CTL-DEP-03
         after: [serves, led, master elected]
         hand:
-          - 'Start a controller with the controller keys of the NameServer in {conf}, also its controllerStorePath:'
+          - 'Put the NameServer''s controller settings, including controllerStorePath, in {conf}. Then start the controller:'
           - { use: start }
         rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }

@@ -1,11 +1,11 @@
 title: Upgrade controllers from 5.1.1 … 5.1.4 to 5.2.0 or later, and keep their data in the default folder
 about: >-
-  Without controllerStorePath, the data of a controller is in DledgerController up to 5.1.4 and in DLedgerController
-  from 5.2.0 on. A new release in its place would start without data, so controllerStorePath names the old folder first.
+  Without controllerStorePath, a controller keeps its data in DledgerController up to 5.1.4 and in DLedgerController from
+  5.2.0 on. The upgraded controller would start without data, so the plan first sets controllerStorePath to the old folder.
 goal: new-release
 rank: 3
-takeIf: only the controllers are to be upgraded, all at once
-outage: none; no master can be replaced while the controllers restart
+takeIf: you want to upgrade only the controllers, all at once
+outage: none; failover is not possible while the controllers restart
 requirements: [CTL-CFG-05]
 from: '>=5.1.1 <5.2.0'
 to: '>=5.2.0'
@@ -48,8 +48,8 @@ stages:
         requirement: CTL-CFG-05
         after: [serves, led, master elected, acknowledged]
         hand:
-          - 'Start the controller of the new release:'
+          - 'Start the controller on the new release:'
           - { use: start }
-          - 'Once the controllers have a leader, they must name the master at once:'
+          - 'Once the controllers have a leader, check that they report the master immediately:'
           - { read: [mqadmin, getSyncStateSet, -a, '{address}', -b, '{group}'] }
         rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }

@@ -1,11 +1,11 @@
-title: Replace DLedger groups by new groups under controllers
+title: Replace DLedger groups with new groups in controller mode
 about: >-
-  New groups under controllers take the traffic. The old groups stop when all their messages are consumed, and are
+  New groups in controller mode take over the traffic. The old groups stop when all their messages are consumed, and are
   retired with their data.
 goal: controller-mode
 rank: 6
-takeIf: there are machines for new groups, and writes must not stop
-outage: none; the new group takes messages before the old one refuses them
+takeIf: you have machines for new groups, and writes must not stop
+outage: none; the new group accepts writes before the old one refuses them
 requirements: [CTL-UPG-05, CTL-UPG-07]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -18,7 +18,7 @@ start:
   replicasLeast: 3
   groupsJoin: true
 stages:
-  - title: Start a new group beside the old one
+  - title: Start a new group alongside the old one
     for: each group
     steps:
       - do: { copy: { from: old master, only: [config/topics.json, config/subscriptionGroup.json] } }
@@ -26,12 +26,12 @@ stages:
         requirement: CTL-UPG-07
         after: [topics known]
         hand:
-          - 'Copy config/topics.json and config/subscriptionGroup.json of {master.name} ({master.store}) into {store}/config.'
+          - 'Copy config/topics.json and config/subscriptionGroup.json from {master.name} ({master.store}) to {store}/config.'
         rollback: { do: { clear: { except: [] } }, hand: ['Empty {store}.'] }
       - do: keep synchronous
         on: joining brokers
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This makes the new group synchronous, as the DLedger group is.']
+        hand: [{ use: change }, 'This makes replication in the new group synchronous, as it is in the DLedger group.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]
@@ -41,16 +41,16 @@ stages:
         before: [no learner]
         after: [serves, online]
         hand:
-          - 'Start {name} under its new broker name, and before the others of its group:'
+          - 'Start {name} under its new broker name, before the other brokers of its group:'
           - { use: start }
-          - 'It becomes master, which asyncLearner must not.'
-        noReturn: The new group takes messages from now on. Whoever wants to be rid of it drains it first, as the old one is here.
+          - 'It becomes the master, so it must not have asyncLearner=true.'
+        noReturn: The new group accepts messages from now on. To remove it, first drain it in the way this plan drains the old group.
       - do: start
         on: joining brokers
         requirement: CTL-UPG-07
         after: [serves, in the SyncStateSet, online, acknowledged]
         hand: ['Start {name} under its new broker name:', { use: start }]
-  - title: Empty and stop the old group
+  - title: Drain and stop the old group
     for: each group
     steps:
       - do: forbid writes
@@ -73,7 +73,8 @@ stages:
         requirement: CTL-UPG-07
         hand:
           - >-
-            Wait until commitLogMaxOffset has not changed for a minute, since sends that were under way are still acknowledged:
+            Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still
+            acknowledged:
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
       - do: { wait: drained }
         on: replicas

@@ -1,11 +1,11 @@
-title: Empty the DLedger groups, one by one, and restart them under controllers
+title: Empty the DLedger groups, one by one, and restart them in controller mode
 about: >-
-  No other broker can read the log of a DLedger broker. Each group is consumed, emptied except for its topics and
-  consumer groups, and started again. The other groups take the traffic meanwhile.
+  Only a DLedger broker can read a DLedger log. Each group is drained, emptied except for its topics and consumer groups, and
+  started again. The other groups take the traffic meanwhile.
 goal: controller-mode
 rank: 7
-takeIf: the old messages may go once they are consumed
-outage: each group refuses writes until it is consumed, emptied and restarted; the other groups go on
+takeIf: the old messages can be deleted once they are consumed
+outage: each group refuses writes until it is drained, emptied and restarted; the other groups stay available
 requirements: [CTL-UPG-05, CTL-UPG-06]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -40,7 +40,8 @@ stages:
         requirement: CTL-UPG-06
         hand:
           - >-
-            Wait until commitLogMaxOffset has not changed for a minute, since sends that were under way are still acknowledged:
+            Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still
+            acknowledged:
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
       - do: { wait: drained }
         on: replicas
@@ -54,8 +55,8 @@ stages:
         requirement: CTL-UPG-06
         hand:
           - >-
-            Wait until {store}/config/topics.json and subscriptionGroup.json name every topic and consumer group: a slave copies
-            them from its master every 10 s.
+            Wait until {store}/config/topics.json and subscriptionGroup.json list every topic and consumer group. A slave
+            copies them from its master every 10 s.
       - do: stop
         on: replicas
         requirement: CTL-UPG-06
@@ -70,8 +71,8 @@ stages:
         requirement: CTL-UPG-06
         before: [stopped]
         after: [log empty, topics known]
-        hand: ['Remove everything below {store} but config/topics.json and config/subscriptionGroup.json.']
-        noReturn: The messages of the group are gone. They were consumed, but can be read no more.
+        hand: ['Remove everything in {store} except config/topics.json and config/subscriptionGroup.json.']
+        noReturn: The group's messages are deleted. They have been consumed, but cannot be read again.
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-06
@@ -81,7 +82,7 @@ stages:
       - do: { unset: [enableDLegerCommitLog, dLegerGroup, dLegerPeers, dLegerSelfId] }
         on: replicas
         requirement: CTL-UPG-06
-        hand: [{ use: change }, 'The two modes exclude each other.']
+        hand: [{ use: change }, 'DLedger mode and controller mode cannot both be enabled.']
         rollback:
           do: { restore: [enableDLegerCommitLog, dLegerGroup, dLegerPeers, dLegerSelfId] }
           hand: [{ use: undo }]
@@ -95,7 +96,7 @@ stages:
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps the group synchronous, as it was with DLedger.']
+        hand: [{ use: change }, 'This keeps replication synchronous, as it was with DLedger.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]

@@ -1,7 +1,7 @@
-title: 'Impossible, to show why: open a DLedger store with a plain broker'
+title: 'Unsupported, to show why it fails: open a DLedger store with a plain broker'
 about: >-
-  No other broker can read the log of a DLedger broker. A plain broker finds no messages in such a store, and may delete
-  its queues. This plan only shows what happens.
+  Only a DLedger broker can read a DLedger log. A plain broker finds no messages in such a store, and may delete its consume
+  queues. This plan only shows what happens.
 requirements: [CTL-UPG-05]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -34,7 +34,7 @@ stages:
       - do: { unset: [enableDLegerCommitLog, dLegerGroup, dLegerPeers, dLegerSelfId] }
         on: replicas
         requirement: CTL-UPG-05
-        hand: [{ use: change }, 'The two modes exclude each other.']
+        hand: [{ use: change }, 'DLedger mode and controller mode cannot both be enabled.']
         rollback:
           do: { restore: [enableDLegerCommitLog, dLegerGroup, dLegerPeers, dLegerSelfId] }
           hand: [{ use: undo }]
@@ -48,7 +48,7 @@ stages:
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps the group synchronous, as it was with DLedger.']
+        hand: [{ use: change }, 'This keeps replication synchronous, as it was with DLedger.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]
@@ -60,5 +60,5 @@ stages:
         hand: ['Start {name}:', { use: start }, 'It must refuse the store.']
         harm:
           unless: no DLedger data
-          what: A plain broker does not read a DLedger log. It serves an empty one, and removes the queues.
+          what: A plain broker does not read a DLedger log. It starts with an empty log, and deletes the consume queues.
           counted: acknowledged messages

@@ -1,10 +1,10 @@
-title: Upgrade DLedger groups and keep them as they are
+title: Upgrade DLedger groups and keep them in DLedger mode
 about: >-
-  One process after another: NameServers, followers, leaders. The groups elect their leaders themselves, before the upgrade and after
-  it, and their data stays as it is.
+  The servers are upgraded one at a time: NameServers, followers, leaders. The groups elect their own leaders before and
+  after the upgrade, and their data is not changed.
 goal: new-release
 rank: 1
-outage: each group refuses writes for a moment while its leader restarts and another replica takes its place
+outage: each group refuses writes briefly while its leader restarts and another replica takes its place
 requirements: [CTL-UPG-01, CTL-CMP-15]
 from: '>=4.5.0'
 to: '>=4.5.0'
@@ -35,7 +35,7 @@ stages:
       - do: start
         requirement: CTL-UPG-01
         after: [serves, online, acknowledged]
-        hand: ['Start the NameServer of the new release:', { use: start }]
+        hand: ['Start the NameServer on the new release:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop the NameServer:', { use: stop }] }
   - title: Upgrade each follower
     for: each slave
@@ -44,14 +44,14 @@ stages:
         requirement: CTL-CMP-15
         before: [online]
         after: [stopped, acknowledged]
-        hand: ['Stop {name}:', { use: stop }, 'The others of {group} go on, and elect a leader if it was the one.']
+        hand: ['Stop {name}:', { use: stop }, 'The other brokers of {group} keep running. If this one was the leader, they elect a new leader.']
         rollback:
           do: start
           after: [serves, online, acknowledged]
           hand: ['Start {name}:', { use: start }]
       - do: { upgrade: to }
         requirement: CTL-CMP-15
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: start
         requirement: CTL-CMP-15

@@ -1,10 +1,10 @@
 title: Move DLedger groups to controller mode with their messages
 about: >-
-  Each group stops, its stores are converted, and the same brokers start under controllers with every message in its queue at
-  its offset. The old stores stay beside the new ones. The other groups take the traffic meanwhile.
+  Each group stops, its stores are converted, and the same brokers start in controller mode. Every message keeps its queue
+  and offset. The old stores are kept next to the new ones. The other groups take the traffic meanwhile.
 goal: controller-mode
 rank: 5
-outage: each group refuses writes while its stores are converted and its brokers restart; the other groups go on
+outage: each group refuses writes while its stores are converted and its brokers restart; the other groups stay available
 requirements: [CTL-UPG-03, CTL-UPG-05]
 from: '>=4.5.0'
 to: '>=5.1.1'
@@ -23,8 +23,8 @@ stages:
         requirement: CTL-UPG-05
         hand:
           - >-
-            Create and change no topic and no consumer group from now on. Wait until config/topics.json and
-            subscriptionGroup.json in {store} name all of them: replicas copy them from their master every 10 s.
+            From now on, do not create or change any topic or consumer group. Wait until config/topics.json and
+            subscriptionGroup.json in {store} list all of them. Replicas copy them from their master every 10 s.
       - do: forbid writes
         on: replicas
         requirement: CTL-UPG-03
@@ -92,14 +92,14 @@ stages:
         requirement: CTL-BRK-02
         hand:
           - { use: change }
-          - 'BrokerPermission=4 stays until the last step: without new messages there is a way back.'
+          - 'Keep brokerPermission=4 until the last step. Rollback is possible as long as no new messages are written.'
         rollback:
           do: { restore: [enableControllerMode, controllerAddr] }
           hand: [{ use: undo }]
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps the group synchronous, as it was with DLedger.']
+        hand: [{ use: change }, 'This keeps replication synchronous, as it was with DLedger.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]
@@ -108,9 +108,9 @@ stages:
         requirement: CTL-UPG-05
         before: [stopped]
         hand:
-          - 'Describe the log:'
+          - 'Write a one-line summary of the log:'
           - { run: [switchlab, convert, '{store}', --line], output: '{name}.txt' }
-          - 'Bring the lines of all replicas of {group} to every one of their hosts, in one file group.txt.'
+          - 'Collect the summary lines of all replicas of {group} in one file, group.txt, and copy it to each of their hosts.'
       - do: convert
         on: replicas
         requirement: CTL-UPG-05
@@ -119,12 +119,12 @@ stages:
         hand:
           - 'Convert the store:'
           - { run: [switchlab, convert, '{store}', --to, '{store}-converted', --conf, '{conf}', --members, '{replicas}', --lines, group.txt] }
-          - 'Only if that ended with exit code 0, put the new store in the place of the old one:'
+          - 'Only if that command exited with code 0, replace the old store with the new one:'
           - { run: [mv, '{store}', '{store}-dledger'] }
           - { run: [mv, -T, '{store}-converted', '{store}'] }
           - >-
-            Where the conversion names another place for the commit log, keep what is there, and move the new log there: a
-            broker without its log deletes all queues.
+            If the conversion prints another location for the commit log, back up what is there, and move the new log to it.
+            A broker that starts without its commit log deletes all consume queues.
         rollback:
           do: unconvert
           after: [data in DLedger form]
@@ -132,7 +132,7 @@ stages:
             - 'Put the old store back:'
             - { run: [mv, -T, '{store}', '{store}-converted'] }
             - { run: [mv, -T, '{store}-dledger', '{store}'] }
-            - 'Also put back a commit log that you kept elsewhere.'
+            - 'If you backed up a commit log from another location, restore it too.'
       - do: start
         on: master
         requirement: CTL-UPG-13
@@ -141,7 +141,7 @@ stages:
         hand:
           - 'Start {name}:'
           - { use: start }
-          - 'If the conversion named another broker to start first, start that one instead.'
+          - 'If the conversion told you to start another broker first, start that one instead.'
         rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }
       - do: start
         on: slaves
@@ -156,11 +156,11 @@ stages:
         before: [online]
         after: [acknowledged]
         hand:
-          - 'Check that every consumer group continues where it was:'
+          - 'Check that every consumer group resumes from its previous offset:'
           - { read: [mqadmin, consumerProgress, -n, '{namesrvs}'] }
           - 'Allow writes to {name}:'
           - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
-          - 'Check that {conf} has brokerPermission=6, too: not every broker can write into its file.'
+          - 'Check that {conf} also has brokerPermission=6, because the broker may be unable to write to this file.'
         noReturn: >-
-          New messages are only in the new stores. Whoever goes back to the old ones loses these messages, and consumers get again
-          what they read since the group stopped.
+          New messages are only in the new stores. A rollback to the old stores loses these messages, and consumers receive
+          again what they have read since the group stopped.

@@ -1,7 +1,8 @@
 title: Upgrade a cluster in controller mode, and move it from accounts in plain_acl.yml to users and rules
 about: >-
-  From 5.3.3 on, brokers read no plain_acl.yml, and aclEnable protects nothing. So each broker gets authenticationEnabled and
-  authorizationEnabled with the new release, and makes users of its accounts. NameServers and controllers go first.
+  From 5.3.3 on, brokers ignore plain_acl.yml, and aclEnable has no effect. Each broker therefore gets authenticationEnabled
+  and authorizationEnabled with the new release, and creates users from its accounts. NameServers and controllers are
+  upgraded first.
 goal: access-control
 rank: 1
 outage: each master restarts once, and another replica takes its place

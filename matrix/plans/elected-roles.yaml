@@ -1,10 +1,10 @@
 title: Upgrade a cluster in controller mode
 about: >-
-  One process after another: NameServers, controllers, slaves, masters. Before a master comes back, another replica has taken its
-  place.
+  The servers are upgraded one at a time: NameServers, controllers, slaves, masters. When a master stops, another replica
+  takes over before it is restarted.
 goal: new-release
 rank: 1
-outage: none where a group has a slave in sync, except for the moment in which it takes over; a single broker refuses writes while it restarts
+outage: only a brief failover if the group has an in-sync slave; a group with a single broker refuses writes while it restarts
 requirements: [CTL-UPG-01, CTL-DEP-04, CTL-CFG-05, CTL-DSN-20, CTL-OPS-04]
 from: '>=5.1.1'
 to: '>=5.1.1'
@@ -31,14 +31,14 @@ stages:
       - &upgrade
         do: { upgrade: to }
         requirement: CTL-DSN-20
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - &synchronous
         do: keep synchronous
         requirement: CTL-BRK-19
         hand:
           - { use: change }
-          - 'Without it, a master of the new release can acknowledge messages that no slave has.'
+          - 'Without this change, a master on the new release can acknowledge messages that no slave has.'
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]
@@ -65,7 +65,7 @@ stages:
         requirement: CTL-OPS-04
         after: [acknowledged]
         hand:
-          - 'Wait until another broker than {master.address} is the master:'
+          - 'Wait until a broker other than {master.address} is the master:'
           - { read: [mqadmin, getSyncStateSet, -a, '{controller}', -b, '{group}'] }
       - *upgrade
       - *synchronous

@@ -1,12 +1,12 @@
 title: Upgrade a master/slave cluster, and move it from accounts in plain_acl.yml to users and rules
 about: >-
-  One process after another: NameServers, slaves, masters. From 5.3.3 on, brokers read no plain_acl.yml, and aclEnable protects
-  nothing. So each broker gets authenticationEnabled and authorizationEnabled with the new release, and makes users of its accounts.
-  Clients go on signing as they do. What ends: white addresses, and rights that plain_acl.yml does not name, which traces and
-  questions for offsets need.
+  The servers are upgraded one at a time: NameServers, slaves, masters. From 5.3.3 on, brokers ignore plain_acl.yml, and
+  aclEnable has no effect. Each broker therefore gets authenticationEnabled and authorizationEnabled with the new release,
+  and creates users from its accounts. Clients keep their credentials. IP allow lists no longer apply. Message traces and
+  offset queries now need permissions that plain_acl.yml does not list.
 goal: access-control
 rank: 1
-outage: each group refuses writes while its master restarts; the other groups go on
+outage: each group refuses writes while its master restarts; the other groups stay available
 requirements: [CTL-UPG-01, CTL-CMP-15, CTL-ACC-01, CTL-ACC-02, CTL-ACC-03]
 from: '>=4.0.0'
 to: '>=5.3.3'
@@ -37,7 +37,7 @@ stages:
       - do: start
         requirement: CTL-UPG-01
         after: [serves, online, acknowledged]
-        hand: ['Start the NameServer of the new release:', { use: start }]
+        hand: ['Start the NameServer on the new release:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop the NameServer:', { use: stop }] }
   - title: Prepare the accounts
     for: once
@@ -47,9 +47,9 @@ stages:
         requirement: CTL-ACC-02
         hand:
           - >-
-            Find out who comes without an account: scripts, monitoring and others whose address is in
-            globalWhiteRemoteAddresses. Give each an account in the plain_acl.yml of every broker, and have it sign. Users have
-            no white addresses.
+            Find the clients that connect without an account: scripts, monitoring and others whose address is in
+            globalWhiteRemoteAddresses. Give each an account in the plain_acl.yml of every broker, and configure the client
+            with its credentials. The new access control has no IP allow list that skips authentication.
       - do: { check: online }
         on: replicas
         requirement: CTL-ACC-02
@@ -71,7 +71,7 @@ stages:
           hand: ['Start {name}:', { use: start }]
       - do: { upgrade: to }
         requirement: CTL-CMP-15
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - &set
         do:
@@ -86,7 +86,7 @@ stages:
         requirement: CTL-ACC-03
         hand:
           - { use: change }
-          - 'The credentials are those of an account of plain_acl.yml that has admin: true, the same on every broker.'
+          - 'Use the credentials of an account that has admin: true in plain_acl.yml. Use the same account on every broker.'
         rollback:
           do:
             restore:
@@ -103,7 +103,7 @@ stages:
         requirement: CTL-CMP-15
         hand:
           - { use: change }
-          - 'From 5.0.0 on a slave refuses consumers without slaveReadEnable=true, also while its master is down.'
+          - 'From 5.0.0 on, a slave serves consumers only with slaveReadEnable=true, even while its master is down.'
         rollback:
           do: { restore: [slaveReadEnable] }
           hand: [{ use: undo }]
@@ -113,8 +113,8 @@ stages:
         hand:
           - { use: change }
           - >-
-            This keeps the group synchronous: from 5.0.0 on, a SYNC_MASTER waits for no slave without inSyncReplicas=2. The old
-            release ignores these settings.
+            This keeps replication synchronous: from 5.0.0 on, a SYNC_MASTER does not wait for a slave unless
+            inSyncReplicas=2 is set. The old release ignores these settings.
         rollback:
           do: { restore: [inSyncReplicas, totalReplicas] }
           hand: [{ use: undo }]
@@ -127,16 +127,16 @@ stages:
         requirement: CTL-ACC-01
         hand:
           - >-
-            Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for two minutes: its master lets it
-            in. A slave asks once a minute.
+            Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for two minutes. This shows that
+            its master accepts its requests, which a slave sends once a minute.
       - &rights
         do: { check: serves }
         requirement: CTL-ACC-02
         hand:
           - >-
-            Clients that ask for offsets or statistics of a topic need the right Get. Grant it to each such user with the
-            mqadmin command updateAcl and the actions Sub,Get. Users and rules are not copied between brokers: do the same on
-            each. This lists the present rules:
+            Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with
+            the mqadmin command updateAcl and the actions Sub,Get. Users and rules are not replicated, so repeat this on
+            every broker. To list the current rules:
           - { read: [mqadmin, listAcl, -b, '{address}'] }
   - title: Upgrade each master
     for: each master
@@ -150,32 +150,32 @@ stages:
           - 'Stop {name}:'
           - { use: stop }
           - >-
-            Do not use kill -9: a slave can have messages that a killed master lost, and then stops replicating. While the
-            master is down, ordered consumers (MessageListenerOrderly) get nothing from {group}, because only the master grants
-            their queue locks.
+            Do not use kill -9. A killed master can lose messages that its slave already has, and the slave then stops
+            replicating. While the master is down, ordered consumers (MessageListenerOrderly) get nothing from {group},
+            because only the master grants their queue locks.
         rollback:
           do: start
           after: [serves, online, acknowledged]
           hand: ['Start {name}:', { use: start }]
       - do: { upgrade: to }
         requirement: CTL-CMP-15
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - *set
       - do: start
         requirement: CTL-CMP-15
         after: [serves, online, acknowledged, caught up]
-        hand: ['Start {name} at once:', { use: start }]
+        hand: ['Start {name} immediately:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }
       - do: { wait: offsets copied }
         on: slaves
         requirement: CTL-ACC-01
         hand:
           - >-
-            Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for two minutes: its master lets it
-            in. A slave asks once a minute.
+            Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for two minutes. This shows that
+            its master accepts its requests, which a slave sends once a minute.
       - *rights
-  - title: End the migration
+  - title: Finish the migration
     for: once
     steps:
       - do: { unset: [migrateAuthFromV1Enabled] }
@@ -183,7 +183,7 @@ stages:
         requirement: CTL-ACC-02
         hand:
           - { use: change }
-          - 'That needs no restart. With that key, a user that you delete comes back at the next start.'
+          - 'No restart is needed. While this key is set, a user that you delete is created again at the next start.'
         rollback:
           do: { set: { migrateAuthFromV1Enabled: true } }
           hand: [{ use: undo }]

@@ -1,9 +1,10 @@
 title: Upgrade a master/slave cluster and keep its roles
 about: >-
-  One process after another: NameServers, slaves, masters. There are no controllers before the upgrade and none after it.
+  The servers are upgraded one at a time: NameServers, slaves, masters. The cluster has no controllers before or after the
+  upgrade.
 goal: new-release
 rank: 1
-outage: each group refuses writes while its master restarts; the other groups go on
+outage: each group refuses writes while its master restarts; the other groups stay available
 requirements: [CTL-UPG-01, CTL-CMP-15]
 from: '>=4.0.0'
 to: '>=4.0.0'
@@ -33,7 +34,7 @@ stages:
       - do: start
         requirement: CTL-UPG-01
         after: [serves, online, acknowledged]
-        hand: ['Start the NameServer of the new release:', { use: start }]
+        hand: ['Start the NameServer on the new release:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop the NameServer:', { use: stop }] }
   - title: Upgrade each slave
     for: each slave
@@ -49,14 +50,14 @@ stages:
           hand: ['Start {name}:', { use: start }]
       - do: { upgrade: to }
         requirement: CTL-CMP-15
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: { set: { slaveReadEnable: true } }
         onlyTo: '>=5.0.0'
         requirement: CTL-CMP-15
         hand:
           - { use: change }
-          - 'From 5.0.0 on a slave refuses consumers without slaveReadEnable=true, also while its master is down.'
+          - 'From 5.0.0 on, a slave serves consumers only with slaveReadEnable=true, even while its master is down.'
         rollback:
           do: { restore: [slaveReadEnable] }
           hand: [{ use: undo }]
@@ -66,8 +67,8 @@ stages:
         hand:
           - { use: change }
           - >-
-            This keeps the group synchronous: from 5.0.0 on, a SYNC_MASTER waits for no slave without inSyncReplicas=2. The old
-            release ignores these settings.
+            This keeps replication synchronous: from 5.0.0 on, a SYNC_MASTER does not wait for a slave unless
+            inSyncReplicas=2 is set. The old release ignores these settings.
         rollback:
           do: { restore: [inSyncReplicas, totalReplicas] }
           hand: [{ use: undo }]
@@ -88,19 +89,19 @@ stages:
           - 'Stop {name}:'
           - { use: stop }
           - >-
-            Do not use kill -9: a slave can have messages that a killed master lost, and then stops replicating. While the
-            master is down, ordered consumers (MessageListenerOrderly) get nothing from {group}, because only the master grants
-            their queue locks.
+            Do not use kill -9. A killed master can lose messages that its slave already has, and the slave then stops
+            replicating. While the master is down, ordered consumers (MessageListenerOrderly) get nothing from {group},
+            because only the master grants their queue locks.
         rollback:
           do: start
           after: [serves, online, acknowledged]
           hand: ['Start {name}:', { use: start }]
       - do: { upgrade: to }
         requirement: CTL-CMP-15
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: start
         requirement: CTL-CMP-15
         after: [serves, online, acknowledged, caught up]
-        hand: ['Start {name} at once:', { use: start }]
+        hand: ['Start {name} immediately:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }

@@ -1,11 +1,11 @@
 title: Move master/slave groups to controller mode, with slaves fully caught up
 about: >-
-  Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again under
-  controllers with the data that they have. The other groups take the traffic meanwhile.
+  Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again in controller mode
+  with their existing data. The other groups take the traffic meanwhile.
 goal: controller-mode
 rank: 3
-takeIf: NameServers and controllers run the new release already
-outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups go on
+takeIf: NameServers and controllers already run the new release
+outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups stay available
 requirements: [CTL-UPG-03, CTL-UPG-08]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -42,7 +42,8 @@ stages:
         requirement: CTL-UPG-03
         hand:
           - >-
-            Wait until commitLogMaxOffset has not changed for a minute, since sends that were under way are still acknowledged:
+            Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still
+            acknowledged:
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
       - do: { wait: aligned }
         on: replicas
@@ -74,13 +75,13 @@ stages:
           after: [serves]
           hand:
             - { use: restore conf }
-            - 'Do not skip that: the old release cannot start with a file that the new one has rewritten. Start {name}:'
+            - 'Do not skip the restore: the old release cannot start with a file that the new one has rewritten. Start {name}:'
             - { use: start }
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-03
         before: [stopped, aligned]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: { set: { enableControllerMode: true, controllerAddr: '{controllers}' } }
         on: replicas
@@ -99,7 +100,7 @@ stages:
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps the group synchronous: SYNC_MASTER has no effect in controller mode.']
+        hand: [{ use: change }, 'This keeps replication synchronous: SYNC_MASTER has no effect in controller mode.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]

@@ -1,11 +1,11 @@
 title: Add standalone controllers, keep the old NameServers
 about: >-
-  The NameServers stay as they are. New controllers start, and then each broker group is upgraded and moved to
-  controller mode with the data that it has.
+  The NameServers are not changed. New controllers start, and then each broker group is upgraded and moved to controller mode
+  with its existing data.
 goal: controller-mode
 rank: 2
 takeIf: the NameServers stay on their release for now, or there is only one
-outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups go on
+outage: each group refuses writes until its slaves have caught up and its master has restarted; the other groups stay available
 requirements: [CTL-UPG-02, CTL-UPG-03, CTL-UPG-08]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -24,7 +24,7 @@ stages:
         on: joining controllers
         requirement: CTL-UPG-02
         after: [serves]
-        hand: ['Start a controller of the new release:', { use: start }]
+        hand: ['Start a controller on the new release:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop the controller:', { use: stop }] }
       - do: { wait: led }
         on: joining controllers
@@ -57,7 +57,8 @@ stages:
         requirement: CTL-UPG-03
         hand:
           - >-
-            Wait until commitLogMaxOffset has not changed for a minute, since sends that were under way are still acknowledged:
+            Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still
+            acknowledged:
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
       - do: { wait: aligned }
         on: replicas
@@ -89,13 +90,13 @@ stages:
           after: [serves]
           hand:
             - { use: restore conf }
-            - 'Do not skip that: the old release cannot start with a file that the new one has rewritten. Start {name}:'
+            - 'Do not skip the restore: the old release cannot start with a file that the new one has rewritten. Start {name}:'
             - { use: start }
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-03
         before: [stopped, aligned]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: { set: { enableControllerMode: true, controllerAddr: '{controllers}' } }
         on: replicas
@@ -114,7 +115,7 @@ stages:
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps the group synchronous: SYNC_MASTER has no effect in controller mode.']
+        hand: [{ use: change }, 'This keeps replication synchronous: SYNC_MASTER has no effect in controller mode.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]

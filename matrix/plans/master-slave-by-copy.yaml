@@ -1,10 +1,10 @@
-title: Move master/slave groups to controller mode, with the store of the master copied to its slaves
+title: Move master/slave groups to controller mode, by copying each master's store to its slaves
 about: >-
-  Slaves that are too far behind do not have to catch up: they get a copy of the store of the stopped master.
+  Slaves that are too far behind do not have to catch up: they get a copy of the stopped master's store.
 goal: controller-mode
 rank: 4
-takeIf: NameServers and controllers run the new release already, and slaves are too far behind to catch up
-outage: each group refuses writes while the store of its master is copied to every slave; the other groups go on
+takeIf: NameServers and controllers already run the new release, and slaves are too far behind to catch up
+outage: each group refuses writes while its master's store is copied to every slave; the other groups stay available
 requirements: [CTL-UPG-03]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -33,7 +33,7 @@ stages:
         on: replicas
         requirement: CTL-UPG-03
         hand:
-          - 'Nothing is to be done. The master goes on taking messages, which the slaves of {group} lack from now on.'
+          - 'No action is needed. The master keeps accepting messages, so the slaves of {group} fall behind.'
       - do: stop
         on: master
         requirement: CTL-UPG-03
@@ -48,36 +48,36 @@ stages:
         requirement: CTL-UPG-03
         before: [stopped]
         hand:
-          - 'Back up the store into a new folder:'
+          - 'Back up the store to a new folder:'
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
-          - 'Also back up the commit log, where storePathCommitLog has it elsewhere.'
+          - 'If storePathCommitLog is outside the store, back up the commit log too.'
       - do: { clear: { except: [] } }
         on: slaves
         requirement: CTL-UPG-03
-        hand: ['Empty {store}, and the folders of storePathCommitLog where they are elsewhere.']
+        hand: ['Empty {store}, and any storePathCommitLog folders outside it.']
         rollback:
           do: { copy: { from: kept } }
           hand:
             - 'Restore the backup of the store:'
             - { run: [cp, -a, '{store}.kept/.', '{store}/'] }
-            - 'Also restore a commit log that you backed up elsewhere.'
+            - 'If you backed up the commit log separately, restore it too.'
       - do: { copy: { from: master } }
         on: slaves
         requirement: CTL-UPG-03
         after: [aligned]
         hand:
-          - 'Copy the store of the stopped master into {store}:'
+          - 'Copy the stopped master''s store to {store}:'
           - { run: [rsync, -aS, --delete, '{master.host}:{master.store}/', '{store}/'] }
-          - 'A commit log that storePathCommitLog has elsewhere is copied in the same way.'
+          - 'If storePathCommitLog is outside the store, copy the commit log in the same way.'
         rollback:
           do: { clear: { except: [] } }
-          hand: ['Empty {store}, and the folders of storePathCommitLog where they are elsewhere.']
+          hand: ['Empty {store}, and any storePathCommitLog folders outside it.']
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-03
         before: [stopped, aligned]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: { set: { enableControllerMode: true, controllerAddr: '{controllers}' } }
         on: replicas
@@ -96,7 +96,7 @@ stages:
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps the group synchronous: SYNC_MASTER has no effect in controller mode.']
+        hand: [{ use: change }, 'This keeps replication synchronous: SYNC_MASTER has no effect in controller mode.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]

@@ -1,12 +1,12 @@
 title: Move master/slave groups to controller mode with slaves that lag behind, the master first
 about: >-
-  Writes go on until the master stops, so it has messages that its slaves do not have. It starts first, and nothing is
-  lost. Slaves of Apache releases up to 5.5.0 do not join with a log that is shorter than their master's: empty their
-  stores before they start.
+  Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing
+  is lost. On Apache releases up to 5.5.0, a slave whose log is shorter than its master's does not join the SyncStateSet, so
+  empty the slaves' stores before they start.
 goal: controller-mode
 rank: 5
-takeIf: NameServers and controllers run the new release already, and writes may stop only while the master restarts
-outage: each group refuses writes while its master restarts; the other groups go on
+takeIf: NameServers and controllers already run the new release, and writes may stop only while the master restarts
+outage: each group refuses writes while its master restarts; the other groups stay available
 requirements: [CTL-UPG-04]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -35,7 +35,7 @@ stages:
         on: replicas
         requirement: CTL-UPG-04
         hand:
-          - 'Nothing is to be done. The master goes on taking messages, which the slaves of {group} lack from now on.'
+          - 'No action is needed. The master keeps accepting messages, so the slaves of {group} fall behind.'
       - do: stop
         on: master
         requirement: CTL-UPG-04
@@ -49,7 +49,7 @@ stages:
         on: replicas
         requirement: CTL-UPG-04
         before: [stopped]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: { set: { enableControllerMode: true, controllerAddr: '{controllers}' } }
         on: replicas
@@ -68,7 +68,7 @@ stages:
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps the group synchronous: SYNC_MASTER has no effect in controller mode.']
+        hand: [{ use: change }, 'This keeps replication synchronous: SYNC_MASTER has no effect in controller mode.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]

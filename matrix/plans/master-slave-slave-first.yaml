@@ -1,7 +1,7 @@
 title: 'Wrong order, to show the loss: a slave that lags behind starts before the old master'
 about: >-
-  Controllers make the first broker of a group the master. A slave that lags behind becomes master, and the messages
-  that only the old master has are lost. This plan only shows the loss.
+  Controllers elect the first broker of a group that starts. A slave that lags behind becomes master, and the messages that
+  only the old master has are lost. This plan only shows the loss.
 requirements: [CTL-UPG-04]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -30,7 +30,7 @@ stages:
         on: replicas
         requirement: CTL-UPG-04
         hand:
-          - 'Nothing is to be done. The master goes on taking messages, which the slaves of {group} lack from now on.'
+          - 'No action is needed. The master keeps accepting messages, so the slaves of {group} fall behind.'
       - do: stop
         on: master
         requirement: CTL-UPG-04
@@ -44,7 +44,7 @@ stages:
         on: replicas
         requirement: CTL-UPG-04
         before: [stopped]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: { set: { enableControllerMode: true, controllerAddr: '{controllers}' } }
         on: replicas
@@ -63,7 +63,7 @@ stages:
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-14
-        hand: [{ use: change }, 'This keeps the group synchronous: SYNC_MASTER has no effect in controller mode.']
+        hand: [{ use: change }, 'This keeps replication synchronous: SYNC_MASTER has no effect in controller mode.']
         rollback:
           do: { restore: [allAckInSyncStateSet, minInSyncReplicas] }
           hand: [{ use: undo }]
@@ -77,7 +77,7 @@ stages:
         harm:
           unless: aligned
           what: >-
-            A slave with a shorter log becomes master, and what only the old master has is lost.
+            A slave with a shorter log becomes master, and the messages that only the old master has are lost.
           counted: acknowledged messages
       - do: start
         on: master

@@ -1,10 +1,10 @@
 title: Upgrade NameServers and controllers, and keep the brokers as they are
 about: >-
-  One process after another. A NameServer that carries a controller counts as that controller. The leader of the controllers goes
-  last, so that there is one election.
+  The servers are upgraded one at a time. A NameServer with an embedded controller is treated as a controller. The controller
+  leader is upgraded last, so that only one election is needed.
 goal: nameservers
 rank: 2
-outage: none; clients use the routes that they know, and a master can be replaced while a majority of the controllers runs
+outage: none; clients use their cached routes, and failover works while a majority of the controllers is running
 requirements: [CTL-UPG-01, CTL-DEP-04, CTL-CFG-05]
 from: '>=5.1.1'
 to: '>=5.1.1'
@@ -34,7 +34,7 @@ stages:
       - do: start
         requirement: CTL-UPG-01
         after: [serves, online, acknowledged]
-        hand: ['Start the NameServer of the new release:', { use: start }]
+        hand: ['Start the NameServer on the new release:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop the NameServer:', { use: stop }] }
   - title: Upgrade each controller, the leader last
     for: each controller, the leader last
@@ -54,8 +54,8 @@ stages:
         hand:
           - { use: change }
           - >-
-            Write the home folder of its user in place of ~. Without this key, releases from 5.2.0 on look for the data of the
-            controller in another folder.
+            Replace ~ with the home folder of the user who runs the controller. Without this key, releases from 5.2.0 on look
+            for the controller's data in a different folder.
         rollback:
           do: { restore: [controllerStorePath] }
           hand: [{ use: undo }]
@@ -66,5 +66,5 @@ stages:
       - do: start
         requirement: CTL-DEP-04
         after: [serves, online, led, master elected, acknowledged]
-        hand: ['Start {name} with the new release:', { use: start }]
+        hand: ['Start {name} on the new release:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }

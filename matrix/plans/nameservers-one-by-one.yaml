@@ -4,7 +4,7 @@ about: >-
   others.
 goal: nameservers
 rank: 1
-outage: none; clients use the NameServers that run
+outage: none; clients use the NameServers that are running
 requirements: [CTL-UPG-01]
 from: '<5.0.0'
 to: '>=5.0.0'
@@ -35,5 +35,5 @@ stages:
       - do: start
         requirement: CTL-UPG-01
         after: [serves, online, acknowledged]
-        hand: ['Start the NameServer of the new release:', { use: start }]
+        hand: ['Start the NameServer on the new release:', { use: start }]
         rollback: { do: stop, after: [stopped], hand: ['Stop the NameServer:', { use: stop }] }

@@ -1,4 +1,4 @@
-title: Restart every broker, one replica after another
+title: Restart every broker, one replica at a time
 about: >-
   Slaves restart first, and each is in sync again before the next one stops. The master restarts last, and another
   replica takes its place.
