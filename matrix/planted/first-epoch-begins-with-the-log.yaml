@@ -7,5 +7,5 @@ changes:
       if (last === undefined) endOffset = 0; if (last?.epoch === epoch && last.startOffset <= endOffset) return last.startOffset;
 noticedBy:
   - features/upgrade/master-slave.feature:11
-says: copied the whole log anew
+says: copied the whole log again
 proves: [CTL-UPG-03, CTL-UPG-08]

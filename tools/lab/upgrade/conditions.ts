@@ -104,16 +104,16 @@ const checks: Record<Condition, Check> = {
         .filter(({ consumerGroup }) => !namesInStore(member, 'subscriptionGroup').includes(consumerGroup))
         .map(({ consumerGroup }) => consumerGroup),
     ];
-    return all(members, (member) => lacking(member).length === 0, 'lacks some');
+    return all(members, (member) => lacking(member).length === 0, 'lacks some topics or consumer groups');
   },
   'log empty': async ({ site, members }) => {
     const ends = await Promise.all(members.map((member) => logEnd(site, member)));
-    return { holds: ends.every((end) => end === 0), seen: `log ends ${ends.join(', ')}` };
+    return { holds: ends.every((end) => end === 0), seen: `the logs end at ${ends.join(', ')}` };
   },
-  'data in DLedger form': ({ members }) => all(members, hasDledgerLog, 'has none'),
-  'no DLedger data': ({ members }) => all(members, (member) => !hasDledgerLog(member), 'has some'),
-  'no learner': ({ members }) => all(members, ({ prepared: { config } }) => !isOn(config.asyncLearner), 'is one'),
-  'no epoch file': ({ members }) => all(members, (member) => epochFiles(member).length === 0, 'has one'),
+  'data in DLedger form': ({ members }) => all(members, hasDledgerLog, 'has no DLedger log'),
+  'no DLedger data': ({ members }) => all(members, (member) => !hasDledgerLog(member), 'has a DLedger log'),
+  'no learner': ({ members }) => all(members, ({ prepared: { config } }) => !isOn(config.asyncLearner), 'is a learner'),
+  'no epoch file': ({ members }) => all(members, (member) => epochFiles(member).length === 0, 'has an epoch file'),
 };
 
 /** Attempts of a group that were acknowledged so far. */

@@ -23,11 +23,11 @@ const handPart = z.union(
     /** A command that changes nothing. */
     z.strictObject({ read: argv }),
   ],
-  { error: must('a text, or a mapping with use, run or read') },
+  { error: must('a string, or a mapping with use, run or read') },
 );
 
 /** The instruction of a step, with placeholders: see `placeholders.ts`. A single text is the older form. */
-export const hand = z.union([text, z.array(handPart).min(1)], { error: must('a text or a list') });
+export const hand = z.union([text, z.array(handPart).min(1)], { error: must('a string or a list') });
 
 export type HandPart = z.infer<typeof handPart> | { readonly shell: string };
 

@@ -129,7 +129,7 @@ function confCopy(isRestored: boolean, { file, within, pathOnHost }: ConfPlace, 
         command(host, ['cp', '-p', copy, own], place),
       ]
     : [
-        prose('Back up the configuration. A broker that can write to it rewrites it after updateBrokerConfig:'),
+        prose('Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:'),
         command(host, ['cp', '-p', own, copy], place),
       ];
 }

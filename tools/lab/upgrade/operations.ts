@@ -72,7 +72,7 @@ export function shutdown({ host, role, address, file, neighbours }: HostServer, 
   if (neighbours.length === 0)
     return [
       prose(
-        `mqshutdown stops every ${role === 'namesrv' ? 'NameServer' : role} on this host. If another one runs here, use kill, without -9, on this one's PID instead.`,
+        `mqshutdown stops every ${role === 'namesrv' ? 'NameServer' : role} on this host. If the host runs more than one, use kill <PID> instead (without -9).`,
       ),
       command(host, ['sh', mqshutdown, role]),
     ];
@@ -80,7 +80,7 @@ export function shutdown({ host, role, address, file, neighbours }: HostServer, 
     command(host, ['ss', '-ltnp', `sport = :${parseAddress(address).port}`], { readOnly: true }),
     manual(
       'stop',
-      `Run kill, without -9, on the PID that this shows. Do not use mqshutdown: it would stop ${neighbours.join(', ')}, too.`,
+      `Run kill (without -9) on the PID that this command shows. Do not use mqshutdown: it would stop ${neighbours.join(', ')}, too.`,
       file,
     ),
   ];

@@ -9,6 +9,13 @@ import { carriesController, rolesBy, type Site, type SiteMember } from './site.t
 const withoutAccounts = '5.3.3';
 const withOtherFolder = '5.2.0';
 
+const roleLabels = { fixed: 'fixed roles', elected: 'roles from controllers', dledger: 'roles from DLedger' };
+const controllerLabels = {
+  apart: 'standalone controllers',
+  'in NameServers': 'controllers embedded in NameServers',
+  anywhere: 'controllers',
+};
+
 /** What a plan asks of a cluster before its first step. */
 export interface ClusterFacts {
   readonly from: Target;
@@ -80,9 +87,11 @@ export function unmetRequirements(plan: UpgradePlan, facts: ClusterFacts): strin
   const { from, to, start } = plan;
   const { namesrvs, groups } = facts;
   return [
-    lies(facts.from, from) ? null : `it upgrades ${from}, and ${facts.from.name} is ${facts.from.rocketmq}.`,
-    lies(facts.to, to) ? null : `it leads to ${to}, and ${facts.to.name} is ${facts.to.rocketmq}.`,
-    namesrvs >= start.namesrvsLeast ? null : `it needs ${start.namesrvsLeast} NameServers, and there are ${namesrvs}.`,
+    lies(facts.from, from) ? null : `it upgrades from ${from}, but ${facts.from.name} is ${facts.from.rocketmq}.`,
+    lies(facts.to, to) ? null : `it upgrades to ${to}, but ${facts.to.name} is ${facts.to.rocketmq}.`,
+    namesrvs >= start.namesrvsLeast
+      ? null
+      : `it needs ${start.namesrvsLeast} NameServers, but the cluster has ${namesrvs}.`,
     firstOf([...groups], ([group, replicas]) => groupMisfit(plan, group, replicas)),
     controllersMisfit(plan, facts),
     accessMisfit(plan, facts),
@@ -91,11 +100,12 @@ export function unmetRequirements(plan: UpgradePlan, facts: ClusterFacts): strin
 
 function groupMisfit({ start }: UpgradePlan, group: string, replicas: readonly BrokerFacts[]): string | null {
   if (replicas.length < start.replicasLeast)
-    return `it needs ${start.replicasLeast} replicas in each group, and ${group} has ${replicas.length}.`;
+    return `it needs ${start.replicasLeast} replicas in each group, but ${group} has ${replicas.length}.`;
   const other = replicas.find(({ roles }) => roles !== start.roles);
-  if (other !== undefined) return `its brokers have ${start.roles} roles, and ${other.name} has ${other.roles} ones.`;
+  if (other !== undefined)
+    return `it is for brokers with ${roleLabels[start.roles]}, but ${other.name} has ${roleLabels[other.roles]}.`;
   const open = start.accounts ? replicas.find(({ accounts }) => !accounts) : undefined;
-  return open === undefined ? null : `its brokers have aclEnable=true, and ${open.name} has not.`;
+  return open === undefined ? null : `it is for brokers with aclEnable=true, but ${open.name} does not set it.`;
 }
 
 /** Brokers with access control must not become open. */
@@ -108,17 +118,19 @@ function accessMisfit(plan: UpgradePlan, { to, groups, joining }: ClusterFacts):
   const open = [...(upgradedRoles(plan).has('broker') ? running : []), ...joining].find(({ users }) => !users);
   return open === undefined
     ? null
-    : `it leaves ${open.name} open to everybody: aclEnable=true protects nothing from ${withoutAccounts} on. Remove that line if everybody may send and read.`;
+    : `it leaves ${open.name} without access control: aclEnable=true has no effect from ${withoutAccounts} on. Remove that line if anyone may send and consume.`;
 }
 
 function controllersMisfit({ start }: UpgradePlan, { controllers }: ClusterFacts): string | null {
   const { apart, within, joining } = controllers;
   const present = { none: 0, apart, 'in NameServers': within, anywhere: apart + within };
   if (start.controllers === 'none' && apart + within > 0)
-    return `it is for clusters without controllers, and there are ${apart + within}.`;
+    return `it is for clusters without controllers, but the cluster has ${apart + within}.`;
   if (start.controllers !== 'none' && present[start.controllers] === 0)
-    return `it begins with controllers ${start.controllers}, and there are ${apart} apart and ${within} in NameServers.`;
-  return start.controller === 'joins' && joining === 0 ? 'it adds controllers, and the site names none to add.' : null;
+    return `it needs ${controllerLabels[start.controllers]}, but the cluster has ${apart} standalone and ${within} embedded in NameServers.`;
+  return start.controller === 'joins' && joining === 0
+    ? 'it adds controllers, but no new controllers were given.'
+    : null;
 }
 
 function firstOf<T>(all: readonly T[], reasonOf: (one: T) => string | null): string | null {

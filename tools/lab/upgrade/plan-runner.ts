@@ -129,7 +129,7 @@ export class PlanRunner {
 
   /** Takes back every step that was begun, the last one first. Throws `ConditionFailure` when one cannot be. */
   async rollBack(): Promise<void> {
-    if (this.noReturn !== null) throw new ConditionFailure(`There is no way back: ${this.noReturn}`);
+    if (this.noReturn !== null) throw new ConditionFailure(`Rollback is not possible: ${this.noReturn}`);
     for (let step = this.#done.at(-1); step !== undefined; step = this.#done.at(-1)) {
       await this.#rollBackStep(step);
       this.#done.pop();
@@ -205,7 +205,7 @@ export class PlanRunner {
 
   async #convert(step: ScriptStep, seen: string[]): Promise<string> {
     const { choice, verified } = await convertStores(step.members);
-    for (const text of [...choice, `Read again and compared: ${verified}.`]) this.#report(step, seen, text);
+    for (const text of [...choice, `Verified: ${verified}.`]) this.#report(step, seen, text);
     return verified;
   }
 
@@ -256,7 +256,7 @@ export class PlanRunner {
   async #objection(step: ScriptStep): Promise<Objection | null> {
     for (const unless of step.before) {
       const reason = await this.#whyNot(step, unless);
-      const what = `Step ${step.number} was run without what it needs.`;
+      const what = `Step ${step.number} was run although its preconditions were not met.`;
       if (reason !== null) return { harm: { unless, what, counted: 'nothing' }, reason };
     }
     const { harm } = step;

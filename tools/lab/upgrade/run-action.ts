@@ -44,16 +44,16 @@ export async function runAction(action: Action, member: SiteMember, context: Act
   const process = processOf(member);
   switch (action.verb) {
     case 'start':
-      if (isRunning(member)) return `${name} runs already`;
+      if (isRunning(member)) return `${name} is already running`;
       await process.start(context.mayEnd);
       return `${name} started as ${prepared.target.name}`;
     case 'stop':
-      if (!isRunning(member)) return `${name} did not run`;
+      if (!isRunning(member)) return `${name} was not running`;
       await process.stop(deadlines.stop);
       return `${name} stopped`;
     case 'upgrade':
       prepared.reconfigure({ target: site[action.of] });
-      return `${name} is ${site[action.of].name} from its next start on`;
+      return `${name} will run ${site[action.of].name} from its next start`;
     case 'set': {
       const keys = fillSettings(action.of, valuesOf(site, member, context.masters));
       prepared.reconfigure({ config: { ...prepared.config, ...keys } });
@@ -63,14 +63,14 @@ export async function runAction(action: Action, member: SiteMember, context: Act
     }
     case 'unset':
       prepared.reconfigure({ config: without(prepared.config, action.of) });
-      return `${name}: without ${action.of.join(', ')}`;
+      return `${name}: removed ${action.of.join(', ')}`;
     case 'restore': {
       const before = originally.get(member)!;
       const kept = Object.fromEntries(
         action.of.flatMap((key) => (before[key] === undefined ? [] : [[key, before[key]]])),
       ) as Settings;
       prepared.reconfigure({ config: { ...without(prepared.config, action.of), ...kept } });
-      return `${name}: ${action.of.join(', ')} as before`;
+      return `${name}: restored ${action.of.join(', ')}`;
     }
     case 'forbid writes':
       return await permit(member, permission.forbid, context);
@@ -79,10 +79,10 @@ export async function runAction(action: Action, member: SiteMember, context: Act
     case 'copy':
       return `${name}: ${await copy(action.of, member, context)} files copied`;
     case 'keep':
-      return `${name}: ${await copyFiles(placeOfStopped(member), keptStore(member))} files kept`;
+      return `${name}: ${await copyFiles(placeOfStopped(member), keptStore(member))} files backed up`;
     case 'unconvert':
       await unconvertStore(member);
-      return `${name}: the old store again`;
+      return `${name}: restored the old store`;
     case 'clear':
       if (context.masters.get(member.group ?? '') === member) context.load.giveUp(member.group!);
       return `${name}: ${await clearStore(member, action.of.except)} files removed`;

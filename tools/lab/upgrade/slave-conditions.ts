@@ -15,7 +15,7 @@ export async function copyingOffsets({ site, groups, load, memory }: ConditionCo
     memory.set(group, { value: wanted, sinceMs: Date.now() });
     for (const slave of site.replicas(group).filter((member) => member !== master && isRunning(member))) {
       const copied = await progressOn(site, slave, load);
-      if (copied < wanted) behind.push(`${slave.name} has consumers at ${copied}, not ${wanted}`);
+      if (copied < wanted) behind.push(`${slave.name} has consumer offsets at ${copied}, not ${wanted}`);
     }
   }
   return resultWith(behind.join(', '));

@@ -57,7 +57,7 @@ export function placeOf(member: SiteMember): StorePlace {
 
 /** The store of a process that does not run: a running one would lose what is done to its files. */
 export function placeOfStopped(member: SiteMember): StorePlace {
-  if (isRunning(member)) throw new Inconclusive(`${member.name} runs: its store cannot be touched.`);
+  if (isRunning(member)) throw new Inconclusive(`${member.name} is running, so its store cannot be changed.`);
   return placeOf(member);
 }
 

@@ -74,7 +74,7 @@ export class UpgradeAudit {
     return violationsOf(
       'log-kept',
       begins.flat(),
-      'brokers copied the whole log anew when they entered controller mode',
+      'brokers copied the whole log again when they entered controller mode',
     );
   }
 

@@ -35,15 +35,15 @@ export function unexpectedStops({ runbook, done, step, unmet, previous, now, led
     if (!runs || inTurn.includes(name) || responds(server)) return [];
     const [reason] = evaluate('serves', now, { servers: [name] }).reasons;
     if (server?.unreachable?.kind !== 'stopped' && (previous === null || responds(serverNamed(previous, name))))
-      return [{ kind: 'waits', text: `${reason}: polling once more.` }];
+      return [{ kind: 'waits', text: `${reason}. Checking again.` }];
     const group = led.get(name) ?? null;
     const later = laterStep(runbook, step, 'stop', name);
     const text = [
       `${reason}.`,
       ...(group === null ? [] : [`It was master of ${group}.`]),
-      later === undefined ? 'No step ends it.' : `It is not its turn: that is step ${later.number}.`,
+      later === undefined ? 'No step of the runbook stops it.' : `It should not be stopped until step ${later.number}.`,
       ...(later === undefined || unmet.length === 0 ? [] : [`It is too early: ${reasonsText(unmet)}.`]),
-      `Before you go on:${howToStart(name, runbook)}`,
+      `Before you continue:${howToStart(name, runbook)}`,
     ].join(' ');
     const stop: Line = { kind: 'event', text, topic: `${name} stopped`, isOnce: true };
     return group === null ? [stop] : [stop, successorLine(name, group, now)];
@@ -59,9 +59,7 @@ export function runOutOfOrder({ runbook, done, step, now }: Position): Line[] {
     const run = verb !== 'start' && isPermitted ? undefined : laterStep(runbook, step, verb, name);
     if (run === undefined) return [];
     const back = run.back === null ? '' : instructionBlock(instructionsFor(name, run, run.back.hand));
-    return [
-      event(`Step ${run.number} was run for ${name}, and it is not its turn.${back && ` Before you go on:${back}`}`),
-    ];
+    return [event(`Step ${run.number} was run for ${name} out of order.${back && ` Before you continue:${back}`}`)];
   });
 }
 
@@ -112,7 +110,7 @@ function successorLine(former: string, group: string, now: Snapshot): Line {
   const master = groupOf(now, group).master?.name ?? former;
   const text =
     master === former
-      ? `Nobody has taken its place: ${group} takes no messages.`
-      : `${master} is master of ${group} now.`;
+      ? `No replica has taken over, so ${group} accepts no writes.`
+      : `${master} is now the master of ${group}.`;
   return { kind: 'waits', text };
 }

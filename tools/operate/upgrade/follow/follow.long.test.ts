@@ -68,12 +68,12 @@ test('a whole upgrade is followed, with an interruption and a master that dies',
   const again = followed(machines, runbook, reached);
   await again.says(turnOf(slaveFirst + 1));
   await machines.standIn.processes.find(({ member }) => member.name === 'broker-a-0')!.kill();
-  await again.says(/^broker-a-0 does not run.* master of broker-a\. .*Before you go on: start it again/m);
+  await again.says(/^broker-a-0 is not running.* master of broker-a\. .*Before you continue: start it again/m);
   await doStep(
     machines,
     runbook.steps.find(({ verb, servers }) => verb === 'start' && servers.includes('broker-a-0'))!,
   );
-  await again.says(/^broker-a-1 is master now, other than in the rehearsal/m);
+  await again.says(/^broker-a-1 is now the master, unlike in the rehearsal/m);
   for (const step of runbook.steps.slice(slaveFirst)) {
     await again.says(turnOf(step.number));
     await doStep(machines, step);

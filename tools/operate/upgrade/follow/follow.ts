@@ -69,7 +69,7 @@ function assertSameCluster({ servers, from, to }: StepsFile, now: Snapshot): voi
   const running = servers.filter(({ name }) => responds(serverNamed(now, name)));
   if (running.length === 0) {
     const wanted = servers.map(({ address }) => address).join(', ');
-    throw new SetupError(`This runbook is for another cluster: none of its servers answers here (${wanted}).`);
+    throw new SetupError(`This runbook is for another cluster: none of its servers responds here (${wanted}).`);
   }
   const other = running.find(({ name }) => {
     const { release } = serverNamed(now, name)!;
@@ -78,6 +78,6 @@ function assertSameCluster({ servers, from, to }: StepsFile, now: Snapshot): voi
   if (other === undefined) return;
   const { release } = serverNamed(now, other.name)!;
   throw new SetupError(
-    `This runbook leads from ${from} to ${to}, and ${other.name} runs ${release}: rehearse with --from ${release}.`,
+    `This runbook upgrades from ${from} to ${to}, but ${other.name} runs ${release}. Rehearse again with --from ${release}.`,
   );
 }

@@ -50,7 +50,7 @@ class Follower {
     await this.following.says(warning);
     const printed = this.following.lines.findLast((line) => warning.test(line))!;
     const { steps } = this.#operator;
-    if (!printed.includes('Before you go on: start it again.')) {
+    if (!printed.includes('Before you continue: start it again.')) {
       const rollbacks = steps.flatMap(({ back }) => back?.hand ?? []);
       return await this.#operator.execute(
         rollbacks.filter((one) => printed.includes(instructionBlock([one]))).slice(0, 1),
@@ -99,10 +99,10 @@ test('a master that dies, a wrong step and skipped ones are noticed before the n
     await follower.typeInTurn(1, forbid - 1);
     await follower.following.says(/^Step 3 of /m);
     await standIn.processes.find(({ member }) => member.name === 'broker-a-0')!.kill();
-    await follower.applyRemedy(/^broker-a-0 does not run.* It was master of broker-a\. /m);
+    await follower.applyRemedy(/^broker-a-0 is not running.* It was master of broker-a\. /m);
 
     await follower.type(stopSlave);
-    await follower.applyRemedy(/^broker-a-1 does not run.* It is not its turn: that is step 6\. /m);
+    await follower.applyRemedy(/^broker-a-1 is not running.* It should not be stopped until step 6\. /m);
 
     await follower.typeInTurn(forbid, stopMaster);
     await follower.following.says(/^Step 8 of /m);
@@ -112,7 +112,7 @@ test('a master that dies, a wrong step and skipped ones are noticed before the n
 
     await follower.following.says(/^Step 13 of /m);
     await follower.typeBlindly(startSlave);
-    await follower.applyRemedy(/^Step 14 was run for broker-a-1, and it is not its turn\. /m);
+    await follower.applyRemedy(/^Step 14 was run for broker-a-1 out of order\. /m);
     await follower.typeInTurn(allow, startSlave);
   });
   assert.equal(events.length, 4, JSON.stringify(events));

@@ -36,7 +36,7 @@ test('steps that were taken back before the new controllers start are noticed', 
   for (const step of [stop!, { ...install!, release: '4.9.7' }, start!]) cluster.type(step);
   assert.match(
     poll().join('\n'),
-    /^The cluster shows that steps 1 to 3 were rolled back: continuing from there\.\nStep 1 of /,
+    /^The cluster shows that steps 1 to 3 were rolled back\. Continuing from there\.\nStep 1 of /,
   );
   assert.equal(tracker.progress.done, 0);
 });
@@ -44,7 +44,7 @@ test('steps that were taken back before the new controllers start are noticed', 
 test('a NameServer does not stop while no other one answers', () => {
   const { cluster, poll } = begin(runbook);
   cluster.stop('namesrv-2');
-  assert.match(poll().join('\n'), /^Wait with step 1: no other server of its kind answers\.$/m);
+  assert.match(poll().join('\n'), /^Do not run step 1 yet: no other server of its kind responds\.$/m);
 });
 
 test('a slave that stops while its master still takes writes is out of turn', () => {
@@ -52,7 +52,7 @@ test('a slave that stops while its master still takes writes is out of turn', ()
   cluster.stop('broker-a-1');
   assert.match(
     poll().join('\n'),
-    /^broker-a-1 .* It is not its turn: that is step 12\. Before you go on: start it again/,
+    /^broker-a-1 .* It should not be stopped until step 12\. Before you continue: start it again/,
   );
 });
 
@@ -64,7 +64,7 @@ test('a slave that stops before it has all messages is out of turn', () => {
   poll();
   poll();
   cluster.stop('broker-a-1');
-  assert.match(poll().join('\n'), /^broker-a-1 .* It is not its turn: that is step 12\. /);
+  assert.match(poll().join('\n'), /^broker-a-1 .* It should not be stopped until step 12\. /);
 });
 
 test('writes that are forbidden in another group are out of turn', () => {
@@ -72,7 +72,7 @@ test('writes that are forbidden in another group are out of turn', () => {
   cluster.type(runbook.steps[numberOf(runbook, 'forbid writes', 'broker-b-0') - 1]!);
   assert.match(
     poll().join('\n'),
-    /^Step 21 was run for broker-b-0, and it is not its turn\. Before you go on:\s+On .*\s+sh bin\/mqadmin updateBrokerConfig .* -v 6$/m,
+    /^Step 21 was run for broker-b-0 out of order\. Before you continue:\s+On .*\s+sh bin\/mqadmin updateBrokerConfig .* -v 6$/m,
   );
 });
 
@@ -86,7 +86,7 @@ for (const [what, verb] of [
     cluster.start('broker-a-1');
     assert.match(
       poll().join('\n'),
-      /^Step 20 was run for broker-a-1, and it is not its turn\. Before you go on:\s+On mq-a-1\.example\.com, stop /,
+      /^Step 20 was run for broker-a-1 out of order\. Before you continue:\s+On mq-a-1\.example\.com, stop /,
     );
     cluster.stop('broker-a-1');
     assert.match(poll().join('\n'), new RegExp(`^Step ${done + 1} of `, 'm'));
@@ -141,7 +141,7 @@ test('a master that has registered from two stores gets that remedy, and no othe
     const lines = Array.from({ length: 30 }, () => tracker.update({ ...cluster.poll(), records }));
     const text = lines.flatMap((own) => own.map((line) => line.text)).join('\n');
     assert.equal(/broker id 2 now.* former id 1\..* copy the file brokerIdentity/.test(text), isAlive);
-    assert.equal(text.includes('Check controllerAddr'), !isAlive);
+    assert.equal(text.includes("Check the broker's controllerAddr"), !isAlive);
   }
 });
 
@@ -161,7 +161,7 @@ test('confirmed steps have their own times, and a manual check comes with its ow
     cluster.type(step);
     assert.ok(tracker.confirm());
   }
-  assert.match(poll().join('\n'), new RegExp(`^Before step ${start}, verify that no broker of this step is a learner`));
+  assert.match(poll().join('\n'), new RegExp(`^Before step ${start}, verify that no broker in this step is a learner`));
   cluster.type(runbook.steps[start - 1]!);
   poll();
   const times = tracker.progress.times.filter(({ number }) => number >= first);

@@ -36,7 +36,7 @@ test('a broker that comes back without access control stops the upgrade until th
     const { cluster, restart, isHeld } = stopped(slave, acl, acl, steps);
     assert.match(
       restart(),
-      /Do not go on: on broker-a-s, access was limited .* is open to anyone now.* check aclEnable/,
+      /Do not continue: on broker-a-s, access was limited .* is open to anyone now.* check aclEnable/,
     );
     assert.ok(isHeld());
     cluster.settings.set(slave, users);
@@ -48,22 +48,22 @@ test('a broker that comes back without access control stops the upgrade until th
 test('an announced difference does not stop it, but another value does', () => {
   const changes = [{ server: slave, guarantee: 'access', after: 'unlimited for every account' } as const];
   const announced = stopped(slave, acl, { authenticationEnabled: 'true' }, { ...runbook, changes });
-  assert.doesNotMatch(announced.restart(), /Do not go on/);
+  assert.doesNotMatch(announced.restart(), /Do not continue/);
   assert.ok(!announced.isHeld());
-  assert.match(stopped(slave, acl, {}, { ...runbook, changes }).restart(), /Do not go on/);
+  assert.match(stopped(slave, acl, {}, { ...runbook, changes }).restart(), /Do not continue/);
 });
 
 test('a master that has become asynchronous stops it, unless the runbook is too old to announce that', () => {
   const sync = { brokerRole: 'SYNC_MASTER' };
   assert.match(stopped(master, sync, sync).restart(), /replication was synchronous before the upgrade/);
-  assert.doesNotMatch(stopped(master, sync, { ...sync, inSyncReplicas: '2' }).restart(), /Do not go on/);
-  assert.doesNotMatch(stopped(master, sync, sync, old).restart(), /Do not go on/);
+  assert.doesNotMatch(stopped(master, sync, { ...sync, inSyncReplicas: '2' }).restart(), /Do not continue/);
+  assert.doesNotMatch(stopped(master, sync, sync, old).restart(), /Do not continue/);
 });
 
 test('a master on an empty store stops it, also when its new log has outgrown the old one', () => {
   const { cluster, restart, isHeld, poll, tracker } = stopped(master, {}, {});
   cluster.emptyStore(master);
-  assert.match(restart(), /broker-a came back on an empty or older store.* Stop it, and delete nothing/);
+  assert.match(restart(), /broker-a restarted with an empty or older store.* Stop it, and delete nothing/);
   for (let i = 0; i < 30; i++) {
     cluster.lateWrites.add('broker-a');
     poll();
@@ -78,7 +78,7 @@ test('a start on the old release is reported alone', () => {
   cluster.type(runbook.steps[start - 1]!);
   const printed = poll().join('\n');
   assert.match(printed, /runs 4\.9\.7, not 5\.3\.3/);
-  assert.doesNotMatch(printed, /Do not go on/);
+  assert.doesNotMatch(printed, /Do not continue/);
 });
 
 test('the baseline survives an interruption, and a missing one is reported', async () => {

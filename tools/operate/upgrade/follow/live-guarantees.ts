@@ -75,7 +75,7 @@ function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): number |
 /** What no plan changes on the way. Only these are compared where the expected value of the others is unknown. */
 const invariants: ReadonlySet<Guarantee> = new Set(['flush', 'access', 'data']);
 
-export const skipping = ({ number }: Step) => `If that is intended, follow --done ${number} continues.`;
+export const skipping = ({ number }: Step) => `If that is intended, continue with follow --done ${number}.`;
 
 export function changedGuarantees(name: string, { runbook, step, now, baseline }: Restart): Line[] {
   const own = baseline.find((one) => one.name === name);
@@ -97,7 +97,7 @@ export function changedGuarantees(name: string, { runbook, step, now, baseline }
     .map(({ guarantee, before, after }) => {
       const { title, settings } = terms[guarantee];
       return event(
-        `Do not go on: on ${name}, ${title} was ${before} before the upgrade, and is ${after} now. The runbook does not announce that. Stop it, check ${settings}, and start it again. ${skipping(step)}`,
+        `Do not continue: on ${name}, ${title} was ${before} before the upgrade, and is ${after} now. The runbook does not list this change. Stop the broker, check ${settings}, and start it again. ${skipping(step)}`,
       );
     });
 }

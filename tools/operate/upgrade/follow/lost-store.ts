@@ -60,16 +60,21 @@ export function lostStore(name: string, restart: Restart & { readonly restartedL
   if (before?.logEnd == null || broker?.logEnd?.atMs !== now.atMs) return [];
   const remedy = `Stop it, and delete nothing. Check that it has its old volume, user and working folder, and that its store is ${before.guarantees.data}; then start it again.${identityAdvice(broker)} ${skipping(step)}`;
   const stop = (what: string): Line[] => [
-    { kind: 'event', text: `Do not go on: ${name} ${what} ${remedy}`, topic: `${name} lost its store`, isOnce: true },
+    {
+      kind: 'event',
+      text: `Do not continue: ${name} ${what} ${remedy}`,
+      topic: `${name} lost its store`,
+      isOnce: true,
+    },
   ];
   const { lowestEnd, start } = restartedLogs.of(name) ?? {};
   const isDledger = isEnabled(broker, 'enableDLegerCommitLog');
   // A DLedger broker reports its committed offset, which is lower for a moment after any restart.
   const end = (isDledger ? undefined : lowestEnd) ?? broker.logEnd.offset;
   const ends = `Its commit log had reached ${before.logEnd} before it stopped, and ended at ${end} after its restart.`;
-  if (end < before.logEnd && !isDledger) return stop(`came back on an empty or older store. ${ends}`);
+  if (end < before.logEnd && !isDledger) return stop(`restarted with an empty or older store. ${ends}`);
   if (end < before.logEnd) {
-    const text = `Wait for ${name}. ${ends} If that lasts more than a few seconds, it came back on an empty or older store. In that case: ${remedy}`;
+    const text = `Wait for ${name}. ${ends} If that lasts more than a few seconds, it restarted with an empty or older store. In that case: ${remedy}`;
     return [{ kind: 'waits', text, topic: `${name} has a shorter log` }];
   }
   // An empty slave copies only the last file of its master. Expiry raises the start too, but leaves the messages of fileReservedTime.
@@ -77,7 +82,7 @@ export function lostStore(name: string, restart: Restart & { readonly restartedL
   if (start === undefined || before.logStart === undefined) return [];
   if (!(start.offset > before.logStart) || start.ageMs >= reservedHours * hourMs) return [];
   return stop(
-    `lacks its older messages. Its commit log began at ${before.logStart} before the upgrade, and begins at ${start.offset} now, with a message that is only ${durationText(Math.max(0, start.ageMs))} old. Unless it has deleted files to free its disk, it came back on an empty store and copied the end of the log again.`,
+    `lacks its older messages. Its commit log began at ${before.logStart} before the upgrade, and begins at ${start.offset} now, with a message that is only ${durationText(Math.max(0, start.ageMs))} old. Unless it has deleted files to free disk space, it restarted with an empty store and copied the end of the log again.`,
   );
 }
 
@@ -93,5 +98,5 @@ export function changedStore(name: string, { now }: Restart): Line[] {
   const record = broker && now.records?.get(broker.brokerName);
   const changed = record === undefined ? null : changedStoreIn(record);
   if (broker === undefined || changed?.address !== broker.address) return [];
-  return [event(`Waiting cannot help. ${changedStoreText(broker.brokerName, changed)}. ${changedStoreRemedy}`)];
+  return [event(`Waiting will not help. ${changedStoreText(broker.brokerName, changed)}. ${changedStoreRemedy}`)];
 }

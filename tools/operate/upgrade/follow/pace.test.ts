@@ -25,8 +25,11 @@ test('the slave is not offered to stop while a producer sends every 15 s, but af
     cluster.lateWrites.add('broker-a');
     printed += `\n${polls(3)}`;
   }
-  assert.match(printed, /^Waiting for step 4: the commit log of broker-a has ended at \d+ for .* of 60\.0 s\.$/m);
-  assert.match(printed, /^After 2 min 00 s .* Something still writes/m);
+  assert.match(
+    printed,
+    /^Waiting for step 4: the commit log of broker-a has stayed at offset \d+ for .* of the required 60\.0 s\.$/m,
+  );
+  assert.match(printed, /^This condition is still not met after 2 min 00 s: .* A client is still writing/m);
   assert.doesNotMatch(printed + polls(9), /Step 6 of/);
   assert.match(polls(1), /^Step 6 of/m);
   assert.equal(tracker.progress.done, aligned);
@@ -36,18 +39,18 @@ test('a late message withdraws the offer, and a stop after it is reported at onc
   const { cluster, polls, run } = after(aligned);
   cluster.behind.add('broker-a-s');
   cluster.lateWrites.add('broker-a');
-  assert.match(polls(1), /^Wait with step 6: the commit log of broker-a has ended .* differ/);
+  assert.match(polls(1), /^Do not run step 6 yet: the commit log of broker-a has stayed .* differ/);
   run(stopSlave);
   const printed = polls(1);
   assert.match(printed, /^Step 6 was run too early: /);
-  assert.match(printed, /^Wait with step 7: .*\nWaiting cannot help\. Start the stopped brokers again/m);
+  assert.match(printed, /^Do not run step 7 yet: .*\nWaiting will not help\. Start the stopped brokers again/m);
   assert.doesNotMatch(printed + polls(5), /Step 7 of/);
 });
 
 test('a stop during the quiet minute is reported in the next poll, with what was still missing', () => {
   const { polls, run } = after(forbid);
   run(stopSlave);
-  assert.match(polls(1), /that is step 6\. It is too early: the commit log of broker-a has ended/);
+  assert.match(polls(1), /until step 6\. It is too early: the commit log of broker-a has stayed/);
   assert.equal(polls(10), '');
 });
 
@@ -56,10 +59,10 @@ test('a slave that never gets in sync gets a remedy after two minutes, and --bac
   cluster.behind.add('broker-a-s');
   run(startSlave);
   assert.doesNotMatch(polls(24), /^After/m);
-  assert.match(polls(1), /^After 2 min 00 s .* empty its store/);
+  assert.match(polls(1), /^This condition is still not met after 2 min 00 s: .* empty its store/);
   const [warning, first] = rollback(runbook, tracker.progress);
   assert.match(warning!, /^WARNING: A rollback can lose messages/);
-  assert.match(first!, /^Step 13 back:\n.*\n {4}sh bin\/mqshutdown broker\n {2}Go on when /);
+  assert.match(first!, /^Undo step 13:\n.*\n {4}sh bin\/mqshutdown broker\n {2}Continue when /);
 });
 
 test("--back prints the runbook's warnings for the steps that it covers, once each", () => {
@@ -72,7 +75,7 @@ test("--back prints the runbook's warnings for the steps that it covers, once ea
 
 test('an older progress file opens, and the upgrade continues from it', () => {
   const progress = readProgress(storedFolder('into-controller-mode'), runbook.steps.length);
-  assert.match(rollback(runbook, progress)[1]!, /^Step 13 back, if you have run it:/);
+  assert.match(rollback(runbook, progress)[1]!, /^Undo step 13, if you have run it:/);
   const { cluster, poll, tracker } = begin(runbook, progress, after(allow).cluster);
   assert.match(poll().join('\n'), /^Step 13 of 13/);
   cluster.start('broker-a-s');
@@ -109,7 +112,7 @@ test('a slave that was started without slaveReadEnable keeps the master from bei
   cluster.refusingReads.add('broker-a-s');
   for (const step of [5, 7]) run(step);
   const printed = polls(5);
-  assert.match(printed, /slaveReadEnable=false .*\nWaiting cannot help\. Set slaveReadEnable=true/);
+  assert.match(printed, /slaveReadEnable=false .*\nWaiting will not help\. Set slaveReadEnable=true/);
   assert.doesNotMatch(printed, /Step 8 of/);
 });
 
@@ -119,7 +122,7 @@ test('a group keeps its master while a restarted NameServer does not list it yet
   for (const step of [2, 3]) run(step);
   const printed = polls(1);
   assert.match(printed, /does not list broker-a/);
-  assert.doesNotMatch(printed, /no master that answers/);
+  assert.doesNotMatch(printed, /no master that responds/);
 });
 
 test('steps that no poll can observe are offered one at a time where the operator can confirm them', () => {
@@ -139,7 +142,7 @@ test('steps that no poll can observe are offered one at a time where the operato
 test('without confirmations they are offered together, each with what comes next, and none is required', () => {
   const { polls, run, tracker } = after(stopSlave);
   run(stopMaster);
-  assert.match(polls(1), /^follow cannot observe step 8\. When it is done, go on with step 9\.\nStep 9 of/m);
+  assert.match(polls(1), /^follow cannot observe step 8\. When it is done, continue with step 9\.\nStep 9 of/m);
   tracker.isInteractive = true;
   for (const step of [8, 9, 10, 11]) run(step);
   polls(3);

@@ -51,7 +51,7 @@ export function readProgress(folder: string, steps: number): Progress {
   const read = progressFile.safeParse(jsonIn(file));
   if (read.success && read.data.done <= steps) return read.data;
   throw new SetupError(
-    `${file} is damaged, or of another runbook. Remove it, and name the last step that is done: --done.`,
+    `${file} is damaged, or belongs to another runbook. Remove it, and pass the last completed step with --done.`,
   );
 }
 

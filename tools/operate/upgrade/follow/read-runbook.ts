@@ -15,16 +15,16 @@ const followed = ['stop', 'start', 'upgrade', 'set', 'unset', 'restore', 'wait',
 export function readRunbook(folder: string, shown: string): StepsFile {
   const file = path.join(folder, stepsFileName);
   if (!existsSync(file))
-    throw new SetupError(
-      `${shown} has no ${stepsFileName}: name the folder with the runbook that rehearse has written.`,
-    );
+    throw new SetupError(`${shown} has no ${stepsFileName}. Specify the folder where rehearse wrote the runbook.`);
   const { success, data } = stepsFile.safeParse(jsonIn(file));
   if (!success)
-    throw new SetupError(`${path.join(shown, stepsFileName)} is damaged, or of another Switchlab: rehearse again.`);
+    throw new SetupError(
+      `${path.join(shown, stepsFileName)} is damaged, or was written by another version of Switchlab. Rehearse again.`,
+    );
   const first = data.steps.find(({ verb }) => !followed.includes(verb));
   if (first !== undefined)
     throw new SetupError(
-      `Nobody can see from here whether step ${first.number} is done (${first.verb}): follow runbook.html by hand.`,
+      `follow cannot detect whether step ${first.number} is done (${first.verb}). Work through runbook.html by hand.`,
     );
   return data;
 }

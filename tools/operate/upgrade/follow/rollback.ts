@@ -14,16 +14,18 @@ export function rollback(runbook: StepsFile, { done, executed = 0 }: Pick<Progre
   const steps = [...runbook.steps.slice(0, done), ...pending];
   const isCertain = ({ number }: Step) => number <= Math.max(done, executed);
   const end = steps.find(({ noReturn }) => noReturn !== null);
-  if (end !== undefined && isCertain(end)) return [`There is no way back after step ${end.number}: ${end.noReturn}`];
+  if (end !== undefined && isCertain(end))
+    return [`Rollback is not possible after step ${end.number}: ${end.noReturn}`];
   const blocks = steps.toReversed().flatMap((step) => {
     const { number, back } = step;
     if (back === null || back.hand.length === 0) return [];
     const conditions = back.after.map((condition) => conditionMeanings[condition]).join('; ');
-    const heading = `Step ${number} back${isCertain(step) ? '' : ', if you have run it'}:`;
-    return [`${heading}${instructionBlock(back.hand)}${conditions && `\n  Go on when ${conditions}.`}`];
+    const heading = `Undo step ${number}${isCertain(step) ? '' : ', if you have run it'}:`;
+    return [`${heading}${instructionBlock(back.hand)}${conditions && `\n  Continue when ${conditions}.`}`];
   });
   if (blocks.length === 0) return ['No step has changed anything: there is nothing to roll back.'];
-  const limit = end === undefined ? [] : [`If you have run step ${end.number}, there is no way back: ${end.noReturn}`];
+  const limit =
+    end === undefined ? [] : [`If you have run step ${end.number}, rollback is not possible: ${end.noReturn}`];
   return [...limit, ...warnings(runbook, steps), ...blocks];
 }
 

@@ -49,7 +49,7 @@ export class ServerNames {
         unmatched.delete(planned);
         const isNew = this.#known.get(planned.name)?.address !== server.address;
         if (isNew && resolved.get(server.address) !== resolved.get(planned.address))
-          this.#announce(`Takes ${server.address} for ${planned.name}.`);
+          this.#announce(`Assuming that ${server.address} is ${planned.name}.`);
         this.#known.set(planned.name, {
           address: server.address,
           id: idOf(server, snapshot) ?? this.#known.get(planned.name)?.id ?? null,

@@ -21,12 +21,12 @@ export function offer(
       ...new Set(manual(step).map((result) => `Before step ${number}, verify that ${meaningOf(result)}.`)),
       ...(noReturn === null ? [] : [`NO ROLLBACK AFTER STEP ${number}: ${noReturn}`]),
       ...unexpectedMasters(runbook, step, now).map(
-        (name) => `${name} is master now, other than in the rehearsal: another replica takes its place.`,
+        (name) => `${name} is now the master, unlike in the rehearsal. When you stop it, another replica takes over.`,
       ),
       `Step ${number} of ${runbook.steps.length}${took}${stage}:${instructionBlock(hand)}`,
       ...(i === steps.length - 1
         ? []
-        : [`follow cannot observe step ${number}. When it is done, go on with step ${number + 1}.`]),
+        : [`follow cannot observe step ${number}. When it is done, continue with step ${number + 1}.`]),
     ];
   });
   return texts.map((text) => ({ kind: 'next', text }));
@@ -61,7 +61,7 @@ export function completion(
   const expected = expectedAfter(runbook, step.number);
   const releases = (step.verb === 'start' ? step.servers : [])
     .filter((name) => hidesRelease(now, name) && expected.get(name)!.release !== null)
-    .map((name) => `${name} runs ${expected.get(name)!.release}: it does not report its release`);
+    .map((name) => `${name} runs ${expected.get(name)!.release} (it does not report its release)`);
   const checks = [...manual.map(meaningOf), ...releases].map((what) => ` Verify that ${what}.`);
   const took = tookMs === null ? '' : `, ${durationText(tookMs)} after it was shown`;
   return { kind: 'done', text: `Step ${step.number} is done${took}.${checks.join('')}` };

@@ -62,7 +62,7 @@ test('a master that dies is reported before the next step, with how it is starte
   assert.match(
     poll().join('\n'),
     new RegExp(
-      `^broker-b-0 does not run.* It was master of broker-b\\. .* step ${turn}\\. Before you go on: start it again\\.\nbroker-b-1 is master of broker-b now\\.$`,
+      `^broker-b-0 is not running.* It was master of broker-b\\. .* step ${turn}\\. Before you continue: start it again\\.\nbroker-b-1 is now the master of broker-b\\.$`,
     ),
   );
   assert.deepEqual(poll(), []);
@@ -87,7 +87,7 @@ test('a master does not stop while no replica could take its place', () => {
   cluster.behind.add('broker-a-1');
   assert.match(
     poll().join('\n'),
-    new RegExp(`^Wait with step ${stop}: no other replica of broker-a is in the SyncStateSet`),
+    new RegExp(`^Do not run step ${stop} yet: no other replica of broker-a is in the SyncStateSet`),
   );
   cluster.behind.clear();
   assert.match(poll().join('\n'), new RegExp(`^Step ${stop} of `));
@@ -100,7 +100,10 @@ test('a slave that is not in sync again holds up the next step', () => {
   cluster.behind.add('broker-a-1');
   cluster.type(runbook.steps[start - 2]!);
   cluster.start('broker-a-1');
-  assert.match(poll().join('\n'), /^Step \d+ was run\. Wait with the next one: broker-a-1 is not in the SyncStateSet/);
+  assert.match(
+    poll().join('\n'),
+    /^Step \d+ was run\. Do not run the next step yet: broker-a-1 is not in the SyncStateSet/,
+  );
   cluster.behind.clear();
   poll();
   assert.equal(tracker.progress.done, start);
@@ -135,7 +138,7 @@ test('the upgrade of a controller that reports no release is left to the operato
   const started = beginUpTo(numberOf(runbook, 'stop', first!));
   started.cluster.start(first!);
   const lines = [...started.poll(), ...started.poll()].join('\n');
-  assert.match(lines, new RegExp(`Verify that ${first} runs 5\\.3\\.3: it does not report its release`));
+  assert.match(lines, new RegExp(`Verify that ${first} runs 5\\.3\\.3 \\(it does not report its release\\)`));
 
   const done = numberOf(runbook, 'stop', first!) - 1;
   const skipping = beginUpTo(done);

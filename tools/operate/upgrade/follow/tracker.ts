@@ -135,7 +135,7 @@ export class UpgradeTracker {
     if (unmet.length + deviations.length > 0) {
       const sinceMs = state.phase === 'blocked' ? state.sinceMs : now.atMs;
       this.#state = { phase: 'blocked', begun, offeredMs: state.offeredMs, unmet, sinceMs };
-      return [...deviations, ...waiting(`Wait with step ${batch.steps[0]!.number}`, unmet, now.atMs - sinceMs)];
+      return [...deviations, ...waiting(`Do not run step ${batch.steps[0]!.number} yet`, unmet, now.atMs - sinceMs)];
     }
     const offeredMs = state.offeredMs ?? now.atMs;
     this.#state = { phase: 'ready', begun, offeredMs };
@@ -172,7 +172,7 @@ export class UpgradeTracker {
       this.#progress = { ...this.#progress, executed: number };
     // A deviation has its own remedy, which the general advice after a long wait would contradict.
     const waitedMs = deviations.length > 0 ? 0 : now.atMs - state.executed.atMs;
-    return [...deviations, ...waiting(`Step ${number} was run. Wait with the next one`, unmet, waitedMs)];
+    return [...deviations, ...waiting(`Step ${number} was run. Do not run the next step yet`, unmet, waitedMs)];
   }
 
   #complete(batch: Batch, state: State & { phase: 'verifying' }, after: readonly Result[], now: Snapshot): Line[] {
@@ -221,7 +221,7 @@ export class UpgradeTracker {
     this.#progress = { ...this.#progress, done: shown > done ? shown - 1 : shown, executed: undefined };
     const what = shown > done ? `step ${shown} was run` : `steps ${shown + 1} to ${done} were rolled back`;
     const warning = unmet.length === 0 ? '' : ` That was too early: ${reasonsText(unmet)}.`;
-    return [event(`The cluster shows that ${what}: continuing from there.${warning}`)];
+    return [event(`The cluster shows that ${what}. Continuing from there.${warning}`)];
   }
 
   #wasExecuted(batch: Batch, now: Snapshot): boolean {

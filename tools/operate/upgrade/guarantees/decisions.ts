@@ -38,13 +38,13 @@ export function decisionsOn(
 
 function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: number, to: Target): string {
   if (guarantee === 'slaveReads' && after === 'refused')
-    return 'Consumers get nothing while a group has no master. Set slaveReadEnable=true on every replica, or accept that.';
+    return 'Consumers receive no messages while a group has no master. Set slaveReadEnable=true on every replica, or accept that.';
   if (guarantee === 'slaveReads')
     return 'Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.';
   if (guarantee !== 'copies' || !file.flag('enableControllerMode'))
     return `No step restores it. Check ${terms[guarantee].settings}, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
-  const risk = `A master that has lost its slaves goes on acknowledging messages.${issue === undefined ? '' : ` ${to.rocketmq} has a known issue: ${issue.title}`}`;
+  const risk = `A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : ` ${to.rocketmq} has a known issue: ${issue.title}`}`;
   return replicas > Number(before)
     ? `${risk} Set minInSyncReplicas=${before} on every replica, or accept the risk.`
     : `${risk} minInSyncReplicas=${before} on every replica prevents that, but then the group accepts no writes after a failover until its other broker is back. Set it, add a replica, or accept the risk.`;

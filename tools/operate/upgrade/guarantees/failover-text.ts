@@ -27,5 +27,5 @@ function resultText({ wasSynchronous, sent, acknowledged, lost }: GroupFailover)
   const allowed = wasSynchronous
     ? 'The old settings allowed no loss.'
     : 'The old settings allowed that too: replication was asynchronous.';
-  return `the master acknowledged ${messages} alone, and a slave that takes over lacks ${lost}. ${allowed}`;
+  return `the master acknowledged ${messages} alone, and a slave that takes over is missing ${lost}. ${allowed}`;
 }

@@ -54,10 +54,10 @@ test('a fork counts as the release that it was made from, whatever its own numbe
   writeFileSync(fork, `${text}rocketmq: 4.9.7\n`);
   refused(
     { files: ['production'], from: fork, to: fork },
-    /nearest is rolling-restart: .*\n +it upgrades .*fork is 4\.9\.7/,
+    /closest plan is rolling-restart: .*\n +it upgrades .*fork is 4\.9\.7/,
   );
   writeFileSync(fork, `${text}rocketmq: five\n`);
-  refused({ files: ['production'], from: fork, to: fork }, /fork\.yaml:\d+ rocketmq: "five" is no version/);
+  refused({ files: ['production'], from: fork, to: fork }, /fork\.yaml:\d+ rocketmq: "five" is not a valid version/);
 });
 
 test('the recommended plan of the goal that brings the most to the new release is taken, and the others are named', () => {
@@ -67,7 +67,7 @@ test('the recommended plan of the goal that brings the most to the new release i
   assert.match(first!, /recommended plan for the goal controller-mode/);
   assert.match(
     others.join('\n'),
-    /^Take --plan master-slave-aligned if NameServers and controllers run the new release/m,
+    /^Use --plan master-slave-aligned if NameServers and controllers already run the new release/m,
   );
   assert.doesNotMatch(others.join('\n'), /slave-first|dledger/);
 });
@@ -77,7 +77,7 @@ test('a cluster without controllers keeps its roles, and comes to the new releas
   assert.equal(chosen({ files }), 'fixed-roles');
   assert.match(
     whyOf({ files }).join('\n'),
-    /^Not taken: --goal controller-mode\. .* It needs .*controllers: --controller <files>\.\nNot taken: --goal nameservers\. /m,
+    /^Alternative: --goal controller-mode\. .* It needs the controllers' configuration files: --controller <files>\.\nAlternative: --goal nameservers\. /m,
   );
   assert.equal(chosen({ files, goal: 'nameservers' }), 'nameservers-one-by-one');
   assert.equal(chosen({ files, from: 'apache:5.1.4', to: 'apache:5.3.3' }), 'fixed-roles');
@@ -99,7 +99,7 @@ test('a goal that is misspelt or out of reach is reported', () => {
     /No plan for the goal "controller-mode"/,
     /it needs .*--controller <files>/,
   );
-  refused({ files, goal: 'restart', plan: 'rolling-restart' }, /--plan and --goal exclude each other/);
+  refused({ files, goal: 'restart', plan: 'rolling-restart' }, /--plan and --goal cannot be used together/);
 });
 
 test('a plan that does harm is taken when it is named', () => {
@@ -112,23 +112,23 @@ test('when no plan fits, the nearest says what it lacks', () => {
   const from = 'reference:new';
   refused(
     { files, from },
-    /The nearest is fixed-roles: .*\n +it leads to a newer release, and --from and --to are both /,
+    /The closest plan is fixed-roles: .*\n +it upgrades to a newer release, but --from and --to are both /,
   );
   refused(
     { files, from: 'apache:5.3.3', to: 'apache:5.1.4' },
-    /fixed-roles: .*\n +.* apache:5\.1\.4 is none after apache:5\.3\.3/,
+    /fixed-roles: .*\n +.* apache:5\.1\.4 is not newer than apache:5\.3\.3/,
   );
 });
 
 test('a plan that is named and does not fit says why', () => {
   const plan = 'master-slave-aligned';
+  refused({ files: ['production-4.9'], plan }, /it needs the controllers' configuration files: --controller <files>/);
   refused(
-    { files: ['production-4.9'], plan },
-    /it needs the configuration files of the controllers: --controller <files>/,
+    { files: ['production'], plan },
+    /it is for brokers with fixed roles, but broker-a-0 has roles from controllers/,
   );
-  refused({ files: ['production'], plan }, /its brokers have fixed roles, and broker-a-0 has elected ones/);
   const one = ['production-4.9/namesrv-1.conf', 'production-4.9/namesrv-2.conf', 'production-4.9/broker-a-0.conf'];
-  refused({ files: [...one, ...controllers], plan }, /it needs 2 replicas in each group, and broker-a has 1/);
+  refused({ files: [...one, ...controllers], plan }, /it needs 2 replicas in each group, but broker-a has 1/);
   refused({ files: ['production-4.9'], plan: 'no-such' }, /There is no plan "no-such"/);
 });
 
@@ -142,29 +142,29 @@ test('accounts in plain_acl.yml become users where brokers check by them, with a
   const secured = ['../../golden/acl/samples/acl1-5.3.2'];
   assert.equal(chosen({ files: secured, from, goal }), 'access-control');
   assert.equal(chosen({ files: secured, from: 'apache:5.3.2', to: 'apache:5.3.3' }), 'elected-roles-to-users');
-  refused({ files: ['production'], from, goal }, /its brokers have aclEnable=true, and .* has not/);
+  refused({ files: ['production'], from, goal }, /it is for brokers with aclEnable=true, but .* does not set it/);
 });
 
 test('controllers that a plan adds are none that run', () => {
   const plan = 'master-slave-beside-old-nameservers';
   assert.equal(chosen({ files: ['production-4.9', ...controllers], plan }), plan);
-  refused({ files: ['production-4.9'], plan }, /it needs the configuration files of the controllers/);
+  refused({ files: ['production-4.9'], plan }, /it needs the controllers' configuration files/);
 });
 
 test('what a plan adds, and nothing else, is given as such', () => {
   const from = 'reference:new';
   refused(
     { files: ['production'], from, plan: 'controllers-one-to-three' },
-    /needs the configuration files of the controllers that join: --add/,
+    /needs the configuration files of the new controllers: --add/,
   );
   const three = { files: ['production'], add: ['production/controller-2.conf', 'production/controller-3.conf'], from };
   assert.equal(chosen({ ...three, plan: 'controllers-one-to-three' }), 'controllers-one-to-three');
-  refused({ ...three, plan: 'rolling-restart' }, /it adds no controller, and --add gives controller-2/);
+  refused({ ...three, plan: 'rolling-restart' }, /it adds no controller, but --add specifies controller-2/);
   const names = ['namesrv-1', 'namesrv-2', 'broker-a-0', 'broker-a-1', 'broker-b-0'];
   const files = [...controllers, ...names.map((name) => `production/${name}.conf`)];
   refused(
     { files, add: ['production/broker-b-0.conf'], from, plan: 'rolling-restart' },
-    /it adds no broker, and --add gives broker-b-0/,
+    /it adds no broker, but --add specifies broker-b-0/,
   );
 });
 

@@ -35,7 +35,7 @@ function harmlessPlans(): readonly UpgradePlan[] {
  */
 export function choosePlan({ plan: name, goal }: Wanted, upgrade: Upgrade): Chosen {
   if (name !== undefined) {
-    if (goal !== undefined) throw new SetupError('Name a plan or a goal: --plan and --goal exclude each other.');
+    if (goal !== undefined) throw new SetupError('--plan and --goal cannot be used together.');
     const { plan, reason } = fitOf(readPlan(name), upgrade);
     if (reason !== null)
       throw new SetupError([`The plan "${name}" does not fit: ${reason}`, ...otherWays(upgrade, planFor)].join('\n'));
@@ -119,7 +119,7 @@ function furthest(ready: readonly Goal[]): Goal[] {
 function passedOverText(goal: string, plans: readonly Fit[]): string {
   const { plan, needs } = plans.find(fitsNow) ?? plans.find(isPossible)!;
   const more = needs === null ? '' : ` It needs ${needs}.`;
-  return `Not taken: --goal ${goal}. ${plan.title}.${more}`;
+  return `Alternative: --goal ${goal}. ${plan.title}.${more}`;
 }
 
 function goalsText(goals: readonly Goal[]): string {
@@ -132,15 +132,16 @@ function noPlanText(upgrade: Upgrade, fits: readonly Fit[], open: readonly Goal[
   const { from, to } = upgrade;
   const said = `No upgrade plan fits these files from ${from.name} to ${to.name}`;
   if (open.length > 0)
-    return [`${said} yet. With more files there are:\n\n${goalsText(open)}`, ...otherWays(upgrade, planFor)].join(
-      '\n\n',
-    );
+    return [
+      `${said} yet. With more files, these goals are possible:\n\n${goalsText(open)}`,
+      ...otherWays(upgrade, planFor),
+    ].join('\n\n');
   const { plan, reasons } = nearestOf(fits, upgrade);
   return [
-    `${said}. The nearest is ${plan.name}: ${plan.title}. It does not fit:`,
+    `${said}. The closest plan is ${plan.name}: ${plan.title}. It does not fit:`,
     ...reasons.map((reason) => `  ${reason}`),
     ...otherWays(upgrade, planFor),
-    `\`${ownCommand('list', 'plans')}\` lists all plans; --plan <name> says what one of them lacks.`,
+    `\`${ownCommand('list', 'plans')}\` lists all plans; --plan <name> explains why a plan does not fit.`,
   ].join('\n');
 }
 

@@ -21,7 +21,7 @@ test('it is reported, so that nobody takes the rehearsal for the whole upgrade',
   const textOf = (plan: string) => scopeText(readPlan(plan), from!, to!);
   assert.deepEqual(textOf('nameservers-one-by-one'), ['This plan leaves the brokers on reference:old.']);
   assert.deepEqual(textOf('master-slave-aligned'), [
-    'This plan begins when the NameServers and the controllers run reference:new already: their upgrade is not rehearsed.',
+    'This plan assumes that the NameServers and the controllers already run reference:new. Their upgrade is not rehearsed.',
   ]);
   assert.deepEqual(textOf('cluster-to-controller-mode'), []);
 });

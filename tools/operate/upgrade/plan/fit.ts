@@ -42,7 +42,7 @@ export function fitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): Fit {
     movingMisfit(plan, servers),
   ].filter((reason) => reason !== null);
   const missing = lacksControllers
-    ? 'the configuration files of the controllers: --controller <files>'
+    ? "the controllers' configuration files: --controller <files>"
     : missingFiles(plan, servers);
   const reasons = missing === null ? misfits : [...misfits, `it needs ${missing}`];
   return { plan, reason: reasons[0] ?? null, reasons, needs: misfits.length === 0 ? missing : null };
@@ -81,7 +81,7 @@ export function scopeText(plan: UpgradePlan, from: Target, to: Target): string[]
     ...(left.length === 0 ? [] : [`This plan leaves the ${namesOf(left)} on ${from.name}.`]),
     ...(done.length === 0 || from.name === to.name
       ? []
-      : [`This plan begins when the ${namesOf(done)} run ${to.name} already: their upgrade is not rehearsed.`]),
+      : [`This plan assumes that the ${namesOf(done)} already run ${to.name}. Their upgrade is not rehearsed.`]),
   ];
 }
 
@@ -102,10 +102,11 @@ function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to:
   if (!upgrades)
     return from.rocketmq === to.rocketmq
       ? null
-      : `it exchanges no release: name ${from.name} or ${to.name} for both --from and --to.`;
+      : `it does not change the release. Use ${from.name} or ${to.name} for both --from and --to.`;
   if (from.rocketmq === null || to.rocketmq === null || lt(from.rocketmq, to.rocketmq)) return null;
-  const which = from.name === to.name ? `--from and --to are both ${to.name}` : `${to.name} is none after ${from.name}`;
-  return `it leads to a newer release, and ${which}.`;
+  const which =
+    from.name === to.name ? `--from and --to are both ${to.name}` : `${to.name} is not newer than ${from.name}`;
+  return `it upgrades to a newer release, but ${which}.`;
 }
 
 /** As far as the files show. */

@@ -10,7 +10,7 @@ export function goalText(goal: string, [recommended, ...others]: readonly Fit[])
     `    ${plan.title}`,
     ...(needs === null ? [] : [`    Needs ${needs}`]),
     ...(plan.outage === undefined ? [] : [`    Write outage: ${plan.outage}.`]),
-    `    Way back: ${wayBackOf(plan)}`,
+    `    Rollback: ${wayBackOf(plan)}`,
     ...rest.map((text) => `    ${text}`),
   ].join('\n');
 }
@@ -18,13 +18,13 @@ export function goalText(goal: string, [recommended, ...others]: readonly Fit[])
 /** Plans for the same goal, each with what speaks for it. */
 export function otherPlansText(plans: readonly UpgradePlan[]): string[] {
   return plans.map(({ name, title, takeIf }) =>
-    takeIf === undefined ? `Or --plan ${name}: ${title}.` : `Take --plan ${name} if ${takeIf}.`,
+    takeIf === undefined ? `Or --plan ${name}: ${title}.` : `Use --plan ${name} if ${takeIf}.`,
   );
 }
 
 /** How far an upgrade can be taken back. */
 export function wayBackOf({ stages }: UpgradePlan): string {
   const last = stages.find(({ steps }) => steps.some(({ noReturn }) => noReturn !== undefined));
-  if (last === undefined) return 'every step can be taken back.';
-  return `none from "${last.title}" on. ${last.steps.find(({ noReturn }) => noReturn !== undefined)!.noReturn}`;
+  if (last === undefined) return 'every step can be undone.';
+  return `not possible from "${last.title}" on. ${last.steps.find(({ noReturn }) => noReturn !== undefined)!.noReturn}`;
 }

@@ -32,14 +32,14 @@ export function assertLogsFound(plan: UpgradePlan, { servers, from, to }: Upgrad
   if (first === undefined) return;
   const { file } = first;
   const root = file.text('storePathRootDir').trim();
-  const more = others.length === 0 ? '' : `, here and in ${others.length} more`;
+  const more = others.length === 0 ? '' : ` (in this file and ${others.length} more)`;
   const home = knownHomeOf(first);
   const unless = home === null ? `, unless ~/store is ${root}` : '';
   throw new SetupError(
     [
       `${file.path}:${file.line('storePathRootDir')} storePathRootDir = ${root} without storePathCommitLog${more}: the upgrade would lose every message${unless}.`,
       `${from.name} keeps the commit log in ${home ?? '~'}/store/commitlog, and ${to.name} looks for it in ${root}/commitlog. If it finds none there, it deletes all consume queues.`,
-      'Write storePathCommitLog = <folder of the present log> into the file, and rehearse again. --show-the-loss continues without it.',
+      'Add storePathCommitLog = <current commit log folder> to the file, and rehearse again. --show-the-loss continues without it.',
     ].join('\n'),
   );
 }

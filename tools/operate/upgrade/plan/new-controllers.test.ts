@@ -25,5 +25,8 @@ test('new controllers are one group, and start as the brokers of the user do', a
   assert.match(compose, /^ +user: root$/m);
   writeControllers('mq1', path.join(folder.path, 'plain'), [], to);
   assert.deepEqual(readdirSync(path.join(folder.path, 'plain/mq1')), ['controller.conf']);
-  assert.throws(() => writeControllers('mq1,,mq2', folder.path, [], to), /--controllers has "", which is no host/);
+  assert.throws(
+    () => writeControllers('mq1,,mq2', folder.path, [], to),
+    /--controllers has "", which is not a host name/,
+  );
 });

@@ -50,7 +50,7 @@ export function writeControllers(list: string, folder: string, brokers: readonly
 function addressOf(item: string): string {
   const address = endpoint(item) === null ? `${item}:${port}` : item;
   if (/^[\w.-]+:\d+$/.test(address)) return address;
-  throw new SetupError(`--controllers has "${item}", which is no host: write mq1,mq2,mq3.`);
+  throw new SetupError(`--controllers has "${item}", which is not a host name. Use the form mq1,mq2,mq3.`);
 }
 
 function composeText(image: string, i: number, listen: string): string {
@@ -58,7 +58,7 @@ function composeText(image: string, i: number, listen: string): string {
   controller-${i}:
     image: ${image}
     restart: always
-    # Docker makes ./data for root.
+    # Docker creates ./data with root as its owner.
     user: root
     ports: ["${listen}:${listen}"]
     volumes:

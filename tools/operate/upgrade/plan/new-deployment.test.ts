@@ -26,13 +26,13 @@ test('a Compose file gets the images and paths of the new release, and nothing e
   );
   const { notes, text } = await written({ ...composeFiles, 'compose.yaml': old }, 'fixed-roles', 'compose.yaml');
   assert.equal(text, old.replaceAll('4.9.7', '5.3.3'));
-  assert.match(notes.join('\n'), /^Your Compose files .* in new: compare/);
+  assert.match(notes.join('\n'), /^The final versions of your Compose files are in new\. Compare/);
 });
 
 test('a manifest has the settings of its ConfigMap changed, too', async () => {
   const manifest = kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=true', 'slaveReadEnable=false');
   const { notes, text } = await written({ 'mq.yaml': manifest }, 'fixed-roles', 'mq.yaml');
-  assert.match(notes.join('\n'), /^Your manifests .* in new: compare/);
+  assert.match(notes.join('\n'), /^The final versions of your manifests are in new\. Compare/);
   assert.match(text!, /broker-a\.conf: \|\n(?: {4}.*\n)* {4}slaveReadEnable=false\n/);
   assert.match(text!, /broker-a-s\.conf: \|\n(?: {4}(?!slaveReadEnable=false).*\n)* {4}slaveReadEnable=true\n---/);
   assert.match(text!, /image: apache\/rocketmq:5\.3\.3/);

@@ -35,8 +35,8 @@ export function writeNewDeployment(files: PlannedFiles, folder: string, shown: (
   const hasPods = files.members.some((member) => files.serverOf(member)?.container?.workload.pods !== undefined);
   return [
     hasPods
-      ? `Your manifests as they are after the last step are in ${shown(folder)}: compare yours with them then.`
-      : `Your Compose files with every change of the steps are in ${shown(folder)}: compare yours with them after the last step.`,
+      ? `The final versions of your manifests are in ${shown(folder)}. Compare yours with them after the last step.`
+      : `The final versions of your Compose files are in ${shown(folder)}. Compare yours with them after the last step.`,
   ];
 }
 

@@ -39,7 +39,7 @@ test('the new file has the lines and comments of the old one, without what a pla
   const to = path.join(folder.path, 'new');
   const plan = { members: [member], script, serverOf: () => ({ file: deployment.files[0]!, hasFile: true }) as never };
   const [note] = writeNewFiles(plan, to, (place) => path.relative(folder.path, place));
-  assert.match(note!, / in new:.* Secrets are left out: write yours where they have \*\*\*/);
+  assert.match(note!, / in new\..* Secrets are masked: replace \*\*\* with your values/);
   assert.equal(
     readFileSync(path.join(to, 'broker.conf'), 'utf8'),
     [
@@ -79,5 +79,5 @@ test('what the plan does not know in a new file is to be completed', async () =>
   const servers = sampleServers([at('namesrv.conf'), at('broker.conf')]);
   const [note] = writeNewFiles(await plannedFor(servers, 'elected-roles', undefined, from), at('new'), String);
   assert.match(readFileSync(at('new/namesrv.conf'), 'utf8'), /^controllerStorePath=~\/DledgerController$/m);
-  assert.match(note!, /Write the home folder of the user in place of ~ in them\.$/);
+  assert.match(note!, /Replace ~ in them with the user's home folder\.$/);
 });

@@ -77,10 +77,10 @@ export function writeNewFiles(
     hasSecrets ||= safe !== text || lines.some(({ value }) => value.includes(blank));
     writeFileSync(place, safe, encoding);
   }
-  const missing = hasSecrets ? ` Secrets are left out: write yours where they have ${blank}.` : '';
-  const home = isBelowHome ? ' Write the home folder of the user in place of ~ in them.' : '';
+  const missing = hasSecrets ? ` Secrets are masked: replace ${blank} with your values.` : '';
+  const home = isBelowHome ? " Replace ~ in them with the user's home folder." : '';
   return [
-    `Your configuration files with the changes of this plan are in ${shown(folder)}: install each one only at the step that changes it.${missing}${home}`,
+    `The updated versions of your configuration files are in ${shown(folder)}. Install each one only at the step that changes it.${missing}${home}`,
   ];
 }
 

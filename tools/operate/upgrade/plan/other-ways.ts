@@ -18,10 +18,10 @@ export function otherWays(upgrade: Upgrade, planFor: PlanFor): string[] {
   const { servers, from, to } = upgrade;
   if (from.rocketmq === null || to.rocketmq === null || from.rocketmq === to.rocketmq) return [];
   const direct = planFor(upgrade);
-  if (direct !== null) return [`These files have the plan ${direct.name}: ${direct.title}.`];
+  if (direct !== null) return [`These files fit the plan ${direct.name}: ${direct.title}.`];
   if (gt(from.rocketmq, to.rocketmq)) return wayBack(upgrade, planFor);
   if (lt(from.rocketmq, controllersSince) && servers.some(({ file }) => rolesBy(settingsOf(file)) === 'elected'))
-    return [`Controller mode came with ${controllersSince}: name the release that runs with --from.`];
+    return [`Controller mode was added in ${controllersSince}. Specify your current release with --from.`];
   const way =
     byAnotherRelease(upgrade, planFor) ??
     withoutControllers(upgrade, planFor) ??
@@ -32,10 +32,10 @@ export function otherWays(upgrade: Upgrade, planFor: PlanFor): string[] {
 
 function wayBack({ servers, from, to }: Upgrade, planFor: PlanFor): string[] {
   const plan = planFor({ servers, from: to, to: from });
-  const said = 'Nobody promises that an older release reads what a newer one has written.';
-  if (plan === null) return [`${said} Keep a copy of the stores before an upgrade: that is the way back.`];
+  const said = 'An older release is not guaranteed to read data that a newer one has written.';
+  if (plan === null) return [`${said} To be able to roll back, back up the stores before an upgrade.`];
   return [
-    `${said} The way back is that of the upgrade: with --from ${to.name} --to ${from.name}, the runbook has it for each step. There, ${wayBackOf(plan)}`,
+    `${said} To downgrade, roll back the upgrade: with --from ${to.name} --to ${from.name}, the runbook shows how to undo each step. Rollback: ${wayBackOf(plan)}`,
   ];
 }
 
@@ -49,8 +49,9 @@ function byAnotherRelease({ servers, from, to }: Upgrade, planFor: PlanFor): str
     const first = planFor({ servers, from, to: stop });
     if (first === null) continue;
     const then = lt(release, end) ? planFor({ servers, from: stop, to }) : null;
-    const further = then === null ? '' : ` From there, ${then.name} leads on: --from ${release} --to ${to.name}.`;
-    return `There is a plan to ${release}: ${first.name}, with --to ${release}.${further}`;
+    const further =
+      then === null ? '' : ` Then continue with the plan ${then.name}: --from ${release} --to ${to.name}.`;
+    return `The plan ${first.name} can upgrade to ${release}: use --to ${release}.${further}`;
   }
   return null;
 }
@@ -58,19 +59,19 @@ function byAnotherRelease({ servers, from, to }: Upgrade, planFor: PlanFor): str
 function withoutControllers({ servers, from, to }: Upgrade, planFor: PlanFor): string | null {
   const others = servers.filter(({ role }) => role !== 'controller');
   const plan = others.length === servers.length ? null : planFor({ servers: others, from, to });
-  return plan === null ? null : `Without the files of the controllers there is one: ${plan.name}. ${plan.title}.`;
+  return plan === null ? null : `One plan fits if you leave out the controllers' files: ${plan.name}. ${plan.title}.`;
 }
 
 /** The plans for releases up to 5.1.0 begin new controllers without the old data, and so wherever they run. */
 function outOfNameservers({ servers }: Upgrade): string | null {
   return servers.some(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress !== null)
-    ? 'Give the controllers files of their own first: their keys, without enableControllerInNamesrv in the files of the NameServers.'
+    ? "First move the controllers' settings to separate files, and remove enableControllerInNamesrv from the NameServers' files."
     : null;
 }
 
 /** Releases from 5.3.0 to 5.3.2 have both kinds of access control. */
 function usersFirst({ servers }: Upgrade): string | null {
   return servers.some(({ file }) => isOn(settingsOf(file).aclEnable))
-    ? `Let the brokers check users before the upgrade: \`${ownCommand('doctor', '<files>')}\` names the keys for that. Then begin again.`
+    ? `Before the upgrade, switch the brokers to authentication with users: \`${ownCommand('doctor', '<files>')}\` lists the settings. Then rehearse again.`
     : null;
 }

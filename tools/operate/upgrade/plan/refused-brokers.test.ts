@@ -22,7 +22,8 @@ test('settings with which brokers would not serve are reported before anything s
   const line = 'storeType = defaultRocksDB';
   assert.throws(() => check(line, 'reference:old', 'reference:new'), {
     name: 'SetupError',
-    message: /^b0\.conf:3 storeType = defaultRocksDB, here and in 1 more: Switchlab's own .*\.\n.*\n .*apache:4\.9\.7$/,
+    message:
+      /^b0\.conf:3 storeType = defaultRocksDB \(in this file and 1 more\): Switchlab's own .*\.\n.*\n .*apache:4\.9\.7$/,
   });
   check(line, 'reference:old', 'reference:new', { storeType: 'default' });
   check(line, '4.9.7', '5.3.3');

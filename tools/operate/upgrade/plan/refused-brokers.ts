@@ -27,7 +27,7 @@ export function assertServing(upgrade: Upgrade, overrides: Settings, real: strin
       file,
       setting: { value, why },
     } = same[0]!;
-    const more = same.length === 1 ? '' : `, here and in ${same.length - 1} more`;
+    const more = same.length === 1 ? '' : ` (in this file and ${same.length - 1} more)`;
     return `${file.path}:${file.line(key)} ${key} = ${value}${more}: ${why}.`;
   });
   const ways = real === null ? [] : [`To rehearse with the real releases:\n  ${real}`];

@@ -27,7 +27,7 @@ function refusal(step: number, { name, container }: Server, others: readonly Ser
   const unit = pods === undefined ? 'container' : 'pod';
   return [
     `${path}:${line}: step ${step} stops ${name}, which would also stop ${others.map((other) => other.name).join(', ')} in the same ${unit}. The plan needs the others to keep running.`,
-    `Give each server a ${unit} of its own, and rehearse again. Otherwise schedule downtime for all servers of a ${unit} together; no plan has steps for that.`,
+    `Run each server in a separate ${unit}, and rehearse again. Otherwise schedule downtime for all servers of a ${unit} together; no plan has steps for that.`,
     'To test only the releases with your settings, pass the configuration files without this one.',
   ].join('\n');
 }

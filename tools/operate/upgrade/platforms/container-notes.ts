@@ -14,10 +14,10 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
     ? 'a pod that mounts its volume claim'
     : `docker compose run --rm --no-deps --entrypoint sh ${quoted(first.container!.workload.name)}`;
   const copy = isPods
-    ? 'give the pod a second volume for it'
-    : 'mount a folder of the machine for it, as in --user root -v /srv/kept:/home/rocketmq/store.kept';
+    ? 'Give the pod a second volume for the backup'
+    : 'Mount a host folder for the backup, for example with --user root -v /srv/kept:/home/rocketmq/store.kept';
   const kept = verbs.has('keep')
-    ? ` A copy that is made there beside the store is gone with its container: ${copy}.`
+    ? ` A backup made there next to the store is deleted with the container. ${copy}.`
     : '';
   const isShared = ({ role, container }: Server) =>
     role === 'broker' && container!.count > 1 && container!.workload.kind === 'kubernetes';
@@ -29,27 +29,27 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
   return [
     ...(isPods && verbs.has('set')
       ? [
-          'Diffs have the line numbers of the files as they were given: a setting that you add to a manifest moves the lines below it.',
+          'Line numbers in diffs refer to your original files. A setting that you add to a manifest shifts the lines below it.',
         ]
       : []),
     ...(changesStores
       ? [
-          `Commands on stores run on the host, as a user who may write there. Where a store is on a volume that you cannot reach from the host, use ${shell}.${kept}`,
+          `Run commands that change a store on the host, as a user with write access to it. If a store is on a volume that you cannot reach from the host, use ${shell}.${kept}`,
         ]
       : []),
     ...(verbs.has('convert')
       ? [
-          'The images of RocketMQ have no Switchlab. Convert stores on a machine that has it, and their volumes, with the folders that they have there.',
+          "RocketMQ's images do not include Switchlab. Convert the stores on a machine that has both Switchlab and the store volumes, using the paths on that machine.",
         ]
       : []),
     ...(operated.length === 0
       ? []
       : [
-          `NameServers and brokers of the operator have no DNS names. In commands, replace ${operated.map(({ address }) => address).join(', ')} with the addresses of their pods, which kubectl get pods -o wide shows.`,
+          `NameServers and brokers managed by the operator have no DNS names. In commands, replace ${operated.map(({ address }) => address).join(', ')} with the addresses of their pods, which kubectl get pods -o wide shows.`,
         ]),
     ...elected.map(
       ({ name, container }) =>
-        `Kubernetes stops the pods of ${container!.workload.pods!.owner} with the highest numbers first, so ${name} must be the master. If it is not, make it so with mqadmin electMaster.`,
+        `Kubernetes stops the pods of ${container!.workload.pods!.owner} with the highest numbers first, so ${name} must be the master. If it is not, elect it with mqadmin electMaster.`,
     ),
   ];
 }

@@ -44,7 +44,7 @@ test('replicas that read one configuration are a process each, and so is a contr
 test('several brokers of fixed roles cannot have one configuration', async () => {
   await assert.rejects(
     serversIn(electedFiles([])),
-    /^SetupError: mq\.yaml:\d+ starts 2 brokers with one configuration, .* broker-a with brokerId 0\. Give the rehearsal/,
+    /^SetupError: mq\.yaml:\d+ starts 2 brokers with one configuration, .* broker-a with brokerId 0\. Pass the configuration/,
   );
 });
 
@@ -172,15 +172,24 @@ test('mqadmin is that of the new release, in the network of the servers', async 
 test('stores are converted outside of containers, which have no Switchlab', async () => {
   const servers = await serversIn(composeFiles);
   const notes = (plan: string) => notesOf(readPlan(plan), { servers }).join('\n');
-  assert.match(notes('dledger-with-its-data'), /Convert stores on a machine that has it, and their volumes/);
-  assert.doesNotMatch(notes('fixed-roles'), /Convert stores/);
+  assert.match(
+    notes('dledger-with-its-data'),
+    /Convert the stores on a machine that has both Switchlab and the store volumes/,
+  );
+  assert.doesNotMatch(notes('fixed-roles'), /Convert the stores/);
 });
 
 test('a store that is kept for the way back outlives the container that copies it', async () => {
   const notesFor = async (files: Files) =>
     notesOf(readPlan('master-slave-by-copy'), { servers: await serversIn(files) }).join('\n');
-  assert.match(await notesFor(composeFiles), /A copy .* is gone with its container: mount a folder .* -v \/srv\/kept:/);
-  assert.match(await notesFor(kubernetesFiles), /A copy .* is gone with its container: give the pod a second volume/);
+  assert.match(
+    await notesFor(composeFiles),
+    /A backup .* is deleted with the container\. Mount a host folder .* -v \/srv\/kept:/,
+  );
+  assert.match(
+    await notesFor(kubernetesFiles),
+    /A backup .* is deleted with the container\. Give the pod a second volume/,
+  );
 });
 
 test('a ConfigMap of another manifest is applied before its pods', async () => {
@@ -206,7 +215,7 @@ test('the image names the release that runs', async () => {
   const brokers = (await serversIn(electedFiles())).filter(({ role }) => role === 'broker');
   const { target, origin } = runningRelease(brokers.map(({ file }) => file));
   assert.deepEqual([target.name, target.rocketmq], ['reference:new as 5.1.0', '5.1.0']);
-  assert.match(origin!, /^The image of broker-a-0 in mq\.yaml:\d+ is of 5\.1\.0/);
+  assert.match(origin!, /^The image of broker-a-0 in mq\.yaml:\d+ is release 5\.1\.0/);
   const run = (plan: string) => assertRunnable({ target, origin }, readPlan(plan), 'npm run rehearse');
   assert.throws(() => run('controller-mode-from-5.1.0'), /SetupError: .* behaves as 5\.3\.3, and cannot run the plan/);
   run('fixed-roles');

@@ -102,7 +102,7 @@ function assertDistinct(file: ConfFile, { path, line, pods, replicas }: Workload
   const place = pods?.size ?? { path, line };
   const [group, id] = [file.text('brokerName'), file.text('brokerId')];
   throw new SetupError(
-    `${place.path}:${place.line} starts ${replicas} brokers with one configuration, and so each is ${group} with brokerId ${id}. Give the rehearsal a file for each broker as it runs, or a copy of this one with a single replica.`,
+    `${place.path}:${place.line} starts ${replicas} brokers with one configuration, so all of them are ${group} with brokerId ${id}. Pass the configuration that each broker actually runs with, or a copy of this file with a single replica.`,
   );
 }
 

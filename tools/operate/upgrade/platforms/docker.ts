@@ -53,7 +53,10 @@ export function dockerPlatform(server: Server, context: PlatformContext): Platfo
             {
               kind: 'add',
               parts: [
-                manual('copy', `Copy the folder ${path.dirname(workload.path)} to this host, unless it is there.`),
+                manual(
+                  'copy',
+                  `Copy the folder ${path.dirname(workload.path)} to this host, unless it is already there.`,
+                ),
               ],
             } as const,
           ]
@@ -91,7 +94,7 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
   const inside = shutdownInside(server);
   if (call.isUnresolved) {
     const script = `${call.script!.path}:${call.script!.line}`;
-    const usual = `with the options and variables that ${script} gives to Compose`;
+    const usual = `with the options and variables that ${script} passes to Compose`;
     return {
       stop: [
         manual(
@@ -102,7 +105,7 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
       start: [manual('start', `Bring up only the service ${service}, without its dependencies, ${usual}.`)],
       verify: [],
       questions: [
-        `How is Compose called in ${script}? That is known only when the script runs. Write the call with plain values, and rehearse again for exact commands.`,
+        `How is Compose called in ${script}? That is known only when the script runs. Write the call with literal values, and rehearse again for exact commands.`,
       ],
     };
   }
@@ -129,10 +132,10 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
   const origin =
     call.script === null
       ? 'No script shows how Compose is called, so its defaults are assumed'
-      : `The call is that of ${call.script.path}:${call.script.line}`;
+      : `The Compose call is taken from ${call.script.path}:${call.script.line}`;
   const verify = [
     prose(
-      `${origin}. This must list the running containers. If it does not, give the script that starts them to the rehearsal:`,
+      `${origin}. This must list the running containers. If it does not, rehearse again with the script that starts them:`,
     ),
     { ...compose(['ps']), readOnly: true },
   ];

@@ -45,7 +45,7 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
   if (others.length === 0) return platform;
   const names = others.length > 3 ? `${others.length} other servers` : others.map(({ name }) => name).join(', ');
   const shared = prose(
-    `These lines also apply to ${names}, from their next start on. If they are changed already, leave them.`,
+    `These lines also apply to ${names}, from their next start on. If you have already changed them, leave them as they are.`,
   );
   return {
     ...platform,
@@ -54,7 +54,9 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
       state.isSwitched
         ? platform.start(state)
         : [
-            prose('If the lines that it shares were switched for another server, switch them back first.'),
+            prose(
+              'This server shares these lines with others. If you changed them for another server, change them back first.',
+            ),
             ...platform.switchTo('old', state),
             ...platform.start(state),
           ],

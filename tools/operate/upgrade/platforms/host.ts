@@ -61,7 +61,7 @@ export function unknownPlatform(server: Server, context: PlatformContext): Platf
       ...(joins && server.hasFile ? [{ kind: 'add', parts: [copy] } as const] : []),
     ],
     questions: [
-      'How are the servers started? Some have no start script or systemd unit among your files, so their steps say "By hand". For exact commands, put those files beside the configurations and rehearse again. Otherwise, run sh bin/mqadmin in the folder of the new release, and sh bin/mqshutdown in that of the running one. If systemd runs a server, use systemctl stop instead, or systemd may restart it.',
+      'How are the servers started? Some have no start script or systemd unit among your files, so their steps say "By hand". For exact commands, put those files next to the configuration files and rehearse again. Otherwise, run sh bin/mqadmin in the folder of the new release, and sh bin/mqshutdown in the folder of the running release. If systemd runs a server, use systemctl stop instead, or systemd may restart it.',
     ],
     keepsWorkingFolder: false,
   };
@@ -95,14 +95,14 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
         ? [
             manual(
               `use ${release} release`,
-              `Make ${start.path}:${start.line}, and ROCKETMQ_HOME if it is set, use ${homes?.[release] ?? `the folder of the ${release} release`}.`,
+              `Point ${start.path}:${start.line}, and ROCKETMQ_HOME if it is set, to ${homes?.[release] ?? `the folder of the ${release} release`}.`,
             ),
           ]
         : editsFor(release, edits)),
       ...launch.missing.map((file) =>
         manual(
           'edit',
-          `If ${file} names the folder of a release, for example in ROCKETMQ_HOME, make it the ${release} one.`,
+          `If ${file} contains the path of a release, for example in ROCKETMQ_HOME, change it to the ${release} release.`,
         ),
       ),
       ...(confMoves && release === 'new'
@@ -131,7 +131,7 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
           ]),
       ...(old.home === null
         ? [
-            `Which folder has the release that ${start.path} starts? The file does not name one folder by a plain path, so the steps ask you to switch it, and sh bin/… has to be run in that folder.`,
+            `Which folder has the release that ${start.path} starts? The file does not specify a single folder by a literal path, so the steps ask you to switch it, and sh bin/… has to be run in that folder.`,
           ]
         : []),
       ...launch.missing.map(
@@ -177,11 +177,11 @@ const ignoresJavaHome = ({ rocketmq }: Target) => rocketmq !== null && gte(rocke
 export function install({ machine }: Server, home: string | null, { from, to }: PlatformContext): Task {
   const { rocketmq } = to;
   const changesJava = ignoresJavaHome(to) && !ignoresJavaHome(from);
-  const why = `From 5.1.0 on, the start scripts can ignore JAVA_HOME on Linux and run the JDK of the javac in PATH, or fail without one.`;
-  const release = rocketmq === null ? 'the new release' : `the binary release of ${rocketmq}`;
+  const why = `From 5.1.0 on, the start scripts can ignore JAVA_HOME on Linux and use the JDK whose javac is in PATH, or fail if there is none.`;
+  const release = rocketmq === null ? 'the new release' : `the ${rocketmq} binary release`;
   if (home === null) {
-    const java = `${why} To keep your Java, remove the call of find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
-    const unpack = manual('install', `Unpack ${release} into a folder of its own.`);
+    const java = `${why} To keep your Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
+    const unpack = manual('install', `Unpack ${release} into a separate folder.`);
     return { kind: 'install', parts: [unpack, ...(changesJava ? [manual('edit', java)] : [])] };
   }
   const scripts = ['runbroker.sh', 'runserver.sh'].map((name) => `${home}/bin/${name}`);
@@ -207,8 +207,8 @@ function carryOver(server: Server, homes: { readonly old: string; readonly new: 
   const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
   const samples = "The new release comes with Apache's published sample accounts";
   const rest =
-    'Repeat your changes to the logging configuration (5.x has conf/rmq.*.logback.xml), and copy jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.';
-  const heap = `Repeat your own changes to ${startScript}, such as the heap size, in the new one`;
+    'Reapply your changes to the logging configuration (5.x has conf/rmq.*.logback.xml), and copy jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.';
+  const heap = `Apply your changes to ${startScript}, such as the heap size, to the new script`;
   if (homes === null) {
     const accounts = hasAccessControl(server)
       ? [manual('copy', `${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]

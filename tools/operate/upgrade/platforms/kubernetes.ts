@@ -67,7 +67,7 @@ export function shutdownPod(server: Server, pod: string, container: string | und
   if (inside === null) return [];
   return [
     prose(
-      `Run this at once. Kubernetes kills the server ${graceOf(server)} s after the last command (terminationGracePeriodSeconds):`,
+      `Run this immediately. Kubernetes kills the server ${graceOf(server)} s after the last command (terminationGracePeriodSeconds):`,
     ),
     kubectl(server, 'exec', pod, ...(container === undefined ? [] : ['-c', container]), '--', ...inside),
   ];
@@ -108,7 +108,7 @@ export function onDeleteTasks(server: Server, setImage: (release: 'old' | 'new')
       parts: [
         prose(why),
         strategy({ type: 'OnDelete', rollingUpdate: null }),
-        ...inManifest('make it { type: OnDelete } there, too: applying it would undo the patch.'),
+        ...inManifest('set it to { type: OnDelete } there too. Otherwise applying the manifest undoes the patch.'),
         ...setImage('new'),
       ],
     },
@@ -116,9 +116,9 @@ export function onDeleteTasks(server: Server, setImage: (release: 'old' | 'new')
     {
       kind: 'cleanup',
       parts: [
-        prose(`Let Kubernetes roll ${owner} again:`),
+        prose(`Turn rolling updates of ${owner} back on:`),
         strategy({ type: 'RollingUpdate' }),
-        ...inManifest('restore your own.'),
+        ...inManifest('restore its original value.'),
       ],
     },
   ];
@@ -141,7 +141,7 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
   const diff = [
     prose(
-      'This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make each edit of the steps there, and deploy it your usual way:',
+      "This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make the steps' edits in those sources, and deploy them as usual:",
     ),
     { ...withManifests(server, 'diff'), readOnly: true },
   ];

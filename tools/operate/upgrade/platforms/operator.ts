@@ -36,7 +36,7 @@ export function operatorPlatform(server: Server, context: PlatformContext): Plat
       : podsOneByOne(server, [pod], container);
   const resources = manual(
     'edit',
-    'Write the new images into the resources of the operator: it uses them for pods that it adds.',
+    "Write the new images into the operator's resources. The operator uses them for pods that it adds.",
   );
   return {
     ...podBasics(server, context),
@@ -86,7 +86,7 @@ function restartTasks({ servers }: PlatformContext): Task[] {
     withManifests(broker, 'apply'),
   ];
   const moved =
-    'After a rollback, the NameServers can have other addresses than NAMESRV_ADDR in the StatefulSets of the brokers. Changing it there restarts the broker.';
+    "After a rollback, the NameServers can have addresses that differ from NAMESRV_ADDR in the brokers' StatefulSets. Changing it there restarts the broker.";
   return [
     {
       kind: 'protect',

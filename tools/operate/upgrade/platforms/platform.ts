@@ -7,9 +7,9 @@ import { isOn } from '../../../base/input/settings-file.ts';
 
 /** Work outside of the numbered steps, in the order in which it is done. */
 export const taskTitles = {
-  verify: 'Check that these files are the ones that run',
+  verify: 'Check that these files are the ones in use',
   install: 'Install the new release',
-  'carry over': 'Carry over what is in the folder of the old release',
+  'carry over': 'Carry over your files from the old release',
   add: 'Set up the new servers',
   'stop limit': 'Give the servers time to shut down',
   protect: 'Keep each command from stopping other servers',

@@ -70,7 +70,7 @@ export function containerRelease(server: Server, { to, servers }: PlatformContex
         : []),
       ...(hasAccessControl(server)
         ? [
-            "Are plain_acl.yml, acl/ and tools.yml mounted into the containers? A new image has Apache's published sample accounts in their place. The container that runs mqadmin needs your tools.yml, too.",
+            "Are plain_acl.yml, acl/ and tools.yml mounted into the containers? If not, the new image uses Apache's published sample accounts instead. The container that runs mqadmin needs your tools.yml, too.",
           ]
         : []),
     ],

@@ -41,13 +41,13 @@ export function runScript(
   folder: string | null = null,
 ): { parts: Part[]; questions: string[] } {
   const text = server.sources.get(start.path) ?? '';
-  const others = isWindowsScript(start.path) ? 'it is no POSIX script' : otherStarts(text, start.line);
+  const others = isWindowsScript(start.path) ? 'it is not a POSIX shell script' : otherStarts(text, start.line);
   if (typeof others === 'string')
     return {
       parts: [
         manual(
           'start',
-          `Run what ${start.path}:${start.line} runs, the way you usually do, without starting any other server.`,
+          `Run the command at ${start.path}:${start.line} as you usually do, without starting any other server.`,
           server.file.path,
         ),
       ],

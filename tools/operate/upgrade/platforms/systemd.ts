@@ -88,7 +88,7 @@ export function systemdPlatform(server: Server, given: Launch, context: Platform
       ...base.questions,
       ...(isAlone
         ? []
-        : [`Can you give each server of ${unit.path} a unit of its own? The steps stop one server at a time.`]),
+        : [`Can you run each server of ${unit.path} in a separate unit? The steps stop one server at a time.`]),
     ],
   };
   return withSharedRelease(platform, base.sharing);

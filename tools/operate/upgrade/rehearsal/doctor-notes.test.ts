@@ -95,7 +95,7 @@ test('a commit log that the new release would not find stops the rehearsal', () 
     assertLogsFound(readPlan(plan), { servers, from: parseOneTarget(from), to: parseOneTarget('5.3.3') });
   assert.throws(
     () => check('4.9.3'),
-    /broker-a-0\.conf:10 storePathRootDir = .*, here and in 5 more: .*lose every message/,
+    /broker-a-0\.conf:10 storePathRootDir = .* \(in this file and 5 more\): .*lose every message/,
   );
   check('4.9.4');
   check('4.9.3', 'nameservers-one-by-one');

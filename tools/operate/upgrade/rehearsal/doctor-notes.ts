@@ -71,8 +71,10 @@ export function notShownByOurs(files: UserFiles): string[] {
   if (!(from.isReference || to.isReference) || count === null) return [];
   const worst = hitsOf(after).slice(0, 3);
   const titles = worst.map(({ issue }) => titleWithEvidence(issue)).join(' ');
-  const hidden = to.isReference ? " Switchlab's own server has none of them, so no rehearsal on it shows them." : '';
-  return [`${count.text}.${hidden} The worst: ${titles}`];
+  const hidden = to.isReference
+    ? " Switchlab's own server has none of them, so a rehearsal on it cannot show them."
+    : '';
+  return [`${count.text}.${hidden} The most serious: ${titles}`];
 }
 
 /**

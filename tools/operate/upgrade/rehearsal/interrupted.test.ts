@@ -11,7 +11,7 @@ test('an interrupted rehearsal says where it was, what is kept, and the command 
     'a=1',
   ]);
   assert.match(text, /^Interrupted in step \[9\] A group: start\.$/m);
-  assert.match(text, /^Nothing runs any more\./m);
+  assert.match(text, /^All servers have been stopped\./m);
   assert.match(text, /^Kept: test-results\/r1,/m);
   assert.match(text, /^ {2}npm run rehearse -- --plan rolling-restart 'my conf'\\''s\/' --set a=1$/m);
 });

@@ -12,9 +12,9 @@ export interface Reached {
 export function interruptedText({ where, kept }: Reached, argv: readonly string[]): string {
   const lines = [
     `Interrupted ${where}.`,
-    'Nothing runs any more. Your files and stores are as they were, and their copies are gone.',
+    'All servers have been stopped. Your files and stores are unchanged, and their copies have been deleted.',
   ];
-  if (kept !== null) lines.push(`Kept: ${kept}, with configuration files, logs and the ledger up to here.`);
-  lines.push(`To resume, begin again: a rehearsal starts from fresh copies.\n  ${rehearsalCommand(argv)}`);
+  if (kept !== null) lines.push(`Kept: ${kept}, with configuration files, logs and the message ledger so far.`);
+  lines.push(`A rehearsal cannot be resumed. To start again from fresh copies:\n  ${rehearsalCommand(argv)}`);
   return lines.join('\n');
 }

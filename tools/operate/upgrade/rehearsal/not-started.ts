@@ -33,15 +33,15 @@ export async function notStarted(
     return [`Last lines of ${shown(logFile)}:`, ...lines.map((line) => `    ${line}`)].join('\n');
   });
   const names = silent.map(({ name }) => name).join(', ');
-  const who = silent.length === 0 ? '' : ` Not there: ${names}.`;
+  const who = silent.length === 0 ? '' : ` Not responding: ${names}.`;
   const [first] = reason.split('\n');
   return new NotStarted(
     [
-      `The cluster did not come up as it is before the upgrade, so nothing was rehearsed.${who}`,
+      `The cluster did not start in its pre-upgrade state, so nothing was rehearsed.${who}`,
       ...faults,
       `Waited for: ${first}`,
       ...logs,
-      `Every log and the files as they were started: ${shown(evidenceFolder)}${path.sep}`,
+      `All logs, and the configuration files that were used: ${shown(evidenceFolder)}${path.sep}`,
     ].join('\n'),
   );
 }

@@ -10,7 +10,7 @@ import { sampleServers } from '../testing/samples.fixture.ts';
 test('where controllers give the roles, those of the rehearsal may be others, and each server keeps its user', () => {
   const notes = notesOf(readPlan('rolling-restart'), { servers: sampleServers(['production']) });
   assert.equal(notes.length, 2);
-  assert.match(notes[0]!, /getSyncStateSet names the master/);
+  assert.match(notes[0]!, /current master of each group with mqadmin getSyncStateSet/);
   assert.match(notes[1]!, /^Start each server as the user who ran it before/);
 });
 

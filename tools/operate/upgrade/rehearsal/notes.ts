@@ -24,7 +24,7 @@ export function notesOf(plan: UpgradePlan, { servers }: Pick<Upgrade, 'servers'>
 export function leftOutNotes({ deployment, leftOut }: Pick<Read, 'deployment' | 'leftOut'>): string[] {
   const proxies = deployment.files.filter(({ role }) => role === 'proxy').map((file) => file.path);
   return [
-    ...(proxies.length === 0 ? [] : [`Proxies take no part in a rehearsal: ${proxies.join(', ')}.`]),
+    ...(proxies.length === 0 ? [] : [`Proxies are not included in a rehearsal: ${proxies.join(', ')}.`]),
     ...leftOut.map(({ path, line, why }) => `${path}:${line} was left out: ${why}.`),
   ];
 }
@@ -33,7 +33,7 @@ export function leftOutNotes({ deployment, leftOut }: Pick<Read, 'deployment' | 
 export function notRehearsedNotes({ servers, from, to }: Upgrade): string[] {
   if (!from.isReference && !to.isReference) return [];
   return ownServerLacks(servers.map(({ file }) => file)).map(
-    (setting) => `Switchlab's own server goes on without ${setting}.`,
+    (setting) => `Switchlab's own server runs without ${setting}.`,
   );
 }
 
@@ -46,7 +46,7 @@ function withoutFiles(servers: readonly Server[]): string[] {
     const what = role === 'namesrv' ? 'NameServer' : role;
     const addresses = own.map(({ address }) => address).join(', ');
     const [s, runs, have] = own.length === 1 ? ['', 'it runs', 'it has a file'] : ['s', 'they run', 'they have files'];
-    return `No file was given for the ${what}${s} ${addresses}: ${runs} on defaults here. If ${have}, add --${role} <file>.`;
+    return `No file was given for the ${what}${s} ${addresses}: ${runs} with default settings here. If ${have}, add --${role} <file>.`;
   });
 }
 
@@ -59,7 +59,7 @@ function misreadNames(servers: readonly Server[]): string[] {
   return misread === undefined
     ? []
     : [
-        `RocketMQ reads its files as ISO-8859-1, so it knows names such as ${misread} by other characters. The text shows them as you wrote them; commands spell them with printf as RocketMQ has them, for a UTF-8 locale.`,
+        `RocketMQ reads its files as ISO-8859-1, so it sees different characters in names such as ${misread}. The text shows these names as you wrote them. Commands use printf to spell them as RocketMQ sees them, and assume a UTF-8 locale.`,
       ];
 }
 
@@ -74,7 +74,7 @@ function onMachines(servers: readonly Server[]): string[] {
 function leaderLast({ stages }: UpgradePlan): string[] {
   return stages.some((stage) => stage.for === 'each controller, the leader last')
     ? [
-        'mqadmin getControllerMetaData names the leader of the controllers now: where it is another one than here, it goes last.',
+        'Find the current controller leader with mqadmin getControllerMetaData. If it is not the same as in the rehearsal, change the order so that the leader is last.',
       ]
     : [];
 }
@@ -82,7 +82,7 @@ function leaderLast({ stages }: UpgradePlan): string[] {
 function electedRoles({ start }: UpgradePlan): string[] {
   return start.roles === 'elected'
     ? [
-        'Controllers give the roles, and in production they may have given others than in the rehearsal. mqadmin getSyncStateSet names the master of each group now: where it is another broker than here, the two change places in every step, also on the way back.',
+        'The controllers assign the roles, so your masters may differ from those in the rehearsal. Find the current master of each group with mqadmin getSyncStateSet. If it is a different broker, swap the two brokers in every step, including the rollback.',
       ]
     : [];
 }

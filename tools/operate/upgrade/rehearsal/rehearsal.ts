@@ -158,7 +158,7 @@ export class Rehearsal implements AsyncDisposable {
     const script = this.script();
     const { signal } = this.#ending;
     const own = await copyUserStores({ ...this.#options, userSite: this.#userSite, script }, signal);
-    onProgress('starting the cluster as it is before the upgrade');
+    onProgress('starting the cluster in its pre-upgrade state');
     const groups = site.groups(false);
     await this.#comesUp(async () => {
       await this.#startAll();
@@ -167,7 +167,7 @@ export class Rehearsal implements AsyncDisposable {
     });
     if (showTheLoss) {
       // A slave of fixed roles copies topics every 10 s only; without the topic it takes no message as master.
-      onProgress('waiting until slaves know the topic of the rehearsal');
+      onProgress("waiting until the slaves have the rehearsal's topic");
       await holds('topics known', site, groups, readProfile(profile));
     }
     const deadline = { deadlineMs: deadlines.online };
@@ -199,7 +199,7 @@ export class Rehearsal implements AsyncDisposable {
     });
     const executed = resultIn(withUserPaths, await runner.run());
     const checked = executed.outcome === 'completed' || executed.outcome === 'stopped';
-    onProgress('comparing what was acknowledged with what is there');
+    onProgress('comparing acknowledged messages with stored messages');
     const isUpgraded = executed.outcome === 'completed' && executed.harms.length === 0;
     if (isUpgraded) await audit.check();
     const broken = audit.found.map(({ check, rows, text }) => ({ check, rows, text: withUserPaths(text) }));
@@ -207,7 +207,7 @@ export class Rehearsal implements AsyncDisposable {
     const messageCheck = checked ? withBroken(await load.checkMessages(goesBack), broken) : null;
     await load.off();
     const ownLogs = checked ? await Promise.all(own.logs.map((log) => keptOf(log, site))) : [];
-    if (checked && own.pending.length > 0) onProgress('searching for the messages that waited in your stores');
+    if (checked && own.pending.length > 0) onProgress('searching for the messages that were pending in your stores');
     const pending = checked ? await Promise.all(own.pending.map((group) => pendingKept(group, site, deadline))) : [];
     const triesFailover = failover && isUpgraded;
     if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters');
@@ -235,10 +235,10 @@ export class Rehearsal implements AsyncDisposable {
       await restart?.();
     } catch (thrown) {
       if (this.#ending.signal.aborted) throw thrown;
-      const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips that. ${withUserPaths(errorText(thrown))}`;
+      const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips the trial. ${withUserPaths(errorText(thrown))}`;
       return { ms: 0, failure, messageCheck: null };
     }
-    onProgress('rolling back every step, the last one first');
+    onProgress('rolling back every step, in reverse order');
     await load.flows(groups, seedMessages);
     const startedMs = performance.now();
     const ms = () => performance.now() - startedMs;
@@ -285,7 +285,8 @@ export class Rehearsal implements AsyncDisposable {
       await Promise.all(starting.map((process) => process.start()));
       await Promise.all(starting.map((process) => process.waitReady(deadlines.ready)));
     }
-    if (!site.members.some(isRunning)) throw new SetupError('Nothing runs before this plan: it cannot be rehearsed.');
+    if (!site.members.some(isRunning))
+      throw new SetupError('This plan cannot be rehearsed, because no server runs before its first step.');
   }
 }
 

@@ -125,7 +125,7 @@ export async function rehearse(
   const json = jsonOf({ plan: plan.name, ...names, exitCode, advice, notes, lines, ...resultFields(result) });
   writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);
   writeRunbook(result, lines);
-  say(`logs of the servers: ${shown(path.join(evidenceFolder, 'server-logs'))}${path.sep}`);
+  say(`server logs: ${shown(path.join(evidenceFolder, 'server-logs'))}${path.sep}`);
   return { exitCode, json };
 }
 

@@ -212,6 +212,6 @@ function storesOf(texts: readonly string[], servers: readonly Server[], base: st
 
 function assigned(option: string, text: string): [string, string] {
   const equals = text.indexOf('=');
-  if (equals < 1) throw new SetupError(`${option} ${text}: write name=value.`);
+  if (equals < 1) throw new SetupError(`${option} ${text}: expected name=value.`);
   return [text.slice(0, equals), text.slice(equals + 1)];
 }

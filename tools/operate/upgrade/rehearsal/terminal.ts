@@ -39,7 +39,7 @@ export function eventText(event: PlanEvent, total: number): string | null {
   const { acknowledged, delivered } = event.load;
   if ('title' in event) return stepText(event, total, event.kind === 'rollback started');
   if ('text' in event) return null;
-  if (event.kind === 'harm shown') return `      Goes on to show the loss: ${event.reason}`;
+  if (event.kind === 'harm shown') return `      Continuing, to show the loss: ${event.reason}`;
   if ('reason' in event) return `      ${event.kind === 'stopped before harm' ? 'Stopped' : 'Failed'}: ${event.reason}`;
   return `      done in ${secondsText(event.ms)}; messages acknowledged: ${acknowledged}, delivered: ${delivered}`;
 }
@@ -55,11 +55,11 @@ export function changesText(changes: ReadonlyMap<Server, readonly Change[]>, fol
     });
     return [file.path, ...lines].map(displayed).join('\n');
   });
-  return `Changed in the copies of your files, and nothing else (… is ${folder}):\n${files.join('\n')}`;
+  return `The rehearsal changed only these lines in the copies of your files (… stands for ${folder}):\n${files.join('\n')}`;
 }
 
 /** How much of that there is. */
 export function changesSummary(changes: ReadonlyMap<Server, readonly Change[]>): string {
   const count = [...changes.values()].reduce((sum, made) => sum + made.length, 0);
-  return `In the copies of your files, ${count} lines have addresses, ports and folders of this machine; --changes lists them.`;
+  return `In the copies of your files, ${count} lines were changed to use local addresses, ports and folders; --changes lists them.`;
 }

@@ -51,7 +51,7 @@ test('the answer comes first: what was lost, and how long writes stopped', () =>
     'No acknowledged message was lost. Writes to h stopped for 2.0 s, to g for 1.3 s.\nAll 2 steps succeeded.\n',
     /^Your messages: all 100 bytes of the log of b0 are in the log of the master of g\.$/m,
   );
-  expect({}, 0, 'No acknowledged message was lost. Writes went on all the time.\n');
+  expect({}, 0, 'No acknowledged message was lost. Writes were never interrupted.\n');
 });
 
 test('the rollback is reported with its time and what it cost', () => {
@@ -71,7 +71,7 @@ test('sends that were refused on purpose are counted apart', () => {
     { run: { ...executed, refusedOnPurpose: 1 } },
     0,
     'No',
-    /^Messages sent: 9; acknowledged: 6, refused during the planned stop of writes: 1, refused at other times: 1, unknown outcome \(timed out\): 1, of which 1 were stored\.$/m,
+    /^Messages sent: 9; acknowledged: 6, refused during planned downtime: 1, refused at other times: 1, unknown outcome \(timed out\): 1, of which 1 were stored\.$/m,
     /^Messages stored: 7; delivered: 8, duplicates: 1\.$/m,
   );
 });
@@ -79,8 +79,8 @@ test('sends that were refused on purpose are counted apart', () => {
 test('counts that look odd come with their reasons', () => {
   const linesOf = (more: Partial<typeof figures>) =>
     verdictOf({ ...good, messageCheck: { ...messageCheck, figures: { ...figures, ...more } } }).lines.join('\n');
-  assert.match(linesOf({ sent: 12 }), /SLAVE_NOT_AVAILABLE.*\nUnknown outcome: .*\nMore were delivered/);
-  assert.doesNotMatch(linesOf({ sent: 8, unknown: 0, delivered: 6 }), /SLAVE_NOT|Unknown outcome:|More were/);
+  assert.match(linesOf({ sent: 12 }), /SLAVE_NOT_AVAILABLE.*\nUnknown outcome: .*\nMore messages were delivered/);
+  assert.doesNotMatch(linesOf({ sent: 8, unknown: 0, delivered: 6 }), /SLAVE_NOT|Unknown outcome:|More messages were/);
 });
 
 test('a run that ended early is none, and says where and why', () => {
@@ -93,15 +93,15 @@ test('a run that ended early is none, and says where and why', () => {
   expect(
     { run: ended('refused'), messageCheck: null },
     1,
-    'The rehearsal stopped before step 2 of 2, which would do harm or lacks what it needs: the logs differ.',
+    'The rehearsal stopped before step 2 of 2, because the step is unsafe or its preconditions are not met: the logs differ.',
   );
   expect(
     { run: ended('failed'), messageCheck: null },
     1,
-    'The upgrade failed at step 2 of 2: the logs differ. Writes to g stopped for 4.0 s and had not begun again.',
+    'The upgrade failed at step 2 of 2: the logs differ. Writes to g stopped for 4.0 s and did not resume.',
   );
   const stopped = { ...executed, outcome: 'stopped' as const, steps: [held(script[0]!)] };
-  expect({ run: stopped }, 1, 'You ended the rehearsal after step 1 of 2. No acknowledged message was lost.');
+  expect({ run: stopped }, 1, 'You stopped the rehearsal after step 1 of 2. No acknowledged message was lost.');
 });
 
 test('a lost message is a failure, also when every step succeeded', () => {
@@ -112,15 +112,15 @@ test('a lost message is a failure, also when every step succeeded', () => {
 });
 
 test('messages that consumers skipped are a failure', () => {
-  expect({ messageCheck: { ...messageCheck, skipped: 3 } }, 1, 'Consumers did not get 3 messages that are stored. ');
+  expect({ messageCheck: { ...messageCheck, skipped: 3 } }, 1, 'Consumers did not receive 3 stored messages. ');
 });
 
 test('a log of the user that is cut is a failure, unless the plan gives it up', () => {
   const ownLogs = [{ ...ownLog, kept: 40 }];
-  const cut = 'Messages of your own stores were lost: b0.';
+  const cut = 'Messages from your stores were lost: b0.';
   expect({ ownLogs }, 1, cut, /of the 100 bytes of the log of b0, the master of g has the first 40\.$/m);
   const cleared = { ...executed, steps: [held(step(1, 'clear', 'b0'))] };
-  expect({ ownLogs, run: cleared }, 0, 'No', /has the first 40, as this plan begins with empty stores\.$/m);
+  expect({ ownLogs, run: cleared }, 0, 'No', /has the first 40, because this plan starts with empty stores\.$/m);
   const filledAgain = { ...cleared, steps: [...cleared.steps, held(step(2, 'copy', 'b0'))] };
   expect({ ownLogs, run: filledAgain }, 1, cut, /has the first 40\.$/m);
   expect({ ownLogs, run: { ...cleared, steps: [held(step(1, 'clear', 'b1'))] } }, 1, cut, /has the first 40\.$/m);
@@ -130,7 +130,7 @@ test('harm that was asked for is reported, and is no success', () => {
   const harms = [
     { unless: 'aligned', what: 'What only the master has is cut.', counted: 'acknowledged messages' },
   ] as const;
-  expect({ run: { ...executed, harms } }, 1, 'No', /^Shown on purpose: What only the master has is cut\.$/m);
+  expect({ run: { ...executed, harms } }, 1, 'No', /^Deliberate data loss: What only the master has is cut\.$/m);
 });
 
 test('what waited in the stores arrived, or it is a loss', () => {
@@ -145,28 +145,33 @@ test('what waited in the stores arrived, or it is a loss', () => {
     overdue: 0,
     lost: 0,
   };
-  expect(
-    { pending: [kept] },
-    0,
-    'No',
-    /^Messages that waited in the store of g: 5; delivered: 3; still waiting: 2\.$/m,
-  );
-  const missing = 'Messages that waited in your stores did not arrive: g.';
+  expect({ pending: [kept] }, 0, 'No', /^Pending messages in the store of g: 5; delivered: 3; still waiting: 2\.$/m);
+  const missing = 'Pending messages from your stores were not delivered: g.';
   const late = /delivered: 3, of which 1 more than once; still waiting: 1; due and not delivered: 1\.$/m;
   expect({ pending: [{ ...kept, repeated: 1, waiting: 1, overdue: 1 }] }, 1, missing, late);
   expect({ pending: [{ ...kept, isRetired: true }] }, 0, 'No', /still waiting: 2, in a group that no longer runs: /m);
   const gone = { ...kept, delivered: 0, waiting: 0, lost: 5 };
-  expect({ pending: [gone] }, 1, missing, /gone: 5\.$/m);
+  expect({ pending: [gone] }, 1, missing, /lost: 5\.$/m);
   const cleared = { ...executed, steps: [held(step(1, 'clear'))] };
   const ownLogs = [{ ...ownLog, kept: 0 }];
-  expect({ pending: [gone], ownLogs, run: cleared }, 0, 'No', /gone: 5, as this plan begins with empty stores\.$/m);
+  expect(
+    { pending: [gone], ownLogs, run: cleared },
+    0,
+    'No',
+    /lost: 5, because this plan starts with empty stores\.$/m,
+  );
 });
 
 test('a loss in the trial failover fails the rehearsal only where the old settings allowed none', () => {
   const group = { group: 'g', wasSynchronous: true, sent: 9, acknowledged: 7, lost: 7 };
   const trial = (own: object) => ({ failover: { groups: [{ ...group, ...own }], skipped: [] } });
-  expect(trial({}), 1, 'Do not upgrade this way: afterwards a failover of g ', /lacks 7\. The old settings allowed no/);
-  expect(trial({ wasSynchronous: false }), 0, 'No', /lacks 7\. The old settings allowed that too/);
+  expect(
+    trial({}),
+    1,
+    'Do not upgrade this way: afterwards a failover of g ',
+    /is missing 7\. The old settings allowed no/,
+  );
+  expect(trial({ wasSynchronous: false }), 0, 'No', /is missing 7\. The old settings allowed that too/);
   expect(trial({ acknowledged: 0, lost: 0 }), 0, 'No', /acknowledged nothing without a slave/);
   expect(trial({ lost: null }), 0, 'No', /left the SyncStateSet/);
   expect(trial({ sent: 0, acknowledged: 0, lost: 0 }), 0, 'No', /inconclusive/);

@@ -32,11 +32,11 @@ export function verdictOf(result: RehearsalResult): RehearsalVerdict {
       : [`${counted(messageCheck.lost.length, 'acknowledged message was', 'acknowledged messages were')} lost.`]),
     ...(messageCheck === null || messageCheck.skipped === 0
       ? []
-      : [`Consumers did not get ${counted(messageCheck.skipped, 'message that is', 'messages that are')} stored.`]),
-    ...(cut.length === 0 ? [] : [`Messages of your own stores were lost: ${cut.map(({ of }) => of).join(', ')}.`]),
+      : [`Consumers did not receive ${counted(messageCheck.skipped, 'stored message')}.`]),
+    ...(cut.length === 0 ? [] : [`Messages from your stores were lost: ${cut.map(({ of }) => of).join(', ')}.`]),
     ...(missing.length === 0
       ? []
-      : [`Messages that waited in your stores did not arrive: ${missing.map(({ group }) => group).join(', ')}.`]),
+      : [`Pending messages from your stores were not delivered: ${missing.map(({ group }) => group).join(', ')}.`]),
     ...(broken.length === 0 ? [] : [`${counted(broken.length, 'check', 'checks')} failed: see below.`]),
   ];
   const unharmed = messageCheck === null ? [] : ['No acknowledged message was lost.'];
@@ -55,11 +55,11 @@ export function verdictOf(result: RehearsalResult): RehearsalVerdict {
     ...(failover === null ? [] : failoverLines(failover)),
     ...(wayBack === null ? [] : [wayBackText(wayBack, script.length)]),
     ...(messageCheck === null ? [] : figuresOf(messageCheck, run.refusedOnPurpose)),
-    ...run.harms.map(({ what }) => `Shown on purpose: ${what}`),
+    ...run.harms.map(({ what }) => `Deliberate data loss: ${what}`),
     ...ownLogs.map(({ of, group, bytes, kept }) =>
       kept === bytes
         ? `Your messages: all ${bytes} bytes of the log of ${of} are in the log of the master of ${group}.`
-        : `Your messages: of the ${bytes} bytes of the log of ${of}, the master of ${group} has the first ${kept}${emptied.has(of) ? ', as this plan begins with empty stores' : ''}.`,
+        : `Your messages: of the ${bytes} bytes of the log of ${of}, the master of ${group} has the first ${kept}${emptied.has(of) ? ', because this plan starts with empty stores' : ''}.`,
     ),
     ...pending.map((kept) => pendingLine(kept, startsEmpty.has(kept.group))),
     ...conversionsIn(run),
@@ -76,8 +76,10 @@ function endOf({ outcome, steps }: PlanResult, total: number): string[] {
   const reason = (last?.reason ?? '').replace(/\.?$/, '.');
   const ends: Readonly<Record<typeof outcome, string[]>> = {
     completed: [],
-    stopped: [`You ended the rehearsal after ${where}.`],
-    refused: [`The rehearsal stopped before ${where}, which would do harm or lacks what it needs: ${reason}`],
+    stopped: [`You stopped the rehearsal after ${where}.`],
+    refused: [
+      `The rehearsal stopped before ${where}, because the step is unsafe or its preconditions are not met: ${reason}`,
+    ],
     failed: [`The upgrade failed at ${where}: ${reason}`],
   };
   return ends[outcome];
@@ -85,9 +87,9 @@ function endOf({ outcome, steps }: PlanResult, total: number): string[] {
 
 function outageOf({ downtimes, steps }: PlanResult): string[] {
   const noticed = downtimes.filter(({ ms }) => ms >= noticedMs).sort((a, b) => b.ms - a.ms);
-  if (noticed.length === 0) return steps.length === 0 ? [] : ['Writes went on all the time.'];
+  if (noticed.length === 0) return steps.length === 0 ? [] : ['Writes were never interrupted.'];
   const stopped = noticed.map(({ group, ms, ended }, i) => {
-    const again = ended ? '' : ' and had not begun again';
+    const again = ended ? '' : ' and did not resume';
     return `${group}${i === 0 ? ' stopped' : ''} for ${secondsText(ms)}${again}`;
   });
   return [`Writes to ${stopped.join(', to ')}.`];
@@ -101,7 +103,7 @@ function byHand({ script, run: { downtimes }, masters }: RehearsalResult): strin
   const longest = stops.toSorted(([, a], [, b]) => b - a)[0];
   if (longest === undefined || longest[1] === 0) return [];
   return [
-    `By hand, writes to a group stop for ${rangeOfTime(longest)}: people edit files and wait meanwhile. Preparing the edited files beforehand shortens that.`,
+    `When you run the steps by hand, expect writes to a group to stop for ${rangeOfTime(longest)}, including edits and waits. Prepare the edited files in advance to shorten this.`,
   ];
 }
 
@@ -120,18 +122,18 @@ function figuresOf({ figures, repeated }: MessageCheck, onPurpose: number): stri
   const half = sent - acknowledged - refused - unknown;
   const sends = [
     `acknowledged: ${acknowledged}`,
-    ...(half === 0 ? [] : [`stored without the replicas asked for: ${half}`]),
-    `refused during the planned stop of writes: ${onPurpose}`,
+    ...(half === 0 ? [] : [`stored without enough replicas: ${half}`]),
+    `refused during planned downtime: ${onPurpose}`,
     `refused at other times: ${refused - onPurpose}`,
     `unknown outcome (timed out): ${unknown}${unknown === 0 ? '' : `, of which ${unknownStored} were stored`}`,
   ];
   const reasons = [
     half > 0 &&
-      'Stored without the replicas asked for: the master stored the message, but answered SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, in production too.',
+      'Stored without enough replicas: the master stored the message, but answered SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, in production too.',
     unknown > 0 &&
-      'Unknown outcome: the send got no answer, as when its broker stops. A producer that retries it can cause a duplicate.',
+      'Unknown outcome: the send got no response, for example because its broker stopped. A producer that retries it can cause a duplicate.',
     delivered > acknowledged &&
-      'More were delivered than acknowledged: consumers also get duplicates, and messages that were stored without an acknowledgement.',
+      'More messages were delivered than acknowledged: consumers also get duplicates, and messages that were stored without an acknowledgement.',
   ].filter((reason) => reason !== false);
   return [
     `Messages sent: ${sent}; ${sends.join(', ')}.`,
@@ -146,11 +148,11 @@ function pendingLine({ group, waited, isRetired, ...kept }: PendingKept, startsE
   const ends = [
     `delivered: ${delivered}${repeated === 0 ? '' : `, of which ${repeated} more than once`}`,
     `still waiting: ${waiting}${isRetired && waiting > 0 ? ', in a group that no longer runs: deliver them before you retire it' : ''}`,
-    ...(givenUp === 0 ? [] : [`given up, as no producer answered: ${givenUp}`]),
+    ...(givenUp === 0 ? [] : [`abandoned because no producer answered: ${givenUp}`]),
     ...(overdue === 0 ? [] : [`due and not delivered: ${overdue}`]),
-    ...(lost === 0 ? [] : [`gone: ${lost}${startsEmpty ? ', as this plan begins with empty stores' : ''}`]),
+    ...(lost === 0 ? [] : [`lost: ${lost}${startsEmpty ? ', because this plan starts with empty stores' : ''}`]),
   ];
-  return `Messages that waited in the store of ${group}: ${waited}; ${ends.join('; ')}.`;
+  return `Pending messages in the store of ${group}: ${waited}; ${ends.join('; ')}.`;
 }
 
 /** What a conversion proved of the messages that a group had. */
@@ -158,7 +160,7 @@ function conversionsIn({ steps }: PlanResult): string[] {
   return steps.flatMap(({ step, outcome, verified }) =>
     verified === undefined || outcome !== 'held'
       ? []
-      : `Conversion of ${step.groups.join(', ')}: read again and compared: ${verified}.`,
+      : `Conversion of ${step.groups.join(', ')} verified: ${verified}.`,
   );
 }
 

@@ -35,7 +35,7 @@ test('applications need every NameServer, and have to send again where brokers s
   const [need] = applicationsNeed(upgrade);
   assert.match(
     instructionText(need!),
-    /in their list: 10\.0\.0\.1:9876;10\.0\.0\.2:9877\. Applications .* retry each send .* Java 4\.9\.7/,
+    /must list all NameServers: 10\.0\.0\.1:9876;10\.0\.0\.2:9877\. Applications .* retry each send .* Java 4\.9\.7/,
   );
   const script = upgrade.script.filter(({ members }) => members[0]!.role === 'namesrv');
   assert.doesNotMatch(instructionText(applicationsNeed({ ...upgrade, script })[0]!), /retry/);
@@ -45,10 +45,10 @@ test('applications need every NameServer, and have to send again where brokers s
   );
 });
 
-test('settings that a broker cannot write into its mounted file end with a restart', async () => {
+test('settings that a broker cannot write to its mounted file end with a restart', async () => {
   const notes = async (files: Files, plan = 'master-slave-aligned') =>
     liveSettingsNotes(readPlan(plan), await serversIn(files)).join('\n');
-  assert.match(await notes(composeFiles), /4\.9\.7 cannot write into it, .* From 5\.1\.0 on/);
+  assert.match(await notes(composeFiles), /4\.9\.7 cannot write to it, .* From 5\.1\.0 on/);
   assert.equal(await notes(composeFiles, 'fixed-roles'), '');
   const compose = composeFiles['compose.yaml']!;
   const later = compose.replaceAll('4.9.7', '5.1.1');

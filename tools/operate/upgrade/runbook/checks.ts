@@ -45,13 +45,13 @@ interface Subject {
 type Row = readonly [expected: string, commands?: readonly Command[], remedy?: string];
 
 const replication =
-  'Keep waiting while the offsets converge. Otherwise read store.log of the slave, check that it reaches the HA port of the master, and roll back if you cannot fix it.';
+  "Keep waiting while the offsets converge. Otherwise read the slave's store.log, check that the slave can reach the master's HA port, and roll back if you cannot fix it.";
 const election =
   'Check controllerAddr, and that the controllers have a leader. Read broker.log, and roll back if you cannot fix it.';
 
 const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
   serves: ({ names, probes, release }) => [
-    `An answer from ${names}, whose log has a new line "boot success".${release === null ? '' : ` brokerVersionDesc shows the ${release} release.`}`,
+    `A response from ${names}, and a new "boot success" line in the log.${release === null ? '' : ` brokerVersionDesc shows the ${release} release.`}`,
     probes(),
   ],
   stopped: ({ names, stopLimit, isBroker }) => {
@@ -71,18 +71,18 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     `Brokers register every 30 s. Check namesrvAddr. ${readLog}`,
   ],
   'another serves': ({ names, clusterList }) => [
-    `A server of the same kind other than ${names} is running.`,
+    `Another server of the same kind as ${names} is running.`,
     clusterList(),
   ],
   'writes forbidden': ({ groups, routes }) => [
     `The route of ${groups} has "perm":4.`,
     routes(),
-    'Repeat the command that forbids writes, and read its answer.',
+    'Repeat the command that forbids writes, and read its output.',
   ],
   'not written': ({ statusOfOwn }) => [
     'commitLogMaxOffset has not changed for a minute.',
     statusOfOwn(),
-    'Something still writes: a producer with an old route, a probe, retries of consumers, or timer messages. Stop it, or roll back. Do not continue.',
+    'Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.',
   ],
   acknowledged: ({ groups, clusterList }) => [
     `InTPS of ${groups} is above 0 if producers are sending, and they log no errors.`,
@@ -124,9 +124,9 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     replication,
   ],
   led: ({ leaders, readLog }) => [
-    'Each running controller names the same ControllerLeaderAddress.',
+    'Each running controller reports the same ControllerLeaderAddress.',
     leaders(),
-    `A majority of the controllers must run and reach each other. ${readLog}`,
+    `A majority of the controllers must be running and able to reach each other. ${readLog}`,
   ],
   'no learner': ({ names }) => [`The configuration of ${names} does not have asyncLearner=true.`],
   'does not serve': ({ names }) => [`${names} has exited, or its log ends with an error.`],
@@ -134,7 +134,7 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
   'topics known': ({ names }) => [
     `config/topics.json and config/subscriptionGroup.json in the store of ${names} have all topics and consumer groups.`,
   ],
-  'log empty': ({ names }) => [`The folder commitlog in the store of ${names} has no file.`],
+  'log empty': ({ names }) => [`The folder commitlog in the store of ${names} is empty.`],
   'data in DLedger form': ({ names }) => [`The store of ${names} has a folder dledger-… with files in data.`],
   'no DLedger data': ({ names }) => [`The store of ${names} has no folder dledger-….`],
   'no epoch file': ({ names }) => [
@@ -184,7 +184,7 @@ export function checkerFor({ members, script }: Pick<PlannedFiles, 'members' | '
       release: isBroker && isUpgraded(script, first) ? releaseAt(step, first) : null,
       isBroker,
       stopLimit: platformIn(first)?.stopLimit,
-      readLog: `Read the log of the server in ${[...logs].join(' or ')}, and roll back if you cannot fix the cause.`,
+      readLog: `Read the server's log in ${[...logs].join(' or ')}, and roll back if you cannot fix the cause.`,
       clusterList: () => [
         ask(
           'clusterList',

@@ -80,5 +80,5 @@ test('the runbook of one machine does not grow with the cluster', () => {
   const { waitsFor, rollbackWaitsFor } = large.steps[0]!;
   assert.deepEqual(waitsFor, ['All steps up to 199 are done on the other hosts.']);
   assert.deepEqual(rollbackWaitsFor, ['All steps from 201 on are undone on the other hosts.']);
-  assert.match(large.notes[0]!, /^Ports: mq1 .* … See the runbook of the whole cluster/);
+  assert.match(large.notes[0]!, /^Ports: mq1 .* … See the runbook for the whole cluster/);
 });

@@ -13,7 +13,7 @@ const hostsNamedMax = 8;
 /** For the same reason it repeats only so much of each section of the whole runbook, in characters. */
 const sectionLengthMax = 10_000;
 const textLengthMax = 2_000;
-const seeWhole = 'See the runbook of the whole cluster for the rest.';
+const seeWhole = 'See the runbook for the whole cluster for the rest.';
 
 /** For each of `hostsIn`, what is done on that host, and what must be done elsewhere before each step. Steps keep their numbers. */
 export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runbook]> {

@@ -30,7 +30,7 @@ export function editCaption(part: FileEdit | SettingsEdit): string {
   if (part.kind === 'edit') return `${isNewFile(part) ? 'Create' : 'Edit'} ${displayed(part.file)}:`;
   const place = settingsPlace(part);
   if (part.changes.length === 0) return `Leave ${place} as it is.`;
-  return `Edit ${place}${part.changes.some(({ to }) => to !== null) ? ', and keep no other line for these keys' : ''}:`;
+  return `Edit ${place}${part.changes.some(({ to }) => to !== null) ? ', and remove any other lines for these keys' : ''}:`;
 }
 
 export const isNewFile = ({ lines }: FileEdit) => lines.every(({ before }) => before === null);
@@ -95,8 +95,8 @@ function partText(part: Part): string {
   const place = settingsPlace(part);
   const written = part.changes.flatMap(({ key, to }) => (to === null ? [] : [displayed(`${key}=${to}`)]));
   const removed = part.changes.flatMap(({ key, to }) => (to === null ? [key] : []));
-  if (removed.length === 0) return written.length === 0 ? editCaption(part) : `Write into ${place}: ${listed(written)}`;
-  return `Remove ${listed(removed)} from ${place}${written.length === 0 ? '' : `, and write into it: ${listed(written)}`}`;
+  if (removed.length === 0) return written.length === 0 ? editCaption(part) : `Set in ${place}: ${listed(written)}`;
+  return `Remove ${listed(removed)} from ${place}${written.length === 0 ? '' : `, and set: ${listed(written)}`}`;
 }
 
 function settingsPlace({ file, within, pathOnHost }: SettingsEdit): string {

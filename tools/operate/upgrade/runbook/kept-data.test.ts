@@ -50,7 +50,7 @@ test('what a crash can empty is copied first, and all of what only one process h
   assert.match((await rows(files))[0]!, /: \.\/data\/config in the folder of compose\.yaml$/);
   const { 'broker-a-s.conf': _, ...alone } = changed(files, 'compose.yaml', / {2}broker-a-s:[^]*?\n(?=volumes)/, '');
   assert.deepEqual(await rows(alone), [
-    'Copy all data of broker-a when its step has stopped it, as nobody else has it: ./data in the folder of compose.yaml',
+    'Copy all data of broker-a after the step that stops it, because it has no replica: ./data in the folder of compose.yaml',
   ]);
 });
 
@@ -80,6 +80,6 @@ test('all data of a broker is copied with its commit log, wherever that is', asy
     const files = onMachine('storePathRootDir=/data/store/', `storePathCommitLog=${log}`);
     return instructionText(copiesFirst(await planned(files, 'fixed-roles'))[0]!);
   };
-  assert.match(await copied('/data/store/commitlog'), /nobody else has it: \/data\/store$/);
-  assert.match(await copied('/ssd/1,/ssd/2'), /nobody else has it: \/data\/store, \/ssd\/1, \/ssd\/2$/);
+  assert.match(await copied('/data/store/commitlog'), /it has no replica: \/data\/store$/);
+  assert.match(await copied('/ssd/1,/ssd/2'), /it has no replica: \/data\/store, \/ssd\/1, \/ssd\/2$/);
 });

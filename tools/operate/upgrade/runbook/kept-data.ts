@@ -49,7 +49,7 @@ function leftBehind(files: PlannedFiles): string[] {
   });
   if (places.length === 0) return [];
   return [
-    `Do not begin yet: the new release starts in a folder of its own, and finds no data in relative ones: ${places.join(', ')}. Write their whole paths into the files.`,
+    `Do not begin yet: the new release starts in a different working folder, so it will not find the data at these relative paths: ${places.join(', ')}. Replace them with absolute paths.`,
   ];
 }
 
@@ -61,7 +61,7 @@ function goneWithContainer(files: PlannedFiles): string[] {
   const byAdvice = Map.groupBy(unkept, (one) => `${isAssumed(one)} ${remedyOf(one)}`);
   return [...byAdvice.values()].map((own) => {
     const places = own.map(({ member, folder }) => `${member.labels.name} (${folder})`).join(', ');
-    const danger = `this data is on no volume, and is deleted with its container: ${places}.`;
+    const danger = `this data is not on a volume, and is deleted with its container: ${places}.`;
     const remedy = remedyOf(own[0]!);
     return isAssumed(own[0]!)
       ? `Assuming that the image has the home folder of apache/rocketmq, ${danger} Run "echo $HOME" in the container. Only if it prints /home/rocketmq: ${remedy}`
@@ -80,7 +80,7 @@ function leftOnNode(files: PlannedFiles): string[] {
   });
   if (places.length === 0) return [];
   return [
-    `Do not begin yet: this data is on a hostPath volume, and the manifest does not pin its pod to one node: ${places.join(', ')}. On another node, the server starts with an empty store. Find the present node with kubectl get pods -o wide, and add a nodeSelector with its kubernetes.io/hostname. Applying that restarts the pod.`,
+    `Do not begin yet: this data is on a hostPath volume, and the manifest does not pin its pod to one node: ${places.join(', ')}. On another node, the server starts with an empty store. Find the current node with kubectl get pods -o wide, and add a nodeSelector with its kubernetes.io/hostname. Applying that restarts the pod.`,
   ];
 }
 
@@ -97,7 +97,7 @@ function inUnknownHome(files: PlannedFiles): string[] {
   const names = unpinned.map(({ member }) => member.labels.name).join(', ');
   const keys = [...new Set(unpinned.flatMap(({ server }) => foldersOf[server.role]))].join(', ');
   return [
-    `Do not begin yet: the files do not show where these containers keep their data: ${names}. It is in the home folder of the image's user, and a new image with another user starts with an empty store. Find the present folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations (${keys}), and rehearse again.`,
+    `Do not begin yet: the files do not show where these containers keep their data: ${names}. It is in the home folder of the image's user, and a new image with another user starts with an empty store. Find the current folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations (${keys}), and rehearse again.`,
   ];
 }
 
@@ -125,7 +125,7 @@ function isUnkept(folder: string, { container }: Server): boolean {
 function remedyOf({ member, server }: Keeper): string {
   if (member.joins) return 'Mount a volume there.';
   return server.container?.workload.pods === undefined
-    ? 'One after another, stop it, take the folder out with docker cp, and mount that copy there.'
+    ? 'For one container at a time: stop it, copy the folder out with docker cp, and mount the copy at the same path.'
     : 'Let consumers read all its messages, and mount a volume there.';
 }
 
@@ -138,7 +138,7 @@ export function copiesFirst(files: PlannedFiles): Instruction[] {
     const { member, server, store } = master;
     const { host } = operationsOf(member);
     if (own.length === 1) {
-      const all = `all data of ${member.labels.name} when its step has stopped it, as nobody else has it`;
+      const all = `all data of ${member.labels.name} after the step that stops it, because it has no replica`;
       const folders = [store, ...logFolders(server).filter((log) => !isBelow(log, store))];
       return [
         {
@@ -178,7 +178,7 @@ export function storeQuestions(files: PlannedFiles): string[] {
     const numbers = steps.map(({ number }) => number).join(', ');
     if (onHost !== null)
       return [
-        `Which paths do the commands in angle brackets need for ${member.name} (step ${numbers})? Its own store is ${description}; the files do not show the others as its host sees them.`,
+        `Which host paths replace the angle brackets in the commands for ${member.name} (step ${numbers})? Its own store is ${description}; the files do not show the other paths on its host.`,
       ];
     const how =
       server.container.workload.pods === undefined

@@ -79,7 +79,7 @@ function verdict({ dangers, advice, result, ownServer, from, to, about, requirem
       : [paragraph(ownServer.said), { kind: 'code', language: 'sh', lines: [displayed(ownServer.command)] } as const]),
     paragraph(`From ${from} to ${to}. ${about} (${requirements.join(', ')})`),
     paragraph(
-      'Commands use the paths on your hosts. Diffs, and lines that begin "In the folder of", use the paths that you passed to rehearse: if those files are copies, work on the installed ones.',
+      'Commands use the paths on your hosts. Diffs, and lines that begin "In the folder of", use the paths that you passed to rehearse. If those files are copies, work on the installed ones.',
       { tone: 'aside' },
     ),
   ];
@@ -96,7 +96,7 @@ function tasks(id: string, hand: readonly Instruction[]): Block[] {
   return hand.map(({ host, parts }, i) => ({
     kind: 'task',
     id: `${id}-${i + 1}`,
-    label: host === null ? 'Where you manage the cluster' : `On ${displayed(host)}`,
+    label: host === null ? 'On your admin host' : `On ${displayed(host)}`,
     blocks: partBlocks(parts),
   }));
 }
@@ -126,7 +126,7 @@ function partBlocks(parts: readonly Part[]): Block[] {
 function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): Block[] {
   const others = hasOneGroup
     ? 'This is the only group, so the whole cluster refuses writes meanwhile.'
-    : 'The other groups take the writes meanwhile, for topics that they have too.';
+    : 'The other groups take the writes meanwhile, but only for topics that they also host.';
   const summary =
     outages.length === 0
       ? [paragraph('None of the steps below stops writes.')]
@@ -219,5 +219,5 @@ function rollback({ steps, backWarnings, beforeRollback }: Runbook): Block[] {
       ]),
     ),
   ];
-  return [{ kind: 'fold', summary: 'Open this only to go back', isRollback: true, blocks }];
+  return [{ kind: 'fold', summary: 'Open this only to roll back', isRollback: true, blocks }];
 }

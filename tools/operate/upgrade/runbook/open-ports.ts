@@ -18,5 +18,7 @@ export function openPorts({ members, serverOf, to }: PlannedFiles & Pick<Upgrade
   }
   if (byHost.size < 2) return [];
   const hosts = [...byHost].map(([host, ports]) => `${host} ${[...ports].toSorted((a, b) => a - b).join(', ')}`);
-  return [{ host: null, parts: [prose(`Check that the hosts reach each other at these ports: ${hosts.join('; ')}`)] }];
+  return [
+    { host: null, parts: [prose(`Check that the hosts can reach each other on these ports: ${hosts.join('; ')}`)] },
+  ];
 }

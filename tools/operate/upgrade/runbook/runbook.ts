@@ -116,7 +116,7 @@ function stepOf(step: ScriptStep, checks: Checker, result: PlanResult['steps'][n
         ? []
         : [...awaited(rollback.action), ...checks({ ...step, action: rollback.action }, rollback.after)],
     noReturn,
-    harm: harm === null ? null : `${harm.what} Harmless while ${conditionMeanings[harm.unless]}.`,
+    harm: harm === null ? null : `${harm.what} This is safe only if ${conditionMeanings[harm.unless]}.`,
     rehearsed:
       result === undefined
         ? null

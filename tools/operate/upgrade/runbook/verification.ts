@@ -13,7 +13,7 @@ export function verificationOf(files: PlannedFiles): Chore[] {
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   const where = servers.some(hasInternalName)
     ? 'These names resolve only in the network of the containers. From a container there that has Node.js and Switchlab'
-    : 'From a host that has Switchlab and reaches the servers';
+    : 'From a host that has Switchlab and can reach the servers';
   const doctor = [
     prose(
       `${where}, check the running cluster. Findings that this runbook lists about your files appear again unless you have fixed them. There must be no other error:`,
@@ -77,7 +77,7 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
     prose(`Stop ${name}:`),
     ...operations.stop(state),
     prose(
-      'Within 30 s this must show another MasterAddr, and producers must recover. If not, read the log of the leading controller:',
+      "Within 30 s this must show another MasterAddr, and producers must recover. If not, read the controller leader's log:",
     ),
     ask,
     prose(`In either case, start ${name} again, and wait until it is an InSyncReplica:`),

@@ -12,7 +12,7 @@ export function writeRunbooks(runbook: Runbook, folder: string, shown: (place: s
   const own = path.join(folder, 'hosts');
   if (hosts.length > 0) mkdirSync(own, { recursive: true });
   for (const [host, ofHost] of hostRunbooks(runbook)) write(ofHost, path.join(own, host.replaceAll(/[^\w.-]+/g, '-')));
-  const more = hosts.length === 0 ? '' : `\none for each machine: ${shown(own)}${path.sep}`;
+  const more = hosts.length === 0 ? '' : `\nrunbooks per host: ${shown(own)}${path.sep}`;
   return `runbook: ${shown(path.join(folder, 'runbook.html'))} and runbook.md${more}`;
 }
 

@@ -23,7 +23,7 @@ export function runningRelease(brokers: readonly ConfFile[]): Running {
   const target = own.rocketmq === version ? own : { ...own, name: `${own.name} as ${version}`, rocketmq: version };
   return {
     target,
-    origin: `The image of ${name} in ${path}:${line} is of ${version}: that is the release before the upgrade.`,
+    origin: `The image of ${name} in ${path}:${line} is release ${version}, so the upgrade starts from that release.`,
   };
 }
 

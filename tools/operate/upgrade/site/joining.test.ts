@@ -15,12 +15,12 @@ test('where names do not tell, it is named', () => {
   assert.equal(groupReplacedBy('other', running, { files, replaces }), 'broker-b');
   assert.throws(
     () => groupReplacedBy('other', running, nobodyJoins),
-    /write --replaces other=<group>, one of broker-a, /,
+    /Add --replaces other=<group>, one of broker-a, /,
   );
 });
 
 test('a group takes no place of its own, nor of one that does not run', () => {
-  assert.throws(() => groupReplacedBy('broker-a', ['broker-a'], nobodyJoins), /has its own brokerName/);
+  assert.throws(() => groupReplacedBy('broker-a', ['broker-a'], nobodyJoins), /needs a different brokerName/);
   const replaces = new Map([['other', 'broker-c']]);
   assert.throws(
     () => groupReplacedBy('other', ['broker-a'], { files, replaces }),

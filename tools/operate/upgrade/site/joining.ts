@@ -28,22 +28,22 @@ export function groupReplacedBy(added: string, running: readonly string[], { rep
   }
   if (running.includes(added))
     throw new SetupError(
-      `--add: the group "${added}" runs before the upgrade; a new one beside it has its own brokerName.`,
+      `--add: the group "${added}" already exists before the upgrade. A new group needs a different brokerName.`,
     );
   const longestFirst = running.toSorted((a, b) => b.length - a.length);
   const found = running.length === 1 ? running[0] : longestFirst.find((group) => added.startsWith(group));
   if (found !== undefined) return found;
   throw new SetupError(
-    `The names do not show which group "${added}" replaces: write --replaces ${added}=<group>, one of ${running.join(', ')}.`,
+    `The names do not show which group "${added}" replaces. Add --replaces ${added}=<group>, one of ${running.join(', ')}.`,
   );
 }
 
 /** Files that a plan adds and that were not given, with the option that names them; null when none is missing. */
 export function missingFiles({ start }: UpgradePlan, servers: readonly Server[]): string | null {
   if (start.groupsJoin && !added(servers, 'broker'))
-    return 'the configuration files of the brokers of the new groups: --add <files>';
+    return "the configuration files of the new groups' brokers: --add <files>";
   if (start.controllersJoin && !added(servers, 'controller'))
-    return 'the configuration files of the controllers that join: --add <files>';
+    return 'the configuration files of the new controllers: --add <files>';
   return null;
 }
 
@@ -54,7 +54,7 @@ export function unwantedFiles(plan: UpgradePlan, servers: readonly Server[]): st
     (groupsJoin ? undefined : added(servers, 'broker')) ??
     (controllersJoin || joinsControllers(plan) ? undefined : added(servers, 'controller')) ??
     added(servers, 'namesrv');
-  return unwanted === undefined ? null : `it adds no ${unwanted.role}, and --add gives ${unwanted.name}.`;
+  return unwanted === undefined ? null : `it adds no ${unwanted.role}, but --add specifies ${unwanted.name}.`;
 }
 
 function added(servers: readonly Server[], role: Server['role']): Server | undefined {
@@ -68,7 +68,7 @@ export function movingMisfit({ start }: UpgradePlan, servers: readonly Server[])
   const homeless = servers.find((server) => server.role === 'controller' && !homes.has(server));
   return homeless === undefined
     ? null
-    : `it moves each controller into a NameServer of its host, and there is none for ${homeless.name} on ${hostOf(homeless)}.`;
+    : `it moves each controller into a NameServer on its host, but there is none for ${homeless.name} on ${hostOf(homeless)}.`;
 }
 
 /** The NameServer of its host that each controller can move into; without one it is not in the map. */

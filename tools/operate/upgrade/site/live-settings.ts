@@ -10,13 +10,13 @@ const writesInPlace = '5.1.0';
 export function liveSettingsNotes({ stages }: UpgradePlan, servers: readonly Server[]): string[] {
   const isUsed = stages.some(({ steps }) => steps.some((step) => step.do.verb === 'forbid writes'));
   const brokers = isUsed ? servers.filter(({ role, joins }) => role === 'broker' && !joins) : [];
-  const ends = 'a restart undoes what mqadmin updateBrokerConfig has set';
-  if (brokers.some(isReadOnly)) return [`Brokers cannot write into the configuration that you mount, so ${ends}.`];
+  const ends = 'a restart undoes changes made with mqadmin updateBrokerConfig';
+  if (brokers.some(isReadOnly)) return [`Brokers cannot write to the configuration that you mount, so ${ends}.`];
   const old = brokers.find(isReplaced);
   return old === undefined
     ? []
     : [
-        `The configuration is mounted as a single file. ${old.file.version} cannot write into it, so ${ends}. From ${writesInPlace} on, a broker writes all its keys into it.`,
+        `The configuration is mounted as a single file. ${old.file.version} cannot write to it, so ${ends}. From ${writesInPlace} on, a broker writes all its keys into it.`,
       ];
 }
 

@@ -25,7 +25,7 @@ export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string
     const where =
       namesrvAddrs.length > 0 ? '--namesrv names' : `${first!.path}:${first!.line('namesrvAddr')} namesrvAddr lists`;
     throw new SetupError(
-      `${where} ${listed.length} NameServers, and the files of ${namesrvs.length} were given: leave out those that no broker uses.`,
+      `${where} ${listed.length} NameServers, but files for ${namesrvs.length} were given. Leave out those that no broker uses.`,
     );
   }
   const free = new Set(listed);
@@ -51,20 +51,21 @@ function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): rea
   const silent = lists.find(({ own }) => own.length === 0);
   if (silent !== undefined && namesrvAddrs.length === 0) {
     const remedy =
-      'name the NameServers that its process gets by -n or NAMESRV_ADDR, as in --namesrv mq-1:9876 mq-2:9876';
+      'specify the NameServers that the broker gets from -n or NAMESRV_ADDR, for example --namesrv mq-1:9876 mq-2:9876';
     throw new SetupError(`${silent.broker.path} sets no namesrvAddr: ${remedy}.`);
   }
   for (const { broker, own } of lists) {
     const illegal = own.find((address) => endpoint(address) === null);
     const text = `${broker.path}:${broker.line('namesrvAddr')} namesrvAddr`;
-    if (illegal !== undefined) throw new SetupError(`${text} has "${illegal}", which is no address: write host:port.`);
+    if (illegal !== undefined)
+      throw new SetupError(`${text} has "${illegal}", which is not a valid address. Use host:port.`);
   }
   const listed = namesrvAddrs.length > 0 ? namesrvAddrs : lists[0]!.own;
   const other = lists.find(({ own }) => own.length > 0 && sortedText(own) !== sortedText(listed));
   if (other !== undefined) {
-    const whose = namesrvAddrs.length > 0 ? 'what --namesrv names' : `that of ${brokers[0]!.path}`;
+    const whose = namesrvAddrs.length > 0 ? 'the --namesrv option' : `the value in ${brokers[0]!.path}`;
     throw new SetupError(
-      `${other.broker.path}:${other.broker.line('namesrvAddr')} namesrvAddr differs from ${whose}: all brokers register with every NameServer.`,
+      `${other.broker.path}:${other.broker.line('namesrvAddr')} namesrvAddr differs from ${whose}. All brokers must register with every NameServer.`,
     );
   }
   return listed;

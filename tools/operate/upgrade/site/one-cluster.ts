@@ -13,7 +13,7 @@ export function ofOneCluster({ clusters }: Pick<Read, 'clusters'>, read: () => S
     if (!(thrown instanceof SetupError) || clusters.length < 2) throw thrown;
     const lists = clusters.map(({ files }) => `  ${namesOf(files.map((file) => file.path))}`);
     throw new SetupError(
-      `These files are of ${clusters.length} clusters. A rehearsal takes one: name its files, or its folder.\n${lists.join('\n')}`,
+      `These files belong to ${clusters.length} clusters. Specify the files or the folder of just one.\n${lists.join('\n')}`,
       { cause: thrown },
     );
   }

@@ -67,7 +67,7 @@ test('a server that a file names and nobody gave is refused, with file, line and
   const broker = all.find(({ role }) => role === 'broker')!;
   assert.throws(
     () => rewrite(broker, options(addresses)),
-    (error) => error instanceof SetupError && /\.conf:\d+ controllerAddr names mq-ctl-2/.test(error.message),
+    (error) => error instanceof SetupError && /\.conf:\d+ controllerAddr refers to mq-ctl-2/.test(error.message),
   );
 });
 
@@ -89,7 +89,7 @@ test('a fixed master is led to its place, and so is one name for all controllers
   assert.deepEqual([controllerAddr, fetchControllerAddrByDnsLookup], ['127.0.0.1:1;127.0.0.1:2', 'false']);
 });
 
-test('what leads to another machine in any other key is refused until another value is given', async () => {
+test('what points to another machine in any other key is refused until another value is given', async () => {
   await using folder = await temporaryFolder();
   const keys = {
     brokerName: 'a',
@@ -104,7 +104,7 @@ test('what leads to another machine in any other key is refused until another va
   const broker = all.find(({ role }) => role === 'broker')!;
   assert.throws(
     () => rewrite(broker, options(addresses)),
-    /broker\.conf:\d+ rmqAddressServerDomain leads to another machine, names\.example\.com:8080/,
+    /broker\.conf:\d+ rmqAddressServerDomain points to another machine, names\.example\.com:8080/,
   );
   const overrides = { rmqAddressServerDomain: '' };
   assert.equal(rewrite(broker, { ...options(addresses), overrides }).config.rmqAddressServerDomain, '');
@@ -130,10 +130,10 @@ for (const value of [
   '127.0.0.1:4317,collector:4317',
   '[2001:db8::1]:4317',
 ])
-  test(`${value} leads to another machine, dot or not`, async () => {
+  test(`${value} points to another machine, dot or not`, async () => {
     await assert.rejects(
       withKey('somePluginTarget', value),
-      /broker\.conf:\d+ somePluginTarget leads to another machine/,
+      /broker\.conf:\d+ somePluginTarget points to another machine/,
     );
   });
 
@@ -165,7 +165,7 @@ test('a NameServer that no broker uses is refused', () => {
   ];
   assert.throws(
     () => sampleServers(files),
-    (error) => error instanceof SetupError && /lists 2 NameServers, and the files of 3 were given/.test(error.message),
+    (error) => error instanceof SetupError && /lists 2 NameServers, but files for 3 were given/.test(error.message),
   );
 });
 
@@ -198,7 +198,7 @@ test('every folder of a commit log comes to lie below the home, blanks or not', 
   const both = '/site/broker-a-0/files/data1/log,/site/broker-a-0/files/data2/log';
   assert.equal(await moved('/data1/log, /data2/log'), both);
   assert.equal(await moved('/data1/log,/data2/log,'), both);
-  await assert.rejects(moved('/data1/log,log2'), /storePathCommitLog = .* mixes absolute paths with others/);
+  await assert.rejects(moved('/data1/log,log2'), /storePathCommitLog = .* mixes absolute and relative paths/);
 });
 
 test('a value is what RocketMQ reads, blanks and all; the home of the release is that of the lab', async () => {
@@ -229,7 +229,7 @@ test('a blank in a list of addresses stays, as it may keep the broker from start
   };
   assert.match(String(await written({})), /^127\.0\.0\.1:\d+ ; 127\.0\.0\.1:\d+$/);
   const dLegerPeers = 'n0-m:40911; n1-n:40911';
-  await assert.rejects(written({ enableDLegerCommitLog: true, dLegerPeers }), /dLegerPeers has a space beside/);
+  await assert.rejects(written({ enableDLegerCommitLog: true, dLegerPeers }), /dLegerPeers has a space next to/);
 });
 
 test('a switch is on in any case, and off with a blank', () => {

@@ -56,7 +56,7 @@ export function rewrite(server: Server, options: RewriteOptions): Rewritten {
   const config: Record<string, string> = {};
   for (const { key, value, line } of file.facts.pairs) {
     if (key === 'rocketmqHome') {
-      changes.push({ key, line, from: value, to: '(that of the release that runs here)' });
+      changes.push({ key, line, from: value, to: '(the folder of the release in the rehearsal)' });
       continue;
     }
     // A trailing space stays: it makes a switch false, and a number its default.
@@ -84,7 +84,7 @@ function rewritten(server: Server, key: string, value: string, options: RewriteO
   if (key === 'controllerAddr' && server.file.flag(dnsSwitch)) return options.controllers.join(';');
   if (peerLists.includes(key) && /;\s|\s;/.test(value))
     throw new SetupError(
-      `${server.file.path}:${server.file.line(key)} ${key} has a space beside a semicolon, which RocketMQ reads as part of the address: remove it.`,
+      `${server.file.path}:${server.file.line(key)} ${key} has a space next to a semicolon, which RocketMQ reads as part of the address: remove it.`,
     );
   // RocketMQ reads spaces as part of the address. They stay, and do here what they do in production.
   if (addressLists.includes(key)) return value.replaceAll(/[^;\s](?:[^;]*[^;\s])?/g, at);
@@ -108,7 +108,7 @@ function rewritten(server: Server, key: string, value: string, options: RewriteO
   const home = ledHome(value, options.addresses, (place) => {
     const remedy = `${server.role === 'broker' ? `give another value with --set ${key}=…, or ` : ''}leave the key out of a copy of the file`;
     throw new SetupError(
-      `${server.file.path}:${server.file.line(key)} ${key} leads to another machine, ${place}, and the rehearsal does not know what is there: ${remedy}.`,
+      `${server.file.path}:${server.file.line(key)} ${key} points to another machine, ${place}, which is not part of the rehearsal: ${remedy}.`,
     );
   });
   return home === value ? null : home;
@@ -126,7 +126,7 @@ function movedPaths({ file }: Server, key: string, value: string, folder: string
   if (paths.length === 0) return null;
   if (parts.some((part) => part !== '' && !path.isAbsolute(part)))
     throw new SetupError(
-      `${file.path}:${file.line(key)} ${key} = ${value} mixes absolute paths with others: write all of them as absolute ones.`,
+      `${file.path}:${file.line(key)} ${key} = ${value} mixes absolute and relative paths. Use absolute paths only.`,
     );
   return paths.map((part) => below(folder, part)).join(',');
 }
@@ -155,7 +155,7 @@ function placed({ file }: Server, key: string, address: string, addresses: LabAd
   const place = addresses.get(sameAddress(address));
   if (place !== undefined) return place;
   throw new SetupError(
-    `${file.path}:${file.line(key)} ${key} names ${address}, and no file of a process there was given: add it, or the rehearsal would reach for your cluster.`,
+    `${file.path}:${file.line(key)} ${key} refers to ${address}, but no configuration file was given for that server. Add the file; without it, the rehearsal would connect to your real cluster.`,
   );
 }
 

@@ -16,12 +16,12 @@ test('a broker that gets its NameServers on its command line needs them to be na
   await using folder = await temporaryFolder();
   writeFileSync(path.join(folder.path, 'broker-a.conf'), 'brokerName = broker-a\n');
   const named = (...namesrvAddrs: string[]) => sampleServers(['broker-a.conf'], { base: folder.path, namesrvAddrs });
-  assert.throws(named, /^SetupError: broker-a\.conf sets no namesrvAddr: name .* --namesrv mq-1:9876/);
+  assert.throws(named, /^SetupError: broker-a\.conf sets no namesrvAddr: specify .* --namesrv mq-1:9876/);
   const [first, second] = named('mq-1:9876', 'mq-2:9876');
   assert.deepEqual([first!.address, second!.address], ['mq-1:9876', 'mq-2:9876']);
 });
 
-test('a NameServer that is listed and has no file runs on defaults, which is said', async () => {
+test('a NameServer that is listed and has no file runs with default settings, which is said', async () => {
   await using folder = await temporaryFolder();
   const list = 'namesrvAddr = mq-1:9876;mq-2:9876\n';
   writeFileSync(path.join(folder.path, 'broker-a.conf'), `brokerName = broker-a\n${list}`);
@@ -36,10 +36,10 @@ test('a NameServer that is listed and has no file runs on defaults, which is sai
     ],
   );
   const [note] = notesOf(readPlan('fixed-roles'), { servers });
-  assert.match(note!, /^No file was given for the NameServer mq-1:9876: it runs on defaults here/);
+  assert.match(note!, /^No file was given for the NameServer mq-1:9876: it runs with default settings here/);
   assert.throws(
     () => sampleServers(['broker-a.conf', 'namesrv.conf'], { base: folder.path, namesrvAddrs: ['mq-3:9876'] }),
-    /^SetupError: broker-a\.conf:2 namesrvAddr differs from what --namesrv names/,
+    /^SetupError: broker-a\.conf:2 namesrvAddr differs from the --namesrv option/,
   );
 });
 
@@ -49,7 +49,7 @@ test('a NameServer without a port is reported with its line', async () => {
   writeFileSync(path.join(folder.path, 'namesrv.conf'), 'listenPort = 9876\n');
   assert.throws(
     () => sampleServers(['broker-a.conf', 'namesrv.conf'], { base: folder.path }),
-    /^SetupError: broker-a\.conf:2 namesrvAddr has "mq-1", which is no address: write host:port\.$/,
+    /^SetupError: broker-a\.conf:2 namesrvAddr has "mq-1", which is not a valid address\. Use host:port\.$/,
   );
 });
 
@@ -91,11 +91,11 @@ test('files of two environments are told apart, and a proxy takes no part', () =
   const two = read('28-two-environments');
   assert.throws(
     () => ofOneCluster(two, () => serversOf(two.deployment)),
-    /^SetupError: These files are of 2 clusters\. .*\n +28-two-environments\/prod\/\n +28-two-environments\/test\/$/,
+    /^SetupError: These files belong to 2 clusters\. .*\n +28-two-environments\/prod\/\n +28-two-environments\/test\/$/,
   );
   const proxied = read('26-proxy-cluster');
   assert.ok(serversOf(proxied.deployment).every(({ file }) => file.role !== 'proxy'));
-  assert.match(leftOutNotes(proxied)[0]!, /^Proxies take no part in a rehearsal: .*rmq-proxy\.json\.$/);
+  assert.match(leftOutNotes(proxied)[0]!, /^Proxies are not included in a rehearsal: .*rmq-proxy\.json\.$/);
 });
 
 test('brokers of one process are refused: steps would start each on its own, beside them', async () => {

@@ -31,7 +31,7 @@ export function serversOf(
   const together = given.files.find(({ reader }) => reader === 'container');
   if (together !== undefined)
     throw new SetupError(
-      `${together.path} runs its brokers in one process, and no plan has steps for that. Leave it out to rehearse them as processes of their own.`,
+      `${together.path} runs its brokers in one process, and no plan has steps for that. Leave it out to rehearse them as separate processes.`,
     );
   const { deployment, containerOf: containersOfFiles } = eachContainer(given);
   const { brokers, files } = deployment;
@@ -50,7 +50,7 @@ export function serversOf(
   const joins = (file: ConfFile) => joining.files.has(file.path);
   const running = [...new Set(brokers.filter((file) => !joins(file)).map((file) => file.text('brokerName')))];
   if (running.length === 0)
-    throw new SetupError('No broker runs before the upgrade: --add names only what joins later.');
+    throw new SetupError('No broker runs before the upgrade. Use --add only for servers that join later.');
   const machines = machinesOf(containerOf);
   const names = namesOf(files, containerOf, machines);
   const hostOf = (file: ConfFile) => file.given('brokerIP1')?.value.trim() ?? deployment.hostOf(file);
@@ -159,6 +159,6 @@ function controllerOf(file: ConfFile): string {
   const address = ownAddress(file);
   if (address !== null && endpoint(address) !== null) return address;
   throw new SetupError(
-    `${file.path}: controllerDLegerSelfId ${file.text('controllerDLegerSelfId')} is none of its controllerDLegerPeers.`,
+    `${file.path}: controllerDLegerSelfId ${file.text('controllerDLegerSelfId')} is not in controllerDLegerPeers.`,
   );
 }

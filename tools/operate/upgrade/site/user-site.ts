@@ -247,7 +247,7 @@ function storeFolderOf(server: Server, home: string, begins: Target): string | n
   const { file } = server;
   const key = storeKey(server);
   throw new SetupError(
-    `${file.path}:${file.line(key)} ${key} = ${given} leads out of the folder that the process runs in: write an absolute path.`,
+    `${file.path}:${file.line(key)} ${key} = ${given} points outside the working folder of the process. Use an absolute path.`,
   );
 }
 

@@ -41,7 +41,7 @@ export async function pendingKept(pending: GroupPending, site: Site, deadline: D
     return seen.kept;
   };
   try {
-    return await until(`what waited in ${group} is delivered`, poll, isSettled, { ...deadline, pollMs: 500 });
+    return await until(`the pending messages of ${group} are delivered`, poll, isSettled, { ...deadline, pollMs: 500 });
   } catch (thrown) {
     // What is missing is for the verdict to say.
     if (thrown instanceof ConditionFailure && seen.kept !== null) return seen.kept;

@@ -51,7 +51,10 @@ test('a log that the configuration keeps apart goes there, and is asked for when
   await using folder = await temporaryFolder();
   const copy = { ...copyOf(folder.path), commitLog: path.join(folder.path, 'log apart') };
   renameSync(path.join(copy.from, 'commitlog'), path.join(folder.path, 'moved'));
-  assert.throws(() => assertStore(copy), setupError(/a\.conf: storePathCommitLog is elsewhere.*a link will do/));
+  assert.throws(
+    () => assertStore(copy),
+    setupError(/a\.conf: storePathCommitLog is outside the store.*add a symbolic link/),
+  );
   symlinkSync(path.join(folder.path, 'moved'), path.join(copy.from, 'commitlog'));
   assertStore(copy);
   await copyStore(await measureStore(copy), () => undefined, running);
@@ -71,7 +74,7 @@ test('the size that is needed counts data, not holes, and further copies of the 
   const large = { ...measured, files: [{ ...tooLarge!, bytesOnDisk: 2 ** 50 }] };
   await assert.rejects(
     assertRoom([large], folder.path),
-    setupError(/need 1073741888 MiB, and .* has \d+ MiB left.*--folder/),
+    setupError(/need 1073741888 MiB, but .* has only \d+ MiB free.*--folder/),
   );
   await assert.rejects(assertRoom([{ ...large, again: 2 }], folder.path), setupError(/need 3221225536 MiB/));
 });
@@ -87,7 +90,7 @@ test('what is no store, or one of other file sizes, is refused with the remedy',
   );
   mkdirSync(path.join(folder.path, 'other'));
   const other = { ...copy, from: path.join(folder.path, 'other') };
-  assert.throws(() => assertStore(other), setupError(/a\.conf: .*other is no store of a broker/));
+  assert.throws(() => assertStore(other), setupError(/a\.conf: .*other is not a broker's store/));
 });
 
 test('what cannot be read or written is said with its store', async () => {

@@ -42,7 +42,7 @@ export async function assertRoom(copies: readonly MeasuredCopy[], folder: string
   const { bavail, bsize } = await statfs(folder);
   if (needed <= bavail * bsize) return;
   throw new SetupError(
-    `The copies of the stores need ${megabytes(needed)}, and ${folder} has ${megabytes(bavail * bsize)} left: free some, or say another place with --folder.`,
+    `The copies of the stores need ${megabytes(needed)}, but ${folder} has only ${megabytes(bavail * bsize)} free. Free some space, or choose another location with --folder.`,
   );
 }
 
@@ -93,10 +93,10 @@ function failure({ from, of }: StoreCopy, thrown: unknown): SetupError {
 export function assertStore({ from, to, of, commitLog }: StoreCopy): void {
   const parts = [commitLogName, 'config', 'consumequeue'];
   if (!parts.some((part) => existsSync(path.join(from, part))))
-    throw new SetupError(`--store of ${of}: ${from} is no store of a broker (it has none of ${parts.join(', ')}).`);
+    throw new SetupError(`--store of ${of}: ${from} is not a broker's store (it has none of ${parts.join(', ')}).`);
   if (commitLog !== path.join(to, commitLogName) && !existsSync(path.join(from, commitLogName)))
     throw new SetupError(
-      `--store of ${of}: storePathCommitLog is elsewhere, and ${from} has no ${commitLogName}: put it there, a link will do.`,
+      `--store of ${of}: storePathCommitLog is outside the store, and ${from} has no ${commitLogName}. Copy the commit log there, or add a symbolic link to it.`,
     );
 }
 
@@ -106,7 +106,7 @@ export function assertSegments({ from, of }: StoreCopy, configuredBytes: number)
   const [first] = existsSync(folder) ? segmentFiles(folder) : [];
   if (first === undefined || first.size === configuredBytes) return;
   throw new SetupError(
-    `${of}: its store has commit log files of ${first.size} bytes, and mappedFileSizeCommitLog is ${configuredBytes}: no broker starts so. Say the right size in the file, or for the rehearsal with --set mappedFileSizeCommitLog=${first.size}.`,
+    `${of}: its store has commit log files of ${first.size} bytes, but mappedFileSizeCommitLog is ${configuredBytes}, so the broker cannot start. Set the correct size in the file, or for the rehearsal with --set mappedFileSizeCommitLog=${first.size}.`,
   );
 }
 

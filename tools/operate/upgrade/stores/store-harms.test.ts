@@ -92,10 +92,10 @@ test('what former controllers left, with and without their data', async () => {
   const left = given(folder, 'e', { change: epochs });
   expectHarm(
     harmsOf([left], false),
-    /^e: its store has epochFileCheckpoint of former controllers.*Delete what is left/,
+    /^e: its store has epochFileCheckpoint from earlier controllers.*Delete these controller-mode files/,
   );
   const elected = { ...left, roles: 'elected' as const };
-  expectHarm(harmsOf([elected], false), /^e: .*Give the stores of the controllers, too/);
+  expectHarm(harmsOf([elected], false), /^e: .*Pass the controllers' stores too/);
   assert.deepEqual(harmsOf([elected], true), []);
 });
 
@@ -103,10 +103,10 @@ test('one identity in two stores, and one of another group', async () => {
   await using folder = await temporaryFolder();
   const wanted: Wanted = { change: identityOf('brokerIdentity'), roles: 'elected' };
   const twins = [given(folder, 'i0', wanted), given(folder, 'i1', wanted)];
-  expectHarm(harmsOf(twins, true), /^i1: .*brokerIdentity of that of i0.*CTL-ID-02/);
+  expectHarm(harmsOf(twins, true), /^i1: .*same brokerIdentity as the store of i0.*CTL-ID-02/);
   const other = { ...twins[0]!, group: 'broker-b' };
   expectHarm(
     harmsOf([other], true),
-    /^i0: its store belongs to broker-a of DefaultCluster, and brokerName is broker-b/,
+    /^i0: its store belongs to broker-a of DefaultCluster, but brokerName is broker-b/,
   );
 });

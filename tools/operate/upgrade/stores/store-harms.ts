@@ -32,9 +32,9 @@ export function harmsOf(stores: readonly GivenStore[], controllersGiven: boolean
 function formHarm({ of, roles, store }: GivenStore): string | null {
   const isDledger = store.dledgerFolder !== null;
   if (isDledger && roles !== 'dledger')
-    return `${of}: its store keeps messages in a DLedger log (${store.dledgerFolder}), and the file has no enableDLegerCommitLog: a plain broker serves an empty log and removes the queues (CTL-UPG-05).`;
+    return `${of}: its store keeps messages in a DLedger log (${store.dledgerFolder}), but its configuration does not set enableDLegerCommitLog. The broker would start with an empty log and delete the consume queues (CTL-UPG-05).`;
   if (!isDledger && roles === 'dledger' && endOf(store) > 0)
-    return `${of}: its store has a plain commit log, and the file has enableDLegerCommitLog: the broker serves an empty DLedger log.`;
+    return `${of}: its store has a plain commit log, but its configuration sets enableDLegerCommitLog. The broker would start with an empty DLedger log.`;
   return null;
 }
 
@@ -45,15 +45,15 @@ function pastHarm({ of, roles, store }: GivenStore, controllersGiven: boolean): 
     ...(store.epochs.length === 0 ? [] : ['epochFileCheckpoint']),
   ];
   if (files.length === 0 || roles === 'dledger' || (roles === 'elected' && controllersGiven)) return null;
-  const what = `${of}: its store has ${files.join(' and ')} of former controllers, but the controllers of the rehearsal have no data. They refuse the broker, or it truncates its log wrongly (CTL-UPG-12).`;
+  const what = `${of}: its store has ${files.join(' and ')} from earlier controllers, but the rehearsal's controllers have no data. They would reject the broker, or the broker would truncate its log incorrectly (CTL-UPG-12).`;
   return roles === 'fixed'
-    ? `${what} Delete what is left of controller mode, also the .bak file, from a copy of the store.`
-    : `${what} Give the stores of the controllers, too.`;
+    ? `${what} Delete these controller-mode files, including the .bak file, from a copy of the store.`
+    : `${what} Pass the controllers' stores too.`;
 }
 
 function nameHarm({ of, group, store: { identity } }: GivenStore): string | null {
   if (identity === null || identity.broker === group) return null;
-  return `${of}: its store belongs to ${identity.broker} of ${identity.cluster}, and brokerName is ${group}: the broker does not start, or takes the place of another.`;
+  return `${of}: its store belongs to ${identity.broker} of ${identity.cluster}, but brokerName is ${group}. The broker would fail to start, or take the place of another broker.`;
 }
 
 function identityHarms(group: readonly GivenStore[]): string[] {
@@ -61,7 +61,7 @@ function identityHarms(group: readonly GivenStore[]): string[] {
     const twin = group.slice(0, i).find((other) => other.store.identity?.id === store.identity?.id);
     if (store.identity === null || twin === undefined) return [];
     return [
-      `${of}: its store has the brokerIdentity of that of ${twin.of}: controllers would take both brokers for one replica. Copy a store without that file (CTL-ID-02).`,
+      `${of}: its store has the same brokerIdentity as the store of ${twin.of}, so the controllers would treat both brokers as one replica. Copy the store without that file (CTL-ID-02).`,
     ];
   });
 }
@@ -83,7 +83,7 @@ function logHarms(group: readonly GivenStore[]): string[] {
       ];
     if (first.isMaster && otherEnd > end)
       return [
-        `${other.of}: its log ends at ${otherEnd}, after that of its master ${first.of} at ${end}. Outside controller mode a slave does not truncate its log, so it would have a gap. Copy the store of the master last (CTL-UPG-03).`,
+        `${other.of}: its log ends at ${otherEnd}, after that of its master ${first.of} at ${end}. Outside controller mode a slave does not truncate its log, so it would have a gap. Copy the master's store last (CTL-UPG-03).`,
       ];
     return [];
   });

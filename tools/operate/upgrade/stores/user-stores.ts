@@ -67,9 +67,9 @@ export async function checkUserStores(options: UserStoresOptions): Promise<Check
   );
   if (harms.length > 0 && !showTheLoss)
     throw new SetupError(
-      `${harms.join('\n')}\nThe rehearsal stops before it starts anything on them; --show-the-loss goes on all the same.`,
+      `${harms.join('\n')}\nThe rehearsal did not start any server on these stores. Use --show-the-loss to continue anyway.`,
     );
-  for (const harm of harms) onProgress(`going on, to show the loss: ${harm}`);
+  for (const harm of harms) onProgress(`continuing, to show the loss: ${harm}`);
   const pending = pendingIn(brokers);
   for (const store of pending) onProgress(`the store of ${store.of} has ${waitingText(store)}`);
   await assertRoom(copies, folder);
@@ -93,7 +93,7 @@ export async function copyUserStores(options: UserStoresOptions, signal: AbortSi
     if (!hasDledgerLog(member)) return [ownLogOf(member, from)];
     const isConverted = script.some(({ action, members }) => action.verb === 'convert' && members.includes(member));
     // The conversion itself compares them.
-    if (!isConverted) onProgress(`${member.name} has its messages in a DLedger log: they are not compared`);
+    if (!isConverted) onProgress(`${member.name} keeps its messages in a DLedger log, so they are not compared`);
     return [];
   });
   return { logs, pending };

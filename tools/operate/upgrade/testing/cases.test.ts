@@ -53,7 +53,7 @@ test('a start script is edited and run, so its options and its home folder survi
   assert.deepEqual(editsAmong(partsOf('upgrade', 'mq1-broker')), [
     'script-start/mq1/start.sh:2 export ROCKETMQ_HOME=/opt/rocketmq-5.3.3',
   ]);
-  assert.deepEqual(partsOf('upgrade', 'mq1-broker').at(-1), prose('It must keep the store /data/home/store.'));
+  assert.deepEqual(partsOf('upgrade', 'mq1-broker').at(-1), prose('It must keep using the store /data/home/store.'));
   assert.deepEqual(commandsAmong(partsOf('start', 'mq1-broker')), ['sh ./start.sh']);
 });
 
@@ -120,7 +120,7 @@ test('commands and settings have the paths of the host, and a new controller get
   ]);
   assert.match(
     instructionText({ host: null, parts: partsOf('set', 'broker-a') }),
-    /^Write into \/etc\/rocketmq\/broker-a\.properties: /,
+    /^Set in \/etc\/rocketmq\/broker-a\.properties: /,
   );
   assert.deepEqual(commandsAmong(partsOf('start', 'controller-3')), ['sh /etc/rocketmq/start-controller-3.sh']);
   assert.match(editsAmong(preparation).join('\n'), /start-controller-2\.sh:\d export JAVA_OPT_EXT='-Xms192m /);

@@ -28,7 +28,7 @@ function answer(servers: readonly Server[], from: string, to: string): string {
 }
 
 const way =
-  /^(There is a plan to \S+: |Without the files of the controllers there is one: |Give the controllers files of their own|Let the brokers check users before the upgrade|Nobody promises .* way back)/m;
+  /^(The plan \S+ can upgrade to \S+: |One plan fits if you leave out the controllers' files: |First move the controllers' settings|Before the upgrade, switch the brokers to authentication|An older release is not guaranteed .* roll back)/m;
 
 /** Every pair of releases that the files can run. @param expected the plan of each upgrade, null where another way is told */
 function walk(servers: readonly Server[], since: string, expected: (from: string, to: string) => string | null): void {
@@ -39,7 +39,7 @@ function walk(servers: readonly Server[], since: string, expected: (from: string
       const pair = `${from} → ${to}: ${given}`;
       const wanted = lt(from, to) ? expected(from, to) : null;
       if (wanted === null) {
-        assert.match(given, /It does not fit:\n +it |With more files there are:/, pair);
+        assert.match(given, /It does not fit:\n +it |With more files, these goals are possible:/, pair);
         assert.match(given, way, pair);
       } else assert.equal(given, wanted, pair);
     }
@@ -84,7 +84,7 @@ test('DLedger groups stay what they are, and secured ones go no further than the
   walk(sampleServers(dledgerFiles(folder.path, '')), '4.5.0', () => 'dledger-one-by-one');
   const servers = sampleServers(dledgerFiles(folder.path, 'aclEnable=true\n'));
   walk(servers, '4.5.0', (_, to) => (gte(to, '5.3.3') ? null : 'dledger-one-by-one'));
-  assert.match(answer(servers, '4.9.8', '5.5.1'), /a plan to 5\.3\.2: dledger-one-by-one/);
+  assert.match(answer(servers, '4.9.8', '5.5.1'), /dledger-one-by-one can upgrade to 5\.3\.2/);
 });
 
 test('no secured cluster ends up open', () => {

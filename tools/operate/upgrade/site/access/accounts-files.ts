@@ -25,7 +25,8 @@ export function accountsFor(
   const files = given.length > 0 ? given : (nearest(file.path, base, (folder) => accountsIn(folder, base)) ?? []);
   for (const { path: name, damage, illegal } of files) {
     const fault = damage ?? illegal[0];
-    if (fault !== undefined) throw new SetupError(`${name}:${fault.line}: ${fault.why}. No broker starts with it.`);
+    if (fault !== undefined)
+      throw new SetupError(`${name}:${fault.line}: ${fault.why}. A broker cannot start with this file.`);
   }
   return files;
 }

@@ -31,7 +31,7 @@ export function labFiles(accounts: readonly AccountsFile[], own: Account | null,
   if (own !== null) {
     homeFiles[mainFile] = edited(homeFiles[mainFile], (document) => addAccount(document, own));
     const key = `accounts in ${accounts.at(-1)?.path ?? mainFile}`;
-    changes.push({ key, line: null, from: null, to: `${own.accessKey}, which may do everything` });
+    changes.push({ key, line: null, from: null, to: `${own.accessKey}, with full permissions` });
   }
   const inHome = Object.entries(homeFiles).map(([name, text]) => [`conf/${name}`, text] as const);
   return { homeFiles: Object.fromEntries(inHome) as HomeFiles, changes };

@@ -51,7 +51,7 @@ test('without such an account every broker gets one for the lab, which is shown 
     assert.match(text, /secretKey: 0123456701/);
   }
   const shown = JSON.stringify([changes, notes]);
-  assert.match(shown, /accounts in .*plain_acl\.yml.*switchlab, which may do everything/);
+  assert.match(shown, /accounts in .*plain_acl\.yml.*switchlab, with full permissions/);
   assert.ok(!shown.includes(account!.secretKey));
 });
 
@@ -87,9 +87,9 @@ test('white addresses of the user become those of this machine: of servers, not 
   const shown = changes.slice(0, 2).map(({ line, from, to }) => [line, from, to]);
   assert.deepEqual(shown, [
     [2, '10.1.0.*', '127.0.0.1'],
-    [3, '10.7.*.*', '(nobody here)'],
+    [3, '10.7.*.*', '(removed)'],
   ]);
-  assert.match(notes.join(), /leaves out 10\.1\.1\.5/);
+  assert.match(notes.join(), /does not include 10\.1\.1\.5/);
 });
 
 test('without a file of accounts the rehearsal writes one, and says so; one that is damaged is refused', async (t) => {
@@ -98,14 +98,14 @@ test('without a file of accounts the rehearsal writes one, and says so; one that
   assert.throws(access, ({ name, message }: Error) => {
     return (
       name === 'SetupError' &&
-      /plain_acl\.yml:\d+: .* No broker starts with it/.test(message) &&
+      /plain_acl\.yml:\d+: .* A broker cannot start with this file/.test(message) &&
       !message.includes('geheim')
     );
   });
   rmSync(file('plain_acl.yml'));
   const { brokers, notes } = access();
   assert.match(brokers[0]!.homeFiles['conf/plain_acl.yml']!, /- 127\.0\.0\.1\n[^]*accessKey: "switchlab"/);
-  assert.match(notes.join(), /No plain_acl\.yml was found beside broker-a/);
+  assert.match(notes.join(), /No plain_acl\.yml was found next to broker-a/);
   writeFileSync(
     file('broker-a.conf'),
     'brokerName=a\nbrokerIP1=10.1.0.5\nnamesrvAddr=127.0.0.1:20400\naclEnable=true\n',
@@ -130,5 +130,5 @@ accounts:
   writeFileSync(file('plain_acl.yml'), '');
   assert.equal(access().account!.accessKey, 'switchlab');
   writeFileSync(file('plain_acl.yml'), text.replaceAll('a-long-secret', 'short'));
-  assert.throws(access, /plain_acl\.yml:4: secretKey is too short\. No broker starts with it/);
+  assert.throws(access, /plain_acl\.yml:4: secretKey is too short\. A broker cannot start with this file/);
 });

@@ -136,16 +136,16 @@ function notesOf(checking: readonly Checking[], own: Account | null, hosts: read
   return [
     own === null
       ? []
-      : `Your files name no user that may do everything on each broker, so the rehearsal adds its own: ${own.accessKey}.`,
+      : `Your files define no user with full permissions on every broker, so the rehearsal adds one: ${own.accessKey}.`,
     lacking.length === 0
       ? []
-      : `No plain_acl.yml was found beside ${lacking.join(', ')}: the rehearsal writes one that lets servers in, and its own clients.`,
+      : `No plain_acl.yml was found next to ${lacking.join(', ')}, so the rehearsal writes one that allows the servers and its own clients.`,
     outside.length === 0
       ? []
-      : `globalWhiteRemoteAddresses leaves out ${outside.join(', ')}. Here all servers have one address, so it is let in too.`,
+      : `globalWhiteRemoteAddresses does not include ${outside.join(', ')}. In the rehearsal all servers share one address, so all of them are allowed.`,
     inFile.length === 0 || clientAddress !== undefined
       ? []
-      : 'Clients have the address of the servers on this machine: brokers with aclEnable let them in without checking their account.',
+      : 'On this machine, clients have the same address as the servers, so brokers with aclEnable accept them without checking their account.',
   ].flat();
 }
 

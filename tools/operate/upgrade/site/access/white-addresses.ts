@@ -26,7 +26,7 @@ export function replaceWhite(given: readonly Word[], hosts: readonly string[]): 
   });
   return {
     entries: [...new Set(replaced.flatMap(({ to }) => to ?? []))],
-    changes: replaced.flatMap((one) => (one.to === one.from ? [] : [{ ...one, to: one.to ?? '(nobody here)' }])),
+    changes: replaced.flatMap((one) => (one.to === one.from ? [] : [{ ...one, to: one.to ?? '(removed)' }])),
   };
 }
 

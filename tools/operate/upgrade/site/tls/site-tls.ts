@@ -25,10 +25,12 @@ export function siteTlsOf(servers: readonly Server[], base: string, folder: stri
     client,
     optionsOf,
     notes: [
-      lacking ? [`${lacking} is not here: the rehearsal runs with a certificate of RocketMQ's test mode.`] : [],
+      lacking
+        ? [`${lacking} does not exist on this machine, so the rehearsal uses RocketMQ's test-mode certificate.`]
+        : [],
       unusable === null
         ? []
-        : [`${unusable}: the rehearsal makes certificates of its own, so it says nothing of yours.`],
+        : [`${unusable}: the rehearsal generates its own certificates, so it does not test yours.`],
     ].flat(),
   };
 }

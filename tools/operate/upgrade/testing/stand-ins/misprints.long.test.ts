@@ -22,7 +22,7 @@ test('a rollback without the mounts is detected: the broker becomes another one'
       await operator.back(ofLastMaster);
     },
   });
-  await assert.rejects(executed, /^Error: Rollback of step 22: .* lists no master of broker-b that runs/);
+  await assert.rejects(executed, /^Error: Rollback of step 22: .* lists no running master of broker-b/);
 });
 
 /** What is left out of a runbook, and the first process that its steps are about. */
