@@ -49,7 +49,7 @@ export function readTable(root: string, name: string): Record<string, unknown> |
   try {
     return new ConfigFile(path.join(root, 'config', name), silentLog).load();
   } catch (thrown) {
-    throw new SetupError(`${errorText(thrown)} Take config/${name} of another member.`);
+    throw new SetupError(`${errorText(thrown)} Copy config/${name} from another member.`);
   }
 }
 

@@ -49,7 +49,7 @@ const refused: [title: string, members: MemberLog[], groupSize: number, why: Reg
     'members of two groups',
     [member('n0 1:0-9'), member('n1 1:0-9', { runs: [{ term: 1, first: 0, last: 9, crc: 7 }] })],
     3,
-    /not members of one group/,
+    /not members of the same group/,
   ],
   ['segments of two sizes', [member('n0 1:0-9'), member('n1 1:0-9', { segmentBytes: 9 })], 3, /1024 bytes/],
 ];

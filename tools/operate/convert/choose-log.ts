@@ -20,7 +20,7 @@ export function chooseLog(members: readonly MemberLog[], groupSize: number): Cho
   for (const member of members) assertSameGroup(winner, member);
   const twice = members.find(({ id }, i) => members.findIndex((other) => other.id === id) < i);
   if (twice !== undefined) {
-    throw new SetupError(`Two of the stores are those of ${twice.id}: name each member of one group once.`);
+    throw new SetupError(`Two of the stores belong to ${twice.id}. Specify the members of one group, each only once.`);
   }
   const majority = Math.floor(groupSize / 2) + 1;
   // A clean stop leaves all members alike, so one of them tells of all.
@@ -49,14 +49,14 @@ function isBehind(a: MemberLog, b: MemberLog): boolean {
 function assertSameGroup(winner: MemberLog, member: MemberLog): void {
   if (member.segmentBytes !== winner.segmentBytes) {
     throw new SetupError(
-      `The log of ${winner.id} has segments of ${winner.segmentBytes} bytes, that of ${member.id} of ${member.segmentBytes}: these are not members of one group.`,
+      `The log of ${winner.id} has segments of ${winner.segmentBytes} bytes, but the log of ${member.id} has segments of ${member.segmentBytes}. They are not members of the same group.`,
     );
   }
   for (const run of member.runs) {
     const same = winner.runs.find(({ term, first }) => term === run.term && first === run.first);
     if (same === undefined || same.crc === run.crc) continue;
     throw new SetupError(
-      `The logs of ${winner.id} and ${member.id} have other messages in term ${run.term}: these are not members of one group. Convert each group apart.`,
+      `The logs of ${winner.id} and ${member.id} have different messages in term ${run.term}. They are not members of the same group. Convert each group separately.`,
     );
   }
 }
@@ -65,6 +65,6 @@ function fewText(members: readonly MemberLog[], groupSize: number): string {
   const names = members.map(({ id }) => id).join(' and ');
   return (
     `${names} did not stop cleanly, and a group of ${groupSize} may have acknowledged messages that only the others have. ` +
-    'Name their stores too, or give with --lines what --line prints on their machines. If there are no others, say --members 1.'
+    'Specify their stores too, or run --line on their machines and pass the output with --lines. If there are no other members, use --members 1.'
   );
 }

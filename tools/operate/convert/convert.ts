@@ -47,7 +47,7 @@ export interface Listener {
  */
 export async function convert(options: ConvertOptions, listener: Listener): Promise<Converted[]> {
   if (options.inPlace && options.to !== null) {
-    throw new SetupError('With --in-place the new store is where the old one was: leave --to out.');
+    throw new SetupError('--to cannot be used with --in-place, which puts the new store where the old one was.');
   }
   const inPlace = options.inPlace ? resumed(options) : null;
   const work = inOrder(inPlace ?? (await begun(options, listener)));
@@ -74,7 +74,9 @@ function resumed({ stores, conf }: ConvertOptions): Converted[] | null {
   if (plan === undefined || plan === null) return null;
   const sizes = { commitLog: plan.segmentBytes, consumeQueue: plan.settings.mappedFileSizeConsumeQueue };
   if (conf !== null && JSON.stringify(readNewSettings(conf, sizes)) !== JSON.stringify(plan.settings)) {
-    throw new SetupError(`${conf} has other settings of the store than when this conversion began: undo that first.`);
+    throw new SetupError(
+      `The store settings in ${conf} have changed since this conversion began. Undo that change first.`,
+    );
   }
   const missing = work.find(({ member }) => member.plan === null && !isConverted(member.folder));
   if (missing === undefined) return work;
@@ -127,14 +129,15 @@ const ownNames = new Set([workName, 'lost+found']);
 
 function assertFree({ folder, plan, hasOtherLog }: MemberConversion, stores: readonly string[]): void {
   const near = nearestPlace(folder);
-  if (!statSync(near).isDirectory()) throw new SetupError(`${near} is a file: name a folder for the converted store.`);
+  if (!statSync(near).isDirectory())
+    throw new SetupError(`${near} is a file. Specify a folder for the converted store.`);
   const around = stores.find((store) => isWithin(realPath(folder), realPath(store)));
   if (around !== undefined)
-    throw new SetupError(`${folder} is in the old store ${around}: name a folder outside of it.`);
+    throw new SetupError(`${folder} is inside the old store ${around}. Specify a folder outside it.`);
   // A file system of its own has that folder from the beginning.
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => !ownNames.has(name)) : [];
   if ((plan !== null && !hasOtherLog) || names.length === 0) return;
-  throw new SetupError(`${folder} is not empty: name a new folder for the converted store.`);
+  throw new SetupError(`${folder} is not empty. Specify a new folder for the converted store.`);
 }
 
 /** Among the lines of a group is that of each member itself: it must be about the log that is there now. */
@@ -142,6 +145,6 @@ function isLineOf(line: MemberLog, { log, store }: Member): boolean {
   if (line.id !== log.id) return false;
   if (lastIndex(line) === lastIndex(log)) return true;
   throw new SetupError(
-    `The line of ${log.id} ends with entry ${lastIndex(line)}, but ${store.root} with ${lastIndex(log)}: its broker ran again. Stop the whole group, and print all lines again.`,
+    `The summary line of ${log.id} ends at entry ${lastIndex(line)}, but ${store.root} ends at ${lastIndex(log)}, so its broker has run since the line was printed. Stop the whole group, and print all lines again.`,
   );
 }

@@ -97,7 +97,7 @@ function filesFor(member: Member, winner: Member, common: number, inPlace: boole
 
 function nothingInCommon({ log }: Member): SetupError {
   return new SetupError(
-    `${log.id} has nothing that the others have too: do not convert it. Start it with an empty store, and it gets all messages from them.`,
+    `${log.id} has no entries in common with the other members. Do not convert it. Start it with an empty store, and it will replicate all messages from them.`,
   );
 }
 
@@ -112,6 +112,6 @@ function assertPlaces(plans: readonly (readonly [Member, MemberPlan])[], options
   const isAlike = begins.size === 1 && (begins.has(0) || plans.length + others.length >= groupSize);
   if (isAlike) return;
   throw new SetupError(
-    `The beginning of the log was deleted, perhaps not to the same point by all members. They would not fit together with these settings: set mappedFileSizeCommitLog=${segmentBytes}${grows ? ' and forceVerifyPropCRC=false' : ''} in the new broker.conf.`,
+    `The beginning of the log was deleted, possibly up to a different point on each member. With these settings, the converted logs would not match. Set mappedFileSizeCommitLog=${segmentBytes}${grows ? ' and forceVerifyPropCRC=false' : ''} in the new broker.conf.`,
   );
 }

@@ -169,7 +169,7 @@ export class LogConversion {
     const newSize = forceVerifyPropCRC ? sizeWithChecksum(bytes, view, at, size) : size;
     if (newSize === null) {
       throw new SetupError(
-        `${cursor.file!.path}, byte ${at}: the properties of a message leave no room for the checksum that forceVerifyPropCRC=true asks for. Set it to false.`,
+        `${cursor.file!.path}, byte ${at}: the properties of a message leave no room for the checksum that forceVerifyPropCRC=true requires. Set it to false.`,
       );
     }
     const place = this.#store.placeFor(newSize);
@@ -198,6 +198,6 @@ export class LogConversion {
 
 function damage({ file, position }: LogCursor): SetupError {
   return new SetupError(
-    `${file!.path}, byte ${position - file!.startOffset}: the log is damaged here, and goes on behind it. Take the store of another member.`,
+    `${file!.path}, byte ${position - file!.startOffset}: the log is damaged here, and more entries follow. Use the store of another member.`,
   );
 }

@@ -110,7 +110,7 @@ export class MemberConversion {
     makeFolder(systemDisk, path.join(this.workFolder, 'store'));
     this.#keep({ plan, log: null, phase: 'converting', queues: [] });
     for (const folder of guardedFolders(this.folder, plan)) {
-      const text = `See ${this.workFolder}: the same command again finishes it.\n`;
+      const text = `A conversion is unfinished: see ${this.workFolder}. Run the same command again to finish it.\n`;
       replaceDurably(systemDisk, path.join(folder, unfinishedMark), text);
     }
   }
@@ -144,7 +144,9 @@ export class MemberConversion {
       : '';
     if (foreign === undefined && (this.#kept === null || this.plan !== null)) return;
     const file = path.join(this.workFolder, foreign ?? 'progress.json');
-    throw new SetupError(`${file} was not written by a conversion, which needs ${this.workFolder}: move it away.`);
+    throw new SetupError(
+      `${file} was not written by a conversion. Move it elsewhere, because the conversion needs ${this.workFolder}.`,
+    );
   }
 
   #remove(target: string): void {

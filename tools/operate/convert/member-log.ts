@@ -35,7 +35,7 @@ export function memberLogsIn(typed: string): MemberLog[] {
   const file = fromUser(typed);
   if (!existsSync(file)) {
     if (typed.includes('=')) return [parseMemberLog(typed)];
-    throw new SetupError(`${typed}: there is no such file of lines.`);
+    throw new SetupError(`${typed}: there is no such file of summary lines.`);
   }
   const lines = decoded(readFileSync(file)).split('\n');
   // npm tells before the output what it runs.

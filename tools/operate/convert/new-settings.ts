@@ -81,13 +81,13 @@ function refuse(conf: string, pairs: readonly PropertyLine[]): void {
   const place = (key: string) => `${conf}:${last(key)!.line}: ${key}=${last(key)!.value.trim()}`;
   if (isOn('enableDLegerCommitLog')) {
     throw new SetupError(
-      `${place('enableDLegerCommitLog')} is the old configuration. --conf wants the one that the broker starts with afterwards: without the dLeger keys, with enableControllerMode=true and controllerAddr.`,
+      `${place('enableDLegerCommitLog')} is the old configuration. --conf needs the configuration that the broker will use after the conversion: without the dLeger keys, with enableControllerMode=true and controllerAddr.`,
     );
   }
   const rocksDb = rocksDbKeys.find(isOn);
   const storeType = last('storeType')?.value.trim() ?? 'default';
   if (rocksDb === undefined && storeType === 'default') return;
   throw new SetupError(
-    `${place(rocksDb ?? 'storeType')}: such a broker looks in RocksDB for what is written here as files. Remove the line for the first start.`,
+    `${place(rocksDb ?? 'storeType')}: with this setting, the broker looks in RocksDB for data that the conversion writes as files. Remove the line for the first start.`,
   );
 }

@@ -87,7 +87,7 @@ export class NewStore {
     }
     cursor.close();
     if (reached !== end)
-      throw new ProofFailure(`The new log was durable up to ${end}, and can be read up to ${reached}.`);
+      throw new ProofFailure(`The new log was flushed up to ${end}, but can be read up to ${reached}.`);
   }
 
   /** The files of its log. */

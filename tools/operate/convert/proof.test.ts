@@ -40,9 +40,9 @@ test('a true copy passes', (t) =>
   ));
 
 const mistakes: [title: string, why: RegExp, spoil: (cursor: LogCursor) => void][] = [
-  ['another byte in a body', /is another one at/, ({ bytes, at }) => (bytes[at + 90]! ^= 1)],
-  ['a wrong place', /names another place/, ({ view, at }) => setPlace(view, at, 7)],
-  ['another queue offset', /is another one at/, ({ view, at }) => view.setInt32(at + 24, 1000)],
+  ['another byte in a body', /differs from the record at/, ({ bytes, at }) => (bytes[at + 90]! ^= 1)],
+  ['a wrong place', /has a physical offset other than/, ({ view, at }) => setPlace(view, at, 7)],
+  ['another queue offset', /differs from the record at/, ({ view, at }) => view.setInt32(at + 24, 1000)],
 ];
 for (const [title, why, spoil] of mistakes) {
   test(`noticed: ${title}`, (t) => {

@@ -42,8 +42,9 @@ export class Proof {
         while (before.size === 0);
         if (!after.next()) throw failure(before, `is missing at ${after.position}`);
         const { bytes, view, at, size, position } = after;
-        if (physicalOffsetOf(view, at) !== position) throw failure(before, `names another place than ${position}`);
-        if (!this.#isSame(before, after)) throw failure(before, `is another one at ${position}`);
+        if (physicalOffsetOf(view, at) !== position)
+          throw failure(before, `has a physical offset other than ${position}`);
+        if (!this.#isSame(before, after)) throw failure(before, `differs from the record at ${position}`);
         this.#checkQueueEntry(bytes, view, at, size, position);
       }
     } finally {

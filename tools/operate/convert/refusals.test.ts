@@ -19,10 +19,10 @@ const segment = 'dledger-n0/data/00000000000000000000';
 
 const refused: [title: string, why: RegExp, spoil: Spoil][] = [
   ['a folder that is none', /no\/such is not a folder/, (_, folder) => ({ stores: [path.join(folder, 'no/such')] })],
-  ['the folder around a store', /around the store: name .*n0,/, (_, folder) => ({ stores: [folder] })],
+  ['the folder around a store', /a parent folder of the store\. Specify .*n0,/, (_, folder) => ({ stores: [folder] })],
   [
     'a plain store',
-    /a broker in controller mode opens it as it is/,
+    /A broker in controller mode can open it without conversion/,
     ([n0]) => {
       rmSync(path.join(n0!, 'dledger-n0'), { recursive: true });
       put(n0!, 'commitlog/00000000000000000000');
@@ -42,7 +42,7 @@ const refused: [title: string, why: RegExp, spoil: Spoil][] = [
     /storePathDLedgerCommitLog/,
     ([n0]) => rmSync(path.join(n0!, 'dledger-n0/data'), { recursive: true }),
   ],
-  ['a segment of another size', /the copy is incomplete/, ([n0]) => put(n0!, 'dledger-n0/data/00000000000000032768')],
+  ['a segment of another size', /The copy is incomplete/, ([n0]) => put(n0!, 'dledger-n0/data/00000000000000032768')],
   [
     'a segment that is missing',
     /00000000000000032768 is missing/,
@@ -79,16 +79,16 @@ const refused: [title: string, why: RegExp, spoil: Spoil][] = [
       conf: newConf(folder, 'storeType=defaultRocksDB\n'),
     }),
   ],
-  ['a new folder in the old store', /is in the old store/, ([n0]) => ({ to: path.join(n0!, 'new') })],
+  ['a new folder in the old store', /is inside the old store/, ([n0]) => ({ to: path.join(n0!, 'new') })],
   [
     'a new folder in a file',
-    /broker\.conf is a file: name a folder/,
+    /broker\.conf is a file\. Specify a folder/,
     (_, folder) => ({ to: path.join(folder, 'broker.conf', 'new') }),
   ],
   ['a folder with files', /is not empty/, (_, folder) => put(folder, 'new/file')],
   [
     'a line from before',
-    /its broker ran again/,
+    /its broker has run since/,
     ([n0]) => {
       const { log } = readMember(n0!);
       return { others: [{ ...log, runs: [{ ...log.runs[0]!, last: 65 }] }] };

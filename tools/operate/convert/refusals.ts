@@ -13,13 +13,13 @@ export async function refuseStore(root: string): Promise<void> {
   const [batch] = subfolders(path.join(root, 'batchconsumequeue'));
   if (batch !== undefined) {
     throw new SetupError(
-      `${root}: the topic ${batch} has queues of type BatchCQ, which cannot be converted. Let its messages be consumed, and delete the topic.`,
+      `${root}: the topic ${batch} has queues of type BatchCQ, which cannot be converted. Consume its messages, and then delete the topic.`,
     );
   }
   const [compacted] = subfolders(path.join(root, 'compaction', 'compactionLog'));
   if (compacted !== undefined) {
     throw new SetupError(
-      `${root}: the topic ${compacted} is compacted (cleanup.policy=COMPACTION): its log has places of its own, which cannot be converted. Delete the topic, or read it into another one.`,
+      `${root}: the topic ${compacted} is compacted (cleanup.policy=COMPACTION). Its compaction log has separate offsets, which cannot be converted. Delete the topic, or copy its messages to another topic.`,
     );
   }
   const light = subfolders(path.join(root, 'consumequeue')).find((topic) => topic.startsWith('%LMQ%'));
@@ -29,7 +29,7 @@ export async function refuseStore(root: string): Promise<void> {
   const rocksDb = ['rocksdbstore', 'config'].map((name) => rocksDbData(path.join(root, name))).find(Boolean);
   if (rocksDb === undefined) return;
   throw new SetupError(
-    `${path.dirname(rocksDb)} is a RocksDB with data (storeType, configManagerVersion or a …RocksDBEnable of the old broker): it names messages by their old places, and cannot be converted. Start the old broker once more with these settings at their defaults.`,
+    `${path.dirname(rocksDb)} is a RocksDB with data (storeType, configManagerVersion or a …RocksDBEnable of the old broker). It refers to messages by their old offsets, and cannot be converted. Start the old broker once more with these settings at their defaults.`,
   );
 }
 
@@ -57,11 +57,9 @@ export function explained(thrown: unknown, target: string): unknown {
   if (thrown instanceof SwitchlabError) return new SetupError(thrown.describe());
   const { code, path: file = 'the disk' } = thrown as NodeJS.ErrnoException;
   if (code === 'ENOSPC')
-    return new SetupError(`${systemErrorText(thrown, target)} Then the same command goes on where it was.`);
+    return new SetupError(`${systemErrorText(thrown, target)} Then run the same command to resume.`);
   if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS') {
-    return new SetupError(
-      `${file} may not be read or written by this user: run the command as the user of the broker.`,
-    );
+    return new SetupError(`${file} cannot be read or written by this user. Run the command as the broker's user.`);
   }
   return thrown;
 }

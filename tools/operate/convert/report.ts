@@ -20,12 +20,12 @@ export function choiceText({ choice, plans }: GroupPlan, groupSize: number): str
   const first =
     others.length > 0 && others.every(([, shared]) => shared === end)
       ? `${[winner.id, ...others.map(([id]) => id)].join(', ')}: the same log, up to entry ${end}.`
-      : `${winner.id}: its log goes on, up to entry ${end}.`;
+      : `${winner.id}: its log is used, up to entry ${end}.`;
   const lines = [...plans.keys()].map(({ log }) => log).filter((log) => log !== winner);
   const unseen =
     common.size < Math.floor(groupSize / 2) + 1
       ? [
-          `Only ${[...common.keys()].join(', ')} reported its log. It stopped cleanly: that is enough if no other member ran longer.`,
+          `Only ${[...common.keys()].join(', ')} reported its log. It stopped cleanly, so this is enough if no other member ran longer.`,
         ]
       : [];
   return [first, ...unseen, ...lines.flatMap((log) => differenceText(log, choice, isHere))];
@@ -37,14 +37,14 @@ function differenceText(log: MemberLog, { winner, common }: Choice, isHere: bool
   const lines = [];
   if (own > shared) {
     lines.push(
-      `${log.id}: its entries ${shared + 1} to ${own} are left out. Too few members had them, and the others went on without.`,
+      `${log.id}: its entries ${shared + 1} to ${own} are dropped. Too few members had them, and the group continued without them.`,
     );
   }
   if (end > shared) {
     lines.push(
       isHere
         ? `${log.id}: gets the entries ${shared + 1} to ${end} from the log of ${winner.id}.`
-        : `${log.id}: lacks the entries ${shared + 1} to ${end}. Start ${winner.id} first, and the others when it is master: it sends them.`,
+        : `${log.id}: lacks the entries ${shared + 1} to ${end}. Start ${winner.id} first, and the others once it is master. They will replicate these entries from it.`,
     );
   }
   return lines;
@@ -61,17 +61,19 @@ export function resultText(converted: readonly Converted[], conf: string | null)
     '',
     ...queuesText(first.queues),
     '',
-    `Read again and compared: ${verifiedText(converted)}.`,
-    ...(hidden === 0 ? [] : [`${hidden} of them are in no queue, as before: their topic was deleted and made again.`]),
-    ...(shifted === 0 ? [] : [`${shifted} of them are at another offset than they name, as before.`]),
+    `Verified: ${verifiedText(converted)}.`,
+    ...(hidden === 0 ? [] : [`${hidden} of them are in no queue, as before: their topic was deleted and recreated.`]),
+    ...(shifted === 0
+      ? []
+      : [`${shifted} of them have a queue offset that differs from the one in their record, as before.`]),
     ...whole.flatMap(({ from }) => (from === null ? [] : shorterText(from, first.queues))),
     ...whole.map(({ member }) => `New store: ${member.folder}`),
     ...(conf !== null && isAlone
-      ? placesApart(conf, first.folder).map(({ from, to }) => `Move ${from} to ${to}: there broker.conf has it.`)
+      ? placesApart(conf, first.folder).map(({ from, to }) => `Move ${from} to ${to}, where broker.conf expects it.`)
       : []),
     inPlace
-      ? 'The old log is gone: from here the way leads forward.'
-      : 'The old store is as it was: with its old configuration the group starts again, without what was written since.',
+      ? 'The old log has been deleted, so rollback is not possible.'
+      : 'The old store is unchanged. To roll back, start the group on it with the old configuration; messages written after the conversion are not in it.',
   ];
 }
 
@@ -80,7 +82,7 @@ function shorterText({ log, queueEnds }: Member, queues: readonly QueueSummary[]
   const ends = new Map(queues.map(({ topic, queueId, next }) => [`${topic}/${queueId}`, next]));
   return queueEnds.flatMap(({ topic, queueId, next }) => {
     const end = ends.get(`${topic}/${queueId}`) ?? 0;
-    const text = `${log.id}: ${topic}, queue ${queueId}, had messages up to ${next - 1}, and the log has them only up to ${end - 1}.`;
+    const text = `${log.id}: ${topic}, queue ${queueId}, had messages up to ${next - 1}, but the log has them only up to ${end - 1}.`;
     return next > end && log.stoppedCleanly ? [text] : [];
   });
 }

@@ -32,8 +32,8 @@ export function assertRoom(work: readonly { folder: string; plan: MemberPlan; do
     const { bavail, bsize } = statfsSync(folder);
     if (needed <= bavail * bsize) continue;
     throw new SetupError(
-      `The new store needs up to ${bytesText(needed)}, and the disk of ${folder} has ${bytesText(bavail * bsize)} left. ` +
-        `Name a folder on another disk, or let it take the place of the old one, segment by segment: ${ownCommand('convert', '<store> --in-place')}`,
+      `The new store needs up to ${bytesText(needed)}, but the disk of ${folder} has only ${bytesText(bavail * bsize)} free. ` +
+        `Specify a folder on another disk, or replace the old store segment by segment: ${ownCommand('convert', '<store> --in-place')}`,
     );
   }
 }

@@ -73,7 +73,7 @@ for (const group of variants(['4.9.7-killed', '5.3.3-clean'])) {
     const confs = [await brokerConf('n0'), await brokerConf('n1')];
     const args = [...unpack(group, folder), '--to', path.join(folder, 'new'), '--conf', confs[0]!];
     const conversion = await start(t, 'tools/cli/convert.ts', ...args);
-    assert.match(conversion.logged.join('\n'), /Read again and compared: \d{2,} records/);
+    assert.match(conversion.logged.join('\n'), /Verified: \d{2,} records/);
 
     await start(
       t,

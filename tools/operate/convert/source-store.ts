@@ -55,7 +55,7 @@ export function readSourceStore(root: string): SourceStore {
 function dledgerFolderOf(root: string): string {
   if (!existsSync(root) || !statSync(root).isDirectory()) {
     throw new SetupError(
-      `${root} is not a folder: name the storePathRootDir of a stopped DLedger broker, or a copy of it.`,
+      `${root} is not a folder. Specify the storePathRootDir of a stopped DLedger broker, or a copy of it.`,
     );
   }
   const names = readdirSync(root).filter((name) => /^dledger-./.test(name));
@@ -63,7 +63,7 @@ function dledgerFolderOf(root: string): string {
   if (names.length > 1) {
     const all = names.join(' and ');
     throw new SetupError(
-      `${root} has the logs of two members, ${all}: move away the one that the broker does not use (dLegerSelfId).`,
+      `${root} has the logs of two members, ${all}. Move away the one that the broker does not use (dLegerSelfId).`,
     );
   }
   const isStore = (folder: string) => readdirSync(folder).some((name) => /^dledger-./.test(name));
@@ -71,14 +71,14 @@ function dledgerFolderOf(root: string): string {
   const below = folders.find(({ name }) => isStore(path.join(root, name)))?.name;
   if (below !== undefined) {
     throw new SetupError(
-      `${root} is around the store: name ${path.join(root, below)}, the storePathRootDir of the broker.`,
+      `${root} is a parent folder of the store. Specify ${path.join(root, below)}, the broker's storePathRootDir.`,
     );
   }
   const isPlain = existsSync(path.join(root, 'commitlog'));
   throw new SetupError(
     isPlain
-      ? `${root} is a plain store, without DLedger: a broker in controller mode opens it as it is.`
-      : `${root} has no folder dledger-<id>: name the storePathRootDir of a stopped DLedger broker, or a copy of it.`,
+      ? `${root} is a plain store, without DLedger. A broker in controller mode can open it without conversion.`
+      : `${root} has no folder dledger-<id>. Specify the storePathRootDir of a stopped DLedger broker, or a copy of it.`,
   );
 }
 
@@ -96,11 +96,13 @@ function segmentsOf(folder: string, isPlain: boolean): LogFile[] {
 function assertFits({ path: file, startOffset }: LogFile, expected: number, segmentBytes: number): void {
   const { size } = statSync(file);
   if (size !== segmentBytes) {
-    throw new SetupError(`${file} has ${size} bytes, the segments before it ${segmentBytes}: the copy is incomplete.`);
+    throw new SetupError(
+      `${file} has ${size} bytes, but the segments before it have ${segmentBytes}. The copy is incomplete.`,
+    );
   }
   if (startOffset === expected) return;
   const missing = String(expected).padStart(20, '0');
   throw new SetupError(
-    `${file} does not follow on the segment before it: ${missing} is missing. Restore it, or take the store of another member.`,
+    `${file} does not follow the previous segment: ${missing} is missing. Restore it, or use the store of another member.`,
   );
 }

@@ -33,7 +33,7 @@ export function surveyLog(store: SourceStore): Survey {
   const { committedIndex } = store.checkpoint ?? { committedIndex: -1 };
   if (committedIndex > last.index) {
     throw new SetupError(
-      `${store.folder}: entry ${committedIndex} was committed, but the log can be read only up to ${last.index}. Take the stores of the other members.`,
+      `${store.folder}: entry ${committedIndex} was committed, but the log can be read only up to ${last.index}. Use the stores of the other members.`,
     );
   }
   const known = [...(heads.slice(0, count) as Entry[]).filter(({ index }) => index < last.index), last];
@@ -46,7 +46,7 @@ export function surveyLog(store: SourceStore): Survey {
 }
 
 export function damageText(file: string, position: number, { folder }: SourceStore): string {
-  return `${file}, byte ${position}: no entry of the log can be read there, and others follow. ${folder} is damaged: take the stores of the other members.`;
+  return `${file}, byte ${position}: the log entry there is unreadable, and more entries follow. ${folder} is damaged. Use the stores of the other members.`;
 }
 
 /** The last whole entry, and where it ends. A first entry that a crash cut short leaves the segment before it the last one. */

@@ -36,7 +36,7 @@ function servers(about: string, before: readonly ServerSnapshot[], now: readonly
   return now.flatMap(({ address, unreachable }): Untimed[] => {
     const answers = unreachable === null;
     if ((responded.get(address) ?? true) === answers) return [];
-    const text = `${address} ${answers ? 'answers again' : unreachableText(unreachable)}`;
+    const text = `${address} ${answers ? 'responds again' : unreachableText(unreachable)}`;
     return [{ event: 'server', about, text, facts: { server: address, answers } }];
   });
 }
@@ -61,8 +61,8 @@ function leaderEvents(earlier: Snapshot, later: Snapshot): Untimed[] {
   const gone = before.filter((address) => !now.includes(address));
   return Array.from({ length: Math.max(fresh.length, gone.length) }, (_, i): Untimed => {
     const [leader, former] = [fresh[i] ?? null, gone[i] ?? null];
-    const ended = now.length === 0 ? 'no controller leads' : `${former} leads no more`;
-    const text = leader === null ? ended : `${leader} leads${former === null ? '' : `; it was ${former}`}`;
+    const ended = now.length === 0 ? 'no leader' : `${former} is no longer the leader`;
+    const text = leader === null ? ended : `${leader} is the leader${former === null ? '' : `; previously ${former}`}`;
     return { event: 'leader', about: 'controllers', text, facts: { leader, former } };
   });
 }
@@ -83,7 +83,7 @@ function masterEvents(before: BrokerGroup | undefined, now: BrokerGroup): Untime
   if (before !== undefined && master === former && !isNewEpoch) return [];
   const inEpoch = epoch === null ? '' : `, epoch ${epoch}`;
   const again = before !== undefined && master === former ? ' again' : '';
-  const last = former === null || former === master ? '' : `; it was ${former}`;
+  const last = former === null || former === master ? '' : `; previously ${former}`;
   const text = master === null ? `no master${last}` : `${master} is master${again}${inEpoch}${last}`;
   return [{ event: 'master', about: now.name, text, facts: { master, epoch, former } }];
 }

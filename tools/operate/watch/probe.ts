@@ -127,7 +127,7 @@ export class Probe implements AsyncDisposable {
     this.#unread.delete(brokerName);
     const place = { topic, queueId, queueOffset, consumerGroup: TOOLS_CONSUMER, maxMsgNums: 1 };
     const { messages } = await this.#operator.pull(address, { ...place, suspendTimeoutMillis: 500 });
-    if (messages[0]?.queueOffset !== queueOffset) throw new Error(`${address} does not return the last message`);
+    if (messages[0]?.queueOffset !== queueOffset) throw new Error(`${address} did not return the last message`);
     return null;
   }
 }

@@ -95,7 +95,7 @@ function serverText(server: ServerSnapshot): string {
 }
 
 function controllerText(controller: ControllerSnapshot): string {
-  return controller.metadata?.isLeader ? `${controller.address} leads` : serverText(controller);
+  return controller.metadata?.isLeader ? `${controller.address} is the leader` : serverText(controller);
 }
 
 /** The width of an event's time, so that continuation lines leave that column empty. */

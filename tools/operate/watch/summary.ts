@@ -43,7 +43,7 @@ export function summary(
     if (count === undefined) return [];
     const times = count === 1 ? 'once' : `${count} times`;
     return [
-      `${name} got another master ${times}: now ${master?.address ?? 'none'}${record === undefined ? '' : `, epoch ${record.masterEpoch}`}.`,
+      `${name} changed its master ${times}: now ${master?.address ?? 'none'}${record === undefined ? '' : `, epoch ${record.masterEpoch}`}.`,
     ];
   });
   const silent = allServers(last)
@@ -51,10 +51,10 @@ export function summary(
     .map(({ address }) => address);
   const stopped = (outages ?? []).map(({ group, what, times, ms, longestMs, isOpen, isReadOnly }) => {
     if (isOpen)
-      return `${group}: ${what} has stopped for ${secondsText(ms)}${isReadOnly ? ': no writable queue' : ''}.`;
+      return `${group}: ${what} has been stopped for ${secondsText(ms)}${isReadOnly ? ': no writable queue' : ''}.`;
     const often = times === 1 ? '' : ` ${times} times,`;
-    const longest = times === 1 ? '' : ` in all and ${secondsText(longestMs)} at most`;
-    return `${group}: ${what} had stopped${often} for ${secondsText(ms)}${longest}.`;
+    const longest = times === 1 ? '' : ` in total (longest: ${secondsText(longestMs)})`;
+    return `${group}: ${what} stopped${often} for ${secondsText(ms)}${longest}.`;
   });
   const count = events === 0 ? 'nothing changed' : `${events} ${events === 1 ? 'event' : 'events'}`;
   const lasting = new Set(last.unchecked.map(uncheckedKey));
@@ -66,7 +66,7 @@ export function summary(
   return [
     `Watched for ${secondsText(watchedMs)}: ${count}.${incomplete}`,
     ...changes,
-    ...(silent.length === 0 ? [] : [`No answer from ${[...new Set(silent)].join(', ')}.`]),
+    ...(silent.length === 0 ? [] : [`No response from ${[...new Set(silent)].join(', ')}.`]),
     ...gaps,
     ...(outages?.length === 0 ? [`Sending ${wasRead ? 'and reading ' : ''}never stopped.`] : stopped),
   ].map(oneLine);

@@ -63,22 +63,22 @@ const texts = (before: Snapshot, now: Snapshot) =>
 test('a failover is told in the order in which it happens', () => {
   const brokers = [broker(one, gone), broker(other)];
   assert.deepEqual(texts(snapshot(), snapshot({ master: other, epoch: 7, inSync: [other], brokers })), [
-    `broker-a: ${one} does not run: nobody listens there`,
-    `broker-a: ${other} is master, epoch 7; it was ${one}`,
+    `broker-a: ${one} is not running (connection refused)`,
+    `broker-a: ${other} is master, epoch 7; previously ${one}`,
     `broker-a: ${one} has left the SyncStateSet`,
   ]);
 });
 
 test('what is there at the beginning is told, and nothing while nothing changes', () => {
-  const first = ['controllers: 10.0.0.1:9878 leads', `broker-a: ${one} is master, epoch 6`];
+  const first = ['controllers: 10.0.0.1:9878 is the leader', `broker-a: ${one} is master, epoch 6`];
   assert.deepEqual(texts(emptySnapshot, snapshot()), first);
   assert.deepEqual(texts(snapshot(), snapshot({ brokers: [broker(one, { sendsPerSecond: 3 }), broker(other)] })), []);
 });
 
 test('without a leading controller nobody knows the epoch: that is no change of it', () => {
   const alone = snapshot({ inSync: null }, { controllers: [controllerAt(1, { address: '10.0.0.1:9878' })] });
-  assert.deepEqual(texts(snapshot(), alone), ['controllers: no controller leads']);
-  assert.deepEqual(texts(alone, snapshot()), ['controllers: 10.0.0.1:9878 leads']);
+  assert.deepEqual(texts(snapshot(), alone), ['controllers: no leader']);
+  assert.deepEqual(texts(alone, snapshot()), ['controllers: 10.0.0.1:9878 is the leader']);
 });
 
 test('a master that is elected again has a new epoch', () => {
@@ -128,9 +128,9 @@ test('an outage lasts from the first attempt that failed to the first that works
   const events = eventsBetween(snapshot(), snapshot({ master: other, epoch: 7 }));
   assert.deepEqual(summary(9000, snapshot({ master: other, epoch: 7 }), tallyOf(events), outages.all(9000)), [
     'Watched for 9.0 s: 1 event.',
-    `broker-a got another master once: now ${other}, epoch 7.`,
-    'broker-a: sending had stopped for 2.1 s.',
-    'broker-a: sending has stopped for 5.0 s.',
+    `broker-a changed its master once: now ${other}, epoch 7.`,
+    'broker-a: sending stopped for 2.1 s.',
+    'broker-a: sending has been stopped for 5.0 s.',
   ]);
 });
 
@@ -144,7 +144,7 @@ test('a group that returns read-only after a failure is reported as such, once',
     ['error', 'not-writable'],
   );
   const lines = summary(3000, snapshot(), new Tally(), outages.all(3000));
-  assert.equal(lines.at(-1), 'broker-a: sending has stopped for 3.0 s: no writable queue.');
+  assert.equal(lines.at(-1), 'broker-a: sending has been stopped for 3.0 s: no writable queue.');
 });
 
 test('a replica is not shown as a plain slave because no controller reports on it', () => {
@@ -168,7 +168,7 @@ test('a cluster that is larger than the screen leaves room for events, servers a
   assert.ok(lines.length < 24);
   assert.match(
     lines.join('\n'),
-    /and \d\d more brokers\n\ncontrollers .*\nNameServers .*\n\n.* leads\n.* is master, epoch 6$/,
+    /and \d\d more brokers\n\ncontrollers .*\nNameServers .*\n\n.* is the leader\n.* is master, epoch 6$/,
   );
 });
 
@@ -212,8 +212,8 @@ test('what happens all week long is told in a few lines', () => {
   }
   assert.deepEqual(summary(9000, now, tally, outages.all(9000)), [
     'Watched for 9.0 s: 1000 events.',
-    `broker-a got another master 1000 times: now ${other}, epoch 7.`,
-    'broker-a: sending had stopped 1000 times, for 499.5 s in all and 1.0 s at most.',
+    `broker-a changed its master 1000 times: now ${other}, epoch 7.`,
+    'broker-a: sending stopped 1000 times, for 499.5 s in total (longest: 1.0 s).',
   ]);
 });
 

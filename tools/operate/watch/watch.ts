@@ -53,7 +53,7 @@ export async function watch({
   let now = await poll();
   assertListed(now);
   await probe?.findTopic().catch((thrown: unknown) => {
-    throw new SetupError(oneLine(`--probe ${probeTopic}: ${errorText(thrown)} Name an ordinary topic that exists.`));
+    throw new SetupError(oneLine(`--probe ${probeTopic}: ${errorText(thrown)} Specify an existing, ordinary topic.`));
   });
   const beganMs = Date.now();
   const tally = new Tally();
@@ -90,5 +90,5 @@ export async function watch({
 function unknownSyncStates(snapshot: Snapshot): Unchecked[] {
   return groupsOf(snapshot)
     .filter(({ record, replicas }) => record === undefined && replicas.some(isElected))
-    .map(({ name }) => ({ subject: name, what: 'its SyncStateSet', reason: 'no leading controller reports it' }));
+    .map(({ name }) => ({ subject: name, what: 'its SyncStateSet', reason: 'no controller leader reports it' }));
 }
