@@ -22,7 +22,7 @@ class OwnAsyncDisposableStack implements globalThis.AsyncDisposableStack {
   }
 
   defer(onDisposeAsync: () => unknown): void {
-    if (this.#disposed) throw new ReferenceError('The stack is disposed already.');
+    if (this.#disposed) throw new ReferenceError('The stack is already disposed.');
     this.#disposals.push(onDisposeAsync);
   }
 

@@ -11,7 +11,7 @@ test('a system error is one sentence with its place, and the way to move that pl
   const [result, state] = [path.join(resultsFolder(), 'run'), path.join(stateRoot(), 'cluster')];
   assert.equal(
     systemErrorText(failed('ENOSPC', result)),
-    `The disk of ${result} is full: free some space, or name another folder with --output.`,
+    `The disk of ${result} is full: free some space, or choose another folder with --output.`,
   );
   assert.match(systemErrorText(failed('EACCES', state))!, /no permission for .*cluster: .*set XDG_STATE_HOME/);
   assert.equal(
@@ -21,7 +21,7 @@ test('a system error is one sentence with its place, and the way to move that pl
 });
 
 test('a failed write without a path names the folder with the least space', () => {
-  assert.match(systemErrorText(failed('ENOSPC'))!, /(?:disk|that) of \/.*: free some space, or /);
+  assert.match(systemErrorText(failed('ENOSPC'))!, /(?:disk of|that holds) \/.*: free some space, or /);
 });
 
 test('it is found behind a failed disposal, and other errors are left alone', () => {

@@ -39,7 +39,7 @@ export function systemErrorText(thrown: unknown, place?: string): string | null 
   const fullest = error.code === 'ENOSPC' ? fullestPlace() : undefined;
   if (fullest === undefined) return sentence(error.code, 'a file that was being written');
   if (fullest.freeBytes < fullBelowBytes) return sentence(error.code, fullest.folder);
-  return `A disk was full, probably that of ${fullest.folder}: free some space, or ${fullest.move}.`;
+  return `A disk was full, probably the one that holds ${fullest.folder}: free some space, or ${fullest.move}.`;
 }
 
 /**
@@ -64,7 +64,7 @@ function sentence(code: string, where: string): string {
 
 function places(): Place[] {
   return [
-    { folder: resultsFolder(), move: 'name another folder with --output' },
+    { folder: resultsFolder(), move: 'choose another folder with --output' },
     { folder: stateRoot(), move: 'set XDG_STATE_HOME to another folder' },
     { folder: cacheRoot(), move: 'set XDG_CACHE_HOME to another folder' },
     { folder: temporaryRoot, move: 'set TMPDIR to another folder' },

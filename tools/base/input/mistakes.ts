@@ -29,7 +29,7 @@ export const inWords: z.core.$ZodErrorMap = (issue) => {
 /** `must be …, not …`, with the nearest of the words that it can be. */
 export function must(be: string, words: readonly string[] = []): (issue: Issue) => string {
   return ({ input }) => {
-    if (input === undefined) return `must be ${be}, and is missing`;
+    if (input === undefined) return `must be ${be}, but is missing`;
     const near = typeof input === 'string' ? nearest(input, words) : undefined;
     return `must be ${be}, not ${shown(input)}${near === undefined ? '' : `: did you mean ${near}?`}`;
   };
@@ -37,7 +37,7 @@ export function must(be: string, words: readonly string[] = []): (issue: Issue) 
 
 /** `"x" is no …`. */
 export function isNo(what: string): (issue: Issue) => string {
-  return ({ input }) => `${shown(input)} is no ${what}`;
+  return ({ input }) => `${shown(input)} is not a valid ${what}`;
 }
 
 function unknownKeys({ inst }: Issue, keys: readonly string[]): string {
@@ -46,7 +46,7 @@ function unknownKeys({ inst }: Issue, keys: readonly string[]): string {
     const near = nearest(key, known);
     return near === undefined ? key : `${key} (did you mean ${near}?)`;
   });
-  return `${each.join(', ')}; known are ${known.join(', ')}`;
+  return `${each.join(', ')}; valid keys are ${known.join(', ')}`;
 }
 
 function shown(input: unknown): string {

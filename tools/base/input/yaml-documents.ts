@@ -138,7 +138,7 @@ class Expansion {
     const extent = this.#extents.get(target);
     // A merge of a map into itself adds nothing, and an alias without an anchor has no value.
     if (target === undefined || target === mergedInto) return leaf;
-    if (extent === undefined) throw new Refusal(offset, `the alias *${alias.source} is inside of its own anchor`);
+    if (extent === undefined) throw new Refusal(offset, `the alias *${alias.source} is inside its own anchor`);
     if (mergedInto === undefined) this.#count(extent.values, offset);
     return extent;
   }

@@ -36,7 +36,7 @@ test('the lateness of timers is enough where the system tells no more', () => {
   assert.equal(stretchOf(span({ ...blind, lateMs: 75 })), 4);
   assert.deepEqual(starvedIn(span({ ...blind, lateMs: 1234 })), {
     delayMs: 1234,
-    text: "the machine was busy: the lab's own timers were up to 1.2 s late",
+    text: "the machine was busy: Switchlab's timers were up to 1.2 s late",
   });
 });
 
@@ -48,7 +48,7 @@ test('one long delay is starvation, and so is a slow start or a crowd that stays
   assert.deepEqual(starvedIn(fortyLoops), {
     delayMs: 1150,
     text:
-      "the machine was busy: the lab's own timers were up to 0.09 s late, a process started 1.1 s later than usual, " +
+      "the machine was busy: Switchlab's timers were up to 0.09 s late, a process started 1.1 s later than usual, " +
       'processes waited for a processor 100 % of the time',
   });
   assert.equal(starvedIn(sixteenLoops)?.delayMs, 25);

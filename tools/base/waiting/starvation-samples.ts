@@ -71,7 +71,7 @@ export function starvedIn(samples: readonly Sample[]): Starved | null {
   const cpu = mean(samples, ({ cpuStalled }) => cpuStalled ?? 0);
   const io = mean(samples, ({ ioStalled }) => ioStalled ?? 0);
   const parts = [
-    `the lab's own timers were up to ${seconds(lateMs)} late`,
+    `Switchlab's timers were up to ${seconds(lateMs)} late`,
     ...(startDelayMs > lateMs / 2 ? [`a process started ${seconds(startDelayMs)} later than usual`] : []),
     ...(cpu > 0 ? [`processes waited for a processor ${percent(cpu)} of the time`] : []),
     ...(io >= 0.1 ? [`for a disk ${percent(io)}`] : []),

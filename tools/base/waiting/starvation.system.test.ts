@@ -10,7 +10,7 @@ test('a thread that stood still without computing was starved then, and not befo
   spawnSync(process.execPath, ['-e', 'setTimeout(() => {}, 1500)']);
   const starved = starvation.since(stoodFromMs);
   assert.ok(starved !== null && starved.delayMs >= 1000, JSON.stringify(starved));
-  assert.match(starved.text, /^the machine was busy: the lab's own timers were up to \d+\.\d s late/);
+  assert.match(starved.text, /^the machine was busy: Switchlab's timers were up to \d+\.\d s late/);
   assert.ok(starvation.stretch() > 2);
   assert.equal(starvation.since(stoodFromMs + 3_600_000), null);
 });

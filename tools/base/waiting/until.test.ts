@@ -63,7 +63,7 @@ test('a last poll that was cut off does not hide what was seen before it', async
   const poll = () => (++polls === 1 ? 'in sync: none' : new Promise<string>(() => undefined));
   await assert.rejects(
     until('all in sync', poll, (seen) => seen === 'in sync: all', { deadlineMs: 500, pollMs: 5, machine: quiet }),
-    new ConditionFailure('all in sync: not within 0.5 s. Last seen: in sync: none (the last poll did not end)'),
+    new ConditionFailure('all in sync: not within 0.5 s. Last seen: in sync: none (the last poll did not finish)'),
   );
 });
 
@@ -76,7 +76,7 @@ test('a poll that never ends does not outlive the deadline', async () => {
   );
   await assert.rejects(
     hanging,
-    new ConditionFailure('an end: not within 0.05 s. Last seen: the last poll did not end'),
+    new ConditionFailure('an end: not within 0.05 s. Last seen: the last poll did not finish'),
   );
 });
 

@@ -83,7 +83,7 @@ export async function until<T>(
   }
 }
 
-const unended = 'the last poll did not end';
+const unended = 'the last poll did not finish';
 
 export interface Span extends Deadline {
   /** Servers that are silent for want of a processor are taken for dead, and that alone can break the promise. */

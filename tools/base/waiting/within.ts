@@ -13,7 +13,7 @@ const timerMaxMs = 2 ** 31 - 1;
 export async function within<T>(work: PromiseLike<T>, ms: number, signal?: AbortSignal): Promise<T> {
   const { promise: cut, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(
-    () => reject(new Late(`no end within ${Number((ms / 1000).toFixed(3))} s`)),
+    () => reject(new Late(`did not finish within ${Number((ms / 1000).toFixed(3))} s`)),
     Math.min(Math.max(1, ms), timerMaxMs),
   );
   const stop = () => {

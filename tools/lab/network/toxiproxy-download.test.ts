@@ -77,8 +77,8 @@ test('a mirror that has no such file says so', async () => {
 });
 
 test('a mirror that says nothing, or never ends, is given up', async () => {
-  await fails(() => undefined, /no end within 0\.3 s/);
-  await fails((_, response) => response.write(program), /no end within 0\.6 s/);
+  await fails(() => undefined, /did not finish within 0\.3 s/);
+  await fails((_, response) => response.write(program), /did not finish within 0\.6 s/);
 });
 
 test('nothing is asked for where that is forbidden or senseless', async () => {

@@ -19,7 +19,7 @@ export function changedStoreIn({ inSyncReplicas, notInSyncReplicas }: ReplicasIn
 }
 
 export function changedStoreText(group: string, { address, formerId, id }: ChangedStore): string {
-  return `${group} has no master: ${address} runs on another store than before. It has broker id ${id} now, and the SyncStateSet has its former id ${formerId}`;
+  return `${group} has no master: ${address} is running on a different store than before. It has broker id ${id} now, and the SyncStateSet has its former id ${formerId}`;
 }
 
 /**
@@ -27,4 +27,4 @@ export function changedStoreText(group: string, { address, formerId, id }: Chang
  * the SyncStateSet, and `cleanBrokerMetadata` for its last member drops the group's epochs and leaves the other ids unable to register.
  */
 export const changedStoreRemedy =
-  'Check which of the two stores has your messages in commitlog. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. If it is the present store, copy the file brokerIdentity from the former store over its own, start the broker, and never start the former store again.';
+  'Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. If it is the current store, copy the file brokerIdentity from the former store over the one in the current store, start the broker, and never start the former store again.';

@@ -49,13 +49,13 @@ export class ReadOnlyClient implements AsyncDisposable {
     const connectTimeoutMs = Math.min(3000, answerMs);
     const own = { release: 'new', log: silentLog, addressBook, account, localAddress } as const;
     this.#client = createRemotingClient({ ...own, connectTimeoutMs, tls: tls && withDeadline(tls, connectTimeoutMs) });
-    const refuse = () => Promise.reject(new AssertionFailure('only requests with an answer are sent'));
+    const refuse = () => Promise.reject(new AssertionFailure('one-way requests are not allowed'));
     this.remoting = {
       ...this.#client,
       connect: refuse,
       invokeOneway: refuse,
       invoke: async (address, request, timeoutMs) => {
-        assert(isHarmless(request.code), `request ${request.code} is not among those that only read`);
+        assert(isHarmless(request.code), `request ${request.code} is not a read-only request`);
         assert(this.#admitted.has(address), `neither the user nor the cluster named ${address}`);
         return await this.#inTurn(address, async () => {
           const limitMs = Math.min(timeoutMs, answerMs);

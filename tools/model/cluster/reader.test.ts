@@ -92,7 +92,7 @@ test('an answer above the frame limit is not checked, and its broker is not sile
   server.answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
   const { brokers, unchecked } = await readerOf(clientFor(t), address).poll();
   assert.equal(brokers[0]!.unreachable, null);
-  assert.match(uncheckedAt(unchecked, address).join('\n'), /^its tables: the answer is larger than .* 16 MiB/m);
+  assert.match(uncheckedAt(unchecked, address).join('\n'), /^its tables: the response is larger than .* 16 MiB/m);
 });
 
 test('of two controllers that lead, each tells of its own cluster, and the newer record of a group counts', async (t) => {

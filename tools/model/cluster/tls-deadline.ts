@@ -5,7 +5,7 @@ import type { ClientTls } from '../../../reference-impl/remoting/types.ts';
 export function withDeadline(tls: ClientTls, handshakeMs: number): ClientTls {
   return {
     async secure(socket) {
-      const late = new SwitchlabError('REMOTING_TIMEOUT', `No TLS in ${handshakeMs} ms.`);
+      const late = new SwitchlabError('REMOTING_TIMEOUT', `The TLS handshake did not finish within ${handshakeMs} ms.`);
       const deadline = setTimeout(() => socket.destroy(late), handshakeMs);
       return await tls.secure(socket).finally(() => clearTimeout(deadline));
     },

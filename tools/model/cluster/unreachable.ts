@@ -15,11 +15,11 @@ export type Unreachable =
   | { readonly kind: 'no-route'; readonly detail: string };
 
 const texts = {
-  stopped: 'does not run: nobody listens there',
-  timeout: 'takes connections and does not answer',
-  unready: 'does not answer',
-  closed: 'closes the connection instead of an answer',
-  'wrong-protocol': "does not answer in RocketMQ's protocol",
+  stopped: 'is not running (connection refused)',
+  timeout: 'accepts connections but does not respond',
+  unready: 'does not respond',
+  closed: 'closes the connection without responding',
+  'wrong-protocol': "does not speak RocketMQ's protocol",
 };
 
 /** The predicate of a sentence about the server. */
@@ -58,5 +58,5 @@ export function isTooLarge(thrown: unknown): boolean {
 
 /** Why a request to a running server had no usable response. */
 export function refusalText(thrown: unknown): string {
-  return isTooLarge(thrown) ? "the answer is larger than Switchlab's limit of 16 MiB" : errorText(thrown);
+  return isTooLarge(thrown) ? "the response is larger than Switchlab's limit of 16 MiB" : errorText(thrown);
 }

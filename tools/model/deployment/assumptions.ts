@@ -53,7 +53,7 @@ function imageLayout(deployment: Deployment): Assumption | null {
     deployment.files.filter(({ facts }) => !facts.workload || !isContentAssumed(facts.workload)),
   );
   return {
-    text: `${[...new Set(assumed.map(imageOf))].join(', ')} has the user and the folders of the image apache/rocketmq`,
+    text: `${[...new Set(assumed.map(imageOf))].join(', ')} has the same user and folders as the image apache/rocketmq`,
     check: 'run "id; echo $HOME" in the container, and list its files',
     alternatives: [withWorkloads(known, withUnknownImage)],
   };
@@ -111,7 +111,7 @@ function noCopy(deployment: Deployment): Assumption | null {
   const copy = deployment.files.find(mayBeCopy);
   if (copy === undefined) return null;
   return {
-    text: `files such as ${path.basename(copy.path)} are in use beside the embedded configurations of the same name`,
+    text: `files such as ${path.basename(copy.path)} are in use in addition to the embedded configurations of the same name`,
     check: 'if they are only copies, leave them out',
     alternatives: [deployment.with(deployment.files.filter((file) => !mayBeCopy(file)))],
   };
@@ -134,7 +134,7 @@ function noContainer(deployment: Deployment): Assumption | null {
   });
   return {
     text: `the file is not the one that a container such as ${reader.name} reads`,
-    check: 'if it is, name its release with --version and its container with --host',
+    check: 'if it is, specify its release with --version and its container with --host',
     alternatives: [alternative],
   };
 }
@@ -143,8 +143,8 @@ function sharedHost(deployment: Deployment): Assumption | null {
   const isAssumed = (file: ConfFile) => originsOf(deployment, file).host === 'assumed';
   if (!deployment.files.some(isAssumed)) return null;
   return {
-    text: 'processes whose files name no host of their own run on the same host',
-    check: 'name the hosts with --host or --hosts-by-folder',
+    text: 'processes whose files do not identify their host run on the same host',
+    check: 'specify the hosts with --host or --hosts-by-folder',
     alternatives: [changed(deployment, (file) => (isAssumed(file) ? { host: ownHost(file) } : null))],
   };
 }
@@ -166,7 +166,7 @@ function defaultRelease(deployment: Deployment): Assumption | null {
     );
   const older = olderReleases.map((version) => changed(deployment, (file) => (isAssumed(file) ? { version } : null)));
   const alternatives = older.filter(hasAllKeys).slice(0, 1);
-  return { text: `the release is ${assumed.version}`, check: 'name your release with --version', alternatives };
+  return { text: `the release is ${assumed.version}`, check: 'specify your release with --version', alternatives };
 }
 
 /** The keys whose assumed values `use` reads, the last one first. */

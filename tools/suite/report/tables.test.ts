@@ -24,11 +24,14 @@ test('a mistake in a table is named with its line', () => {
     });
   const requirements = (from: string, to: string) => () =>
     parseYaml(families.replace(from, to), requirementsTable, 'x');
-  refused(requirements('CTL-BRK-16', 'BRK-16'), /^x:4 \[0\]\.requirements\[0\]\.id: "BRK-16" is no requirement/);
+  refused(
+    requirements('CTL-BRK-16', 'BRK-16'),
+    /^x:4 \[0\]\.requirements\[0\]\.id: "BRK-16" is not a valid requirement/,
+  );
   refused(
     requirements('page:', 'pages:'),
     /x:5 \[0\]\.requirements\[0\]: has unknown keys: pages \(did you mean page\?\)/,
   );
   refused(requirements('a promise', '[]'), /^x:6 \[0\]\.requirements\[0\]\.text: must be a text, not a list$/);
-  refused(() => parseYaml('cells: []', compatibilityTable, 'x'), /x:1 brokers: must be a mapping, and is missing/);
+  refused(() => parseYaml('cells: []', compatibilityTable, 'x'), /x:1 brokers: must be a mapping, but is missing/);
 });

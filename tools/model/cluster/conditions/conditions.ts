@@ -91,14 +91,14 @@ function serves(now: Snapshot, name: string): Answer {
 
 function stopped(now: Snapshot, name: string): Answer {
   const server = serverNamed(now, name);
-  if (responds(server)) return no(`${name} still runs`);
+  if (responds(server)) return no(`${name} is still running`);
   return server?.unreachable?.kind === 'timeout' ? no(`${name} ${unreachableText(server.unreachable)}`) : yes;
 }
 
 function anotherServes(now: Snapshot, { servers = [] }: Scope): Answer {
   const role = serverNamed(now, servers[0] ?? '')?.role;
   const others = allServers(now).filter((server) => server.role === role && !servers.includes(server.name));
-  return others.some(responds) ? yes : no('no other server of its kind answers');
+  return others.some(responds) ? yes : no('no other server of its kind responds');
 }
 
 function hasMaster(now: Snapshot, { name, master, record, listings }: BrokerGroup): Answer {
@@ -124,11 +124,11 @@ function hasSuccessor(now: Snapshot, name: string): Answer {
   if (group.master?.name !== name) return yes;
   const leaders = leader.leadersIn(now);
   if (leaders.length > 0 && leaders.every((address) => address === null))
-    return no('no controller leads, and none could name another master');
+    return no('the controllers have no leader, so they could not elect another master');
   const others = group.replicas.filter((replica) => replica.name !== name);
   if (group.record === undefined || others.length === 0) return yes;
   if (others.some((other) => inSyncStateSet(now, other.name).value === 'yes')) return yes;
-  return no(`no other replica of ${group.name} is in the SyncStateSet, and none could take the place of ${name}`);
+  return no(`no other replica of ${group.name} is in the SyncStateSet, so none could take over from ${name}`);
 }
 
 /** From 5.0.0 on, a slave refuses consumers unless `slaveReadEnable` is set. */

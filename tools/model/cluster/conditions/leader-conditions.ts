@@ -14,10 +14,10 @@ export function led(now: Snapshot, { servers }: Scope): Answer {
   if (leaders.size > 1 || leaders.has(null)) return no('the controllers do not agree on a leader');
   const mute = now.controllers.filter((one) => responds(one) && one.metadata === null);
   if (mute.length > 0) return unknown(...mute.map(({ name }) => `${name} has not reported its leader`));
-  if (leaders.size === 0) return (now.controllers.some(isOutOfReach) ? unknown : no)('no controller answers');
+  if (leaders.size === 0) return (now.controllers.some(isOutOfReach) ? unknown : no)('no controller responds');
   const leader = now.controllers.find(({ address }) => leaders.has(address));
   if (leader?.unreachable?.kind === 'stopped')
-    return no(`the controllers still follow ${leader.name}, which does not run`);
+    return no(`the controllers still follow ${leader.name}, which is not running`);
   if (servers === undefined || servers.includes(leader?.name ?? '')) return yes;
   return no(`the leader is ${leader?.name ?? [...leaders][0]}`);
 }
@@ -30,11 +30,11 @@ function byRunning({ controllers }: Snapshot, holds: (running: readonly Reportin
   if (mute.length > 0) return unknown(...mute.map(({ name }) => `${name} has not reported its leader`));
   const running = controllers.filter((one): one is Reporting => responds(one));
   if (holds(running)) return yes;
-  return running.length === 0 ? no('no controller answers') : no(...running.map(reportText));
+  return running.length === 0 ? no('no controller responds') : no(...running.map(reportText));
 }
 
 function reportText({ name, metadata: { controllerLeaderAddress: leader, peers } }: Reporting): string {
-  return `${name} names ${leader === null ? 'no leader' : `${leader} as leader of ${peers.length} peers`}`;
+  return `${name} reports ${leader === null ? 'no leader' : `${leader} as leader of ${peers.length} peers`}`;
 }
 
 /** Every running controller names the same group and the same running leader, and has all controllers as peers. */

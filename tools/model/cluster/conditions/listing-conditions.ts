@@ -27,7 +27,7 @@ export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup)
     const hasLiveMaster = running.some(({ address }) => address === master);
     const isAbsent = running.length === 0 && brokers.length === 0;
     return [
-      ...(hasLiveMaster || isAbsent ? [] : [`${namesrv} lists no master of ${name} that runs`]),
+      ...(hasLiveMaster || isAbsent ? [] : [`${namesrv} lists no running master of ${name}`]),
       ...running
         .filter(({ address }) => !brokers.includes(address))
         .map((one) => `${namesrv} does not list ${one.name}`),

@@ -38,7 +38,7 @@ export function notAligned(now: Snapshot, { groups = [] }: Scope): Answer {
 }
 
 function withMaster(now: Snapshot, { name, master }: BrokerGroup, check: (master: BrokerSnapshot) => Answer): Answer {
-  if (master === undefined || !responds(master)) return no(`${name} has no master that answers`);
+  if (master === undefined || !responds(master)) return no(`${name} has no master that responds`);
   const known = hasLogEnd(now, master);
   return known.value === 'yes' ? check(master) : known;
 }
@@ -75,7 +75,7 @@ export function notWritten(now: Snapshot, group: BrokerGroup, { quietMs = 0 }: S
     const { offset, sinceMs, atMs } = logEnd!;
     if (atMs - sinceMs >= quietMs) return yes;
     return no(
-      `the commit log of ${name} has ended at ${offset} for ${secondsText(atMs - sinceMs)} of ${secondsText(quietMs)}`,
+      `the commit log of ${name} has stayed at offset ${offset} for ${secondsText(atMs - sinceMs)} of the required ${secondsText(quietMs)}`,
     );
   });
 }

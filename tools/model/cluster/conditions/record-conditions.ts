@@ -4,15 +4,15 @@ import { type Answer, no, type Scope, unknown, yes } from './answer.ts';
 import type { BrokerGroup } from '../groups.ts';
 import { addressNamed, type ReplicasInfo, type Snapshot } from '../snapshot.ts';
 
-export const noRecords = unknown('no leading controller reports the SyncStateSets');
+export const noRecords = unknown('no controller leader reports the SyncStateSets');
 
 /** @param scope without `servers`, any master will do */
 export function elected({ records }: Snapshot, { name, record, master }: BrokerGroup, { servers }: Scope): Answer {
   if (records === null) return noRecords;
-  if (!record?.masterAddress) return no(`the controllers name no master of ${name}`);
+  if (!record?.masterAddress) return no(`the controllers report no master of ${name}`);
   const actual = master?.name ?? record.masterAddress;
   if (servers === undefined || servers.includes(actual)) return yes;
-  return no(`the controllers name ${actual} as master of ${name}, not ${servers.join(' or ')}`);
+  return no(`the controllers report ${actual} as master of ${name}, not ${servers.join(' or ')}`);
 }
 
 export function groupUnknown({ records }: Snapshot, { name, record }: BrokerGroup): Answer {

@@ -32,7 +32,7 @@ function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => Ans
     const missing = routes.filter(({ data }) => data === undefined);
     return missing.length === 0
       ? check(routes)
-      : unknown(...missing.map(({ namesrv, topic }) => `${namesrv} has no route of ${topic}`));
+      : unknown(...missing.map(({ namesrv, topic }) => `${namesrv} has no route for ${topic}`));
   });
 }
 
@@ -70,7 +70,7 @@ export function writesForbidden(now: Snapshot, { servers = [], groups }: Scope):
 function lacksWritePermission(now: Snapshot, name: string): Answer {
   const isWritable = takesWrites(serverNamed(now, name));
   if (isWritable === null) return unknown(`${name} has not reported its brokerPermission`);
-  return isWritable ? no(`${name} takes writes`) : yes;
+  return isWritable ? no(`${name} accepts writes`) : yes;
 }
 
 export function sameRoutes(now: Snapshot): Answer {

@@ -7,7 +7,7 @@ import type { YamlTree } from '../platforms/yaml-tree.ts';
 const refused: readonly (readonly [RegExp, string])[] = [
   [/\uFFFD/, 'characters that are not UTF-8, as Windows editors save them'],
   [/[^\t\n\r\x20-\x7E\x85\xA0-\uFFFD\u{10000}-\u{10FFFF}]/u, 'a control character'],
-  [/^```/m, 'the fence of the page that it was copied from'],
+  [/^```/m, 'a Markdown code fence, copied from a web page'],
 ];
 
 /** Why no broker reads the text; null when it is YAML as far as can be told without its structure. */
@@ -32,7 +32,7 @@ function strayTab(text: string): Damage | null {
   let [before, last] = ['', ''];
   for (const token of text.includes('\t') ? new Lexer().lex(text) : []) {
     if (/^ *\t\s*$/.test(token) && before !== unquoted)
-      return { line: linesOf(passed), why: 'a tab, where only blanks count' };
+      return { line: linesOf(passed), why: 'a tab, where only spaces are allowed' };
     passed += token;
     [before, last] = [last, token];
   }
@@ -41,7 +41,7 @@ function strayTab(text: string): Damage | null {
 
 /** Why no broker starts with these accounts, though they are YAML. */
 export function damageOfAccounts(root: YamlTree): Damage | null {
-  if (root.form === 'text') return { line: root.line, why: 'a text instead of keys' };
+  if (root.form === 'text') return { line: root.line, why: 'plain text instead of keys' };
   const members = root.at('accounts').items;
   return (
     noList(root, fileKeys) ??
@@ -52,7 +52,7 @@ export function damageOfAccounts(root: YamlTree): Damage | null {
     firstOf(
       members.flatMap((account) => permissionKeys.flatMap((key) => keyOf(account, key).items)),
       ({ text, line }) =>
-        /^[^=]+=[^=]+$/.test(text ?? '') ? null : { line, why: 'a permission in another form than name=PUB|SUB' },
+        /^[^=]+=[^=]+$/.test(text ?? '') ? null : { line, why: 'a permission that is not in the form name=PUB|SUB' },
     )
   );
 }
@@ -83,13 +83,13 @@ export function keyOf(account: YamlTree, key: string): YamlTree {
 function noList(tree: YamlTree, keys: readonly string[]): Damage | null {
   return firstOf(keys, (key) => {
     const { form, line } = tree.at(key);
-    return form === 'list' || form === 'nothing' ? null : { line, why: `${key} is no list` };
+    return form === 'list' || form === 'nothing' ? null : { line, why: `${key} is not a list` };
   });
 }
 
 function unknownKey(tree: YamlTree, known: readonly string[]): Damage | null {
   return firstOf(tree.entries, ([key, { line }]) =>
-    known.includes(key) ? null : { line, why: `${key} is no key that RocketMQ knows here (${known.join(', ')})` },
+    known.includes(key) ? null : { line, why: `${key} is not a key that RocketMQ accepts here (${known.join(', ')})` },
   );
 }
 

@@ -54,7 +54,7 @@ export function readAccounts({ path, text }: SourceText): AccountsFile {
   const damage =
     damageOfText(text) ??
     ('why' in trees ? trees : null) ??
-    (second === undefined ? null : { line: second.line, why: 'a second document, behind ---' }) ??
+    (second === undefined ? null : { line: second.line, why: 'a second document, after ---' }) ??
     (root === undefined ? null : damageOfAccounts(root));
   const white = root?.at('globalWhiteRemoteAddresses');
   const list = root?.at('accounts').items ?? [];
@@ -113,7 +113,7 @@ function badAddresses(entries: readonly Word[], read: readonly Account[]): Accou
 function overriddenIn(tree: YamlTree): Damage[] {
   return tree.overridden.map(([key, { line }]) => ({
     line,
-    why: `${key} is repeated below, and only that one takes effect`,
+    why: `${key} is repeated below, and only the later one takes effect`,
   }));
 }
 

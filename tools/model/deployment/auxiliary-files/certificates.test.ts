@@ -44,7 +44,7 @@ test('a wrong key, a stranger and a damaged certificate are named', () => {
     'tls.client.certPath: client.pem is not signed by ca.pem',
   ]);
   assert.deepEqual(faults({ 'server.pem': server.certPem.slice(0, 200) }), [
-    'tls.server.certPath: server.pem has no certificate in PEM',
+    'tls.server.certPath: server.pem contains no PEM certificate',
   ]);
 });
 

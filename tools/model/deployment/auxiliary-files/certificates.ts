@@ -35,7 +35,7 @@ export function certificateFaults(
 
 function faultOf(chain: readonly X509Certificate[], trust: string | null, trustPath: string): string | null {
   const [own] = chain;
-  if (own === undefined) return 'has no certificate in PEM';
+  if (own === undefined) return 'contains no PEM certificate';
   const [from, to] = [own.validFrom, own.validTo].map((text) => new Date(text));
   if (to!.getTime() < Date.now()) return `expired on ${dayOf(to!)}`;
   if (from!.getTime() > Date.now()) return `is not valid before ${dayOf(from!)}`;

@@ -43,7 +43,7 @@ export class Assignments {
 function select(option: string, text: string, files: readonly Named[], takes: { roles?: boolean; all?: boolean }) {
   const equals = text.lastIndexOf('=');
   if (equals < 0 && takes.all) return { value: text, chosen: files, width: 2 };
-  if (equals < 1 || equals === text.length - 1) throw new SetupError(`${option} ${text}: write file=value.`);
+  if (equals < 1 || equals === text.length - 1) throw new SetupError(`${option} ${text}: expected file=value.`);
   const [name, value] = [text.slice(0, equals), text.slice(equals + 1)];
   if (takes.roles && roles.some((role) => role === name)) {
     return { value, chosen: files.filter(({ role }) => role === name), width: 1 };

@@ -41,7 +41,7 @@ export function filesOf(request: Asked, names: readonly string[], role: Role | n
     const found = new FolderSearch(request.base, name, input).filesIn(name, 0);
     if (found.filter((file) => isConf(path.basename(file))).length > inputLimits.configurations)
       throw new SetupError(
-        `${name} holds more than ${inputLimits.configurations} configuration files: name a smaller folder.`,
+        `${name} holds more than ${inputLimits.configurations} configuration files. Specify a smaller folder.`,
       );
     return found.map((file) => ({ file, role, inFolder: true, asked: name }));
   });
@@ -100,7 +100,7 @@ class FolderSearch {
     if (depth === inputLimits.nesting) return this.#skip(name, `it is more than ${depth} folders deep`);
     const found = this.filesIn(name, depth + 1);
     const isHidden = entry.name.startsWith('.') && found.length > 0;
-    return isHidden ? this.#skip(name, 'it is a hidden folder: name it to have it checked') : found;
+    return isHidden ? this.#skip(name, 'it is a hidden folder: specify it explicitly to check it') : found;
   }
 
   #list(folder: string): Dirent[] {
@@ -109,11 +109,15 @@ class FolderSearch {
       entries = readdirSync(path.resolve(this.#base, folder), { withFileTypes: true });
     } catch (thrown) {
       if (folder !== this.#root) return this.#skip(folder, readErrorText(thrown));
-      throw new SetupError(`${folder} cannot be read: name the files, or let this user read it.`, { cause: thrown });
+      throw new SetupError(`${folder} cannot be read. Specify the files, or give this user read permission.`, {
+        cause: thrown,
+      });
     }
     this.#entries += entries.length;
     if (this.#entries > inputLimits.folderEntries)
-      throw new SetupError(`${this.#root} holds more than ${inputLimits.folderEntries} files: name a smaller folder.`);
+      throw new SetupError(
+        `${this.#root} holds more than ${inputLimits.folderEntries} files. Specify a smaller folder.`,
+      );
     return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 

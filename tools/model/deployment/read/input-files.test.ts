@@ -34,7 +34,7 @@ const skipped: Record<string, [file: string, content: string | Uint8Array, why: 
     `${manifest}x: &a0 []\n${lines(9, (i) => `x${i}: &a${i + 1} [${nine(`*a${i}`)}]`)}`,
     /aliases expand to more than/,
   ],
-  'a list that contains itself': ['all.yaml', `&a\n${manifest}items: [{ <<: *a }]`, /\*a is inside of its own anchor/],
+  'a list that contains itself': ['all.yaml', `&a\n${manifest}items: [{ <<: *a }]`, /\*a is inside its own anchor/],
 };
 
 for (const [what, [file, content, why]] of Object.entries(skipped))
@@ -70,7 +70,7 @@ test('what a folder search cannot read is named with its reason', async () => {
     'broker-x.conf': 'it is not a regular file',
     [tooDeep.slice(0, -1)]: 'it is more than 64 folders deep',
     'loop.yaml': 'its symbolic links form a loop',
-    '.deploy': 'it is a hidden folder: name it to have it checked',
+    '.deploy': 'it is a hidden folder: specify it explicitly to check it',
   });
 });
 

@@ -105,7 +105,7 @@ export function readDeployment(options: Pick<Request, 'base'> & Partial<Request>
     if (reasons !== '') throw new SetupError(`Nothing here can be checked:${reasons}`);
     const paths = [...new Set(request.paths)].join(', ');
     const empty = `${paths}: nothing there configures or runs a NameServer, a controller or a broker.`;
-    const answer = paths === '' ? 'No configuration file was given: name files or a folder.' : empty;
+    const answer = paths === '' ? 'No configuration file was given. Specify files or a folder.' : empty;
     throw new SetupError(`${answer} --help has examples.`);
   }
   if (sources.workloads.length === 0) refuseAllDamaged(files);
@@ -145,7 +145,7 @@ function readAlone(input: InputFiles, { file, role, inFolder }: AskedFile, leftO
   if (role === null && !inFolder && isDeploymentYaml(keys))
     throw new SetupError(`${file} is a manifest or a Compose file: save it under a name that ends with .yaml.`);
   if (role === null && keys.some((key) => /^\[(Unit\]|Service\]|Install\]|program$)/.test(key))) {
-    const why = 'it belongs to systemd or a supervisor, and configures nothing of RocketMQ';
+    const why = 'it belongs to systemd or a supervisor, and contains no RocketMQ configuration';
     if (!inFolder) throw new SetupError(`${file}: ${why}.`);
     leftOut.push({ path: file, line: 1, why });
     return [];
@@ -159,7 +159,7 @@ function readAlone(input: InputFiles, { file, role, inFolder }: AskedFile, leftO
   if (declared !== null) return [{ path: file, role: declared, pairs }];
   if (!inFolder)
     throw new SetupError(
-      `${file}: cannot tell whether this configures a NameServer, a controller or a broker. Name it with --namesrv, --controller or --broker.`,
+      `${file}: cannot tell whether this configures a NameServer, a controller or a broker. Pass it with --namesrv, --controller or --broker.`,
     );
   const why = 'cannot tell whether it configures a NameServer, a controller or a broker';
   leftOut.push({ path: file, line: 1, why });
@@ -228,7 +228,7 @@ function withFacts(request: Request, named: readonly NamedFile[]): ConfFile[] {
 
 function versionFacts(given: Assignment | null, release: string | null) {
   const version = valid(given?.value ?? release ?? defaultVersion);
-  if (version === null) throw new SetupError(`--version ${given!.text}: write a release such as 5.3.3.`);
+  if (version === null) throw new SetupError(`--version ${given!.text}: expected a release such as 5.3.3.`);
   return { version, versionGiven: given !== null || release !== null };
 }
 
@@ -236,7 +236,7 @@ function versionFacts(given: Assignment | null, release: string | null) {
 function fromFacts(given: Assignment | null): Partial<Pick<ConfFacts, 'from' | 'versionGiven'>> {
   if (given === null) return {};
   const from = valid(given.value);
-  if (from === null) throw new SetupError(`--from ${given.text}: write the release that runs today, such as 4.9.7.`);
+  if (from === null) throw new SetupError(`--from ${given.text}: expected your current release, such as 4.9.7.`);
   return { from, versionGiven: true };
 }
 
@@ -254,8 +254,7 @@ function hostOf({ hostsByFolder, base }: Request, given: Assignment | null, file
 function storeFacts(base: string, file: ConfFile, store: Assignment | null, controllerStore: Assignment | null) {
   const facts: Partial<Pick<ConfFacts, 'store' | 'controllerStore'>>[] = [];
   if (store !== null) {
-    if (file.role !== 'broker')
-      throw new SetupError(`--store ${store.text}: ${file.path} is the file of a ${file.role}.`);
+    if (file.role !== 'broker') throw new SetupError(`--store ${store.text}: ${file.path} configures a ${file.role}.`);
     const folder = path.resolve(base, store.value);
     if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
       throw new SetupError(`--store ${store.text}: ${folder} is not a folder.`);

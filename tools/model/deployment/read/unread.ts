@@ -43,7 +43,7 @@ export class Readers {
     const [first] = own;
     if (first === undefined || own.some((reader) => reader.mayReadAny)) return null;
     if (containedFiles([file, ...this.#confs]).has(file)) return null;
-    return `it is unused: ${first.path}:${first.line} starts a ${nouns[file.role]} without it. Name it with --${file.role} to have it checked too`;
+    return `it is unused: ${first.path}:${first.line} starts a ${nouns[file.role]} without it. Pass it with --${file.role} to check it anyway`;
   }
 }
 

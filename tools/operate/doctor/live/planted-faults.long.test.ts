@@ -50,22 +50,22 @@ const planted: readonly Planted[] = [
   {
     what: 'the master is frozen',
     plant: async (cluster) => void (await cluster.freeze('master')),
-    first: /^D52\/(master|slave) .*does not answer/,
+    first: /^D52\/(master|slave) .*does not respond/,
   },
   {
     what: 'a slave is killed',
     plant: async (cluster) => void (await cluster.kill(await slaveOf(cluster))),
-    first: /^D52\/slave .*does not run/,
+    first: /^D52\/slave .*is not running/,
   },
   {
     what: 'a slave is frozen',
     plant: async (cluster) => void (await cluster.freeze(await slaveOf(cluster))),
-    first: /^D52\/slave .*does not answer/,
+    first: /^D52\/slave .*does not respond/,
   },
   {
     what: 'a controller is killed',
     plant: async (cluster) => void (await cluster.kill('controller-0')),
-    first: /^D52\/controller .*does not run/,
+    first: /^D52\/controller .*is not running/,
   },
   {
     what: 'two of three controllers are killed',
@@ -75,7 +75,7 @@ const planted: readonly Planted[] = [
   {
     what: 'a NameServer is killed',
     plant: async (cluster) => void (await cluster.kill('namesrv-1')),
-    first: /^D52\/namesrv .*does not run/,
+    first: /^D52\/namesrv .*is not running/,
   },
   {
     what: 'every broker is killed',

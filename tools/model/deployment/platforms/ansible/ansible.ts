@@ -49,7 +49,7 @@ export const ansible: SourceReader = {
 
 function whyNotFilled(template: Template, all: readonly Template[], hosts: readonly InventoryHost[]): string | null {
   if (template.hasStatements) return 'it has Jinja statements or comments';
-  if (hosts.length === 0) return 'no INI inventory near it has its hosts';
+  if (hosts.length === 0) return 'no INI inventory near it lists its hosts';
   const isOneOfSeveral = all.some((other) => other !== template && other.role === template.role);
   return isOneOfSeveral ? 'only the playbook says which hosts get it' : null;
 }

@@ -59,7 +59,7 @@ export function startedTogether(files: readonly Layer[], around: Surroundings, o
     .find(({ layers }) => layers.includes(main))!
     .layers.map((file) => path.basename(file.path))
     .join(' and ');
-  const why = `docker compose reads ${read} here. Name this file, too, if you start it with -f`;
+  const why = `docker compose reads ${read} here. Specify this file too if you start it with -f`;
   return {
     sets,
     leftOut: files.filter((file) => !taken.has(file)).map((file) => ({ path: file.path, line: 1, why })),

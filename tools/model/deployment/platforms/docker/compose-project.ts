@@ -55,7 +55,7 @@ function parse({ path: file, text, isNamed }: SourceText): Layer | LeftOut {
   const trees = readYamlTrees(text);
   if ('why' in trees) {
     const isTemplate = /\{\{|\{%/.test(text.split('\n')[trees.line - 1] ?? '');
-    const why = isTemplate ? 'it is a template: pass the file that it generates' : `no valid YAML: ${trees.why}`;
+    const why = isTemplate ? 'it is a template: pass the file that it generates' : `invalid YAML: ${trees.why}`;
     return { path: file, line: trees.line, why };
   }
   const [tree] = trees;

@@ -246,7 +246,7 @@ for (const [name, line, role] of images) {
 test('a damaged file is named with its line', () => {
   const { leftOut } = read({ 'compose.yaml': 'services:\n  rocketmq: {\n' });
   assert.equal(leftOut.length, 1);
-  assert.match(leftOut[0]!.why, /no valid YAML/);
+  assert.match(leftOut[0]!.why, /invalid YAML/);
 });
 
 test('a configuration that no release reads is named with its line', () => {

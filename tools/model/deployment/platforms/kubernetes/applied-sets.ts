@@ -28,7 +28,7 @@ export function appliedSets(resources: readonly Resource[]): {
     byFolder.delete(null);
     if (byFolder.size === 0) {
       for (const { resource, first } of repeated) {
-        const why = `${first.path}:${first.line} has the ${resource.kind} ${resource.name} too: one of the two replaces the other`;
+        const why = `${first.path}:${first.line} also defines the ${resource.kind} ${resource.name}, so one replaces the other`;
         leftOut.push({ path: resource.path, line: resource.line, why });
       }
       const others = new Set(repeated.map(({ resource }) => resource));

@@ -193,7 +193,7 @@ test('manifest: templates of a chart are named once, with the command that rende
   assert.equal(leftOut.length, 2);
   assert.equal(leftOut[0]!.line, 4);
   assert.match(leftOut[0]!.why, /helm template mq > /);
-  assert.match(leftOut[1]!.why, /no valid YAML/);
+  assert.match(leftOut[1]!.why, /invalid YAML/);
 });
 
 test('manifest: values of a chart are named, with the command that renders them, unless its templates are', () => {
@@ -289,7 +289,7 @@ test('manifest: two resources of one name in a folder are alternatives', () => {
     workloads.map(({ path }) => path),
     ['a.yaml'],
   );
-  assert.match(leftOut[0]!.why, /^a\.yaml:1 has the Pod mq too/);
+  assert.match(leftOut[0]!.why, /^a\.yaml:1 also defines the Pod mq/);
 });
 
 test('manifest: a script makes the configuration from a text, and adds to it', () => {

@@ -73,7 +73,7 @@ function readSet({ folder, resources }: AppliedSet, around: Surroundings): Found
       ...others.filter(isSpare).map(({ path: file, within, line = 1, role, isPartial }) => ({
         path: file,
         line,
-        why: `nobody reads ${within ?? 'it'}: ${isPartial ? `no container runs a ${role}` : `no container mounts it, and those of each ${role} have another one`}`,
+        why: `${within ?? 'it'} is unused: ${isPartial ? `no container runs a ${role}` : `no container mounts it, and every ${role} container has another configuration`}`,
       })),
       ...containers.flatMap(({ run, workload, conf }) => (conf === null ? withoutText(run, workload) : [])),
       ...templates.flatMap((pods) => unclear(pods, known)),

@@ -56,14 +56,14 @@ export function readManifests(files: readonly SourceText[]): {
       leftOut.push({
         path: file.path,
         line,
-        why: `a template of Helm. Render the chart first: helm template ${chart} > rendered.yaml`,
+        why: `a Helm template. Render the chart first: helm template ${chart} > rendered.yaml`,
       });
       continue;
     }
     const trees = readYamlTrees(file.text);
     if ('why' in trees) {
       if (ofRocketMq.test(file.text))
-        leftOut.push({ path: file.path, line: trees.line, why: `no valid YAML: ${trees.why}` });
+        leftOut.push({ path: file.path, line: trees.line, why: `invalid YAML: ${trees.why}` });
       continue;
     }
     const own = trees.flatMap((tree) => resourcesOf(tree, file.path));

@@ -41,7 +41,7 @@ export function startsIn(
             {
               path: file,
               line,
-              why: `the ${role} reads ${conf ?? 'what the call names'}, which is not among these files`,
+              why: `the ${role} reads ${conf ?? 'the file in its command line'}, which is not among these files`,
             },
           ]
         : [],
