@@ -22,7 +22,8 @@ const longestSeconds = 24 * 24 * 3600;
 /** `10m`, `90s` or `1h`, in seconds. */
 export function durationOf(text: string): number {
   const [, count, unit] = /^(\d{1,7})([smh])$/.exec(text) ?? [];
-  if (count === undefined || unit === undefined) throw new InvalidArgumentError('must be written as 90s, 10m or 1h');
+  if (count === undefined || unit === undefined)
+    throw new InvalidArgumentError('must be a duration such as 90s, 10m or 1h');
   const seconds = Number(count) * { s: 1, m: 60, h: 3600 }[unit as 's' | 'm' | 'h'];
   if (seconds > longestSeconds) throw new InvalidArgumentError('must be at most 576h');
   return seconds;

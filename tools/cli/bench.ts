@@ -28,36 +28,35 @@ async function prepared(target: string): Promise<Targets> {
   await prepareTargets(targets.all);
   const { name, version } = targets.new;
   console.log(
-    `${version}${name.startsWith('apache') ? ', with the JVM options of the lab: heap 256 MiB, quick compiler only' : ''}`,
+    `${version}${name.startsWith('apache') ? ", with Switchlab's JVM options: 256 MiB heap, C1 compiler only" : ''}`,
   );
   return targets;
 }
 
 measurement('send', 'messages/s, latency and CPU time per message, and their ratio to a naive server')
-  .option('--in-flight <number>', 'sends that wait for their answer at any time', positiveInteger, 256)
+  .option('--in-flight <number>', 'number of sends in flight', positiveInteger, 256)
   .action(async ({ target, inFlight }: { target: string; inFlight: number }) => {
     await using _scratch = await watchedScratch();
     await benchSend(await prepared(target), inFlight);
   });
 
-measurement('boot', 'time from start to ready of each process, and to a pair in sync').action(
+measurement('boot', 'start-up time of each process, and time until a master and its slave are in sync').action(
   async ({ target }: { target: string }) => {
     await using _scratch = await watchedScratch();
     await benchBoot(await prepared(target));
   },
 );
 
-measurement(
-  'growth',
-  'what a broker costs by the number of its topics and connections, and by the size of its log',
-).action(async ({ target }: { target: string }) => {
-  await using _scratch = await watchedScratch();
-  await benchGrowth(await prepared(target));
-});
+measurement('growth', "a broker's resource use by number of topics, number of connections and log size").action(
+  async ({ target }: { target: string }) => {
+    await using _scratch = await watchedScratch();
+    await benchGrowth(await prepared(target));
+  },
+);
 
 measurement('clients', "messages/s and CPU time per message of Apache's Java client and of the server")
-  .option('--beside <list>', 'another target, measured in turn with the first')
-  .option('--rounds <number>', 'times that each is measured', positiveInteger, 3)
+  .option('--beside <list>', 'second target, measured alternately with the first')
+  .option('--rounds <number>', 'number of measurements per target', positiveInteger, 3)
   .action(async ({ target, beside, rounds }: Pick<FailoverArguments, 'target' | 'beside'> & { rounds: number }) => {
     await using _scratch = await watchedScratch();
     await benchClients({ targets: await preparedAll(target, beside), rounds });
@@ -75,9 +74,9 @@ program
   .command('failover')
   .description('time from the loss of a master to the first accepted write')
   .option('--target <list>', targetForms, 'reference')
-  .option('--beside <list>', 'another target, measured in the same run')
+  .option('--beside <list>', 'second target, measured in the same run')
   .option('--profile <name>', 'documented or compressed', 'documented')
-  .option('--runs <number>', 'losses of each kind', positiveInteger, 10)
+  .option('--runs <number>', 'number of master failures of each kind', positiveInteger, 10)
   .action(async ({ target, beside, profile, runs }: FailoverArguments) => {
     await using _scratch = await watchedScratch();
     await benchFailover({ targets: await preparedAll(target, beside), profile, runs });

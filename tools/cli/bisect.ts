@@ -45,25 +45,23 @@ const program = ownProgram('bisect')
   )
   .argument('<scenario>', 'feature file and line, such as my.feature:8')
   .option('--from <release>', 'oldest release', firstRelease)
-  .option('--to <release>', 'newest release (default: the newest that is known)')
+  .option('--to <release>', 'newest release (default: the newest known release)')
   .option(
     '--times <n>',
-    'for a scenario that takes a race: run a release up to n times, until it fails',
+    'for a scenario that depends on a race: run each release up to n times, until it fails',
     positiveInteger,
     1,
   )
   .option('--profile <name>', 'timings: compressed, tuned or documented (default: tuned)')
-  .option('--seed <number>', 'varies the messages and the timing of faults', positiveInteger, 1)
+  .option('--seed <number>', 'random seed for the messages and the timing of faults', positiveInteger, 1)
   .addOption(
-    new Option('--client-target <client>', 'a published client that takes part, as in conformance').choices(
-      stockClientNames,
-    ),
+    new Option('--client-target <client>', 'also use a published client, as in conformance').choices(stockClientNames),
   )
-  .option('--no-cache', 'run again what an earlier run has shown already')
-  .option('--json', `print the answer as JSON, and nothing else: ${ownCommandForPrograms('bisect', '--json')}`)
+  .option('--no-cache', 'do not reuse the results of earlier runs')
+  .option('--json', `print only the result, as JSON: ${ownCommandForPrograms('bisect', '--json')}`)
   .addHelpText(
     'after',
-    '\nA known issue counts as a failure.\nAfter Ctrl-C the same command goes on where it stopped.\nExit codes: 0 answered, 2 no release passed or failed, 3 usage or set-up.',
+    '\nA known issue counts as a failure.\nAfter Ctrl-C, run the same command to resume.\nExit codes: 0 success, 2 no release passed or failed, 3 usage or setup error.',
   );
 
 async function scenarioAt(typed: string): Promise<NamedScenario> {
@@ -72,14 +70,16 @@ async function scenarioAt(typed: string): Promise<NamedScenario> {
   const [scenario, ...others] = await selectScenarios(features, null);
   if (others.length === 0) return scenario!;
   const lines = [scenario!, ...others].map(({ line }) => line).sort((a, b) => a - b);
-  throw new SetupError(`${typed} has several scenarios: name one by its line, ${lines.join(', ')}.`);
+  throw new SetupError(`${typed} has several scenarios. Select one by its line: ${lines.join(', ')}.`);
 }
 
 async function releaseOf(option: string, typed: string): Promise<string> {
   const release = /^apache:(.*)$/.exec(await settleTargets(typed))?.[1];
-  if (release === undefined) throw new SetupError(`${option} ${typed}: name a release, such as 5.3.3.`);
+  if (release === undefined) throw new SetupError(`${option} ${typed}: expected a release, such as 5.3.3.`);
   if (lt(release, firstRelease))
-    throw new SetupError(`${option} ${typed}: controller mode begins with ${firstRelease}. Name that or a newer one.`);
+    throw new SetupError(
+      `${option} ${typed}: controller mode was added in ${firstRelease}. Use that release or a newer one.`,
+    );
   return release;
 }
 
@@ -87,7 +87,7 @@ async function releaseOf(option: string, typed: string): Promise<string> {
 async function releasesOf({ from, to }: Options): Promise<string[]> {
   const known = (await releasesKnownHere()).map(({ version }) => version);
   const ends = [await releaseOf('--from', from), await releaseOf('--to', to ?? known[0]!)] as const;
-  if (lt(ends[1], ends[0])) throw new SetupError(`--from ${ends[0]} is newer than --to ${ends[1]}: exchange them.`);
+  if (lt(ends[1], ends[0])) throw new SetupError(`--from ${ends[0]} is newer than --to ${ends[1]}. Swap them.`);
   return [...new Set([...known, ...ends])]
     .filter((release) => !lt(release, ends[0]) && !lt(ends[1], release))
     .sort(compare);
@@ -131,7 +131,7 @@ async function bisect(typed: string, options: Options): Promise<number> {
     console.log(`\nreports: ${path.relative(userFolder(), path.join(resultsFolder(), run))}`);
   }
   if (interrupted.aborted) {
-    console.error(`Interrupted (${interrupted.reason}): the same command goes on from here.`);
+    console.error(`Interrupted (${interrupted.reason}): run the same command to resume.`);
     return interruptedCode(interrupted);
   }
   return [...answers.values()].every((answer) => answer === 'none') ? 2 : 0;

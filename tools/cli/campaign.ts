@@ -39,17 +39,29 @@ const program = ownProgram('campaign')
     'Looks for data loss that no scenario covers: injects random faults, clears them, and checks the result.',
   )
   .option('--target <list>', 'what to test, as in conformance', 'reference')
-  .option('--from <target>', 'an earlier release: every schedule begins on it, and is upgraded among its faults')
-  .option('--for <time>', 'how long, such as 90s, 10m or 2h', durationOf, durationOf('10m'))
-  .option('--seed <number>', 'another number: other schedules', positiveInteger, 1)
-  .option('--conf <folder>', 'your configuration files, as the doctor takes them: their settings, and as many brokers')
-  .option('--against <folder>', 'others: runs every schedule with both, and compares')
-  .option('--parallel <workers>', 'schedules at a time (default: as in conformance)', positiveInteger)
-  .option('--profile <name>', 'timings: compressed, tuned or documented (default: by target; with --conf documented)')
-  .option('--name <campaign>', 'name of its folder: a campaign that is there goes on (default: the time)')
+  .option(
+    '--from <target>',
+    'an earlier release: every schedule starts on it, and upgrades the cluster while faults are injected',
+  )
+  .option('--for <time>', 'how long to run, such as 90s, 10m or 2h', durationOf, durationOf('10m'))
+  .option('--seed <number>', 'random seed for the schedules', positiveInteger, 1)
+  .option(
+    '--conf <folder>',
+    'your configuration files, as for doctor: the test cluster uses their settings and number of brokers',
+  )
+  .option(
+    '--against <folder>',
+    'a second set of configuration files: run every schedule with both, and compare the results',
+  )
+  .option('--parallel <workers>', 'schedules to run in parallel (default: as in conformance)', positiveInteger)
+  .option('--profile <name>', 'timings: compressed, tuned or documented (default: by target; documented with --conf)')
+  .option(
+    '--name <campaign>',
+    "name of the campaign's folder; an existing campaign is resumed (default: the current time)",
+  )
   .addHelpText(
     'after',
-    '\nExit codes: 0 nothing new found, 1 violations, 2 no schedule came to a result, 3 usage or set-up.',
+    '\nExit codes: 0 nothing new found, 1 violations, 2 no schedule produced a result, 3 usage or setup error.',
   );
 
 async function campaign(options: Options): Promise<number> {
@@ -78,7 +90,7 @@ async function campaign(options: Options): Promise<number> {
       ? answerOf(entries.flatMap(({ masters }) => masters))
       : compareVariants(variants, entries, speeds);
   const again = ownCommand('campaign', commandLine({ ...options, ...origin, target, name }));
-  const outcome = `${renderOutcome(journal)}\n\n${cost}\n\nTo go on:\n  ${again}`;
+  const outcome = `${renderOutcome(journal)}\n\n${cost}\n\nTo resume:\n  ${again}`;
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome}\n`);
   console.log(`\n${outcome}`);
   return exitCodeOf(journal);

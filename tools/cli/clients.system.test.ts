@@ -23,7 +23,7 @@ test("Apache's client keeps popping, ending transactions and filtering by SQL92 
     assert.equal(up.exitCode, 0, up.stderr);
     const unknown = await run('tools/cli/clients.ts', 'grpc-push');
     assert.deepEqual([unknown.exitCode, unknown.stdout], [3, '']);
-    assert.match(unknown.stderr, /grpc-push: start the cluster with --proxy/);
+    assert.match(unknown.stderr, /grpc-push: this needs a cluster started with --proxy/);
     const features = ['pop', 'transaction', 'sql'];
     const { exitCode, stdout, stderr } = await run(
       'tools/cli/clients.ts',

@@ -33,14 +33,14 @@ const featureLines = () =>
 
 const program = ownProgram('clients')
   .description("Sends and consumes through Apache's own Java clients, on a cluster that `cluster up` has started.")
-  .argument('[features...]', 'default: all that this cluster can have')
-  .option('--name <name>', 'which cluster')
+  .argument('[features...]', 'features to test (default: all that the cluster supports)')
+  .option('--name <name>', 'name of the cluster')
   .option('--failover', 'kill a master when half of the messages are sent, and start it again')
-  .option('--messages <count>', `of each feature, ${perSecond} per second`, '200')
+  .option('--messages <count>', `messages per feature, sent at ${perSecond} per second`, '200')
   .addHelpText(
     'after',
     () => `\nFeatures:\n${featureLines().join('\n')}
-\nExit codes: 0 every feature works, 1 one does not.`,
+\nExit codes: 0 every feature works, 1 a feature does not work.`,
   )
   .action((features: string[], options: Options) => attempt(() => run(features, options)));
 
@@ -49,7 +49,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
   const cluster = readLocalCluster(name);
   if (cluster === null) {
     const up = ownCommand('cluster', `up every-feature --proxy${nameOption(name)}`);
-    throw new SetupError(`No such cluster is up: \`${up}\` starts one.`);
+    throw new SetupError(`No such cluster is up. Start one with \`${up}\`.`);
   }
   const addresses = (wanted: string) =>
     cluster.processes
@@ -58,8 +58,9 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
   const [proxyAddr = ''] = addresses('proxy');
   const features = typed.length > 0 ? typed.map(known) : names.filter((one) => proxyAddr !== '' || !needsProxy(one));
   const lacking = proxyAddr === '' ? features.filter(needsProxy) : [];
-  if (lacking.length > 0) throw new SetupError(`${lacking.join(', ')}: start the cluster with --proxy for that.`);
-  if (!/^[1-9]\d{0,5}$/.test(messages)) throw new SetupError(`--messages ${messages}: give a number from 1 to 999999.`);
+  if (lacking.length > 0) throw new SetupError(`${lacking.join(', ')}: this needs a cluster started with --proxy.`);
+  if (!/^[1-9]\d{0,5}$/.test(messages))
+    throw new SetupError(`--messages ${messages}: expected a number from 1 to 999999.`);
   const allWork = await runFeatures({
     features,
     namesrvAddr: addresses('namesrv').join(';'),
@@ -75,7 +76,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
 
 function known(typed: string): ClientFeature {
   const found = names.find((name) => name === typed);
-  if (found === undefined) throw new SetupError(`There is no feature "${typed}": there are ${names.join(', ')}.`);
+  if (found === undefined) throw new SetupError(`There is no feature "${typed}". Features: ${names.join(', ')}.`);
   return found;
 }
 

@@ -14,13 +14,13 @@ export function describeUnfinished(name: ClusterName, { topology }: LocalCluster
   const missing = start.missing.length === 0 ? '' : ` Not started: ${start.missing.join(', ')}.`;
   if (start.inProgress) return `The cluster is still starting.${missing}`;
   const up = ownCommand('cluster', `${['up', ...topology.map(quoted)].join(' ')}${nameOption(name)}`);
-  return `The start of this cluster did not finish.${missing} \`${up}\`, with the same options, replaces it.`;
+  return `This cluster did not finish starting.${missing} To replace it, run \`${up}\` with the same options.`;
 }
 
 /** Colours on a terminal only. */
 export function renderStatus(servers: readonly ServerStatus[], groups: readonly GroupState[]): string {
   const word = ({ alive, ready }: ServerStatus) =>
-    ready ? styleText('green', 'ready') : styleText('red', alive ? 'alive, no answer' : 'dead');
+    ready ? styleText('green', 'ready') : styleText('red', alive ? 'running, not responding' : 'dead');
   const rows = servers.map((server) => [server.name, server.role, server.address, `pid ${server.pid}`, word(server)]);
   return [...tableLines(rows), ...groups.map(renderGroup)].join('\n');
 }

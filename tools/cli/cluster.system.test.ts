@@ -138,7 +138,7 @@ test('what a killed start leaves is not healthy, and the next start replaces it'
   starting.kill('SIGKILL');
   await starting;
   const status = await cluster('status', '--name', 'x');
-  assert.match(status.stdout, /^The start of this cluster did not finish\./);
+  assert.match(status.stdout, /^This cluster did not finish starting\./);
   for (const broker of ['broker-a-0', 'broker-a-1']) assert.ok(status.stdout.includes(broker), status.stdout);
   assert.equal(status.exitCode, 1);
   const again = await cluster('up', '--name', 'x', '--json');

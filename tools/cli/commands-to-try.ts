@@ -31,7 +31,7 @@ export function commandsToTry(name: ClusterName, { processes }: LocalCluster): s
   if (controller !== undefined && broker?.group?.elected) {
     lines.push(
       admin(`getSyncStateSet -a ${controller.address} -b ${broker.group.name}`),
-      `${own(`kill ${broker.name}`)}    # the first master: another takes over`,
+      `${own(`kill ${broker.name}`)}    # kill the first master; another broker takes over`,
       own(`start ${broker.name}`),
     );
   }

@@ -33,12 +33,12 @@ const operating: readonly SwitchlabCommand[] = [
   {
     name: 'doctor',
     script: './doctor.ts',
-    about: 'finds mistakes in configuration files, or in a running cluster',
+    about: 'finds errors in configuration files, or in a running cluster',
     examples: [
       [shownSample('production'), 'a sample: the files of all machines in one folder'],
       ['collected/ --hosts-by-folder', 'a folder for each machine: collected/mq-1/broker.conf'],
       ['--namesrv n.conf --controller c.conf --broker a-0.conf', 'single files'],
-      ['conf/ --version 5.3.3 broker=5.1.0', 'the release of each role'],
+      ['conf/ --version 5.3.3 broker=5.1.0', 'a different release for each role'],
       ['conf/ --store a-0.conf=/data/rocketmq/store', 'also check the identity and epochs in a store'],
       ['--live 127.0.0.1:9876', 'a running cluster, read-only'],
       ['conf/ --format sarif > doctor.sarif', 'for code scanning', 'for programs'],
@@ -50,7 +50,7 @@ const operating: readonly SwitchlabCommand[] = [
     about: 'recommends a release for your files, and lists the known issues of each',
     examples: [
       [`${shownSample('production')} --from 5.3.3`, 'a sample'],
-      ['conf/ --from 4.9.7 --json', 'for a program', 'for programs'],
+      ['conf/ --from 4.9.7 --json', 'JSON output', 'for programs'],
     ],
   },
   {
@@ -60,8 +60,8 @@ const operating: readonly SwitchlabCommand[] = [
     examples: [
       [`${shownSample('production-4.9')} --dry-run`, 'a sample: every step of its upgrade, without starting anything'],
       ['conf/ --goal nameservers --dry-run', 'the same for your files and another goal'],
-      ['conf/ --from 4.9.7 --to 5.3.3', 'your cluster, on the real releases'],
-      ['conf/ --controller new/*.conf --from 4.9.7 --to 5.3.3', 'to controller mode, on the real releases'],
+      ['conf/ --from 4.9.7 --to 5.3.3', 'your cluster, on real Apache releases'],
+      ['conf/ --controller new/*.conf --from 4.9.7 --to 5.3.3', 'migrate to controller mode, on real Apache releases'],
       ['conf/ --store broker-a-0.conf=/backup/a-0/store', 'with a copy of a store'],
     ],
   },
@@ -71,27 +71,27 @@ const operating: readonly SwitchlabCommand[] = [
     about: 'guides you through a real upgrade, using the runbook of its rehearsal',
     examples: [
       ['runbook/ --live 127.0.0.1:9876', 'shows the next command, and detects when it is done'],
-      ['runbook/ --back', 'roll back from the current step'],
+      ['runbook/ --back', 'prints the rollback from the current step'],
     ],
   },
   {
     name: 'watch',
     script: './watch.ts',
-    about: 'shows what happens in a running cluster: masters, replicas in sync, sends',
+    about: 'shows what happens in a running cluster: masters, in-sync replicas, sends',
     examples: [
       ['127.0.0.1:9876', 'a live view; in a pipe, one line per event'],
       ['127.0.0.1:9876 --probe TopicTest', 'also send and read one message per second'],
-      ['127.0.0.1:9876 --json', 'for a program', 'for programs'],
+      ['127.0.0.1:9876 --json', 'JSON output', 'for programs'],
     ],
   },
   {
     name: 'explain',
     script: './explain.ts',
-    about: 'finds out from logs or pasted lines what is wrong, and why the master changed',
+    about: 'analyzes logs or pasted lines: what is wrong, and why the master changed',
     examples: [
       ['logs/', 'logs of brokers, controllers and NameServers, a folder for each machine'],
       ['logs/ --version 5.3.3', 'with the release, more of its known issues are recognized'],
-      ['logs/ --json', 'for a program', 'for programs'],
+      ['logs/ --json', 'JSON output', 'for programs'],
     ],
   },
   {
@@ -100,9 +100,9 @@ const operating: readonly SwitchlabCommand[] = [
     about: 'migrates a DLedger group and its messages to controller mode',
     examples: [
       ['a-0/store a-1/store a-2/store --to new --conf new.conf', 'the stopped stores of a whole group'],
-      ['/data/store --line', 'on each machine: one line about its log'],
-      ['/data/store --to /data/new --lines group.txt', 'then on each machine, with the lines of all'],
-      ['/data/store --lines group.txt --in-place', 'the same where the disk is nearly full'],
+      ['/data/store --line', 'on each machine: print a one-line summary of its log'],
+      ['/data/store --to /data/new --lines group.txt', 'then on each machine, with the summaries of all members'],
+      ['/data/store --lines group.txt --in-place', 'the same, if the disk is nearly full'],
     ],
   },
 ];
@@ -117,7 +117,7 @@ const testing: readonly SwitchlabCommand[] = [
       ['features/compatibility', 'the compatibility table of old and new releases'],
       ['features/compatibility --target 5.3.3,4.9.7', 'the same, on releases of Apache RocketMQ'],
       ['--target my-target.yaml --tags @CTL-CMP-07', 'one requirement, on a server of your own'],
-      ['features/upgrade/restart.feature:8 --seed 7', 'one scenario, as a failure prints it'],
+      ['features/upgrade/restart.feature:8 --seed 7', 'one scenario, by the file and line that a failure prints'],
     ],
   },
   {
@@ -126,7 +126,7 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'fills the compatibility table for every pair of an old and a new release',
     examples: [
       ['--old apache:4.9.7 --new apache:5.3.3,apache:5.5.0', 'two pairs, and clusters that mix their servers'],
-      ['--old apache:4.9.7 --new apache:5.5.0 --no-mixed', 'one pair alone'],
+      ['--old apache:4.9.7 --new apache:5.5.0 --no-mixed', 'a single pair'],
       ['--old 4.9.7 --new 5.3.3,5.5.0 --budget 10m', 'the best coverage that fits in ten minutes'],
     ],
   },
@@ -148,7 +148,7 @@ const testing: readonly SwitchlabCommand[] = [
     examples: [
       ['my.feature:8', 'from 5.0.0 on'],
       ['my.feature:8 --from 5.3.0 --to 5.5.0', 'between two releases'],
-      ['my.feature:8 --times 9', 'a race: up to 9 runs'],
+      ['my.feature:8 --times 9', 'for a race condition: up to 9 runs'],
     ],
   },
   {
@@ -157,7 +157,7 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'crash test: kills a broker under load and looks for lost messages',
     examples: [
       ['--moments 50', "50 kills of Switchlab's own broker"],
-      ['--target apache:5.3.3 --moments 10 --seed 3', 'a release of Apache RocketMQ, killed at other moments'],
+      ['--target apache:5.3.3 --moments 10 --seed 3', 'a release of Apache RocketMQ, with a different seed'],
     ],
   },
   {
@@ -166,7 +166,7 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'compares, merges and shows the results of runs',
     examples: [
       ['compare before after', 'what has changed between the runs named before and after'],
-      ['merge shard-1 shard-2 --name whole', 'one report of two shards'],
+      ['merge shard-1 shard-2 --name whole', 'merge two shards into one report'],
       ['durations whole', 'balance shards by the durations of this run'],
     ],
   },
@@ -175,8 +175,8 @@ const testing: readonly SwitchlabCommand[] = [
     script: './requirements.ts',
     about: 'lists the documented requirements and the scenarios that test them',
     examples: [
-      ['', 'all; exit code 1 when one has neither a scenario nor a reason'],
-      ['--json', 'for a program', 'for programs'],
+      ['', 'list all; exit code 1 if one has neither a scenario nor a reason'],
+      ['--json', 'JSON output', 'for programs'],
     ],
   },
   {
@@ -185,8 +185,8 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'lists the names that other commands accept',
     examples: [
       ['targets', 'what can be tested'],
-      ['steps controller', 'steps for features of your own, here those with this word'],
-      ['plans --json', 'for a program', 'for programs'],
+      ['steps controller', 'steps for your own feature files, filtered by a word'],
+      ['plans --json', 'JSON output', 'for programs'],
     ],
   },
 ];
@@ -198,7 +198,7 @@ const running: readonly SwitchlabCommand[] = [
     about: 'starts and stops local clusters',
     examples: [
       ['up', 'a NameServer with its controller, and two brokers'],
-      ['up --name orders --json', 'another one, on free ports, for a test in any language', 'for programs'],
+      ['up --name orders --json', 'a second cluster, on free ports, for a test in any language', 'for programs'],
       ['up production --target apache:5.3.3', 'three controllers and three brokers of Apache RocketMQ'],
       ['up nameservers/three-controllers brokers/controller-mode', 'a cluster made of parts'],
       ['status', 'processes, current masters, in-sync replicas'],
@@ -218,10 +218,10 @@ const running: readonly SwitchlabCommand[] = [
   {
     name: 'mqadmin',
     script: `${bin}/mqadmin.ts`,
-    about: 'administers a cluster, with the commands of RocketMQ',
+    about: "administers a cluster with RocketMQ's mqadmin commands",
     examples: [
       ['', 'all its commands'],
-      ['help getSyncStateSet', 'the options of one'],
+      ['help getSyncStateSet', 'the options of one command'],
       ['clusterList -n 127.0.0.1:9876', 'the brokers of a cluster, and which are masters'],
     ],
     mute: true,
@@ -229,19 +229,19 @@ const running: readonly SwitchlabCommand[] = [
   {
     name: 'mqnamesrv',
     script: `${bin}/mqnamesrv.ts`,
-    about: "runs a NameServer of Switchlab's own implementation",
-    examples: [[`-c ${sample('namesrv.conf')}`, 'with its controller; ROCKETMQ_HOME must be set']],
+    about: "runs Switchlab's own NameServer",
+    examples: [[`-c ${sample('namesrv.conf')}`, 'with an embedded controller; ROCKETMQ_HOME must be set']],
   },
   {
     name: 'mqcontroller',
     script: `${bin}/mqcontroller.ts`,
-    about: "runs a controller of Switchlab's own implementation",
+    about: "runs Switchlab's own controller",
     examples: [[`-c ${sample('production/controller-1.conf')}`, 'ROCKETMQ_HOME must be set']],
   },
   {
     name: 'mqbroker',
     script: `${bin}/mqbroker.ts`,
-    about: "runs a broker of Switchlab's own implementation",
+    about: "runs Switchlab's own broker",
     examples: [
       [`-c ${sample('broker-0.conf')}`, 'ROCKETMQ_HOME must be set'],
       ['-m', 'the important settings, and their defaults'],
@@ -255,7 +255,7 @@ const developing: readonly SwitchlabCommand[] = [
     script: 'bench.ts',
     about: 'measures throughput, start-up time and failover time',
     examples: [
-      ['send', 'messages a second, latency, CPU'],
+      ['send', 'messages per second, latency, CPU'],
       ['failover --target apache:5.3.3', 'a release of Apache RocketMQ'],
     ],
   },
@@ -264,8 +264,8 @@ const developing: readonly SwitchlabCommand[] = [
     script: '../../reference-impl/simulation/controllers/run.ts',
     about: "tests Switchlab's own controllers under simulated faults",
     examples: [
-      ['--schedules 10000', 'more schedules of faults'],
-      ['--seed 4711 --schedules 1', 'one schedule again'],
+      ['--schedules 10000', 'more fault schedules'],
+      ['--seed 4711 --schedules 1', 'repeat one schedule'],
     ],
   },
 ];

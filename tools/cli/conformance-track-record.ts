@@ -20,7 +20,7 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
   const asked = ids === true ? unrecordedIssues(options.shard ?? null).map(({ id }) => id) : ids.split(',');
   const left: PlannedRun[] = [];
   for (const one of asked) left.push(...(await plannedRuns(one, isAvailable)));
-  if (left.length === 0) console.log('Every scenario has a recorded result. To repeat some, name their issues.');
+  if (left.length === 0) console.log('Every scenario has a recorded result. To repeat some, specify their issues.');
   let unexpected = 0;
   // Repetitions of one run share a result folder, so they follow each other.
   const queue = [...Map.groupBy(left, ({ issue, release }) => `${issue.id}@${release}`).values()];

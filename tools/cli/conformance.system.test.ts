@@ -64,7 +64,7 @@ test('a run that is interrupted reports what had ended, and says how to run the 
   assert.match(stdout, new RegExp(`^Interrupted after ${scenarios.length} of 1,000 scenarios\\. `, 'm'));
   assert.match(
     stderr,
-    /everything that was started has ended\. To run the rest:\n.* conformance .*own\.feature(:\d+)+$/,
+    /all started processes have been stopped\. To run the rest:\n.* conformance .*own\.feature(:\d+)+$/,
   );
 });
 

@@ -18,7 +18,7 @@ test('members on separate machines exchange a line, and become the same store', 
   const conf = newConf(folder);
   const { exitCode, stderr } = await convert(folder, 'n0', '--conf', conf);
   assert.equal(exitCode, 3);
-  assert.match(stderr, /^n0 did not stop cleanly, .*--line prints on their machines/);
+  assert.match(stderr, /^n0 did not stop cleanly, .*run --line on their machines/);
   assert.ok(!existsSync(`${stores[0]}-converted`));
 
   const { stdout: lines } = await convert(folder, ...stores, '--line');
@@ -26,7 +26,7 @@ test('members on separate machines exchange a line, and become the same store', 
   for (const store of ['n0', 'n1']) {
     const result = await convert(folder, '--conf', conf, '--lines', 'group.txt', store);
     assert.equal(result.exitCode, 0, result.stderr);
-    assert.match(result.stdout, /compared: 284 records, each in its queue at its offset\.\nNew store: .*-converted$/m);
+    assert.match(result.stdout, /Verified: 284 records, each in its queue at its offset\.\nNew store: .*-converted$/m);
   }
   const [first, second] = stores.slice(0, 2).map((store) => contents(`${store}-converted`));
   const ofMessages = (files: Map<string, Buffer>) => [...files].filter(([name]) => !name.startsWith('config/'));
@@ -41,9 +41,9 @@ test('members on separate machines exchange a line, and become the same store', 
 test('what is typed wrongly is exit code 3 and one sentence', async (t) => {
   const folder = temporaryFolder(t);
   for (const [args, why] of [
-    [[], /Name the store folders/],
-    [['nowhere'], /nowhere is not a folder: name the storePathRootDir/],
-    [['nowhere', '--version', '4.9.7'], /controller mode begins with 5\.0\.0/],
+    [[], /Specify one or more of the group's store folders/],
+    [['nowhere'], /nowhere is not a folder\. Specify the storePathRootDir/],
+    [['nowhere', '--version', '4.9.7'], /controller mode was added in 5\.0\.0/],
     [['nowhere', '--lines', 'n0 begin=0'], /is not a complete summary/],
     // Longer than the name of a file can be.
     [['nowhere', '--lines', `n0 begin=0 ${'x'.repeat(300)}`], /is not a complete summary/],

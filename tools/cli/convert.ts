@@ -27,23 +27,23 @@ interface Options {
 
 const program = ownProgram('convert')
   .description(
-    'Turns the stopped stores of a DLedger group (enableDLegerCommitLog) into stores for controller mode, with every message, and proves it.',
+    'Converts the stores of a stopped DLedger group (enableDLegerCommitLog) for controller mode, and verifies that every message is kept.',
   )
-  .argument('[stores...]', 'storePathRootDir of one member or of several, or copies of them')
+  .argument('[stores...]', 'storePathRootDir of one or more members, or copies of them')
   .option(
     '--to <folder>',
-    'empty folder for the new store, of several members one for each (default: <store>-converted)',
+    'empty folder for the new store; with several members, each gets a subfolder (default: <store>-converted)',
   )
-  .option('--conf <broker.conf>', 'configuration that the broker has afterwards: its file sizes count')
-  .option('--version <release>', 'release that the broker has afterwards', '5.5.0')
-  .option('--line', 'only print a line about the log, for the machines of the other members')
-  .option('--lines <lines...>', 'such lines of the other members, or files that have them')
-  .option('--members <number>', 'members that the group has', positiveInteger, 3)
-  .option('--in-place', 'the new store takes the place of the old one, which is removed segment by segment')
+  .option('--conf <broker.conf>', "the broker's configuration after the conversion; its file sizes are used")
+  .option('--version <release>', "the broker's release after the conversion", '5.5.0')
+  .option('--line', 'only print a one-line summary of the log, for use with --lines on the other members')
+  .option('--lines <lines...>', "the other members' summary lines, or files that contain them")
+  .option('--members <number>', 'number of members in the group', positiveInteger, 3)
+  .option('--in-place', 'replace the old store with the new one, deleting it segment by segment')
   .addHelpText(
     'after',
-    '\nThe old stores stay as they are, unless --in-place is given. The same command again goes on after an interruption.' +
-      '\nExit codes: 0 converted and proved, 1 the proof failed: do not use the new store, 3 refused or stopped: the message says what to do.',
+    '\nThe old stores are not changed, unless --in-place is given. After an interruption, run the same command to resume.' +
+      '\nExit codes: 0 converted and verified, 1 verification failed (do not use the new store), 3 refused or stopped (see the message).',
   );
 
 program.action((stores: string[], options: Options) =>
@@ -55,7 +55,7 @@ program.action((stores: string[], options: Options) =>
       const others = lines.filter((word) => !behind.includes(word));
       const roots = [...stores, ...behind].map(fromUser);
       if (roots.length === 0)
-        throw new SetupError('Name the store folders of the group, or one of them: --help has examples.');
+        throw new SetupError("Specify one or more of the group's store folders. --help has examples.");
       return await run(roots, { ...options, lines: others });
     } catch (thrown) {
       if (!(thrown instanceof ProofFailure)) throw explained(thrown, options.to ?? 'the new store');
@@ -102,7 +102,7 @@ function assertControllerMode(version: string): void {
   const match = /^(\d+)\.\d+\.\d+$/.exec(version);
   if (match === null) throw new SetupError(`--version ${version} is not a release number such as 5.5.0.`);
   if (Number(match[1]) >= 5) return;
-  throw new SetupError(`--version ${version}: controller mode begins with 5.0.0. Take a release from 5.3.3 on.`);
+  throw new SetupError(`--version ${version}: controller mode was added in 5.0.0. Use 5.3.3 or later.`);
 }
 
 await program.parseAsync();

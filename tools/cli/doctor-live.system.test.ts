@@ -122,24 +122,27 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     const probed = () => operator.maxOffset(at(master), 'Orders', 0);
     await until('the probe has sent twice', probed, (count) => count > 1, { deadlineMs });
     await cluster.freeze(master);
-    await firstIs(cluster, new RegExp(`^D52/(master|slave) ${at(master)}: .* takes connections and does not answer`));
-    await watching.sees(new RegExp(`broker-a: .* is master, epoch \\d+; it was ${at(master)}`));
+    await firstIs(
+      cluster,
+      new RegExp(`^D52/(master|slave) ${at(master)}: .* accepts connections but does not respond`),
+    );
+    await watching.sees(new RegExp(`broker-a: .* is master, epoch \\d+; previously ${at(master)}`));
     await watching.sees(/broker-a: sending works again after \d/);
     const { exitCode: ended, stdout: seen } = await watching.end();
     assert.match(
       seen,
-      /\nWatched for .*\nbroker-a got another master once: now .*\n[^]*broker-a: sending had stopped for /,
+      /\nWatched for .*\nbroker-a changed its master once: now .*\n[^]*broker-a: sending stopped for /,
     );
     assert.equal(ended, 0);
 
     await cluster.resume(master);
     await cluster.kill(master);
-    await firstIs(cluster, new RegExp(`^D52/slave ${at(master)}: .* does not run`));
+    await firstIs(cluster, new RegExp(`^D52/slave ${at(master)}: .* is not running`));
     await cluster.kill('controller-0');
     await firstIs(cluster, /^D53\/no-leader .*none of 2 controllers leads; no answer from /);
 
     await cluster.kill('namesrv-0');
-    await assert.rejects(findings(cluster), /^SetupError: No NameServer answers: .* does not run/);
+    await assert.rejects(findings(cluster), /^SetupError: No NameServer answers: .* is not running/);
   });
 
   test('a slave that may not copy lacks topics and offsets; without an account nobody learns that', async () => {

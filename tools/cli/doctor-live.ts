@@ -41,12 +41,14 @@ export function addressesIn(option: string, text: string): string[] {
   const addresses = text.split(/[;,\s]+/).filter((address) => address !== '');
   const wrong = addresses.find((address) => !isAddress(address));
   if (addresses.length > 0 && wrong === undefined) return addresses;
-  throw new SetupError(`${option} ${wrong ?? text}: write the address of a NameServer, such as 127.0.0.1:9876.`);
+  throw new SetupError(`${option} ${wrong ?? text}: expected the address of a NameServer, such as 127.0.0.1:9876.`);
 }
 
 function releaseIn(versions: readonly string[]): string | null {
   const [version = null, ...others] = versions;
   if (version === null) return null;
   if (others.length === 0 && valid(version) !== null) return version;
-  throw new SetupError(`--version ${versions.join(' ')}: with --live write the release of the upgrade, such as 5.5.1.`);
+  throw new SetupError(
+    `--version ${versions.join(' ')}: with --live, specify the release to upgrade to, such as 5.5.1.`,
+  );
 }

@@ -50,7 +50,7 @@ test('a full --output is one sentence', { skip: !canMount && 'needs root, to mou
     '--output',
     output.path,
   ]);
-  assert.match(stderr, /^The disk of \S+ is full: free some space, or name another folder with --output\.$/);
+  assert.match(stderr, /^The disk of \S+ is full: free some space, or choose another folder with --output\.$/);
   assert.equal(exitCode, 3);
 });
 

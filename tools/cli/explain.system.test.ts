@@ -44,7 +44,7 @@ test('explain says what it cannot read', async () => {
   const wrong: [args: string[], said: RegExp][] = [
     [['no-such-folder'], /no-such-folder: no such file or folder\./],
     [['golden/config'], /^There is no log in .*golden\/config: /],
-    [[], /^Name logs or folders, or - /],
+    [[], /^Specify logs or folders, or - /],
     [[logs, '--version', 'new'], /^--version takes a release such as 5\.3\.3, not "new"\./],
   ];
   for (const [args, said] of wrong) {

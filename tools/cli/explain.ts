@@ -10,7 +10,7 @@ import { attempt, ownProgram } from './program.ts';
 
 const program = ownProgram('explain')
   .description(
-    'Reads logs, stack traces or pasted lines of RocketMQ, and says what is wrong and why the master changed.',
+    'Reads RocketMQ logs, stack traces or pasted lines, and explains what is wrong and why the master changed.',
   )
   .argument(
     '[paths...]',
@@ -18,7 +18,7 @@ const program = ownProgram('explain')
   )
   .option('--version <version>', 'the release that wrote the logs: limits known issues to that release')
   .option('--json', 'print the result as JSON')
-  .addHelpText('after', '\nTimes are those of the logs. Exit codes: 0, or 3 if the input is not a log.');
+  .addHelpText('after', '\nTimes are shown as in the logs. Exit codes: 0, or 3 if the input is not a log.');
 
 /** A terminal or an inherited socket is read only on request, since it may never end. */
 function isRedirected(): boolean {
@@ -31,7 +31,7 @@ program.action((typed: string[], { version = null, json = false }: { version?: s
     if (version !== null && valid(version) === null)
       throw new SetupError(`--version takes a release such as 5.3.3, not "${version}".`);
     if (typed.length === 0 && !isRedirected())
-      throw new SetupError('Name logs or folders, or - to paste lines (end them with Ctrl-D).');
+      throw new SetupError('Specify logs or folders, or - to paste lines (finish with Ctrl-D).');
     const paths = typed.map((one) => (one === standardInput ? one : fromUser(one)));
     const incident = await explain(paths.length === 0 ? [standardInput] : paths, version);
     console.log(json ? JSON.stringify(incidentJson(incident), null, 2) : incidentText(incident));

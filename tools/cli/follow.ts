@@ -27,13 +27,13 @@ const program = ownProgram('follow')
   .description(
     'Guides you through a real upgrade: prints the next step, and polls the cluster until it is done. It runs no step itself, and sends only read-only requests.',
   )
-  .argument('<runbook>', 'folder that rehearse has written')
-  .option('--live <namesrvAddr>', 'address of a NameServer of the cluster, or several with semicolons between them')
-  .option('--done <step>', 'go on after this step, whatever was seen', positiveInteger)
+  .argument('<runbook>', 'folder where rehearse wrote the runbook')
+  .option('--live <namesrvAddr>', 'address of a NameServer of the cluster, or several separated by semicolons')
+  .option('--done <step>', 'treat all steps up to this one as done, and continue with the next', positiveInteger)
   .option('--back', 'print the rollback from the current step, and exit')
   .addHelpText(
     'after',
-    '\nCtrl-C ends it; the same command goes on. Exit codes: 0 all steps are done, 1 they are not, 3 it cannot begin.',
+    '\nPress Ctrl-C to stop, and run the same command to resume. Exit codes: 0 all steps are done, 1 steps remain, 3 it cannot start.',
   );
 
 const print = (text: string) => console.log(folded(text, process.stdout.columns));
@@ -51,7 +51,7 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
       return 0;
     }
     if (live === undefined)
-      throw new SetupError('--live is missing: name a NameServer, such as --live 127.0.0.1:9876.');
+      throw new SetupError('--live is missing. Specify a NameServer, such as --live 127.0.0.1:9876.');
     const namesrvAddrs = addressesIn('--live', live);
     writeProgress(folder, progress);
     await using client = new ReadOnlyClient({ ...accessOf(process.env), answerMs: 2000 });

@@ -24,7 +24,7 @@ const nodeProgram = 'node_modules/node/bin/node';
 const installedLock = 'node_modules/.package-lock.json';
 
 const allPackages = {
-  what: 'Installing the packages of the project, 460 MB',
+  what: "Installing the project's packages, 460 MB",
   options: ['--include=dev'],
   isNeeded: () => true,
 };
@@ -140,7 +140,9 @@ async function installNode(root) {
   remove(folder);
   const { version } = packagesOf(root, 'package-lock.json')['node_modules/node'];
   const args = ['install', '--prefix', folder, '--no-save', `node@${version}`];
-  await npm(`Installing Node ${version} beside it, 190 MB`, args, () => existsSync(path.join(folder, nodeProgram)));
+  await npm(`Installing Node ${version} in the project, 190 MB`, args, () =>
+    existsSync(path.join(folder, nodeProgram)),
+  );
 }
 
 function packagesOf(root, file) {
@@ -199,6 +201,6 @@ async function npm(what, args, isDone) {
 function whyFailed(command, status, error) {
   if (error) return `npm could not be started (${error.message}). Install npm, which comes with Node.`;
   if (status !== 0)
-    return `npm ${command} ended with ${status}; see its output above. Fix that and run the command again.`;
-  return `npm ${command} succeeded, but omitted packages that the lock file names. Look for "omit" in \`npm config list\`.`;
+    return `npm ${command} exited with ${status}; see its output above. Fix that and run the command again.`;
+  return `npm ${command} succeeded, but omitted packages that the lock file lists. Look for "omit" in \`npm config list\`.`;
 }

@@ -20,7 +20,7 @@ const [script, ...args] = process.argv.slice(2);
 const node = await install(root, [script, ...args]).catch((error) => {
   const remedy = remedies[error.code];
   console.error(
-    `Set-up failed: ${remedy === undefined ? error.message : `packages cannot be installed in ${root}: ${remedy}.`}`,
+    `Setup failed: ${remedy === undefined ? error.message : `packages cannot be installed in ${root}: ${remedy}.`}`,
   );
   process.exit(3);
 });

@@ -82,5 +82,5 @@ export function environmentText(thrown: unknown): string | null {
   if (text !== null) return text;
   // The full disk is only the likely cause, so the error is shown too.
   const full = fullDiskText();
-  return full === null ? null : `${full}\nThe command ended with: ${errorText(thrown).split('\n')[0]}`;
+  return full === null ? null : `${full}\nThe command failed with: ${errorText(thrown).split('\n')[0]}`;
 }

@@ -30,7 +30,7 @@ async function rehearsed(t: TestContext, plan: string) {
   const { run, results } = rehearse(t, folder.path, cluster, { more: ['--json'], wayBack: true });
   const { exitCode, all, stdout } = await run;
   assert.match(all, /^Rollback: all \d+ steps .* no acknowledged message was lost/m);
-  assert.match(all, /^\[undo 1\/\d+\] [^]*^Open decisions:\n- [^]*^logs of the servers: .*server-logs/m);
+  assert.match(all, /^\[undo 1\/\d+\] [^]*^Open decisions:\n- [^]*^server logs: .*server-logs/m);
   const { lines, failover } = JSON.parse(stdout) as Verdict;
   const runbook = readFileSync(path.join(results, 'runbook.md'), 'utf8');
   return { exitCode, all, answer: lines[0]!, group: failover.groups[0]!, runbook };

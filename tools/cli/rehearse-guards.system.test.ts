@@ -84,7 +84,7 @@ test('the loss of a slave that comes first is shown and counted when that is ask
     says: [
       /^[1-9]\d* acknowledged messages? w.* lost\./m,
       /^All 8 steps succeeded\.$/m,
-      /Goes on to show the loss: /,
+      /Continuing, to show the loss: /,
       slaveFirst,
     ],
   });
@@ -116,9 +116,9 @@ test('a cluster that does not come up is reported with the end of the log, and n
   const { run, name } = rehearse(t, folder.path, cluster, { more: ['--from', 'reference:new'] });
   const { exitCode, all } = await run;
   assert.equal(exitCode, 2, all);
-  assert.match(all, /^The cluster did not come up .* Not there: .*broker-a-1/m);
+  assert.match(all, /^The cluster did not start .* Not responding: .*broker-a-1/m);
   assert.match(all, /^Last lines of .*broker-a-1\.log:\n(?: {4}.*\n)* {4}.*messageDelayLevel/m);
-  assert.match(all, new RegExp(`^Every log .*test-results/${name}/$`, 'm'));
+  assert.match(all, new RegExp(`^All logs, .*test-results/${name}/$`, 'm'));
   assert.doesNotMatch(all, /^ +at /m);
 });
 

@@ -54,7 +54,13 @@ async function interrupt(t: TestContext, cluster: UsersCluster, { signal, at, to
     assert.equal(exitCode, signal === 'SIGINT' ? 130 : 143, printed);
     assert.deepEqual(left(), []);
     const again = `run rehearse -- --plan ${cluster.plan} `;
-    for (const text of ['Nothing runs any more', 'Kept: ', `test-results/${name}, with`, 'To resume', again])
+    for (const text of [
+      'All servers have been stopped',
+      'Kept: ',
+      `test-results/${name}, with`,
+      'To start again',
+      again,
+    ])
       assert.ok(printed.includes(text), printed);
   }
   assert.deepEqual(stateOf(folder.path), before);

@@ -105,7 +105,7 @@ test('a group under controllers takes the place of a DLedger group', (t) =>
     },
     says: [
       /On broker-n-0\*\*\s+Start new-0 under its new broker name/,
-      /No rollback from here on:\*\* The new group takes messages/,
+      /No rollback from here on:\*\* The new group accepts messages/,
     ],
   }));
 
@@ -115,7 +115,9 @@ test('controllers leave their NameServers', (t) => {
   return rehearsed(t, {
     plan: 'controllers-out-of-nameservers',
     files: { ...namesrvs(within), ...pairOf('broker-a', hosts) },
-    says: [/On ns-1\*\*\s+Start a controller .* in namesrv-1-controller\.conf/],
+    says: [
+      /On ns-1\*\*\s+Put the NameServer's controller settings.* in namesrv-1-controller\.conf\. Then start the controller/,
+    ],
   });
 });
 

@@ -30,11 +30,11 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
   const { deployment, leftOut } = withUnresolved(readDeployment(request));
   const migrates = goal === undefined ? entersControllerMode(deployment) : goal === 'controller-mode';
   const later = laterReleases(migrates ? inControllerMode(deployment) : deployment, from);
-  if (later.length === 0) throw new SetupError(`No release from ${from} on is known here.`);
+  if (later.length === 0) throw new SetupError(`Switchlab knows no release from ${from} on.`);
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const skipped = leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)];
   const mode = migrates
-    ? ['', 'This is for the cluster in controller mode. --goal new-release keeps its current mode.']
+    ? ['', 'This assumes that the cluster moves to controller mode. To keep its current mode, use --goal new-release.']
     : [];
   if (!json) return [renderReleases(later, from, columns), ...mode, ...skipped].join('\n');
   const best = leastHarmful(later)!;
@@ -52,15 +52,15 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
 
 await ownProgram('releases')
   .description('Recommends the RocketMQ release with the fewest serious known issues for your configuration files.')
-  .argument('<paths...>', 'files, or folders of files, as for the doctor')
-  .option('--from <version>', 'the release that runs today', defaultVersion)
+  .argument('<paths...>', 'configuration files or folders, as for doctor')
+  .option('--from <version>', 'the current release', defaultVersion)
   .option(
     '--goal <name>',
     `${goals.join(' or ')} (default: controller-mode if the files have controllers that no broker uses yet)`,
   )
   .option('--hosts-by-folder', 'the folder of each file is named after its machine')
-  .option('--json', 'for programs')
-  .addHelpText('after', '\nExit codes: 0 answered, 3 usage.')
+  .option('--json', 'print the result as JSON')
+  .addHelpText('after', '\nExit codes: 0 success, 3 usage error.')
   .action((paths: string[], options: Options) =>
     attempt(() => {
       console.log(releases(paths, options));

@@ -10,7 +10,7 @@ if (existsSync(new URL('switchlab.ts', import.meta.url))) {
   await import('./prelude.mjs');
 } else if (major < 22 || (major === 22 && minor < 12)) {
   console.error(
-    `Switchlab needs Node 22.12 or newer, and this is ${process.version}: install a newer one, or use nvm or fnm.`,
+    `Switchlab needs Node 22.12 or newer, but this is ${process.version}. Install a newer one, or use nvm or fnm.`,
   );
   process.exitCode = 3;
 } else {

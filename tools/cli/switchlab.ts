@@ -56,7 +56,7 @@ function withoutCommonOptions(args: readonly string[]): string[] {
 }
 
 function missingFolder(): never {
-  console.error('--output names the folder that is to have the results, and none follows it.');
+  console.error('--output needs a folder for the results.');
   process.exit(3);
 }
 
@@ -64,16 +64,16 @@ function missingFolder(): never {
 function explain(typed: string | undefined): void {
   const program = new Command('switchlab')
     .description(
-      'Tests whether controller mode of Apache RocketMQ works as documented: releases, upgrades and your files.',
+      "Tests Apache RocketMQ's controller mode against its documentation, rehearses upgrades, and checks your configuration files.",
     )
     .configureHelp({ commandUsage: () => ownCommand('<command>', '[options]') })
     .version(versionText(), '-V, --version', 'print the version')
     .option('--offline', 'for every command: download nothing')
-    .option('--output <folder>', 'for every command: where results go (default: test-results)')
+    .option('--output <folder>', 'for every command: folder for results (default: test-results)')
     .addHelpText(
       'after',
       `\nFor example: ${ownCommand('conformance', '--target apache:latest')}` +
-        `\nOptions and more examples of a command: ${ownCommand('doctor', '--help')}`,
+        `\nFor a command's options and more examples: ${ownCommand('doctor', '--help')}`,
     )
     .helpCommand(false)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 3));

@@ -37,7 +37,7 @@ for (const [line, right] of refused)
   test(`"npm run ${line}" starts nothing and says what to type`, async () => {
     const { exitCode, stdout, stderr } = await npmRun(line);
     assert.deepEqual([exitCode, stdout], [3, ''], stderr);
-    assert.match(stderr, /^npm has taken for itself: -/);
+    assert.match(stderr, /^npm took these options as its own: -/);
     assert.ok(stderr.endsWith(`: npm run ${right}`), stderr);
   });
 

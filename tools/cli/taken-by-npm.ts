@@ -64,7 +64,7 @@ export function refuseTaken(command: string): void {
 function refuse(command: string, taken: readonly Pick<Taken, 'text' | 'key'>[], line: string): never {
   const names = taken.map(({ text, key }) => `${text.split(' ')[0]} (${prefix}${key})`);
   console.error(
-    `npm has taken for itself: ${names.join(', ')}. Type -- before what is for the command: ${ownCommand(command, line)}`,
+    `npm took these options as its own: ${names.join(', ')}. Put -- before the command's arguments: ${ownCommand(command, line)}`,
   );
   process.exit(3);
 }

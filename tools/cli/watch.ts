@@ -9,7 +9,7 @@ import { attempt, ownProgram } from './program.ts';
 const program = ownProgram('watch')
   .description('Shows what happens in a running cluster. It sends only read-only requests, unless --probe is given.')
   .argument('<namesrvAddr>', 'NameServer addresses, separated by semicolons')
-  .option('--json', 'a line of JSON for each event')
+  .option('--json', 'print one line of JSON per event')
   .option('--probe <topic>', 'send and read one message per second on this topic, and report outages')
   .addHelpText('after', '\nCtrl-C stops it and prints a summary. Exit codes: 0, or 3 if it cannot start.');
 
