@@ -4,7 +4,7 @@
  */
 export const errorHints = {
   CONFIG_FILE_MISSING: 'Check the path after -c.',
-  CONFIG_FILE_UNREADABLE: 'Correct the file at the place that is named, and check that this user may read it.',
+  CONFIG_FILE_UNREADABLE: 'Correct the file at the reported position, and check that this user may read it.',
   COMMAND_LINE_INVALID: 'Run the command with -h to see its options.',
   ROCKETMQ_HOME_MISSING: 'Set ROCKETMQ_HOME to any existing folder.',
   NAMESRV_ADDR_ILLEGAL: 'Write it as "127.0.0.1:9876;192.168.0.1:9876".',
@@ -15,7 +15,7 @@ export const errorHints = {
   CONTROLLER_SELF_ID_UNKNOWN: 'Set controllerDLegerSelfId to one of the ids in controllerDLegerPeers.',
   CONTROLLER_GROUP_MISSING: 'Set controllerDLegerGroup to the same name on every controller.',
   CONTROLLER_APPEND_FAILED:
-    'Too few controllers answered in time. The change may still take effect: look first, then try again.',
+    'Too few controllers answered in time. The change may still take effect: check whether it did before you try again.',
   DLEDGER_PEERS_ILLEGAL: 'Write dLegerPeers as "n0-host:port;n1-host:port", the same on every member.',
   DLEDGER_SELF_ID_ILLEGAL: 'Set dLegerSelfId to one of the ids in dLegerPeers: a letter and a number, such as n0.',
   DLEDGER_GROUP_MISSING: 'Set dLegerGroup to the same name on every member.',
@@ -26,27 +26,28 @@ export const errorHints = {
   STORE_CORRUPT:
     'Nothing was changed. Check the paths and file sizes in the configuration, or restore the file from a replica.',
   STORE_IS_DLEDGER:
-    'A plain broker cannot read a DLedger store. The command convert of Switchlab makes a plain one of it, with every message.',
+    "A plain broker cannot read a DLedger store. Switchlab's convert command turns it into a plain store and keeps every message.",
   STORE_IS_PLAIN:
-    'A DLedger broker cannot go on with a plain store. Start with an empty one, or without enableDLegerCommitLog.',
-  STORE_READ_ONLY: 'Leave a folder of storePathCommitLog out of readOnlyCommitLogStorePaths.',
-  STORE_CLOSED: 'The broker was stopped, or its disk is full or failed. Make room, then start the broker again.',
+    'A DLedger broker cannot use a plain store. Start with an empty one, or without enableDLegerCommitLog.',
+  STORE_READ_ONLY: 'Leave at least one storePathCommitLog folder out of readOnlyCommitLogStorePaths.',
+  STORE_CLOSED:
+    'The broker was stopped, or its disk is full or has failed. Free some space, then start the broker again.',
   TLS_ILLEGAL:
     'Correct the tls. settings: the -D options in JAVA_OPT_EXT, and the file that -Dtls.config.file names. Keys and certificates are PEM files.',
-  FRAME_TOO_LARGE: 'Send less at once: a frame can have 16777216 bytes, its length field included.',
-  FRAME_MALFORMED: 'Check the port: the other side does not speak the protocol of RocketMQ, or bytes were damaged.',
+  FRAME_TOO_LARGE: 'Send less data per request. A frame can have at most 16777216 bytes, including its length field.',
+  FRAME_MALFORMED: "Check the port: the other side does not speak RocketMQ's protocol, or the data was corrupted.",
   HEADER_FIELD_ILLEGAL: 'Send this field with a value of its type. Numbers are decimal.',
   REMOTING_CONNECT_FAILED: 'Check that the process runs and that the address is reachable.',
   REMOTING_TIMEOUT: 'The server did not answer in time. Check that it runs and is not overloaded.',
   REMOTING_CONNECTION_CLOSED:
-    'The connection closed before the answer came. The request may have been carried out. If it always does, see whether the server wants TLS.',
-  REMOTING_TOO_MANY_REQUESTS: 'Wait for answers before you send more on this connection.',
+    'The connection closed before the response arrived. The request may have been carried out. If this always happens, check whether the server requires TLS.',
+  REMOTING_TOO_MANY_REQUESTS: 'Wait for responses before you send more requests on this connection.',
   REQUEST_REFUSED: 'The server rejected the request. Its response code and remark give the reason.',
   CONTROLLER_NO_LEADER:
-    'The controllers are electing a leader, or too few of them run. Start the others, or try again.',
+    'The controllers are electing a leader, or too few of them are running. Start the others, or try again.',
   CONSUMER_NO_BROKER: 'Wait until the route lists this broker, or read from another replica.',
-  MESSAGE_ID_ILLEGAL: 'Give the id that has the address of the broker in it: 32 or 56 hexadecimal digits.',
-  FILTER_ILLEGAL: 'Correct the SQL92 expression. `!=`, `LIKE` and arithmetic are not part of it.',
+  MESSAGE_ID_ILLEGAL: "Use the offset message id, which contains the broker's address: 32 or 56 hexadecimal digits.",
+  FILTER_ILLEGAL: 'Correct the SQL92 expression. `!=`, `LIKE` and arithmetic are not supported.',
   BODY_MALFORMED: 'The body does not match the command.',
   NOT_BUILT: "Switchlab's own server does not support this part of RocketMQ.",
 } as const;
