@@ -1,4 +1,4 @@
-title: Accounts go on working after their file was emptied, until the broker restarts.
+title: Accounts keep working after their ACL file is emptied, until the broker restarts.
 harm: exposed
 role: broker
 hits:
@@ -9,9 +9,9 @@ affected: '>=4.4.0 <=5.3.2'
 seen: [4.9.7, 5.3.2]
 fixed: 5.3.3
 source:
-  - org.apache.rocketmq.acl.plain.PlainPermissionManager#load (leaves a file without data alone, and with it what was read before; in a class PlainPermissionLoader at first)
+  - org.apache.rocketmq.acl.plain.PlainPermissionManager#load (skips an empty file and keeps what it read before; originally in the class PlainPermissionLoader)
 avoid:
-  text: Leave an account without rights in the file, or restart the broker after the file was emptied.
-cause: A file without data is skipped when it is read again. The accounts that it had before are only replaced by others, so they stay.
+  text: Leave one account without permissions in the file, or restart the broker after you empty the file.
+cause: An empty file is skipped on reload. Loaded accounts are removed only when others replace them, so they remain.
 references: [https://github.com/apache/rocketmq/pull/9363]
-note: 5.3.3 is without it because it has no such files any more.
+note: 5.3.3 is not affected because it no longer uses these files.

@@ -1,4 +1,4 @@
-title: A broker that is upgraded with aclEnable=true serves everybody, and says nothing about it.
+title: A broker that is upgraded with aclEnable=true silently accepts all clients.
 harm: exposed
 always: true
 role: broker
@@ -11,9 +11,9 @@ affected: '>=5.3.3 <=5.5.1'
 seen: [5.3.3]
 fixed: null
 source:
-  - org.apache.rocketmq.broker.BrokerController#initialAcl (gone since 5.3.3)
-  - org.apache.rocketmq.common.BrokerConfig#aclEnable (still read in 5.5.1, used by nothing)
+  - org.apache.rocketmq.broker.BrokerController#initialAcl (removed in 5.3.3)
+  - org.apache.rocketmq.common.BrokerConfig#aclEnable (still read in 5.5.1, but unused)
 avoid:
-  text: Before the upgrade, set authenticationEnabled and authorizationEnabled with their metadata providers, and let migrateAuthFromV1Enabled=true take over the accounts.
-cause: 5.3.3 removed the older access control with its files. The setting stayed, so no start fails on it, and no request is checked.
+  text: Before the upgrade, set authenticationEnabled and authorizationEnabled with their metadata providers, and set migrateAuthFromV1Enabled=true to import the accounts.
+cause: 5.3.3 removed the old access control and its files. The setting is still accepted, so the broker starts normally but checks no requests.
 references: [https://github.com/apache/rocketmq/pull/9363]

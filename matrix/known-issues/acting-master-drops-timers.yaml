@@ -27,4 +27,4 @@ shows:
     steps: [the other group gets each of these timer messages once]
     failure:
       - { kind: timeout, id: [timers-forwarded], fields: { arrived: '[0-7]' } }
-note: The report was closed without a fix. The workaround was read in the source, and not tested.
+note: The report was closed without a fix. The workaround was derived from the source and not tested.

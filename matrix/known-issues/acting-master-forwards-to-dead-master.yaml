@@ -1,4 +1,4 @@
-title: A slave that acts as master can forward due messages to its own dead master, and drops them when the retries are used up.
+title: A slave that acts as master can forward due messages to its own dead master, and drops them when the retries run out.
 harm: lost
 role: broker
 hits:
@@ -14,7 +14,8 @@ source:
 avoid:
   text: Lower loadBalancePollNameServerInterval, which shortens the time with a stale route.
 cause: >-
-  The slave picks any queue of a cached route. Until the next poll of the NameServers that route still has the queues of its own group.
+  The slave picks any queue of a cached route. Until the next poll of the NameServers, that route still contains the queues of the
+  slave's own group.
 upstream: 7923
 references: [https://github.com/apache/rocketmq/issues/7923]
 sometimes: true

@@ -14,8 +14,9 @@ source:
   - org.apache.rocketmq.store.timer.TimerMessageStore#convertMessage (copies the properties since 5.2.0)
 avoid: null
 cause: >-
-  After a successful remote write the timer reads a result that only local writes have, and throws. The first attempt has removed the real
-  topic from the message, so every retry throws too. After a failed remote write it retries in its own store, which a slave cannot write.
+  After a successful remote write, the timer reads a result that only local writes have, and throws. The first attempt has removed the
+  real topic from the message, so every retry throws too. After a failed remote write, it retries in its own store, which a slave cannot
+  write to.
 upstream: 7577
 references: [https://github.com/apache/rocketmq/issues/7577, https://github.com/apache/rocketmq/issues/7601]
 requirement: CTL-REG-52

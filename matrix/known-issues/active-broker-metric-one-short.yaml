@@ -1,4 +1,4 @@
-title: The controllers' metric active_broker_num is one too small for every group.
+title: The controllers' metric active_broker_num is too low by one for every group.
 harm: untidy
 role: controller
 hits:

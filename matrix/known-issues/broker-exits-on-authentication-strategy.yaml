@@ -1,4 +1,4 @@
-title: A broker exits at start when its file names a strategy for authentication and none for authorization.
+title: A broker exits at start if its file sets an authentication strategy but no authorization strategy.
 harm: stopped
 always: true
 role: broker
@@ -11,8 +11,8 @@ affected: '5.3.0'
 seen: [5.3.0]
 fixed: 5.3.1
 source:
-  - org.apache.rocketmq.auth.authorization.factory.AuthorizationFactory#getStrategy (looks at the other setting in 5.3.0; corrected in 5.3.1)
+  - org.apache.rocketmq.auth.authorization.factory.AuthorizationFactory#getStrategy (checks the other setting in 5.3.0; corrected in 5.3.1)
 avoid:
-  text: Remove authenticationStrategy from the file, for its default is the same, or name both strategies.
-cause: The factory for authorization asks whether authenticationStrategy is set, and then loads the class that authorizationStrategy names. There is none, so the start ends with exit code 255.
+  text: Remove authenticationStrategy from the file (the default is the same), or set both strategies.
+cause: The authorization factory checks whether authenticationStrategy is set, and then loads the class named by authorizationStrategy. That setting is empty, so the broker exits with code 255.
 references: [https://github.com/apache/rocketmq/issues/8613]

@@ -1,4 +1,4 @@
-title: With a disappearTimeAfterStart of 2 minutes or more, a restarted broker drops out of the routes until that time is over.
+title: With a disappearTimeAfterStart of 2 minutes or more, a restarted broker drops out of the routes until that time has passed.
 harm: late
 role: broker
 hits:
@@ -12,7 +12,6 @@ source:
   - org.apache.rocketmq.broker.BrokerController#start (skips the periodic registration until shouldStartTime)
 avoid:
   text: Remove disappearTimeAfterStart, or keep it below 90000.
-cause: >-
-  The broker registers once at startup, and then not until that time is over. NameServers drop it after 2 minutes.
+cause: The broker registers once at startup, and not again until that time has passed. NameServers drop it after 2 minutes.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/BrokerController.java]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

@@ -1,4 +1,4 @@
-title: A restarted broker takes messages before the controllers have told its role, and drops them when it turns out to be a slave.
+title: A restarted broker accepts messages before the controllers assign its role, and discards them if it becomes a slave.
 harm: lost
 role: broker
 hits:
@@ -10,10 +10,11 @@ source:
   - org.apache.rocketmq.broker.BrokerController#initialize (since 5.1.1 it closes the store for reads and writes until the role is known)
   - org.apache.rocketmq.store.RunningFlags#makeFenced (new in 5.1.1)
 avoid:
-  text: Set brokerRole=SYNC_MASTER in the file of every broker. It then refuses sends until the controllers have told its role.
+  text: Set brokerRole=SYNC_MASTER in every broker's file. The broker then refuses sends until the controllers assign its role.
 cause: >-
-  Until it hears from a controller, a broker works in the role of its file. By default that is a master that waits for no slave. Clients with an
-  old route still reach it. It acknowledges alone, and truncates those messages when it follows the real master.
+  Until it hears from a controller, a broker uses the role set in its file. By default that is a master that waits for no slave. Clients
+  with an old route still reach it. It acknowledges their messages without replication, and truncates them when it becomes a slave of the
+  real master.
 upstream: 6508
 references: [https://github.com/apache/rocketmq/issues/6508, https://github.com/apache/rocketmq/pull/6509]
 proof:
@@ -27,4 +28,5 @@ shows:
     failure:
       - { kind: assertion, id: [send-refused], fields: { outcome: SEND_OK } }
 note: >-
-  The first release and the way around it were read in the code, not seen. Reads are answered too early with any brokerRole.
+  The first affected release and the workaround were derived from the source, not observed. With any brokerRole, the broker serves reads
+  too early.

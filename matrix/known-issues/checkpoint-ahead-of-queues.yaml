@@ -10,8 +10,8 @@ source:
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfoWrapper (advances the checkpoint before the queue is flushed)
 avoid: null
 cause: >-
-  The checkpoint can be written with a time up to which the queues are not flushed yet. Recovery then begins at a later commit log file, and
-  does not rebuild the missing entries.
+  The checkpoint can be written with a timestamp later than the last flush of the consume queues. Recovery then begins at a later commit
+  log file, and does not rebuild the missing entries.
 upstream: 10073
 references: [https://github.com/apache/rocketmq/issues/10073]
-note: The fix was read in the release notes only.
+note: The fix is known only from the release notes.

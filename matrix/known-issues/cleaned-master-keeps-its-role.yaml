@@ -13,4 +13,4 @@ avoid:
 cause: >-
   The broker is removed from the group and its SyncStateSet, but is still recorded as the master.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/ReplicasInfoManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -1,4 +1,4 @@
-title: Every closed HA connection leaves a thread in the master.
+title: Every closed HA connection leaks a thread on the master.
 harm: untidy
 role: broker
 hits:

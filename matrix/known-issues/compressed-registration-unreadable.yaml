@@ -1,4 +1,4 @@
-title: With compressedRegister, a broker prints "boot success" and is in no route.
+title: With compressedRegister, a broker prints "boot success" but is missing from the routes.
 harm: stopped
 always: true
 role: broker
@@ -17,4 +17,4 @@ avoid:
 cause: >-
   The broker compresses its registration but flags it as uncompressed, so NameServers cannot decode it.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/out/BrokerOuterAPI.java]
-note: The ends of the range were read in the code.
+note: The first and last affected releases were determined from the source.

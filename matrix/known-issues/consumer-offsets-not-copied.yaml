@@ -1,4 +1,4 @@
-title: Slaves never copy consumer offsets, and after a failover consumer groups read again from far back.
+title: Slaves never copy consumer offsets, so after a failover, consumer groups consume many old messages again.
 harm: lost
 role: broker
 hits:
@@ -11,9 +11,9 @@ source:
   - org.apache.rocketmq.remoting.protocol.body.ConsumerOffsetSerializeWrapper (does not know that table in 5.5.0)
 avoid: null
 cause: >-
-  The master's answer has a table that slaves do not know, with queue ids without quotes. The JSON library cannot pass over it and throws, so
-  each copy ends with "SyncConsumerOffset Exception". A new master sends groups back to where they were when it was master last, or to the
-  beginning.
+  The master's response contains a table that slaves do not know, with unquoted queue ids. The JSON library cannot skip it and throws, so
+  every copy fails with "SyncConsumerOffset Exception". A new master resets groups to the offsets that it had when it was last master, or
+  to the beginning.
 upstream: 10284
 references: [https://github.com/apache/rocketmq/issues/10284, https://github.com/apache/rocketmq/pull/10287]
 proof:

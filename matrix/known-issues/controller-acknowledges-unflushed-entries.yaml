@@ -15,4 +15,4 @@ avoid:
 cause: >-
   A member acknowledges an entry before it is flushed.
 references: [https://github.com/openmessaging/dledger]
-note: Read in the source; no scenario shows it on a release. DLedger 0.3.1 and 0.3.2 were read.
+note: Found in the source; no scenario reproduces it on a release. DLedger 0.3.1 and 0.3.2 were checked.

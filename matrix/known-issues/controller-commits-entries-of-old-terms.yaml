@@ -12,6 +12,6 @@ source:
   - io.openmessaging.storage.dledger.DLedgerEntryPusher#doWork
 avoid: null
 cause: >-
-  The leader commits the index that a majority has, whatever the term of that entry. Raft allows this only for entries of its own term.
+  The leader commits the index that a majority has, regardless of that entry's term. Raft allows this only for entries of its own term.
 references: [https://github.com/openmessaging/dledger]
-note: Read in the source; no scenario shows it on a release. DLedger 0.3.1 and 0.3.2 were read.
+note: Found in the source; no scenario reproduces it on a release. DLedger 0.3.1 and 0.3.2 were checked.

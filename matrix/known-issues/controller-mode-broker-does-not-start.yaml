@@ -10,7 +10,7 @@ fixed: 5.1.3
 source:
   - org.apache.rocketmq.broker.BrokerController#initialize (reordered in 5.1.2; 5.1.1 and 5.1.3 have the right order)
 avoid: null
-cause: The start uses the part that talks to the controllers before it was made, and ends with a NullPointerException.
+cause: Startup uses the component that communicates with the controllers before it is created, and fails with a NullPointerException.
 upstream: 6926
 references: [https://github.com/apache/rocketmq/issues/6926, https://github.com/apache/rocketmq/pull/6927]
 proof:
@@ -22,4 +22,4 @@ shows:
     failure:
       - { kind: process-exit }
 notReproduced: Maven does not provide the broker of 5.1.2, the only affected release.
-note: The range was read in the code, not seen.
+note: The affected range was determined from the source, not observed.

@@ -9,10 +9,11 @@ fixed: 5.3.4
 source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#scanAvailableControllerAddresses (new in 5.1.0; in 5.4.0 it catches what it throws; the classes of 5.3.4 were not read)
 avoid:
-  text: Restart a broker that the controllers still count as dead after the network has recovered.
+  text: Restart a broker that the controllers still consider dead after the network has recovered.
 cause: >-
-  Every 3 s a timer queues one probe for each controller, and heartbeats go only to those that the last probe reached. When probes hang,
-  their queue overflows, the timer's task throws, and Java never runs it again. Controllers that the remaining probes miss stay off the list.
+  Every 3 s a timer queues one probe for each controller, and heartbeats go only to the controllers that the last probe reached. When
+  probes hang, their queue overflows, the timer's task throws, and Java never runs it again. Controllers that the remaining probes miss
+  stay off the list.
 upstream: 9845
 references: [https://github.com/apache/rocketmq/pull/9845, https://github.com/apache/rocketmq/issues/10812]
 proof:

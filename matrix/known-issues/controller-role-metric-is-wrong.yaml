@@ -15,4 +15,4 @@ avoid: null
 cause: >-
   The metric adds up the differences between roles, and misses the initial one.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/metrics/ControllerMetricsManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

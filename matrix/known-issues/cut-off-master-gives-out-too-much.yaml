@@ -1,4 +1,4 @@
-title: A master that is cut off together with a slave delivers messages that the group drops later, and consumers then skip others.
+title: A master that is cut off together with a slave delivers messages that the group later discards, and consumers then skip other messages.
 harm: lost
 role: broker
 hits:
@@ -7,11 +7,12 @@ affected: '>=5.0.0 <=5.1.0'
 seen: [5.1.0]
 fixed: 5.1.1
 source:
-  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#computeConfirmOffset (up to 5.1.0 it asks connected slaves only; since 5.1.1 a missing one holds the offset)
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#computeConfirmOffset (up to 5.1.0 it considers only connected slaves; since 5.1.1 a missing slave holds the offset back)
 avoid: null
 cause: >-
-  How far consumers may read follows from the slaves that are connected, not from all members of the SyncStateSet. With one slave lost and
-  another beside it, the old master gives out what the lost one never got. After a restart it does so with its whole log.
+  The offset up to which consumers may read is computed from the connected slaves, not from all members of the SyncStateSet. If one slave
+  is disconnected and another is still connected, the old master delivers messages that the disconnected slave never received. After a
+  restart, it delivers its whole log.
 upstream: 6662
 references: [https://github.com/apache/rocketmq/issues/6662, https://github.com/apache/rocketmq/issues/6728, https://github.com/apache/rocketmq/issues/6703, https://github.com/apache/rocketmq/issues/6609]
 proof:
@@ -31,5 +32,5 @@ shows:
       - { kind: violation, check: [given-out-stays] }
     sometimes: true
 note: >-
-  It takes three brokers. These releases give such messages out, but do not acknowledge them under allAckInSyncStateSet. From 5.4.0 on
-  CTL-REG-06 fails for another cause, which came with pull request 9897 and has its own file, lone-master-acknowledges.
+  It requires three brokers. These releases deliver such messages, but do not acknowledge them with allAckInSyncStateSet. From 5.4.0 on,
+  CTL-REG-06 fails for another reason, introduced by pull request 9897; see lone-master-acknowledges.

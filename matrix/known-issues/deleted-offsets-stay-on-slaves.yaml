@@ -1,4 +1,4 @@
-title: After a failover, the offsets of a consumer group that an operator deleted are back, and a new group of that name skips messages.
+title: After a failover, the offsets of a consumer group that an operator deleted reappear, and a new group with that name skips messages.
 harm: lost
 role: broker
 hits:
@@ -9,12 +9,12 @@ fixed: null
 source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (adds the master's offsets to its own and removes none)
 avoid:
-  text: Delete a consumer group with its offsets on every broker of the group, the slaves included.
+  text: Delete the consumer group and its offsets on every broker in the group, including the slaves.
 cause: A slave merges the offset table of its master into its own. An entry that the master has deleted stays on the slave.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
 note: >-
-  5.5.0 copies no offsets at all. There it was seen on a former master, which was killed before it had flushed the deletion and kept the
-  offsets as a slave.
+  5.5.0 copies no offsets at all. On that release, it was observed on a former master, which was killed before it had flushed the
+  deletion and kept the offsets as a slave.
 audit:
   findings:
     # Only if a slave copies, or a master flushes, in the moment between the creation and the deletion of the group.

@@ -14,7 +14,6 @@ source:
   - io.openmessaging.storage.dledger.MemberState (DLedger 0.1 splits an entry at every dash; 0.2.2, which 4.8.0 uses, at the first)
 avoid:
   text: Use IP addresses or host names without dashes.
-cause: >-
-  The address of a member ends at its first dash, so it has no port.
+cause: A member's address is cut off at its first dash, so the port is lost.
 references: [https://github.com/apache/rocketmq/issues/1443]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

@@ -1,4 +1,4 @@
-title: A DLedger broker that was killed comes back with queues cut off, and messages that are in its log are not delivered.
+title: A DLedger broker that was killed restarts with truncated consume queues, and messages that are in its log are not delivered.
 harm: lost
 role: broker
 hits:
@@ -7,8 +7,10 @@ affected: '5.2.0'
 seen: []
 fixed: 5.3.0
 source:
-  - org.apache.rocketmq.store.dledger.DLedgerCommitLog#dledgerRecoverAbnormally (new in 5.2.0, where it demands a mark that messages do not have; asks duplicationEnable since 5.3.0)
+  - org.apache.rocketmq.store.dledger.DLedgerCommitLog#dledgerRecoverAbnormally (new in 5.2.0, where it requires a property that messages do not have; checks duplicationEnable since 5.3.0)
 avoid: null
-cause: Recovery after a crash asks each message for a property that only duplication writes. The first message fails, the log counts as ended there, and the queues are cut back to that place.
+cause: >-
+  Crash recovery expects each message to have a property that is written only when duplication is enabled. The first message fails this
+  check, recovery treats it as the end of the log, and the consume queues are truncated to that offset.
 references: [https://github.com/apache/rocketmq/issues/8032]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

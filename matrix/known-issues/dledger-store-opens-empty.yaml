@@ -1,4 +1,4 @@
-title: A broker that is switched from DLedger to another mode in place starts without any of its messages, and does not say so.
+title: A broker that is switched from DLedger to another mode in place starts without any of its messages, and logs no warning.
 harm: lost
 role: broker
 hits:
@@ -10,9 +10,9 @@ fixed: null
 source:
   - org.apache.rocketmq.store.CommitLog#recoverNormally and #recoverAbnormally (from 4.5.0, the first release with DLedger, to 5.5.1 an empty folder counts as deleted files)
 avoid:
-  text: Empty the DLedger group first, or move its messages with a plan of the rehearse command. Never start a broker without DLedger on that store.
+  text: Drain the DLedger group first, or move its messages with a plan of the rehearse command. Never start a broker on that store with DLedger turned off.
 cause: >-
-  DLedger keeps its log in a folder of its own with its own format. A broker without it looks into storePathCommitLog, finds nothing,
+  DLedger keeps its log in a separate folder and in its own format. A broker without DLedger looks in storePathCommitLog, finds nothing,
   removes the consume queues and begins at offset 0.
 references: [https://github.com/apache/rocketmq/issues/5469]
 proof:
@@ -25,4 +25,4 @@ shows:
     failure:
       - { kind: timeout }
       - { kind: assertion }
-note: The files of the DLedger log stay on the disk, so the rollback is open as long as nobody deletes them.
+note: The DLedger log files stay on disk, so you can roll back as long as they are not deleted.

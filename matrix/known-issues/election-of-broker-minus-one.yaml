@@ -9,8 +9,8 @@ fixed: null
 source:
   - org.apache.rocketmq.controller.impl.manager.ReplicasInfoManager#electMaster
 avoid:
-  text: Name an existing broker id.
+  text: Specify an existing broker id.
 cause: >-
   No broker has the designated id, and the controller treats -1 as its own request to record that the group has no master.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/ReplicasInfoManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

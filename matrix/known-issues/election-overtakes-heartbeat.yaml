@@ -1,4 +1,4 @@
-title: A broker that starts while its group has no master can be refused as master, and asks again only 5 seconds later.
+title: A broker that starts while its group has no master can be refused as master, and does not retry until 5 seconds later.
 harm: late
 role: broker
 hits:
@@ -7,13 +7,13 @@ affected: '>=5.1.1 <=5.5.1'
 seen: [5.3.3]
 fixed: null
 source:
-  - org.apache.rocketmq.broker.controller.ReplicasManager#startBasicService (asks for an election since 5.1.1)
+  - org.apache.rocketmq.broker.controller.ReplicasManager#startBasicService (requests an election since 5.1.1)
   - org.apache.rocketmq.broker.out.BrokerOuterAPI#sendHeartbeatToController (sends from another thread and awaits no answer; the same in 5.5.1)
 avoid:
   text: Keep controllerHeartBeatTimeoutMills well above 5000 on every broker (10000 is the default). Then the second request succeeds.
 cause: >-
-  The broker sends its first heartbeat and its request for an election side by side. If the controller handles the request first, it
-  takes the broker for dead. With a timeout below 5 s that heartbeat has expired at the next try, and the race begins anew.
+  The broker sends its first heartbeat and its election request concurrently. If the controller handles the request first, it considers
+  the broker dead. With a timeout below 5 s, that heartbeat has expired by the next attempt, and the race repeats.
 references: [https://github.com/apache/rocketmq/issues/5045]
 proof:
   tag: CTL-CFG-08
@@ -33,4 +33,5 @@ shows:
       - { kind: timeout }
       - { kind: assertion }
     sometimes: true
-note: Seen with controllerHeartBeatTimeoutMills=2000, six refusals in a row.
+note: >-
+  Observed with controllerHeartBeatTimeoutMills=2000: six refusals in a row.

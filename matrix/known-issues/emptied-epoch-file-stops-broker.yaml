@@ -8,12 +8,12 @@ seen: [5.3.3, 5.5.0]
 fixed: null
 source:
   - org.apache.rocketmq.common.MixAll#string2File (5.0.0 wrote another file and renamed it; 5.1.0 to 5.5.1 overwrite the file itself)
-  - org.apache.rocketmq.common.utils.CheckpointFile#read (takes the copy only after an IOException, from 5.0.0 to 5.5.1)
+  - org.apache.rocketmq.common.utils.CheckpointFile#read (uses the .bak file only after an IOException, from 5.0.0 to 5.5.1)
 avoid:
   text: Copy epochFileCheckpoint.bak over epochFileCheckpoint (storePathEpochFile, by default in the store), then start the broker.
 cause: >-
-  The file is emptied first and written then. A start that finds it empty ends with a NumberFormatException, for which nobody thought
-  of the copy beside it.
+  The file is truncated before it is rewritten. If the broker finds it empty at startup, it exits with a NumberFormatException and does
+  not fall back to the .bak file.
 references: [https://github.com/apache/rocketmq/issues/10666]
 shows:
   - log: 'NumberFormatException[^]{0,400}CheckpointFile\.read[^]{0,400}EpochFileCache'

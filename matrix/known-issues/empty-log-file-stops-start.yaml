@@ -1,4 +1,4 @@
-title: After a crash a broker can refuse to start, because its last commit log file has length 0.
+title: After a crash, a broker can refuse to start, because its last commit log file has length 0.
 harm: stopped
 role: broker
 hits:

@@ -1,4 +1,4 @@
-title: After a failover, producers are asked about transactions that have ended, and a second commit delivers the message twice.
+title: After a failover, producers receive checks for transactions that have already ended, and a second commit delivers the message twice.
 harm: doubled
 role: broker
 hits:
@@ -7,13 +7,13 @@ affected: '>=5.1.0 <=5.5.1'
 seen: [5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl#batchSendOpMessage (came with 5.1.0; the same in 5.5.1)
-  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (how far the master has asked comes with the offsets of consumers)
+  - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl#batchSendOpMessage (added in 5.1.0; the same in 5.5.1)
+  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (the progress of the checks is copied with the consumer offsets)
 avoid:
-  text: Let consumers ignore a message that they have had. A shorter transactionOpBatchInterval (3000 unless set) leaves fewer of them.
+  text: Make consumers ignore duplicate messages. A shorter transactionOpBatchInterval (3000 by default) reduces their number.
 cause: >-
-  The master writes down in batches which transactions have ended, up to transactionOpBatchInterval later. What was not written when it
-  was lost is open for the new master, which also begins to ask at an older place.
+  The master records ended transactions in batches, up to transactionOpBatchInterval later. The new master treats transactions that were
+  not yet recorded as open, and also starts checking from an older offset.
 references: [https://github.com/apache/rocketmq/issues/5574]
 proof:
   tag: CTL-PND-01
@@ -46,4 +46,4 @@ shows:
     failure:
       - { kind: violation, check: [committed-once] }
     sometimes: true
-note: Seen in controller mode; for DLedger it was read in the code.
+note: Observed in controller mode; for DLedger, found in the source.

@@ -11,8 +11,8 @@ source:
 avoid:
   text: Alert on a growing dispatchBehindBytes, and restart that broker. It then dispatches the waiting messages.
 cause: >-
-  One thread enters the messages of the log into their queues. An Error ends it, and nothing starts it again. The broker still sends
-  heartbeats and stores messages, so it is not replaced.
+  A single thread dispatches messages from the commit log to the consume queues. An Error terminates it, and nothing restarts it. The
+  broker still sends heartbeats and stores messages, so it is not replaced.
 upstream: 7902
 references: [https://github.com/apache/rocketmq/issues/7902]
 proof:
@@ -25,4 +25,4 @@ shows:
     steps: [producers and consumers work]
     failure:
       - { kind: timeout, id: [acknowledged-delivered] }
-note: Releases before 4.9.0 were not read. The scenario injects the Error.
+note: Releases before 4.9.0 were not checked. The scenario injects the Error.

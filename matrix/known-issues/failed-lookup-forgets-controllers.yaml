@@ -1,4 +1,4 @@
-title: After one failed lookup of controllerAddr a broker has no controllers for two minutes, and counts as dead.
+title: After one failed DNS lookup of controllerAddr, a broker has no controllers for two minutes and is considered dead.
 harm: late
 role: broker
 hits:
@@ -11,11 +11,11 @@ fixed: 5.3.0
 source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#updateControllerAddr (new in 5.1.0; since 5.3.0 an empty answer changes nothing)
 avoid:
-  text: List the addresses of the controllers in controllerAddr, and set fetchControllerAddrByDnsLookup=false.
+  text: List the controllers' addresses in controllerAddr, and set fetchControllerAddrByDnsLookup=false.
   settings: { fetchControllerAddrByDnsLookup: false }
 cause: >-
-  A lookup that fails returns an empty list, which replaces the known addresses. Heartbeats go to nobody until the next lookup, two minutes
-  later, and the controllers elect another master meanwhile.
+  A lookup that fails returns an empty list, which replaces the known addresses. No heartbeats are sent until the next lookup, two
+  minutes later, and the controllers elect another master meanwhile.
 upstream: 6873
 references: [https://github.com/apache/rocketmq/issues/6873, https://github.com/apache/rocketmq/pull/8180]
 requirement: CTL-REG-11
@@ -28,5 +28,4 @@ shows:
     steps: [it stays master]
     failure:
       - { kind: lapse }
-note: >-
-  The first release was read in the code. The scenario injects the empty result of a failed lookup.
+note: The first affected release was determined from the source. The scenario injects the empty result of a failed lookup.

@@ -1,4 +1,4 @@
-title: Consumers behind a proxy receive no message when the brokers check rights, and nothing is logged as an error.
+title: Consumers behind a proxy receive no messages when authorization is enabled on the brokers, and no error is logged.
 harm: stopped
 always: true
 role: broker
@@ -12,10 +12,12 @@ seen: []
 fixed: 5.3.4
 source:
   - org.apache.rocketmq.broker.processor.PopMessageProcessor#processRequest (sets the time in the decoded header since 5.3.4)
-  - org.apache.rocketmq.auth.authorization.builder.DefaultAuthorizationContextBuilder (decodes the request before)
+  - org.apache.rocketmq.auth.authorization.builder.DefaultAuthorizationContextBuilder (decodes the request earlier)
 avoid:
-  text: Check users and rights in the proxy, and keep clients away from the brokers' ports; then authorizationEnabled can be false on the brokers.
+  text: Authenticate and authorize clients in the proxy, and block their access to the brokers' ports. You can then set authorizationEnabled=false on the brokers.
   settings: { authorizationEnabled: false }
-cause: A proxy leaves the time of the request to the broker. The check of rights has decoded the request by then, and the broker sets the time where nobody looks any more. Each request counts as timed out.
+cause: >-
+  The proxy leaves the request's timestamp for the broker to set. By then, the authorization check has already decoded the request, so
+  the broker sets the timestamp in a place that is no longer read. Every request is treated as timed out.
 references: [https://github.com/apache/rocketmq/issues/9518, https://github.com/apache/rocketmq/issues/9862, https://github.com/apache/rocketmq/issues/9176]
-note: Read in the code, not seen. Reports speak of ACL 2.0 as a whole; in the code authorizationEnabled alone brings it, authenticationEnabled does not.
+note: Found in the source; not observed. Reports attribute it to ACL 2.0 as a whole, but in the source only authorizationEnabled triggers it, not authenticationEnabled.

@@ -1,4 +1,4 @@
-title: Health probes of the HA port leave remains in the master's memory, until it runs out after days or weeks.
+title: Health probes of the HA port leak memory on the master, which runs out of memory after days or weeks.
 harm: stopped
 role: broker
 hits:
@@ -13,8 +13,8 @@ source:
 avoid:
   text: Probe listenPort instead of the HA port.
 cause: >-
-  When a client leaves at once, its connection can be taken from the list before it was added. It then stays there for ever, with its
-  buffers. The socket itself is closed.
+  When a client disconnects immediately, the attempt to remove its connection from the list can run before the connection is added. The
+  connection then stays in the list forever, with its buffers. The socket itself is closed.
 upstream: 8875
 references: [https://github.com/apache/rocketmq/issues/8875, https://github.com/apache/rocketmq/pull/8876]
 requirement: CTL-REG-12
@@ -28,5 +28,5 @@ shows:
     failure:
       - { kind: timeout, id: [replication-connections], fields: { surplus: '[1-9]\d*' } }
 note: >-
-  The range was read in the code; the public issue is about 5.1.4. What runs out is memory, not file descriptors. The scenario shows the
-  entries that remain, not the exhausted memory.
+  The affected range was determined from the source; the public issue is about 5.1.4. It exhausts memory, not file descriptors. The
+  scenario shows the entries that remain, not the exhausted memory.

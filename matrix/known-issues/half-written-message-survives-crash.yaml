@@ -1,4 +1,4 @@
-title: After a crash, the last message of a broker can lack its keys and properties, or be missing from its queue.
+title: After a crash, a broker's last message can lack its keys and properties, or be missing from its queue.
 harm: damaged
 role: broker
 hits:
@@ -7,11 +7,11 @@ affected: '>=4.0.0 <=5.5.1'
 seen: [5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.store.CommitLog#checkMessageAndReturnSize (checks the body alone from 4.0.0 to 5.5.1, unless forceVerifyPropCRC is set, which came with 5.2.0)
+  - org.apache.rocketmq.store.CommitLog#checkMessageAndReturnSize (checks only the body from 4.0.0 to 5.5.1, unless forceVerifyPropCRC is set, which was added in 5.2.0)
 avoid: null
 cause: >-
-  A process that is killed while it writes or copies a message leaves zeros for the rest of it. Recovery compares the length and the
-  checksum of the body, and keeps the message although its topic or properties are zeros.
+  A process that is killed while it writes or copies a message leaves zeros for the rest of it. Recovery verifies only the length and the
+  body's checksum, and keeps the message although its topic or properties are zeros.
 upstream: 7437
 references: [https://github.com/apache/rocketmq/issues/7437]
 proof:
@@ -35,5 +35,6 @@ shows:
       - { kind: violation, check: [nothing-invented], fields: { key: '(null with body .*)?' } }
 requirement: CTL-REG-26
 note: >-
-  From 5.2.0 on, enabledAppendPropCRC=true with forceVerifyPropCRC=true checks whole messages (read, not tried). Never set the second one on a store
-  with older messages, for recovery truncates the log at the first one without that checksum.
+  From 5.2.0 on, enabledAppendPropCRC=true with forceVerifyPropCRC=true checks whole messages (according to the source; not tested).
+  Never set forceVerifyPropCRC on a store with older messages, because recovery truncates the log at the first message without that
+  checksum.

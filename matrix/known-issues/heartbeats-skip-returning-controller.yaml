@@ -1,4 +1,4 @@
-title: A broker sends no heartbeats to a controller that was briefly unreachable until its next scan, so that controller can consider it dead.
+title: After a controller was briefly unreachable, a broker sends it no heartbeats until the next scan, so that controller can consider the broker dead.
 harm: late
 role: broker
 hits:
@@ -12,4 +12,4 @@ avoid: null
 cause: >-
   Heartbeats go only to the controllers that were reachable at the last scan.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/controller/ReplicasManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -15,4 +15,4 @@ cause: >-
   occupies a thread until its connection attempt times out, and the others queue behind it.
 upstream: 5929
 references: [https://github.com/apache/rocketmq/issues/5929, https://github.com/apache/rocketmq/pull/5930]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

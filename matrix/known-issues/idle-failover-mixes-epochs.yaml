@@ -1,4 +1,4 @@
-title: After a failover without new messages two masters share an epoch, and a replica can keep messages that the others never had.
+title: After a failover without new messages, two masters share an epoch, and a replica can keep messages that the others never had.
 harm: lost
 role: broker
 hits:
@@ -8,12 +8,12 @@ seen: [5.3.3, 5.5.0]
 fixed: null
 source:
   - org.apache.rocketmq.store.ha.autoswitch.EpochFileCache#appendEntry (the same from 5.0.0 to 5.5.1)
-  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate (changed in 5.4.0 by pull request 9942, which did not repair this)
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate (changed in 5.4.0 by pull request 9942, which did not fix this)
 avoid: null
 cause: >-
-  The list of epochs takes no entry that begins where the last one began. A new master that has nothing newer goes on under the epoch of the
-  former one. When that one has written alone meanwhile, the lists match, it truncates too little, and counts as in sync with other messages
-  in its log.
+  The epoch list rejects an entry that starts at the same offset as the last one. A new master with no newer messages therefore continues
+  in the former master's epoch. If the former master has written unreplicated messages meanwhile, the lists still match. It then
+  truncates too little, and is considered in sync although its log contains different messages.
 upstream: 9942
 references: [https://github.com/apache/rocketmq/pull/9942]
 proof:
@@ -40,6 +40,6 @@ shows:
       - { kind: timeout, id: [replica-logs-equal] }
     sometimes: true
 note: >-
-  Seen are the wrong lists. That messages can be lost was read in the code. From 5.4.0 on there is a second cause for lists that differ: a
-  slave that truncates its log no longer removes the epochs behind that point, because it compares with the end of the log after the cut.
-  That was seen on 5.5.0.
+  The wrong epoch lists were observed; the possible message loss was derived from the source. From 5.4.0 on, lists can differ for a
+  second reason: a slave that truncates its log no longer removes the epochs after that point, because it compares them with the end of
+  the log after the truncation. That was observed on 5.5.0.

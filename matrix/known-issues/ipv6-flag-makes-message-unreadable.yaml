@@ -13,4 +13,4 @@ avoid:
 cause: >-
   The broker sets the IPv6 flags when needed but never clears the client's, so the record's flags contradict its layout.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

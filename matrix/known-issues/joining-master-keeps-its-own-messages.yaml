@@ -1,4 +1,4 @@
-title: When the slave of an upgraded group starts first, the old master counts as in sync with other messages in its log.
+title: If the slave of an upgraded group starts first, the old master is considered in sync although its log contains different messages.
 harm: lost
 role: broker
 hits:
@@ -10,9 +10,9 @@ fixed: null
 source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate (truncates nothing without epochs, from 5.0.0 to 5.5.1)
 avoid:
-  text: Start the former master first. If a slave has started first, empty the store of the former master before it joins.
+  text: Start the former master first. If a slave has started first, empty the former master's store before it joins.
 cause: >-
-  A log from before controller mode has no epochs, so the joining broker truncates nothing. Its longer log counts as caught up, and it
-  confirms messages that it does not have. They are lost when it is elected.
+  A log from before controller mode has no epochs, so the joining broker truncates nothing. Its longer log is treated as caught up, and
+  it confirms messages that it does not have. They are lost when it is elected.
 references: [https://github.com/apache/rocketmq/pull/6100]
-note: The range was read in the code.
+note: The affected range was determined from the source.

@@ -14,8 +14,8 @@ avoid:
   text: Use DLedger controllers, which are the default.
   settings: { controllerType: DLedger }
 cause: >-
-  The search for groups with a dead master gets the opposite of what it asks: living brokers count as dead, and dead ones as alive. It passes
-  over groups that need an election, and asks for one where only a slave is gone.
+  The scan for groups with a dead master inverts its liveness check: live brokers are treated as dead, and dead ones as alive. It skips
+  groups that need an election, and requests one for groups that have lost only a slave.
 upstream: 8380
 references: [https://github.com/apache/rocketmq/issues/8380, https://github.com/apache/rocketmq/issues/10875, https://github.com/apache/rocketmq/pull/10885]
 requirement: CTL-REG-17
@@ -29,4 +29,4 @@ shows:
     failure:
       - { kind: timeout, id: [master-elected] }
     sometimes: true
-note: Up to 5.3.3 this search hardly ever runs, see jraft-never-looks-for-silent-brokers.
+note: Up to 5.3.3, this scan almost never runs; see jraft-never-looks-for-silent-brokers.

@@ -9,13 +9,13 @@ affected: '>=5.2.0 <=5.3.3'
 seen: [5.3.3]
 fixed: 5.3.4
 source:
-  - org.apache.rocketmq.controller.impl.heartbeat.RaftBrokerHeartBeatManager#scanNotActiveBroker (new in 5.2.0; the comparison was turned round in 5.3.4)
+  - org.apache.rocketmq.controller.impl.heartbeat.RaftBrokerHeartBeatManager#scanNotActiveBroker (new in 5.2.0; the comparison was reversed in 5.3.4)
 avoid:
   text: Use DLedger controllers, which are the default.
   settings: { controllerType: DLedger }
 cause: >-
-  The search for silent brokers shall begin some time after the first heartbeat. The comparison is the wrong way round, so the search ends at
-  that time. Only a closed connection tells these controllers that a broker is gone.
+  The scan for silent brokers is meant to start some time after the first heartbeat. The comparison is reversed, so the scan stops at
+  that time instead. These controllers then detect a failed broker only when its connection closes.
 upstream: 9717
 references: [https://github.com/apache/rocketmq/issues/9717, https://github.com/apache/rocketmq/pull/9718, https://github.com/apache/rocketmq/issues/10416]
 requirement: CTL-REG-16
@@ -28,4 +28,4 @@ shows:
     steps: [the second replica is elected]
     failure:
       - { kind: timeout, id: [master-elected] }
-note: Issue 10416 reports it for 5.5.0, but the sources of 5.3.4 to 5.5.1 have the repair.
+note: Issue 10416 reports it for 5.5.0, but the sources of 5.3.4 to 5.5.1 contain the fix.

@@ -1,4 +1,4 @@
-title: After a broker was killed, nobody finds messages by their keys that lie before the last files of its log.
+title: After a broker is killed, messages older than its last commit log files cannot be found by key.
 harm: untidy
 role: broker
 hits:
@@ -10,10 +10,10 @@ source:
   - org.apache.rocketmq.store.index.IndexService#load (deletes the last file of the index after a crash, from 4.0.0 to 5.5.1)
   - org.apache.rocketmq.store.CommitLog#isMappedFileMatchedRecover (looks at the index only with messageIndexSafe; since 5.5.0 in IndexService)
 avoid:
-  text: Set messageIndexSafe=true; a start after a crash then takes longer. Messages are delivered either way, and their offsetMsgId finds them.
+  text: Set messageIndexSafe=true; startup after a crash then takes longer. Delivery is not affected, and you can still look up messages by offsetMsgId.
 cause: >-
-  A broker that was killed deletes the index file that it was writing. It enters messages again only from the file of the log in which its
-  checkpoint lies. An index file has the keys of many files of the log.
+  A broker that was killed deletes the index file that it was writing. It reindexes messages only from the commit log file that contains
+  its checkpoint, but one index file covers many commit log files.
 upstream: 8007
 references: [https://github.com/apache/rocketmq/issues/8007, https://github.com/apache/rocketmq/issues/3868]
 proof:
@@ -30,7 +30,7 @@ shows:
   - log: 'delete file\S* \S+/index/\d+ OK'
     failure:
       - { kind: violation, check: [index], id: [key-lookup] }
-note: The scenario shows it on 5.1.0 and 5.3.3. On 5.5.0 it can pass; there the keys were gone after a campaign, and after a kill of all brokers.
+note: The scenario shows it on 5.1.0 and 5.3.3. On 5.5.0 the scenario can pass, but the keys were missing after a campaign and after all brokers were killed.
 audit:
   findings:
     - check: [index]

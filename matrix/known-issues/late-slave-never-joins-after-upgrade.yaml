@@ -1,4 +1,4 @@
-title: A slave that lacked messages when its group came to controller mode never gets in sync, so the group cannot fail over.
+title: A slave that was behind when its group switched to controller mode never gets in sync, so the group cannot fail over.
 harm: stopped
 role: broker
 hits:
@@ -8,13 +8,13 @@ affected: '>=5.0.0 <=5.5.1'
 seen: [5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection.AbstractWriteSocketService#run (looks for an epoch with the wanted offset, from 5.0.0 to 5.5.1)
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection.AbstractWriteSocketService#run (looks for an epoch with the requested offset, from 5.0.0 to 5.5.1)
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#changeToMaster (begins the first epoch at the end of the log)
 avoid:
   text: Let all slaves catch up before you stop the group for the upgrade, or empty the store of a slave that is behind before it starts.
 cause: >-
-  The first epoch of an upgraded master begins where its log ended. A slave with a shorter log asks for an offset before that,
-  which belongs to no epoch, and the master sends it nothing but heartbeats.
+  The first epoch of an upgraded master begins where its log ended. A slave with a shorter log requests an earlier offset, which belongs
+  to no epoch, and the master sends it nothing but heartbeats.
 references: [https://github.com/apache/rocketmq/pull/6100]
 proof:
   tag: CTL-UPG-14

@@ -1,4 +1,4 @@
-title: A learner can become master, and the messages that it has not copied yet are lost.
+title: A learner can become master, and the messages that it has not replicated yet are lost.
 harm: lost
 role: controller
 hits:
@@ -10,15 +10,15 @@ affected: '>=5.0.0 <=5.5.1'
 seen: [5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.controller.impl.manager.ReplicasInfoManager#electMaster (no class of the controller has the word learner, from 5.0.0 to 5.5.1)
+  - org.apache.rocketmq.controller.impl.manager.ReplicasInfoManager#electMaster (no class of the controller mentions learners, from 5.0.0 to 5.5.1)
   - org.apache.rocketmq.controller.elect.impl.DefaultElectPolicy#tryElect (picks among all replicas that are alive)
-  - org.apache.rocketmq.store.config.MessageStoreConfig#asyncLearner (came with 5.0.0)
+  - org.apache.rocketmq.store.config.MessageStoreConfig#asyncLearner (added in 5.0.0)
 avoid:
   text: Keep enableElectUncleanMaster=false on every controller. Start a learner only when its group has a master.
   settings: { enableElectUncleanMaster: false }
 cause: >-
-  Brokers tell only their master that they are learners, and controllers never hear of it. An unclean election takes any
-  living replica. The first broker that registers in a group becomes master too, whatever it is.
+  Learners identify themselves only to their master, so the controllers do not know which replicas are learners. An unclean election
+  picks any live replica. The first broker to register in a group also becomes master, even if it is a learner.
 upstream: 10013
 references: [https://github.com/apache/rocketmq/issues/10013]
 proof:
@@ -35,4 +35,4 @@ shows:
     steps: [no other replica becomes master]
     failure:
       - { kind: lapse }
-note: A learner that starts first in a new group becomes master without enableElectUncleanMaster too, but nothing is lost then.
+note: A learner that starts first in a new group becomes master even without enableElectUncleanMaster, but nothing is lost in that case.

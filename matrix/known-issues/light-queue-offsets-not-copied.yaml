@@ -12,7 +12,7 @@ source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (takes only offsetTable)
   - org.apache.rocketmq.broker.offset.LmqConsumerOffsetManager (keeps these offsets in lmqOffsetTable)
 avoid: null
-cause: Groups whose names begin with %LMQ% have a table of their own. The master sends it, and the slave ignores it.
+cause: Groups whose names begin with %LMQ% have a separate table. The master sends it, and the slave ignores it.
 upstream: 8509
 references: [https://github.com/apache/rocketmq/issues/8509, https://github.com/apache/rocketmq/issues/8523, https://github.com/apache/rocketmq/issues/9711]
 requirement: CTL-REG-55
@@ -26,4 +26,4 @@ shows:
     steps: [has that offset]
     failure:
       - { kind: timeout, id: [light-offset-copied], fields: { offset: none|0 } }
-note: The reports were closed without a fix. The source was read in 5.3.3; releases before 5.0.0 were not checked.
+note: The reports were closed without a fix. The source of 5.3.3 was checked; releases before 5.0.0 were not checked.

@@ -14,4 +14,4 @@ avoid: null
 cause: >-
   The offsets of such groups are in a separate table, which the lookup of their topics ignores.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/offset/ConsumerOffsetManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -15,4 +15,4 @@ avoid:
 cause: >-
   With enableLmq, the broker keeps all offsets in another file, and does not import consumerOffset.json.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/offset/LmqConsumerOffsetManager.java]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

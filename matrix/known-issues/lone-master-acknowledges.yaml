@@ -1,4 +1,4 @@
-title: A master that loses its last slave goes on to acknowledge messages, and they are lost when that slave becomes master.
+title: A master that loses its last slave keeps acknowledging messages, which are lost if that slave becomes master.
 harm: lost
 role: broker
 hits:
@@ -10,13 +10,13 @@ seen: [5.5.0, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#removeConnection (changed in 5.4.0; the same in 5.5.1)
-  - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (asks nobody when the own set has one member)
+  - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (waits for no slave when the local set has one member)
 avoid:
-  text: Set minInSyncReplicas=2 on every broker. A lone master then refuses new sends. It still acknowledges those that were waiting when the slave was lost, at most slaveTimeout's worth.
+  text: Set minInSyncReplicas=2 on every broker. A master without slaves then refuses new sends. It still acknowledges the sends that were already waiting when the slave was lost (for at most slaveTimeout).
   settings: { minInSyncReplicas: 2 }
 cause: >-
-  When the connection of a slave closes, the master takes that slave out of its own SyncStateSet at once, and does not wait for the
-  answer of the controllers. A set of one needs no confirmation, while the controllers may elect the slave.
+  When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the
+  controllers' response. With a set of one, it needs no acknowledgement from a slave, but the controllers may still elect that slave.
 references: [https://github.com/apache/rocketmq/pull/9897]
 proof:
   tag: CTL-REG-06
@@ -39,4 +39,4 @@ shows:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
       - { kind: timeout, id: [acknowledged-delivered, old-master-withholds-acknowledgement] }
       - { kind: assertion, id: [old-master-acknowledges-nothing] }
-note: Seen in clusters on 5.5.0; on 5.5.1 with the class alone. That minInSyncReplicas refuses new sends, and what it leaves, was read in the code, not seen.
+note: Observed in clusters on 5.5.0, and on 5.5.1 by testing the class in isolation. The effect and the limits of minInSyncReplicas were derived from the source, not observed.

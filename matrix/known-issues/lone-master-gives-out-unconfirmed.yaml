@@ -1,4 +1,4 @@
-title: After an operator has elected the slave, a queue offset can have another message than consumers got there before.
+title: After an operator elects the slave, a queue offset can hold a different message than the one that consumers received before.
 harm: damaged
 role: broker
 hits:
@@ -9,13 +9,13 @@ affected: '>=5.0.0 <=5.5.1'
 seen: [5.1.1, 5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.store.CommitLog#getConfirmOffset (5.1.1 to 5.5.1 ask for the local set only)
+  - org.apache.rocketmq.store.CommitLog#getConfirmOffset (5.1.1 to 5.5.1 consider only the local set)
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#getConfirmOffset (the same rule in 5.0.0 and 5.1.0)
 avoid:
-  text: Elect a slave by hand only when mqadmin haStatus, asked of the master, shows it in sync.
+  text: Elect a slave manually only when mqadmin haStatus on the master shows that it is in sync.
 cause: >-
-  A master whose own SyncStateSet has one member gives out its whole log. That set grows only with the answer of the
-  controllers, so a slave can be electable already while consumers read messages that it lacks.
+  A master whose local SyncStateSet has one member delivers its whole log. That set grows only when the controllers respond, so a slave
+  can already be eligible for election while consumers read messages that it does not have.
 references: [https://github.com/apache/rocketmq/pull/6618]
 shows:
   - requirement: CTL-REG-05

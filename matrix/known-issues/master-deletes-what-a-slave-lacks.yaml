@@ -1,4 +1,4 @@
-title: A slave that was away or hung for long never gets in sync again, because its master has deleted messages that it lacks.
+title: A slave that was offline or hung for a long time never gets back in sync, because its master has deleted messages that it still needs.
 harm: stopped
 role: broker
 hits:
@@ -7,13 +7,13 @@ affected: '>=4.0.0 <=5.5.1'
 seen: [5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.store.MappedFileQueue#deleteExpiredFileByTime (looks at the age of files, never at slaves, from 4.0.0 to 5.5.1)
-  - org.apache.rocketmq.store.ha.HAConnection (4.x), DefaultHAConnection and AutoSwitchHAConnection (5.x) send heartbeats only when the wanted offset is gone
+  - org.apache.rocketmq.store.MappedFileQueue#deleteExpiredFileByTime (checks only the age of files, never the slaves, from 4.0.0 to 5.5.1)
+  - org.apache.rocketmq.store.ha.HAConnection (4.x), DefaultHAConnection and AutoSwitchHAConnection (5.x) send heartbeats only when the requested offset was deleted
 avoid:
-  text: Keep fileReservedTime (72 hours unless set) longer than a slave may be away, and disks below diskMaxUsedSpaceRatio. Empty the store of a slave that was away for longer.
+  text: Keep fileReservedTime (72 hours by default) longer than any slave outage, and keep disk usage below diskMaxUsedSpaceRatio. Empty the store of a slave that was offline for longer.
 cause: >-
-  The master deletes old files of its log without a look at its slaves. A slave that asks for a deleted offset is sent no data
-  and no error, so it stays connected and copies nothing.
+  The master deletes old commit log files without checking its slaves. A slave that requests a deleted offset receives neither data nor
+  an error, so it stays connected and replicates nothing.
 upstream: 3388
 references: [https://github.com/apache/rocketmq/issues/3388]
 proof:
@@ -25,4 +25,4 @@ shows:
     steps: [the master still has the messages that the slave lacks]
     failure:
       - { kind: assertion }
-note: Seen in controller mode. For fixed roles it was read in the code, and the public issue reports it for 4.3.2 and 4.4.0.
+note: Observed in controller mode. For fixed roles, it was found in the source, and the public issue reports it for 4.3.2 and 4.4.0.

@@ -1,4 +1,4 @@
-title: When master and leading controller die together, a new message can take the place of an older one, which is never delivered.
+title: When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.
 harm: lost
 role: broker
 hits:
@@ -8,11 +8,11 @@ seen: [5.1.4]
 fixed: 5.2.0
 source:
   - org.apache.rocketmq.store.CommitLog#recoverAbnormally (since 5.1.1 it fills queues up to the confirm offset only)
-  - org.apache.rocketmq.store.queue.ConsumeQueueStore#recoverOffsetTable (since 5.2.0 it counts the messages behind the confirm offset, too)
+  - org.apache.rocketmq.store.queue.ConsumeQueueStore#recoverOffsetTable (since 5.2.0 it counts the messages after the confirm offset, too)
 avoid: null
 cause: >-
-  A restarted master takes the next offset of each queue from what its queues hold. Messages that its slaves had not confirmed are in the
-  log, but not yet in the queues. New messages get the same queue offsets, and consumers see only one of the two.
+  A restarted master derives each queue's next offset from its consume queues. Messages that its slaves had not confirmed are in the log,
+  but not yet in the queues. New messages get the same queue offsets, and consumers see only one of the two.
 upstream: 7689
 references: [https://github.com/apache/rocketmq/issues/7689, https://github.com/apache/rocketmq/pull/7690]
 proof:
@@ -26,5 +26,5 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
 note: >-
-  It needs no race: the master must restart in its epoch, with a slave in its SyncStateSet that is not connected. In 5.0.0 and 5.1.0 a
-  new master puts its whole log into the queues before it counts, so they do not have it.
+  No race is needed: the master must restart in its epoch, with a slave in its SyncStateSet that is not connected. 5.0.0 and 5.1.0 are
+  not affected, because a new master dispatches its whole log before it derives the offsets.

@@ -1,4 +1,4 @@
-title: With SYNC_FLUSH, consumers can get messages that a crash then removes; new messages in their place are skipped.
+title: With SYNC_FLUSH, consumers can get messages that a crash then removes; they then skip the new messages at those offsets.
 harm: lost
 role: broker
 hits:
@@ -12,8 +12,10 @@ source:
   - org.apache.rocketmq.store.CommitLog#getConfirmOffset (ends at what was flushed since 5.3.0)
   - org.apache.rocketmq.store.DefaultMessageStore.ReputMessageService#doReput
 avoid:
-  text: After a crash of the machine, compare the groups' offsets with the ends of the queues before producers go on.
-cause: Messages are given out as soon as they are in memory, before they are on disk and acknowledged. When the machine crashes in between, the progress of a group is ahead of the log, and what producers send next gets offsets that count as consumed.
+  text: After a host crash, compare the groups' offsets with the queues' maximum offsets before producers resume.
+cause: >-
+  Messages are delivered as soon as they are in memory, before they are flushed and acknowledged. If the host crashes in between, a
+  group's offset is ahead of the log, and the next messages get offsets that the group has already consumed.
 upstream: 8239
 references: [https://github.com/apache/rocketmq/issues/8239]
 requirement: CTL-REG-43

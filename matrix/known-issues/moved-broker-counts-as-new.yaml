@@ -1,4 +1,4 @@
-title: A broker that comes back at another address counts as a new one, and a group whose last master moved stays offline.
+title: A broker that restarts with a different address is treated as a new broker, so a group whose last master changed its address stays offline.
 harm: stopped
 role: broker
 hits:
@@ -12,8 +12,8 @@ source:
 avoid:
   text: Give every broker an address that does not change (brokerIP1 and listenPort).
 cause: >-
-  The address is the only identity of a broker. The SyncStateSet keeps the old address, which nobody answers at, and the broker at the new one
-  is not in it and cannot be elected.
+  A broker is identified only by its address. The SyncStateSet keeps the old address, where no broker responds. The broker at the new
+  address is not a member and cannot be elected.
 upstream: 5745
 references: [https://github.com/apache/rocketmq/issues/5745, https://github.com/apache/rocketmq/issues/4808, https://github.com/apache/rocketmq/issues/5989, https://github.com/apache/rocketmq/pull/6100]
 proof:
@@ -27,4 +27,5 @@ shows:
     failure:
       - { kind: timeout, id: [listed-as-master] }
 note: >-
-  The first release was read in the code. Broker and controller of these releases both have it, and change together at 5.1.1.
+  The first affected release was determined from the source. It affects both the brokers and the controllers of these releases; both
+  changed in 5.1.1.

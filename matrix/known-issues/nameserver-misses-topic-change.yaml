@@ -15,4 +15,4 @@ avoid:
 cause: >-
   An incremental registration carries the broker's current data version, so the periodic check finds nothing to register.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/BrokerController.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -1,4 +1,4 @@
-title: A NameServer cannot read the registration of a 4.x broker with compressedRegister, so that broker is in no route.
+title: A NameServer cannot read the registration of a 4.x broker with compressedRegister, so that broker is missing from the routes.
 harm: stopped
 always: true
 role: namesrv
@@ -11,8 +11,7 @@ fixed: 5.1.0
 source:
   - org.apache.rocketmq.common.protocol.body.RegisterBrokerBody#decode (takes the version of the broker into account since 5.1.0)
 avoid:
-  text: Remove compressedRegister from the files of the brokers before you upgrade the NameServers.
-cause: >-
-  The NameServer expects the mappings of static topics at the end of a compressed registration. Brokers of 4.x send none.
+  text: Remove compressedRegister from the brokers' files before you upgrade the NameServers.
+cause: The NameServer expects static topic mappings at the end of a compressed registration. 4.x brokers do not send them.
 references: [https://github.com/apache/rocketmq/issues/5536]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

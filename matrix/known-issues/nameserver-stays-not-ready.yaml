@@ -1,4 +1,4 @@
-title: A NameServer that waits for brokers at its start refuses all routes for good, so no client finds a broker.
+title: A NameServer that waits for brokers at startup permanently refuses all route requests, so clients find no brokers.
 harm: stopped
 role: namesrv
 hits:
@@ -9,10 +9,10 @@ affected: '>=5.1.0 <=5.3.1'
 seen: []
 fixed: 5.3.2
 source:
-  - org.apache.rocketmq.namesrv.processor.ClientRequestProcessor#getRouteInfoByTopic (field needCheckNamesrvReady, there from 5.1.0 to 5.3.1)
+  - org.apache.rocketmq.namesrv.processor.ClientRequestProcessor#getRouteInfoByTopic (field needCheckNamesrvReady, present from 5.1.0 to 5.3.1)
 avoid:
   text: Leave needWaitForService at its default, false.
   settings: { needWaitForService: false }
-cause: The first route that is given out ends the check for readiness. The condition is written so that a NameServer without that check counts as not ready, whatever its age.
+cause: The first route that is returned turns off the readiness check. Because of a faulty condition, a NameServer with the check turned off is treated as not ready, however long it has been running.
 references: [https://github.com/apache/rocketmq/issues/9182]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

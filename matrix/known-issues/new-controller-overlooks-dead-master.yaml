@@ -1,4 +1,4 @@
-title: When a master and the leading controller fail together, nobody replaces that master until it is back.
+title: When a master and the controller leader fail together, that master is not replaced and the group waits for it to return.
 harm: stopped
 role: controller
 hits:
@@ -8,11 +8,11 @@ seen: [5.1.0]
 fixed: 5.1.1
 source:
   - org.apache.rocketmq.controller.impl.DefaultBrokerHeartbeatManager#onBrokerHeartbeat (5.0.0 ignores brokers that did not register with this controller)
-  - org.apache.rocketmq.controller.ControllerManager#onBrokerInactive (5.1.0 drops the news when this controller does not lead; 5.1.1 looks for dead masters again and again)
+  - org.apache.rocketmq.controller.ControllerManager#onBrokerInactive (5.1.0 drops the event if this controller is not the leader; 5.1.1 scans for dead masters periodically)
 avoid: null
 cause: >-
-  In 5.0.0 a new leading controller knows no broker, and so misses none. In 5.1.0 all controllers notice the death, but only the leading
-  one may elect. When there is none at that moment, nobody comes back to it.
+  In 5.0.0, a new controller leader knows no brokers, so it does not notice that one is missing. In 5.1.0, all controllers notice the
+  failure, but only the leader may elect. If there is no leader at that moment, the election is never retried.
 upstream: 5712
 references: [https://github.com/apache/rocketmq/issues/5712, https://github.com/apache/rocketmq/pull/5711, https://github.com/apache/rocketmq/issues/6382, https://github.com/apache/rocketmq/pull/6383]
 proof:
@@ -28,4 +28,5 @@ shows:
       - { kind: timeout, id: [another-master] }
     sometimes: true
 note: >-
-  The two releases have different causes; in 5.0.0 any change of the leading controller is enough. That was read in the code, not seen.
+  The two releases have different causes; in 5.0.0, any change of the controller leader is enough. That was found in the source, not
+  observed.

@@ -7,13 +7,13 @@ affected: '>=4.5.0 <=5.5.1'
 seen: [5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.broker.controller.ReplicasManager#handleSlaveSynchronize (every 10 s or later, the same from 5.0.0 to 5.5.1)
+  - org.apache.rocketmq.broker.controller.ReplicasManager#handleSlaveSynchronize (at intervals of 10 s or more, the same from 5.0.0 to 5.5.1)
   - org.apache.rocketmq.broker.BrokerController#handleSlaveSynchronize (the same for DLedger since 4.5.0; since 5.0.0 in DLedgerRoleChangeHandler)
 avoid:
-  text: Send to a new topic only 15 seconds after you have created it. After a failover, create a missing topic again; its messages are still there.
+  text: Wait 15 seconds after you create a topic before you send to it. After a failover, create a missing topic again; its messages are preserved.
 cause: >-
-  Messages are replicated at once, but slaves fetch the list of topics every 10 s or later. A new master refuses reads of a topic
-  that is not in its list (code 17), though its log has the messages.
+  Messages are replicated at once, but slaves fetch the list of topics at intervals of 10 s or more. A new master refuses reads of a
+  topic that is not in its list (code 17), although its log has the messages.
 upstream: 9864
 references: [https://github.com/apache/rocketmq/issues/9864, https://github.com/apache/rocketmq/issues/9804]
 proof:
@@ -26,4 +26,4 @@ shows:
     failure:
       - { kind: timeout }
     sometimes: true
-note: Seen in controller mode, and once in a DLedger group of 4.9.7. The lab does not recognize it in a DLedger group.
+note: Observed in controller mode, and once in a DLedger group on 4.9.7. The lab does not recognize it in a DLedger group.

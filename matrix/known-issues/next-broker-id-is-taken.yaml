@@ -12,4 +12,4 @@ avoid: null
 cause: >-
   The next id is a counter of registrations, although a broker with an existing identity file can register with a higher id.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/BrokerReplicaInfo.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -10,7 +10,6 @@ source:
   - org.apache.rocketmq.broker.processor.AdminBrokerProcessor#cloneGroupOffset
 avoid:
   text: Clone the offsets of each topic separately.
-cause: >-
-  The loop over the group's topics passes the empty topic of the request.
+cause: The loop over the group's topics passes the request's empty topic.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AdminBrokerProcessor.java]
-note: Read in the source, from 4.2.0 on; no scenario shows it on a release.
+note: Found in the source of 4.2.0 and later; no scenario reproduces it on a release.

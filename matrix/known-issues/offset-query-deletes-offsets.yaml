@@ -13,4 +13,4 @@ avoid:
 cause: >-
   The filter removes the groups from the offset table itself instead of from a copy.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/offset/ConsumerOffsetManager.java]
-note: Read in the source, from 4.2.0 on; no scenario shows it on a release.
+note: Found in the source of 4.2.0 and later; no scenario reproduces it on a release.

@@ -13,4 +13,4 @@ avoid:
 cause: >-
   Deleting a topic leaves its consumer offsets in place.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-4.9.7/broker/src/main/java/org/apache/rocketmq/broker/processor/AdminBrokerProcessor.java]
-note: Read in the source, from 4.2.0 on; no scenario shows it on a release.
+note: Found in the source of 4.2.0 and later; no scenario reproduces it on a release.

@@ -1,4 +1,4 @@
-title: A replaced master that cannot reach the controllers takes the place of the new one in the NameServers, and gets its messages.
+title: A replaced master that cannot reach the controllers displaces the new master in the NameServers' routes, and receives its messages.
 harm: lost
 role: broker
 hits:
@@ -12,8 +12,8 @@ source:
 avoid:
   text: Set allAckInSyncStateSet=true on every broker. Sends to the old master then fail, instead of being acknowledged and lost.
 cause: >-
-  NameServers keep the master with the larger version, and brokers shall report their epoch as that version. These releases report 0, so
-  whoever registered last is the master in the routes.
+  NameServers keep the master with the higher version, and brokers are supposed to report their epoch as that version. These releases
+  report 0, so the routes list the master that registered last.
 upstream: 6316
 references: [https://github.com/apache/rocketmq/issues/6316, https://github.com/apache/rocketmq/pull/6317]
 proof:
@@ -26,5 +26,4 @@ shows:
     steps: [the NameServers keep the new master]
     failure:
       - { kind: lapse, id: [new-master-stays-listed] }
-note: >-
-  The mistake is in the broker alone; the NameServer needed no change.
+note: The bug is only in the broker; the NameServer needed no change.

@@ -1,4 +1,4 @@
-title: A message that is larger than a commit log file is acknowledged and not stored.
+title: A message that is larger than a commit log file is acknowledged but not stored.
 harm: lost
 role: broker
 hits:

@@ -12,4 +12,4 @@ avoid: null
 cause: >-
   The broker only logs the result of storing the acknowledgement.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/AckMessageProcessor.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -1,4 +1,4 @@
-title: A broker that serves gRPC consumers keeps records of deliveries for ever, and runs out of memory in the end.
+title: A broker that serves gRPC consumers keeps delivery records forever, and eventually runs out of memory.
 harm: stopped
 role: broker
 hits:
@@ -10,6 +10,6 @@ fixed: 5.1.4
 source:
   - org.apache.rocketmq.broker.processor.PopBufferMergeService#addCk and #addCkJustOffset (refuse a second record with the same key since 5.1.4)
 avoid: null
-cause: Two deliveries can have the same key. The second one replaces the first in the table but not in the queue beside it, where the first then waits without end and holds all that follow.
+cause: Two deliveries can have the same key. The second one replaces the first in the table but not in the associated queue, where the first one stays forever and blocks all later ones.
 references: [https://github.com/apache/rocketmq/issues/7031]
-note: Read in the code, not seen. Remoting clients in POP mode are hit without a proxy too.
+note: Found in the source; not observed on a release. Remoting clients in POP mode are also affected, even without a proxy.

@@ -13,4 +13,4 @@ avoid:
 cause: >-
   The checkpoint is a timer message, which the store refuses. The consumer gets the message anyway.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/PopMessageProcessor.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -14,4 +14,4 @@ avoid: null
 cause: >-
   Without a retry topic, the time of the earliest message is Long.MAX_VALUE.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/metrics/ConsumerLagCalculator.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

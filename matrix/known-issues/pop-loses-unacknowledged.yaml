@@ -10,6 +10,8 @@ fixed: 5.3.0
 source:
   - org.apache.rocketmq.broker.processor.PopReviveService#reviveMsgFromCk (skips them up to 5.2.0)
 avoid: null
-cause: A message that was stored after the request for it had begun looks younger than its own delivery. The service that gives back what nobody acknowledged takes such a delivery for one of another time, and skips it.
+cause: >-
+  If a message is stored after the POP request began, it appears to be newer than its own delivery. The service that redelivers
+  unacknowledged messages treats such a delivery record as outdated, and skips it.
 references: [https://github.com/apache/rocketmq/issues/7914]
-note: Read in the code, not seen. Remoting clients in POP mode are hit without a proxy too.
+note: Found in the source; not observed on a release. Remoting clients in POP mode are also affected, even without a proxy.

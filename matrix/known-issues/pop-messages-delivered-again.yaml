@@ -1,4 +1,4 @@
-title: After a failover, POP consumers get messages of the last 10 seconds again, even acknowledged ones.
+title: After a failover, POP consumers receive the messages of the last 10 seconds again, even acknowledged ones.
 harm: doubled
 role: broker
 hits:
@@ -8,12 +8,12 @@ seen: [5.3.3, 5.5.0]
 fixed: null
 source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncConsumerOffset (the same from 5.0.0 to 5.5.1)
-  - org.apache.rocketmq.broker.controller.ReplicasManager#handleSlaveSynchronize (calls it every 10 s or later)
+  - org.apache.rocketmq.broker.controller.ReplicasManager#handleSlaveSynchronize (calls it at intervals of 10 s or more)
 avoid:
-  text: Let consumers ignore a message that they have had.
+  text: Make consumers ignore duplicate messages.
 cause: >-
-  How far a group has taken messages by POP is an offset of that group, which slaves fetch every 10 s or later. A new master begins
-  at the last one that it fetched, whatever is invisible or acknowledged behind it.
+  A group's POP progress is stored as a consumer offset, which slaves fetch at intervals of 10 s or more. A new master resumes from the
+  last offset that it fetched, even if later messages are invisible or acknowledged.
 references: [https://github.com/apache/rocketmq/issues/7790]
 proof:
   tag: CTL-PND-03
@@ -52,4 +52,4 @@ shows:
     failure:
       - { kind: violation, check: [pop-invisible, pop-acknowledged] }
     sometimes: true
-note: Seen in controller mode; for DLedger it was read in the code.
+note: Observed in controller mode; for DLedger, found in the source.

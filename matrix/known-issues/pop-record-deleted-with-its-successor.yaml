@@ -1,4 +1,4 @@
-title: With popConsumerKVServiceEnable, a message whose time to be processed is changed can vanish instead of coming back.
+title: With popConsumerKVServiceEnable, a message whose invisible time is changed can be lost instead of being redelivered.
 harm: lost
 role: broker
 hits:
@@ -13,6 +13,8 @@ source:
 avoid:
   text: Leave popConsumerKVServiceEnable at its default, false.
   settings: { popConsumerKVServiceEnable: false }
-cause: The broker writes a record with the new time and deletes the one with the old time. When both times are the same to the millisecond they are one record, and nothing is left that brings the message back.
+cause: >-
+  The broker writes a record with the new time and deletes the one with the old time. When both times are the same to the millisecond,
+  they are the same record, so no record remains to trigger the redelivery.
 references: [https://github.com/apache/rocketmq/issues/10276]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

@@ -14,4 +14,4 @@ avoid: null
 cause: >-
   The gauge is declared in milliseconds, but records how many messages the revive service is behind.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/metrics/PopMetricsManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

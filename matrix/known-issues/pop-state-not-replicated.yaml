@@ -16,4 +16,4 @@ avoid:
 cause: >-
   The records of in-flight messages are not in the commit log, so the new master does not have them.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/pop/PopConsumerService.java]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

@@ -15,4 +15,4 @@ cause: >-
   neither consumes nor rejects such a frame. It reads it again and again, and logs "Current state illegal" each time.
 upstream: 6306
 references: [https://github.com/apache/rocketmq/issues/6306, https://github.com/apache/rocketmq/pull/6307]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

@@ -11,7 +11,7 @@ source:
 avoid:
   text: Change brokerRole and brokerId in the file, and restart the broker.
 cause: >-
-  The table of next queue offsets is built at the start, and copied messages do not advance it. Consumers that are past these offsets
+  The table of next queue offsets is built at startup, and replicated messages do not advance it. Consumers that are past these offsets
   never get the new messages.
 upstream: 8539
 references: [https://github.com/apache/rocketmq/issues/8539]
@@ -25,4 +25,4 @@ shows:
     steps: [appends to that queue]
     failure:
       - { kind: assertion, id: [next-queue-offset], fields: { offset: '0' } }
-note: The report is about 4.9.8. The source was read in 5.3.3; releases before 4.9.7 were not checked.
+note: The report is about 4.9.8. The source of 5.3.3 was checked; releases before 4.9.7 were not checked.

@@ -1,4 +1,4 @@
-title: A proxy with enableACL=true lets gRPC clients in without a valid account.
+title: A proxy with enableACL=true accepts gRPC clients without a valid account.
 harm: exposed
 always: true
 role: proxy
@@ -10,8 +10,8 @@ affected: '5.1.0'
 seen: []
 fixed: 5.1.1
 source:
-  - org.apache.rocketmq.proxy.grpc.GrpcServerBuilder#configInterceptor (takes the usual check when none is named since 5.1.1)
+  - org.apache.rocketmq.proxy.grpc.GrpcServerBuilder#configInterceptor (uses the default check when none is registered since 5.1.1)
 avoid: null
-cause: The proxy looks for checks that are registered in a resource file. 5.1.0 comes without that file, so there is no check, and the proxy starts all the same.
+cause: The proxy loads its access checks from a resource file. 5.1.0 does not include that file, so the proxy starts without any check.
 references: [https://github.com/apache/rocketmq/issues/6185, https://github.com/apache/rocketmq/issues/6768]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

@@ -1,4 +1,4 @@
-title: A proxy exits at start when its file names a metricsExporterType.
+title: A proxy exits at start if its file sets metricsExporterType.
 harm: stopped
 always: true
 role: proxy
@@ -10,9 +10,9 @@ affected: '5.4.0'
 seen: []
 fixed: 5.5.0
 source:
-  - org.apache.rocketmq.proxy.config.ProxyConfig#setMetricsExporterType (the variant for numbers is gone since 5.5.0)
+  - org.apache.rocketmq.proxy.config.ProxyConfig#setMetricsExporterType (the numeric overload was removed in 5.5.0)
 avoid:
-  text: Take the line out, and go without metrics.
-cause: 5.4.0 reads the file with another JSON library. Of the setters with that name it takes the one for numbers, and fails on a word such as PROM.
+  text: Remove the line and run without metrics.
+cause: 5.4.0 reads the file with a different JSON library. It picks the overloaded setter that takes a number, which fails on a name such as PROM.
 references: [https://github.com/apache/rocketmq/issues/9962]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

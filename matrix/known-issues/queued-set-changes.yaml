@@ -1,4 +1,4 @@
-title: When a master reaches the controllers again, its SyncStateSet changes dozens of times within seconds, and each time without one of the slaves.
+title: When a master reconnects to the controllers, its SyncStateSet changes dozens of times within seconds, each time leaving out one of the slaves.
 harm: late
 role: broker
 hits:
@@ -8,12 +8,12 @@ seen: [5.1.0, 5.5.0]
 fixed: null
 source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#notifySyncStateSetChanged (one thread sends every change, however old)
-  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#maybeExpandInSyncStateSet (asks for each acknowledgement of a slave that is not in the set)
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#maybeExpandInSyncStateSet (requests a change for each acknowledgement from a slave that is not in the set)
 avoid: null
 cause: >-
-  While no controller answers, each acknowledgement of a slave that wants to join adds a request to a queue, and none is dropped. Later all of them
-  are sent. With two slaves they name different sets, so that one slave puts the other one out. A slave that is out at that moment does not
-  take over.
+  While no controller responds, each acknowledgement from a slave that wants to join queues another request, and none is dropped. All of
+  them are sent later. With two slaves, the requests contain different sets, so each slave's request removes the other slave. A slave
+  that is outside the set at that moment cannot take over.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 proof:
   tag: CTL-DSN-20

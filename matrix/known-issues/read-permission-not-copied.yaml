@@ -12,8 +12,8 @@ source:
 avoid:
   text: Call updateAndGetGroupReadForbidden on every broker of the group, or use access control.
 cause: >-
-  A broker keeps the read prohibitions of consumer groups in a second table beside the groups. A slave copies only the first table, so a
-  prohibition exists only on the broker that received the request.
+  A broker keeps the read prohibitions of consumer groups in a second table, separate from the groups. A slave copies only the first
+  table, so a prohibition exists only on the broker that received the request.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
 audit:
   findings:

@@ -12,8 +12,7 @@ fixed: null
 source:
   - org.apache.rocketmq.store.timer.TimerMessageStore#buildDeleteKey (5.4.0 added appendTopicForTimerDeleteKey, which is off by default)
 avoid:
-  text: Set appendTopicForTimerDeleteKey=true until those messages are past their time.
-cause: >-
-  Recall records of those releases name the topic and the key. Later releases look only for the key.
+  text: Set appendTopicForTimerDeleteKey=true until those messages are past their delivery time.
+cause: Recall records written by those releases contain the topic and the key. Later releases look only for the key.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/timer/TimerMessageStore.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

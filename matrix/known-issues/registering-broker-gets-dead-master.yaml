@@ -11,7 +11,7 @@ source:
 avoid:
   text: Start the former master.
 cause: >-
-  The controller answers a registration with the master on record. If it missed the death of that master, the registration starts no
+  The controller answers a registration with the master on record. If it missed that master's failure, the registration starts no
   election.
 upstream: 5631
 references: [https://github.com/apache/rocketmq/issues/5631]

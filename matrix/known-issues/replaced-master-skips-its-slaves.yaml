@@ -14,8 +14,8 @@ source:
 avoid:
   text: Stop the producers of the group while you elect another master.
 cause: >-
-  A send asks twice for the role of its broker. If the broker turns slave in between, the first answer lets the message in, and the
-  second one says that no slave has to confirm it.
+  A send checks the broker's role twice. If the broker becomes a slave in between, the first check accepts the message, and the second
+  concludes that no slave has to confirm it.
 references: [https://github.com/apache/rocketmq/issues/7017]
 proof:
   tag: CTL-DSN-16
@@ -27,4 +27,6 @@ shows:
     failure:
       - { kind: timeout }
     sometimes: true
-note: The loss was seen twice, one message each, acknowledged within 80 ms after the election. The cause was read in the code and fits; it was not caught in the act.
+note: >-
+  The loss was observed twice, each time one message that was acknowledged within 80 ms after the election. The cause was derived from
+  the source and is consistent with this, but was not observed directly.

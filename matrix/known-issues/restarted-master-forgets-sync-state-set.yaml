@@ -1,4 +1,4 @@
-title: A master that restarts before the controllers notice acknowledges messages alone, while they still count its slaves as in sync.
+title: A master that restarts before the controllers notice acknowledges messages without its slaves, although the controllers still consider them in sync.
 harm: lost
 role: broker
 hits:
@@ -10,8 +10,8 @@ source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#changeToMaster (takes the SyncStateSet from the controller since 5.1.1)
 avoid: null
 cause: >-
-  A broker that becomes master assumes a SyncStateSet of itself alone. Without a new election the controllers keep the former set under
-  the same epoch, and can elect a slave that the master did not wait for.
+  A broker that becomes master assumes a SyncStateSet that contains only itself. Without a new election, the controllers keep the former
+  set under the same epoch, and can elect a slave that the master did not wait for.
 upstream: 6342
 references: [https://github.com/apache/rocketmq/issues/6342]
 sometimes: true

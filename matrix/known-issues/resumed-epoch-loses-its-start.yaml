@@ -25,4 +25,4 @@ shows:
     failure:
       - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
       - { kind: timeout, id: [replica-logs-equal] }
-note: Seen in the first epoch of a group, also after a clean restart of all servers. The slave had not rejoined after 60 s.
+note: Observed in the first epoch of a group, also after a clean restart of all servers. The slave had not rejoined after 60 s.

@@ -9,7 +9,7 @@ affected: '>=5.3.4 <=5.4.0'
 seen: [5.4.0]
 fixed: 5.5.0
 source:
-  - org.apache.rocketmq.broker.topic.TopicConfigManager#subTopicConfigTable (pages came with 5.3.4)
+  - org.apache.rocketmq.broker.topic.TopicConfigManager#subTopicConfigTable (paging was added in 5.3.4)
 avoid: null
 cause: >-
   Slaves copy tables in pages of 2,000. The master compares the version that it sent from RocksDB with another one in memory, concludes

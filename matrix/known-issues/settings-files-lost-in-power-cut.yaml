@@ -1,4 +1,4 @@
-title: After a power cut a broker can be without its topics, groups or consumer offsets, or refuse to start.
+title: After a power loss, a broker can lose its topics, groups or consumer offsets, or refuse to start.
 harm: lost
 role: broker
 hits:
@@ -10,9 +10,11 @@ source:
   - org.apache.rocketmq.common.ConfigManager#persist (forces the file to disk since 5.3.4)
   - org.apache.rocketmq.common.MixAll#string2File
 avoid:
-  text: Copy the folder store/config to another machine every few minutes, and put it back before the first start after a power cut.
-cause: The files in store/config and their .bak copies are written anew every few seconds, one right after the other, and neither is forced to disk. A power cut can leave both empty, which counts as a broker without data, or with half their text, which ends the start.
+  text: Copy the folder store/config to another machine every few minutes, and restore it before the first start after a power loss.
+cause: >-
+  The files in store/config and their .bak copies are rewritten every few seconds, one right after the other, and neither is flushed to
+  disk. A power loss can leave both empty, so that the broker starts without this data, or half written, so that it fails to start.
 upstream: 9705
 references: [https://github.com/apache/rocketmq/issues/9705, https://github.com/apache/rocketmq/issues/5905]
-note: Read in the code, not seen. It takes a machine that stops; a killed process loses nothing this way.
-notReproduced: The lab's power loss leaves JSON tables intact. Emptying them by hand would stop the fixed releases too, and so prove nothing.
+note: Found in the source; not observed on a release. It requires a host failure; a killed process loses nothing this way.
+notReproduced: The lab's simulated power loss leaves JSON tables intact. Emptying them by hand would stop the fixed releases too, and so prove nothing.

@@ -13,4 +13,4 @@ avoid:
 cause: >-
   The broker asks for the subscriptions only if it knows a different fingerprint, and after a restart it knows none.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/ClientManageProcessor.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

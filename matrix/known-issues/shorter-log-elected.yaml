@@ -1,4 +1,4 @@
-title: Among slaves whose logs are more than 2 GiB apart, the one with the shorter log can become master.
+title: If the slaves' logs are more than 2 GiB apart, the slave with the shorter log can become master.
 harm: lost
 role: controller
 hits:
@@ -14,7 +14,8 @@ avoid:
   text: Set enableElectUncleanMaster=false on the controllers. Members of the SyncStateSet are never that far apart.
   settings: { enableElectUncleanMaster: false }
 cause: >-
-  Candidates are compared by the difference of their log ends, cut down to 32 bits. From 2 GiB on the sign can be wrong, and the order with it.
+  Candidates are compared by the difference between their maximum offsets, truncated to 32 bits. From 2 GiB on, the sign can be wrong,
+  which reverses the order.
 upstream: 10578
 references: [https://github.com/apache/rocketmq/issues/10578, https://github.com/apache/rocketmq/pull/10579]
 proof:

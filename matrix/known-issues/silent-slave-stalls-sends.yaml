@@ -13,8 +13,8 @@ source:
 avoid:
   text: Set haHousekeepingInterval on every broker to the longest stall that you accept, but above haSendHeartbeatInterval (5000).
 cause: >-
-  Once the master has handed all its bytes to the socket, it notes that the slave has caught up, though the slave confirmed
-  nothing. So the slave leaves the SyncStateSet only when haHousekeepingInterval closes the silent connection.
+  Once the master has written all its data to the socket, it records the slave as caught up, although the slave has confirmed nothing. So
+  the slave leaves the SyncStateSet only when haHousekeepingInterval closes the silent connection.
 references: [https://github.com/apache/rocketmq/pull/9897]
 proof:
   tag: CTL-PAR-11

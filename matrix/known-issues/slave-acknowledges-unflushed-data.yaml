@@ -15,4 +15,4 @@ avoid:
 cause: >-
   A slave reports the end of what it has written, not of what it has flushed.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/DefaultHAClient.java]
-note: Read in the source, from 4.2.0 on; no scenario shows it on a release.
+note: Found in the source of 4.2.0 and later; no scenario reproduces it on a release.

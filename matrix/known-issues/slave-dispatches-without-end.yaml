@@ -1,4 +1,4 @@
-title: After a failover, the old master can need more than a minute until it is in sync again.
+title: After a failover, the old master can take more than a minute to get back in sync.
 harm: late
 role: broker
 hits:
@@ -7,11 +7,11 @@ affected: '>=5.3.2 <=5.3.3'
 seen: [5.3.3]
 fixed: 5.3.4
 source:
-  - org.apache.rocketmq.store.DefaultMessageStore.ReputMessageService#doReput (5.3.2 and 5.3.3 ask once, before the loop, if there is more to dispatch; 5.3.1 and 5.3.4 ask in every round)
+  - org.apache.rocketmq.store.DefaultMessageStore.ReputMessageService#doReput (5.3.2 and 5.3.3 check once, before the loop, whether there is more to dispatch; 5.3.1 and 5.3.4 check in every iteration)
 avoid: null
 cause: >-
-  The dispatching thread of a slave whose log reaches beyond the confirm offset never leaves its loop. To truncate the log, the
-  broker first stops that thread, and gives up waiting for it only after 90 s.
+  If a slave's log extends beyond the confirm offset, its dispatcher thread never leaves its loop. To truncate the log, the broker first
+  stops that thread, and gives up waiting for it only after 90 s.
 upstream: 9811
 references: [https://github.com/apache/rocketmq/issues/9811, https://github.com/apache/rocketmq/pull/9812]
 shows:

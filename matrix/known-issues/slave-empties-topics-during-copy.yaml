@@ -1,4 +1,4 @@
-title: A slave has no topics for a moment each time it copies changed ones, and refuses reads meanwhile.
+title: A slave has no topics for a moment each time it copies changed topics, and refuses reads meanwhile.
 harm: late
 role: broker
 hits:
@@ -24,4 +24,4 @@ shows:
     steps: [the slave keeps these topics and consumer groups]
     failure:
       - { kind: assertion, id: [tables-kept] }
-note: Releases before 4.9.0 were not read. Consumer groups are copied in the same way up to 5.3.1 (issue 6426); that was read, not seen.
+note: Releases before 4.9.0 were not checked. Consumer groups are copied in the same way up to 5.3.1 (issue 6426); that was found in the source, not observed.

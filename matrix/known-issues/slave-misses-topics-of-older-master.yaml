@@ -10,11 +10,11 @@ fixed: 5.5.0
 source:
   - org.apache.rocketmq.remoting.protocol.header.GetAllTopicConfigResponseHeader#totalTopicNum (required up to 5.4.0, optional since 5.5.0)
 avoid: null
-cause: Since 5.3.4 a master says how many topics it has, and a slave logs "Failed field [totalTopicNum] decoding" for a response without it.
+cause: Since 5.3.4, a master reports its number of topics, and a slave logs "Failed field [totalTopicNum] decoding" for a response without it.
 upstream: 10168
 references: [https://github.com/apache/rocketmq/issues/10168]
 requirement: CTL-REG-46
 proof:
   tag: CTL-REG-46
   scenario: topics are created while only the slave is upgraded
-notReproduced: The report says that the slave copies no topics. A 5.4.0 slave of a 5.3.3 master logged the error, and copied them all the same.
+notReproduced: The report says that the slave copies no topics. A 5.4.0 slave of a 5.3.3 master logged the error, but still copied them.

@@ -1,4 +1,4 @@
-title: A slave that lags sets the copied progress of delayed messages back, and can deliver them again as master.
+title: A lagging slave rewinds the copied progress of delayed messages, and can deliver them again if it becomes master.
 harm: doubled
 role: broker
 hits:
@@ -10,8 +10,8 @@ source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncDelayOffset (calls loadWhenSyncDelayOffset since 5.1.4)
 avoid: null
 cause: >-
-  After each copy the slave limits the offsets to the end of its own schedule queues, and logs "Schedule CQ offset invalid". They stay too
-  small until the next copy.
+  After each copy, the slave limits the offsets to the end of its own schedule queues, and logs "Schedule CQ offset invalid". They stay
+  too small until the next copy.
 upstream: 7077
 references: [https://github.com/apache/rocketmq/issues/7077]
 sometimes: true

@@ -1,4 +1,4 @@
-title: After an election a slave can stay connected to the former master for days, and is never in sync with the new one.
+title: After an election, a slave can stay connected to the former master for days, and is never in sync with the new one.
 harm: stopped
 role: broker
 hits:
@@ -11,12 +11,12 @@ source:
   - org.apache.rocketmq.namesrv.routeinfo.RouteInfoManager#registerBroker (answers with the HA address of the master that it lists)
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient.HAClientReader#processReadResult (logs what it cannot read, and keeps the connection)
 avoid:
-  text: Look with getSyncStateSet after each election, and restart a slave that is not in the set.
+  text: Run getSyncStateSet after each election, and restart any slave that is not in the set.
 cause: >-
-  A slave learns the HA address of its master from the NameServer, when it registers. If the new master has not registered yet, that is the
-  address of the former one, which takes connections as a slave, too. The new master never hears of the slave. If the former one cuts
-  messages off its log meanwhile, it announces others of negative length. The slave logs a NegativeArraySizeException for each, and keeps
-  the connection until 4 MiB have come.
+  A slave gets its master's HA address from the NameServer when it registers. If the new master has not registered yet, the slave gets
+  the address of the former master, which accepts connections even as a slave. The new master never learns of the slave. If the former
+  master truncates its log meanwhile, it announces data with a negative length. The slave logs a NegativeArraySizeException each time,
+  and keeps the connection until it has received 4 MiB.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 proof:
   tag: CTL-DSN-20

@@ -10,8 +10,9 @@ source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTopicConfig and #syncSubscriptionGroupConfig (from 5.3.2 on they delete every entry; 5.5.0 deletes only what the master lacks)
 avoid: null
 cause: >-
-  The call that deletes an entry stands outside of the condition for entries that the master no longer has, and each deletion writes the
-  whole file. The slave then counts up its own version of the table. It differs from the master's again, so the next copy does the same.
+  The call that deletes an entry is outside the condition that selects entries the master no longer has, and each deletion rewrites the
+  whole file. The slave then increments its own version of the table. That version differs from the master's again, so the next copy
+  repeats the process.
 upstream: 9984
 references: [https://github.com/apache/rocketmq/issues/9984, https://github.com/apache/rocketmq/issues/9777, https://github.com/apache/rocketmq/pull/9778]
 proof:
@@ -32,9 +33,10 @@ shows:
     failure:
       - { kind: assertion, id: [tables-kept] }
 note: >-
-  The range was read in the code. Meanwhile a slave answers that a topic does not exist. One that is killed at that moment has topics
-  missing from its file until it has copied them again. Up to 5.3.1 a slave empties its table of groups too, but only in memory and only
-  after a change on the master. With a group, a slave also deletes the read prohibitions that it had received as master; that was seen.
+  The affected range was determined from the source. During the copy, a slave reports that topics do not exist. A slave that is killed at
+  that moment has topics missing from its file until it has copied them again. Up to 5.3.1 a slave empties its table of groups too, but
+  only in memory and only after a change on the master. When it deletes a group, a slave also deletes the read prohibitions that it had
+  received as master; that was observed.
 audit:
   findings:
     - check: [operator-changes]

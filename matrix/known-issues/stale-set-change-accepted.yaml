@@ -12,4 +12,4 @@ avoid: null
 cause: >-
   The controller compares only the epochs, and a quick restart changes neither.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/controller/src/main/java/org/apache/rocketmq/controller/impl/manager/ReplicasInfoManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -10,12 +10,12 @@ affected: '5.0.0'
 seen: [5.0.0]
 fixed: 5.1.0
 source:
-  - org.apache.rocketmq.store.config.MessageStoreConfig#isTransientStorePoolEnable (5.0.0 asks for the present role; since 5.1.0 controller mode has the pool in every role)
+  - org.apache.rocketmq.store.config.MessageStoreConfig#isTransientStorePoolEnable (5.0.0 checks the current role; since 5.1.0 controller mode has the pool in every role)
 avoid:
   text: Set transientStorePoolEnable=false.
   settings: { transientStorePoolEnable: false }
 cause: >-
-  Whether the store uses its pool of buffers depends on the role of the moment, but the pool is filled only at the start. A broker that
+  Whether the store uses its buffer pool depends on the broker's current role, but the pool is filled only at startup. A broker that
   started as a slave has no buffers when it becomes master.
 upstream: 5714
 references: [https://github.com/apache/rocketmq/issues/5714, https://github.com/apache/rocketmq/issues/5751, https://github.com/apache/rocketmq/pull/5722]
@@ -29,5 +29,4 @@ shows:
     steps: [sends are acknowledged]
     failure:
       - { kind: timeout, id: [send-outcome], fields: { remark: '.*REJECTREQUEST.*' } }
-note: >-
-  The scenario has brokerRole=SLAVE in the file. Release 5.1.0 has another mistake with this setting, outside of controller mode.
+note: The scenario has brokerRole=SLAVE in the file. Release 5.1.0 has another bug with this setting, outside controller mode.

@@ -1,4 +1,4 @@
-title: A consumer group that is reset to a point in time can skip messages that were stored in that very millisecond.
+title: A consumer group that is reset to a point in time can skip messages that were stored in that same millisecond.
 harm: untidy
 role: broker
 hits:

@@ -14,4 +14,4 @@ avoid: null
 cause: >-
   The due time wraps around to the past, where timerMaxDelaySec is not checked.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/util/HookUtils.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

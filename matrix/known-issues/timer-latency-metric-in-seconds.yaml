@@ -14,4 +14,4 @@ avoid: null
 cause: >-
   The gauge records getDequeueBehind, which divides by 1000.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/metrics/DefaultStoreMetricsManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

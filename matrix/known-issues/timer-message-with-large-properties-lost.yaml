@@ -1,4 +1,4 @@
-title: A timer message whose properties are close to the 32 KiB limit is acknowledged and never delivered.
+title: A timer message whose properties are close to the 32 KiB limit is acknowledged but never delivered.
 harm: lost
 role: broker
 hits:
@@ -15,4 +15,4 @@ avoid:
 cause: >-
   The broker adds its own properties when the message is due. If they no longer fit, it drops the message without a retry.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/timer/TimerMessageStore.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

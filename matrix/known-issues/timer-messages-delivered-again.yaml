@@ -1,4 +1,4 @@
-title: After a failover, the timer messages of the last seconds are delivered again, and recalled ones can come too.
+title: After a failover, the timer messages of the last seconds are delivered again, and recalled ones can also be delivered.
 harm: doubled
 role: broker
 hits:
@@ -9,13 +9,13 @@ affected: '>=5.0.0 <=5.5.1'
 seen: [5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTimerCheckPoint (came with 5.0.0; the same from 5.2.0 to 5.5.1)
+  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTimerCheckPoint (added in 5.0.0; the same from 5.2.0 to 5.5.1)
   - org.apache.rocketmq.broker.controller.ReplicasManager#handleSlaveSynchronize (calls it every 3 s)
 avoid:
-  text: Let consumers ignore a message that they have had.
+  text: Make consumers ignore duplicate messages.
 cause: >-
-  A slave fetches every 3 s how far the timer of its master is. A new master goes on from what it fetched last, and a master that is
-  shut down still delivers after it has closed its ports.
+  A slave fetches its master's timer progress every 3 s. A new master resumes from the progress that it fetched last, and a master that
+  is shutting down keeps delivering after it has closed its ports.
 references: [https://github.com/apache/rocketmq/pull/4733]
 proof:
   tag: CTL-PND-02
@@ -48,4 +48,4 @@ shows:
     failure:
       - { kind: violation, check: [timer-once] }
     sometimes: true
-note: Seen in controller mode; for DLedger it was read in the code.
+note: Observed in controller mode; for DLedger, found in the source.

@@ -10,7 +10,7 @@ affected: '>=5.3.2 <=5.5.1'
 seen: [5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.store.timer.TimerMessageStore.TimerDequeuePutMessageService#run (the limit came with 5.3.2)
+  - org.apache.rocketmq.store.timer.TimerMessageStore.TimerDequeuePutMessageService#run (the limit was added in 5.3.2)
 avoid:
   text: Set timerEnableRetryUntilSuccess=true on every broker.
 cause: >-
@@ -23,5 +23,5 @@ audit:
       id: [undelivered]
       log: Message processing failed after 3 retries
 note: >-
-  Seen after a clean restart and after a kill of all servers, in the first seconds of the master's new epoch. The log does not say why the
-  store refused. The workaround was read in the source, and not tested.
+  Observed after a clean restart and after all servers were killed, in the first seconds of the master's new epoch. The log does not say
+  why the store refused. The workaround was derived from the source and not tested.

@@ -14,4 +14,4 @@ avoid: null
 cause: >-
   Recovery moves the read time forward to the start of the timer wheel, which spans 7 days at the default precision.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/timer/TimerMessageStore.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

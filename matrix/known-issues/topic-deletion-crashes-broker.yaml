@@ -10,6 +10,6 @@ source:
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (writes into mapped memory from 4.9.3 to 5.3.0, and into the file since 5.3.1, where putConsumeQueueDataByFileChannel is true)
 avoid:
   text: Stop the producers of a topic before you delete it.
-cause: Deleting a topic takes the memory of its queue files away. A thread that writes an entry there at that moment touches memory that is gone, which ends the Java process with SIGSEGV.
+cause: Deleting a topic unmaps its consume queue files. A thread that writes an entry at that moment accesses unmapped memory, which crashes the JVM with SIGSEGV.
 references: [https://github.com/apache/rocketmq/issues/8405, https://github.com/apache/rocketmq/issues/10288]
-note: Read in the code, not seen. The second report saw a like crash on 5.3.3.
+note: Found in the source; not observed on a release. The second report describes a similar crash on 5.3.3.

@@ -1,4 +1,4 @@
-title: As soon as one topic has a message type, slaves lose topics and consumer groups, and a failover makes that final.
+title: As soon as one topic has a message type, slaves lose topics and consumer groups, and a failover makes the loss permanent.
 harm: stopped
 role: broker
 hits:
@@ -7,14 +7,14 @@ affected: '>=5.3.2 <=5.3.3'
 seen: [5.3.3]
 fixed: 5.3.4
 source:
-  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTopicConfig (5.3.2 began to pass copied topics through the check of an operator's change; 5.3.4 stores them as they are)
+  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTopicConfig (5.3.2 began to pass copied topics through the validation for an operator's changes; 5.3.4 stores them as they are)
   - org.apache.rocketmq.common.attribute.AttributeUtil#alterCurrentAttributes
 avoid:
   text: Create topics and consumer groups without attributes such as message.type.
 cause: >-
-  With each copy a slave first deletes all its topics, in the file too, and then adds those of the master. The check wants a plus sign
-  before each attribute, which stored attributes do not have. It throws at the first topic with one, and the rest is not added.
-  Consumer groups with attributes end in the same way.
+  On each copy, a slave first deletes all its topics, also from the file, and then adds the master's. Validation expects a plus sign
+  before each attribute, which stored attributes do not have. It throws at the first topic with an attribute, and the remaining topics
+  are not added. Consumer groups with attributes fail in the same way.
 upstream: 9403
 references: [https://github.com/apache/rocketmq/issues/9403, https://github.com/apache/rocketmq/pull/9404, https://github.com/apache/rocketmq/issues/9499, https://github.com/apache/rocketmq/issues/9925, https://github.com/apache/rocketmq/issues/9804, https://github.com/apache/rocketmq/issues/9864]
 proof:
@@ -34,7 +34,7 @@ shows:
       - { kind: timeout, id: [tables-copied] }
     sometimes: true
 note: >-
-  The range was read in the code. Public issues report it from 5.3.2 and 5.3.3. In one run on 5.3.3 the slave had all topics after 45 s
-  and several failed copies.
+  The affected range was determined from the source. Public issues report it from 5.3.2 and 5.3.3. In one run on 5.3.3 the slave had all
+  topics after 45 s and several failed copies.
 audit:
   postpones: message-types

@@ -13,4 +13,4 @@ avoid:
 cause: >-
   A check stores a copy of the half message, and the copy omits the flag.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageBridge.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -1,4 +1,4 @@
-title: A transactional message is delivered twice if the commit of its producer races with a check.
+title: A transactional message is delivered twice if its producer's commit races with a check.
 harm: doubled
 role: broker
 hits:
@@ -12,4 +12,4 @@ avoid: null
 cause: >-
   Each commit stores the message again: the broker does not check whether the transaction has already ended.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/EndTransactionProcessor.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

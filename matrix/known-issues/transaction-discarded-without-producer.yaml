@@ -14,4 +14,4 @@ avoid:
 cause: >-
   A check counts towards transactionCheckMax even if there is no producer to send it to.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.java]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

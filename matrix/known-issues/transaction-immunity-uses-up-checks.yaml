@@ -1,4 +1,4 @@
-title: A transaction with a long CHECK_IMMUNITY_TIME_IN_SECONDS can be discarded before its producer is ever asked.
+title: A transaction with a long CHECK_IMMUNITY_TIME_IN_SECONDS can be discarded before its producer receives any check.
 harm: lost
 role: broker
 hits:
@@ -13,4 +13,4 @@ avoid:
 cause: >-
   Every round counts as a check, including those within the immunity time.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageServiceImpl.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

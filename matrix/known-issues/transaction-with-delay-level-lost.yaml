@@ -1,4 +1,4 @@
-title: A transactional message with a delay level is acknowledged, but its commit does not find it. Java clients remove the level.
+title: A transactional message with a delay level is acknowledged, but its commit does not find it. Java clients avoid this by removing the level.
 harm: lost
 role: broker
 hits:
@@ -14,4 +14,4 @@ cause: >-
   The half message is stored as an ordinary one, so the delay level moves it to the schedule topic, and the producer gets an offset of
   that topic.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/transaction/queue/TransactionalMessageBridge.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

@@ -1,4 +1,4 @@
-title: Messages that a former master has truncated are back after a crash, and can take the place of acknowledged ones.
+title: Messages that a former master has truncated reappear after a crash, and can displace acknowledged ones.
 harm: lost
 role: broker
 hits:
@@ -8,11 +8,12 @@ seen: [5.3.3, 5.5.0, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.MappedFileQueue#truncateDirtyFiles (moves positions in memory only; the same from 5.0.0 to 5.5.1)
-  - org.apache.rocketmq.store.CommitLog#recoverAbnormally (takes every whole message that it finds)
+  - org.apache.rocketmq.store.CommitLog#recoverAbnormally (accepts every complete message that it finds)
 avoid: null
 cause: >-
-  Truncating leaves the bytes in the file. A broker that is killed before new messages have overwritten them finds valid messages there, and
-  takes them into its log again. When it has noted the new epoch already, the master's list fits, and nothing truncates them a second time.
+  Truncation leaves the bytes in the file. If the broker is killed before new messages overwrite them, recovery finds valid messages
+  there and adds them to the log again. If the broker has already recorded the new epoch, its epoch list matches the master's, so the
+  messages are not truncated a second time.
 upstream: 10666
 references: [https://github.com/apache/rocketmq/issues/10666, https://github.com/apache/rocketmq/pull/10816]
 proof:
@@ -33,4 +34,4 @@ shows:
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
     sometimes: true
-note: The public issue is about 5.5.0; the first affected release was read in the source. In 4.x no slave truncates valid messages.
+note: The public issue is about 5.5.0; the first affected release was determined from the source. In 4.x, no slave truncates valid messages.

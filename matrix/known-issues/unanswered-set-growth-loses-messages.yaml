@@ -10,9 +10,9 @@ source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#maybeExpandInSyncStateSet (since 5.1.1 the master remembers the set that it has asked for)
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer
 avoid:
-  text: In a group of two brokers, set minInSyncReplicas=2 and allAckInSyncStateSet=true. A master that takes itself to be alone then refuses sends.
+  text: In a group of two brokers, set minInSyncReplicas=2 and allAckInSyncStateSet=true. A master that believes it has no slave then refuses sends.
 cause: >-
-  The master asks the controllers to add a slave to the SyncStateSet, and goes on with the old set until they answer. When the answer is
+  The master asks the controllers to add a slave to the SyncStateSet, and keeps using the old set until they respond. If the response is
   lost, the controllers may elect that slave, while the master has acknowledged messages without it.
 upstream: 5663
 references: [https://github.com/apache/rocketmq/issues/5663, https://github.com/apache/rocketmq/pull/5798]
@@ -27,5 +27,5 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
 note: >-
-  The first release and the way around it were read in the code, not seen. On 5.1.1 the scenario loses no acknowledged message, but fails
-  with lone-master-gives-out-unconfirmed, which every later release has.
+  The first affected release and the workaround were derived from the source, not observed. On 5.1.1 the scenario loses no acknowledged
+  message, but fails with lone-master-gives-out-unconfirmed, which every later release has.

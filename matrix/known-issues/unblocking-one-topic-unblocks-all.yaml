@@ -13,4 +13,4 @@ avoid:
 cause: >-
   The broker removes the group's whole entry instead of the one topic.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/subscription/SubscriptionGroupManager.java]
-note: Read in the source; no scenario shows it on a release.
+note: Found in the source; no scenario reproduces it on a release.

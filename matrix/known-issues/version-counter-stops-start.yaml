@@ -1,4 +1,4 @@
-title: A broker that has run for long does not start after the upgrade, because a counter in its files is beyond 2,147,483,647.
+title: A long-running broker does not start after the upgrade, because a counter in its files exceeds 2,147,483,647.
 harm: stopped
 role: broker
 hits:
@@ -8,10 +8,12 @@ affected: '5.4.0'
 seen: []
 fixed: 5.5.0
 source:
-  - org.apache.rocketmq.remoting.protocol.DataVersion#counter (read by fastjson2 2.0.43 in 5.4.0, which takes it for an int; 5.5.0 comes with 2.0.59)
+  - org.apache.rocketmq.remoting.protocol.DataVersion#counter (read by fastjson2 2.0.43 in 5.4.0, which parses it as an int; 5.5.0 comes with 2.0.59)
 avoid:
-  text: Check which file in store/config the exception is about. Stop the broker, and set a smaller dataVersion.counter in it.
-cause: Files in store/config count their changes. 5.4.0 reads them with another JSON library, whose release fails on numbers of that size. The file of timer metrics changes with every timer message, and gets there first.
+  text: Check which file in store/config the exception refers to. Stop the broker, and set a smaller dataVersion.counter in it.
+cause: >-
+  Each file in store/config has a change counter. 5.4.0 reads these files with a different JSON library, in a version that fails on
+  numbers of that size. The timer metrics file changes with every timer message, so it reaches the limit first.
 upstream: 10107
 references: [https://github.com/apache/rocketmq/issues/10107]
 requirement: CTL-REG-42

@@ -11,10 +11,10 @@ fixed: null
 source:
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (compares offsets only, from 5.0.0 to 5.5.1; no change of role empties its list)
 avoid:
-  text: After you have elected another master, wait longer than slaveTimeout (3 seconds unless set) before you elect the old one again.
+  text: After you have elected another master, wait longer than slaveTimeout (3 seconds by default) before you elect the old one again.
 cause: >-
-  A send waits until the slaves have reached its offset, and goes on waiting when its broker becomes a slave. If the broker is
-  master again within slaveTimeout, slaves reach that offset with other messages, and the send counts as replicated.
+  A send waits until the slaves have reached its offset, and keeps waiting when its broker becomes a slave. If the broker is master again
+  within slaveTimeout, slaves reach that offset with different messages, and the send is treated as replicated.
 references: [https://github.com/apache/rocketmq/issues/7017]
 proof:
   tag: CTL-PAR-10
@@ -50,4 +50,4 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
     sometimes: true
-note: Seen with 16 lost messages each time. With inSyncReplicas=2 instead of allAckInSyncStateSet the same code decides; that was read, not seen.
+note: Observed with 16 lost messages each time. With inSyncReplicas=2 instead of allAckInSyncStateSet, the same code applies; that was found in the source, not observed.

@@ -1,4 +1,4 @@
-title: A broker that goes back to a release before 5.1.0 cuts off its log at the first retry message with a topic name over 127 characters.
+title: A broker that is rolled back to a release before 5.1.0 truncates its log at the first retry message with a topic name over 127 characters.
 harm: lost
 role: broker
 hits:
@@ -12,9 +12,9 @@ source:
   - org.apache.rocketmq.common.message.MessageVersion (the second magic code, since 5.1.0)
   - org.apache.rocketmq.broker.util.HookUtils#checkBeforePutMessage (since 5.1.0 only topics that begin with %RETRY% may be that long)
 avoid:
-  text: Before you go back, look with mqadmin topicList for names over 127 characters that begin with %RETRY%. If there are any, stay on 5.1.0 or later.
+  text: Before you roll back, check mqadmin topicList for names over 127 characters that begin with %RETRY%. If there are any, stay on 5.1.0 or later.
 cause: >-
-  The retry topic of a POP consumer has the names of its group and its topic in it. From 5.1.0 on, messages of longer topics have a format of
-  their own. Older releases take the first of them for the end of the log, and truncate all that follows.
+  The name of a POP consumer's retry topic contains both the group name and the topic name. From 5.1.0 on, messages with longer topic
+  names use a different format. Older releases treat the first such message as the end of the log, and truncate everything after it.
 references: [https://github.com/apache/rocketmq/pull/5611]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

@@ -1,4 +1,4 @@
-title: After the rollback to a release before 5.1.0, producers are asked about transactions that have just ended, and a second commit delivers twice.
+title: After a rollback to a release before 5.1.0, producers receive checks for transactions that have just ended, and a second commit delivers the message twice.
 harm: doubled
 role: broker
 hits:
@@ -10,9 +10,9 @@ fixed: 5.1.0
 source:
   - org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl#fillOpRemoveMap (up to 5.0.0 it reads one offset in a record; since 5.1.0 a record has a list)
 avoid:
-  text: Let consumers ignore a message that they have had.
+  text: Make consumers ignore duplicate messages.
 cause: >-
-  Since 5.1.0 a broker notes the end of several transactions in one record. An older one cannot read it, and takes those transactions for open
-  that it has not checked yet.
+  Since 5.1.0, a broker records the end of several transactions in one record. An older broker cannot read that record, and treats those
+  transactions as open unless it has already checked them.
 references: [https://github.com/apache/rocketmq/pull/5386]
-note: Read in the code, not seen.
+note: Found in the source; not observed on a release.

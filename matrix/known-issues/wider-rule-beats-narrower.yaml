@@ -1,4 +1,4 @@
-title: Where two access rules fit, the wider one can win, so a topic that a user may not have is open to that user.
+title: When two access rules match, the broader one can win, so a user can access a topic that the narrower rule denies.
 harm: exposed
 role: broker
 hits:
@@ -11,7 +11,7 @@ fixed: 5.3.4
 source:
   - org.apache.rocketmq.auth.authorization.chain.AclAuthorizationHandler#comparePolicyEntries (changed after 5.3.3)
 avoid:
-  text: Write rules that do not overlap. Before an upgrade, look at users with overlapping rules of different decisions, for their rights change.
-cause: The first rule in the order decides. Up to 5.3.3 the shorter of two prefixes comes first, and between a full name and a prefix the place in the list decides.
+  text: Write rules that do not overlap. Before an upgrade, review users whose overlapping rules have different decisions, because their permissions will change.
+cause: The first matching rule decides. Up to 5.3.3, the shorter of two prefixes is sorted first, and between a full name and a prefix, their position in the list decides.
 references: [https://github.com/apache/rocketmq/issues/9539]
 note: The change is in the repository after 5.3.3, and in the release notes of 5.3.4.

@@ -1,4 +1,4 @@
-title: With transientStorePoolEnable a master acknowledges messages, delivers none of them, and has lost them when it stops.
+title: With transientStorePoolEnable, a master acknowledges messages but delivers none of them, and loses them when it stops.
 harm: lost
 always: true
 role: broker
@@ -10,12 +10,14 @@ affected: '5.1.0'
 seen: []
 fixed: 5.1.1
 source:
-  - org.apache.rocketmq.store.TransientStorePool#isRealCommit (false from the start in 5.1.0, and only controller mode changes it; true since 5.1.1)
+  - org.apache.rocketmq.store.TransientStorePool#isRealCommit (initially false in 5.1.0, and only controller mode changes it; true since 5.1.1)
   - org.apache.rocketmq.store.logfile.DefaultMappedFile#commit
 avoid:
   text: Set transientStorePoolEnable=false.
   settings: { transientStorePoolEnable: false }
-cause: The pool has a switch for slaves of controller mode, which have nothing to copy into their files. It is off by default, so a master outside of controller mode counts its buffers as written and never copies them.
+cause: >-
+  The pool has a switch for controller-mode slaves, which have no buffers to copy to their files. The switch is off by default, so a
+  master outside controller mode treats its buffers as written and never copies them to the files.
 upstream: 6283
 references: [https://github.com/apache/rocketmq/issues/6283]
 requirement: CTL-REG-44

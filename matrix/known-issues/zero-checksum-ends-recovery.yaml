@@ -11,7 +11,7 @@ fixed: 5.3.2
 source:
   - org.apache.rocketmq.store.CommitLog#checkMessageAndReturnSize (accepts 0 since 5.3.2)
 avoid: null
-cause: The check takes a checksum of 0 for a missing one. About one message in two billion has it.
+cause: The check treats a checksum of 0 as missing. About one message in two billion has that checksum.
 upstream: 9121
 references: [https://github.com/apache/rocketmq/issues/9121]
 sometimes: true

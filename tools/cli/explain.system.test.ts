@@ -18,7 +18,7 @@ test('explain prints causes and the timeline, as JSON too, with the known issues
   assert.match(text.stdout, /^Likely cause: Slaves never copy consumer offsets/);
   assert.doesNotMatch(other.stdout, /Slaves never copy consumer offsets/);
   // Healthy releases write that line, too.
-  const lone = /: A master that loses its last slave goes on to acknowledge messages/;
+  const lone = /: A master that loses its last slave keeps acknowledging messages/;
   assert.match(own.stdout, lone);
   for (const { stdout } of [text, other]) assert.doesNotMatch(stdout, lone);
   const { groups, knownIssues } = JSON.parse(json.stdout) as {

@@ -16,26 +16,28 @@ const modeNames = {
 export function knownIssuesPage(): string {
   const kinds = (Object.keys(costs) as Cost[]).map((cost) => {
     const rows = knownIssues().filter(({ harm }) => harm === cost);
-    return `## ${costs[cost][0]!.toUpperCase()}${costs[cost].slice(1)}\n\n| Releases | What happens | Where | Workaround | Evidence |\n|---|---|---|---|---|\n${rows.map(row).join('\n')}`;
+    return `## ${costs[cost][0]!.toUpperCase()}${costs[cost].slice(1)}\n\n| Releases | What happens | Applies to | Workaround | Evidence |\n|---|---|---|---|---|\n${rows.map(row).join('\n')}`;
   });
   return `# Known issues of Apache RocketMQ
 
-Real releases do not always behave as documented. This page lists what is known, the worst first. For your own files, ask:
+Real releases do not always behave as documented. This page lists the known issues, the most serious first. To check your own
+configuration files, run:
 
 \`\`\`sh
 npm run releases -- configs/samples/production --from 5.3.3
 \`\`\`
 
-It recommends the release with the least harmful issues for these files, and its settings. The [doctor](doctor.md) reports the issues that
-apply to a file. A [run of the features](results.md) expects these issues and reports them as *known issues*, not as failures. This
-command tests a release for the issues with an id:
+The command recommends the release with the least harmful issues for these files, and the settings to use with it. The [doctor](doctor.md)
+reports the issues that apply to a file. A [conformance run](results.md) expects these issues and reports them as *known issues*, not as
+failures. To test a release for the issues that have a \`CTL-REG\` id, run:
 
 \`\`\`sh
 npm run conformance -- --tags @regression --target apache:5.3.3
 \`\`\`
 
-"Releases" are those whose code has the issue. \`matrix/known-issues\` has a file for each, with its cause, its place in the source, the
-releases on which it was seen, and its public issue. The [track record](track-record.md) lists those that a command reproduces.
+"Releases" lists the releases whose code has the issue. Each issue has a file in \`matrix/known-issues\` with its cause, its location in the
+source, the releases on which it was observed, and its upstream report. The [track record](track-record.md) lists the issues that you can
+reproduce with a command.
 
 ${kinds.join('\n\n')}
 `;
@@ -44,7 +46,7 @@ ${kinds.join('\n\n')}
 function row(issue: KnownIssue): string {
   const { title, affected, fixed, hits, avoid, requirement, references, id } = issue;
   const isEverywhere = hits.modes.length === Object.keys(modeNames).length;
-  const where = isEverywhere ? 'everywhere' : hits.modes.map((mode) => modeNames[mode]).join(', ');
+  const where = isEverywhere ? 'all modes' : hits.modes.map((mode) => modeNames[mode]).join(', ');
   const set = Object.entries(hits.settings).map(
     ([key, value]) => `\`${key}\` ${value === 'set' || value === 'unset' ? value : `= ${value}`}`,
   );

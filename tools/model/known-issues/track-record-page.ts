@@ -23,23 +23,23 @@ export function trackRecordPage(): string {
   const openRows = open.map((issue) => [
     bug(issue),
     releases(issue),
-    issue.notReproduced ?? `Not attempted. So far ${evidenceText(evidenceOf(issue)).split(',')[0]}.`,
+    issue.notReproduced ?? `Not attempted. Evidence so far: ${evidenceText(evidenceOf(issue)).split(',')[0]}.`,
   ]);
   return `# Track record
 
-Switchlab reproduces **${headlineFigure(' of ')}** bugs in failover, replication and recovery that were reported or fixed upstream, that a release
-from 5.0.0 on has, and that a black-box test can see. The selection is model-labelled. A bug counts when its scenario fails on a real
-release with the bug's own signature: the step, and the kind of failure. The scenario then runs on the first fixed release that Maven
+Switchlab reproduces **${headlineFigure(' of ')}** selected bugs in failover, replication and recovery. Each was reported or fixed upstream, affects
+5.0.0 or a later release, and is visible to a black-box test. The selection is model-labelled. A bug counts when its scenario fails on a real
+release with the bug's signature: the expected step and kind of failure. The scenario then runs on the first fixed release that Maven
 provides, where it must pass.
 
-To repeat a row, use its id:
+To rerun a row, use its id:
 
 \`\`\`sh
 npm run conformance -- --track-record truncated-messages-come-back
 \`\`\`
 
 This adds the runs to \`matrix/track-record\`, from which this page is generated. Without ids, the command runs the scenarios that have no
-recorded result; \`--shard\` divides them. The runs leave out the restarts and failovers of the final audit. Runs that
+recorded result; \`--shard\` divides them into parts. The runs skip the restarts and failovers of the final audit. Runs that
 were inconclusive because the machine was overloaded are recorded, but not counted here.
 
 ## Reproduced
@@ -60,7 +60,7 @@ function reproducedTable(issues: readonly KnownIssue[]): string {
     const onFixed = tally(fixed, 'passed') || (issue.fixed === null ? '' : 'not run');
     return [bug(issue), releases(issue), `\`${issue.id}\``, tally(runs.filter(isAffected), 'reproduced'), onFixed];
   });
-  return markdownTable(['Bug', 'Releases', 'Id', 'Reproduced', 'Passed when fixed'], rows).join('\n');
+  return markdownTable(['Bug', 'Releases', 'Id', 'Reproduced', 'Passes after the fix'], rows).join('\n');
 }
 
 /** `5.3.3: 3 of 3`. */

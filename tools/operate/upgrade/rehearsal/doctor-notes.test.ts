@@ -85,7 +85,7 @@ test('settings that the new release still honours are not reported', async () =>
 
 test('a plan that enters controller mode is checked with the keys that it writes', async () => {
   const text = textOf(await notesAfter({ plan: 'cluster-to-controller-mode', to: '5.5.1' }));
-  assert.match(text, /5\.5\.1: A master that loses its last slave goes on to acknowledge/);
+  assert.match(text, /5\.5\.1: A master that loses its last slave keeps acknowledging/);
   assert.doesNotMatch(text, /no allAckInSyncStateSet|does not come online|controllerAddr/);
 });
 

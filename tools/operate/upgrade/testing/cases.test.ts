@@ -174,7 +174,7 @@ test('steps.json has the warnings of a rollback from the step on which they appl
   assert.deepEqual([first.verb, first.servers], ['start', ['broker-a']]);
   assert.match(
     steps.at(-1)!.backWarnings!.join('\n'),
-    /wipeWritePerm -n 127\.0\.77\.1:29876 -b broker-a[^]*%RETRY%|wipeWritePerm[^]*cuts off its log/,
+    /wipeWritePerm -n 127\.0\.77\.1:29876 -b broker-a[^]*%RETRY%|wipeWritePerm[^]*truncates its log/,
   );
 });
 
