@@ -96,7 +96,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     const both = { account: null, namesrvAddr: `${cluster.namesrvAddr};${other.address}` };
     await firstIs(
       both,
-      new RegExp(`^D55/unlisted ${other.address}: .* broker-a .*, whose namesrvAddr does not name it`),
+      new RegExp(`^D55/unlisted ${other.address}: .* broker-a .*, whose namesrvAddr does not include it`),
     );
 
     await using operator = createOperator({
@@ -136,7 +136,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     await cluster.kill(master);
     await firstIs(cluster, new RegExp(`^D52/slave ${at(master)}: .* does not run`));
     await cluster.kill('controller-0');
-    await firstIs(cluster, /^D53\/no-leader .*none of 2 controllers leads; no answer from /);
+    await firstIs(cluster, /^D53\/no-leader .*no leader among 2 controllers; no response from /);
 
     await cluster.kill('namesrv-0');
     await assert.rejects(findings(cluster), /^SetupError: No NameServer answers: .* does not run/);
@@ -159,9 +159,9 @@ describe('doctor --live and watch', { concurrency: true }, () => {
       assert.equal(text, 'one');
       break;
     }
-    await firstIs(cluster, /^D56\/tables .*: lacks 1 topic \(Orders\) of its master/);
+    await firstIs(cluster, /^D56\/tables .*: this slave is missing 1 topic \(Orders\) that its master/);
     const [, second] = await findings(cluster);
-    assert.match(second!, /^D56\/offsets .*: lacks the offsets that billing has on its master/);
+    assert.match(second!, /^D56\/offsets .*: this slave is missing the offsets that billing has on its master/);
     await assert.rejects(
       findings({ ...cluster, account: null }),
       /^SetupError: No broker returns its settings: .*tools\.yml/,

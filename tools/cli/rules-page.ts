@@ -15,7 +15,7 @@ export function rulesPage(): string {
   });
   return `# Doctor rules
 
-Every finding of the [doctor](doctor.md) starts with a rule id, such as [D4](#d4). "Because of" is the reason for a case, or the id of a
+Every finding of the [doctor](doctor.md) starts with a rule id, such as [D4](#d4). "Reason" explains why a case is a problem, or gives the id of a
 [documented requirement](../matrix/requirements.yaml). "Proof" is the scenario that \`--prove\` runs.
 
 This page is generated from \`tools/operate/doctor/rules\` by \`node tools/cli/write-rules-page.ts\`. \`npm run doctor -- --rules\` prints the same tables.

@@ -81,7 +81,7 @@ const chart = sample('94-completed-at-the-start/rendered.yaml');
 test('a key that a script may add is not missing, and a wrong line is still an error', async () => {
   const { errors, read } = await check({ 'mq.yaml': chart.replace(/ +controllerAddr.*\n/, '') });
   assert.deepEqual(errors, []);
-  assert.match(read.leftOut[0]!.why, /^not known from these files: .*brokerName/);
+  assert.match(read.leftOut[0]!.why, /^cannot be determined from these files: .*brokerName/);
   const wrong = await check({ 'mq.yaml': chart.replace('SyncStateSet = true', 'SyncStateSet = yes') });
   assert.deepEqual(wrong.errors, ['D6/value']);
 });

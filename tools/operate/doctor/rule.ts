@@ -107,7 +107,7 @@ export function lacking(name: string, file: ConfFile, lacks: Setting, beside: st
   const comment = file.commentedOut(lacks[0]);
   if (comment?.value.trim() !== lacks[1].trim()) return { ...at(name, file, beside, text), lacks };
   const places = [comment, file.place(beside)];
-  return { ...placed(name, file, places, `${text} (it is in a comment)`), lacks };
+  return { ...placed(name, file, places, `${text} (the line is commented out)`), lacks };
 }
 
 /** A diagnostic at a line, or at the first of several that have the same fault. */

@@ -37,11 +37,11 @@ export function withUnresolved(read: Read): Read {
     const values = pairs
       .filter(({ key, isUnresolved }) => isUnresolved === true && file.origin(key) === 'assumed')
       .map(({ path = file.path, line, key }) => ({ path, line, what: key }));
-    return isPartial ? [...values, { path: file.path, line: begins, what: 'what a script adds' }] : values;
+    return isPartial ? [...values, { path: file.path, line: begins, what: 'settings that a script adds' }] : values;
   });
   const unresolved = [...Map.groupBy(entries, ({ path }) => path)].map(([path, own]): LeftOut => {
     const names = abridged([...new Set(own.map(({ what }) => what))], 6);
-    return { path, line: own[0]!.line, why: `not known from these files: ${names}` };
+    return { path, line: own[0]!.line, why: `cannot be determined from these files: ${names}` };
   });
   return { ...read, leftOut: [...read.leftOut, ...unresolved] };
 }

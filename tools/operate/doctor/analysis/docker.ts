@@ -26,7 +26,7 @@ export function dockerBrokers({ brokers }: Deployment): DockerBroker[] {
 /** Where the owner of a container writes a setting, as a remedy names it. */
 export function confName({ facts: { path, within, workload } }: ConfFile): string {
   const reads = workload?.docker?.reads.from;
-  if (reads === 'nothing' || reads === 'image') return 'a file that is mounted and named with -c';
+  if (reads === 'nothing' || reads === 'image') return 'a file that you mount and pass with -c';
   return within ? `${within} in ${path}` : path;
 }
 

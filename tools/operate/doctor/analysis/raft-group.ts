@@ -12,10 +12,12 @@ export function disagreements(files: readonly ConfFile[]): Diagnostic[] {
     const found: Diagnostic[] = [];
     const [group, usual] = [file.text(keys.group), first.text(keys.group)];
     if (group !== '' && usual !== '' && group !== usual) {
-      found.push(at('group-differs', file, keys.group, `${keys.group} is "${group}", and "${usual}" in ${first.path}`));
+      found.push(
+        at('group-differs', file, keys.group, `${keys.group} is "${group}" here, but "${usual}" in ${first.path}`),
+      );
     }
     if (membersText(file) !== membersText(first)) {
-      const text = `${keys.members} = ${membersText(file)}, and ${membersText(first)} in ${first.path}`;
+      const text = `${keys.members} = ${membersText(file)} here, but ${membersText(first)} in ${first.path}`;
       found.push(at('peers-differ', file, keys.members, text));
     }
     return found;
@@ -50,10 +52,10 @@ function sharedAddress(file: ConfFile, files: readonly ConfFile[]): Diagnostic[]
     const host = own === undefined ? null : statedHost(own);
     return host === null || host === sameName(member.host) ? [] : [{ member, host, path: own!.path }];
   });
-  const text = `${key} has ${shared[0]!.address} for ${shared.map(({ id }) => id).join(' and ')}`;
+  const text = `${key} lists the same address, ${shared[0]!.address}, for ${shared.map(({ id }) => id).join(' and ')}`;
   if (meant.length !== 1) return [at('address', file, key, text)];
   const [{ member, host, path }] = meant as [(typeof meant)[number]];
-  const remedy = `Correct the address in the list of every member: ${member.id}-${host}:${member.port}.`;
+  const remedy = `Correct the address in every member's peer list: ${member.id}-${host}:${member.port}.`;
   return [{ ...at('address', file, key, `${text}; ${member.id} (${path}) is at ${host}`), remedy }];
 }
 
@@ -71,10 +73,10 @@ function sharedId(files: readonly ConfFile[]): Diagnostic[] {
       meant.length < copies.length
         ? {}
         : {
-            remedy: `By their addresses: ${meant.join(', ')}. A member that has already run stores its data under its id.`,
+            remedy: `Based on their addresses, the ids should be: ${meant.join(', ')}. A member that has already run stores its data under its id.`,
           };
     return copies.map((file) => ({
-      ...at('self-id-twice', file, key, `${key} ${id} belongs to ${first!.path} too`),
+      ...at('self-id-twice', file, key, `${key} ${id} is also used in ${first!.path}`),
       ...advice,
     }));
   });
@@ -99,7 +101,12 @@ function misplaced(files: readonly ConfFile[]): Diagnostic[] {
     if (other === null && !isSlip) return [];
     const also = other === null ? '' : `, the machine of ${other.id}`;
     return [
-      at('address', file, key, `${key} has ${own.address} for ${own.id}, which is at ${host} by its file${also}`),
+      at(
+        'address',
+        file,
+        key,
+        `${key} lists ${own.address} for ${own.id}, but its file shows that it runs on ${host}${also}`,
+      ),
     ];
   });
 }

@@ -31,16 +31,16 @@ export const lookAtStoreFirst =
 export function correctOverStore(file: ConfFile, key: string, value: string): string {
   const meant = `${key} = ${isSecret(key) ? 'the same value' : value.trim()}`;
   const onDisk = file.facts.store?.sizes[key as SizeKey]?.bytes;
-  if (onDisk !== undefined) return `Check the store first: its files have ${onDisk} bytes. Write ${key} = ${onDisk}.`;
+  if (onDisk !== undefined) return `Check the store first: its files are ${onDisk} bytes long. Set ${key} = ${onDisk}.`;
   const inForce = file.keys.has(key) ? oneLine(readable(file.text(key))) : '';
   if (/^mappedFileSize|^max(HashSlot|Index)Num$/.test(key))
-    return `Check the store first: an existing one was created with ${inForce}. In that case remove the line or write ${key} = ${inForce}, because the broker does not start with another size. Only for a new store write ${meant}.`;
+    return `Check the store first: an existing store was created with ${inForce}. In that case, remove the line or set ${key} = ${inForce}, because the broker does not start with a different size. Use ${meant} only for a new store.`;
   if (/^(controllerS|s)torePath/.test(key))
-    return `Check the store first: the data is in ${folderInForce(file, key)}. Name that folder, or move the data while the process is stopped. Only for a new store write ${meant}.`;
+    return `Check the store first: the data is in ${folderInForce(file, key)}. Set the path to that folder, or move the data while the process is stopped. Use ${meant} only for a new store.`;
   if (key === 'messageDelayLevel')
-    return `Check the store first: pending delayed messages use the levels ${inForce}. Write ${meant} on every replica once none are pending.`;
+    return `Check the store first: pending delayed messages use the levels ${inForce}. Set ${meant} on every replica once none are pending.`;
   if (/^broker(Cluster)?Name$/.test(key))
-    return `Check the store first: it belongs to ${inForce}, the broker's name so far. Clients and controllers would see ${meant} as a different broker, so use it only for a new one.`;
+    return `Check the store first: it belongs to ${inForce}, the broker's name until now. Clients and controllers would see ${meant} as a different broker, so use it only for a new broker.`;
   return lookAtStoreFirst;
 }
 

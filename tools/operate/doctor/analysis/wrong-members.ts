@@ -29,17 +29,17 @@ function wrongDLedger(file: ConfFile): WrongMembers | null {
   if (list.includes(',')) {
     return { what: 'peers', key, text: `commas in ${key} = ${list}`, lacks: withSemicolons(file, key) };
   }
-  if (bad.length > 0) return { what: 'peers', key, text: `"${bad[0]}" in ${key} is not id-host:port` };
+  if (bad.length > 0) return { what: 'peers', key, text: `"${bad[0]}" in ${key} is not in the form id-host:port` };
   if (peers.length === 0) return { what: 'peers', key, text: `${key} is empty` };
   if (new Set(peers.map(({ id }) => id)).size < peers.length) {
-    return { what: 'peers', key, text: `${key} = ${list} names an id twice` };
+    return { what: 'peers', key, text: `${key} = ${list} contains a duplicate id` };
   }
   // A broker makes its own brokerId of the number in it.
   if (file.role === 'broker' && self !== '' && !/^.\d+$/.test(self)) {
-    return { what: 'no-number', key: selfId, text: `${selfId} = ${self} is not one letter and a number` };
+    return { what: 'no-number', key: selfId, text: `${selfId} = ${self} is not one letter followed by a number` };
   }
   if (peers.some(({ id }) => id === self)) return null;
-  const text = self === '' ? `no ${selfId}` : `${selfId} "${self}" is not in ${key} = ${list}`;
+  const text = self === '' ? `${selfId} is not set` : `${selfId} "${self}" is not in ${key} = ${list}`;
   return { what: 'self-id', key: selfId, text };
 }
 

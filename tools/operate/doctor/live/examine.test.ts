@@ -35,7 +35,7 @@ test('what servers say is text, and no command for a terminal', async (t) => {
   const { read, findings } = await examined(t, 'broker\u001B[2J', answers);
   const wording = [...read.leftOut.map(({ why }) => why), ...findings.map(({ text }) => text)].join('');
   assert.match(wording, /its tables: .*no permission\\u001b\[2J/);
-  assert.match(wording, /3 timer messages of broker\\u001b\[2J wait/);
+  assert.match(wording, /broker\\u001b\[2J has 3 timer messages pending/);
   assert.doesNotMatch(wording, /\p{Cc}/u);
   const refusing: Answers = new Map([[RequestCode.GET_BROKER_CONFIG, { code: 1, remark }]]);
   await assert.rejects(examined(t, 'broker-a', refusing), ({ message }: Error) => !/\p{Cc}/u.test(message));

@@ -70,7 +70,7 @@ const planted: readonly Planted[] = [
   {
     what: 'two of three controllers are killed',
     plant: async (cluster) => void (await Promise.all([cluster.kill('controller-0'), cluster.kill('controller-1')])),
-    first: /^D53\/no-leader .*none of 3 controllers leads/,
+    first: /^D53\/no-leader .*no leader among 3 controllers/,
   },
   {
     what: 'a NameServer is killed',
@@ -96,7 +96,7 @@ const planted: readonly Planted[] = [
       for (let left = 1100; left > 0; left -= 100)
         await Promise.all(Array.from({ length: 100 }, (_, i) => cluster.send('Orders', `${left - i}`)));
     },
-    first: /^D58\/unread .*billing has not read 1[01]\d\d messages/,
+    first: /^D58\/unread .*billing has 1[01]\d\d unconsumed messages/,
     async mend(cluster) {
       for await (const _ of cluster.consume('Orders', { group: 'billing', idleMs: 2000 }));
     },
@@ -161,6 +161,6 @@ for (const [target, usual] of Object.entries(targets))
     await t.test('a NameServer is asked that no broker names', async () => {
       await using other = await namesrvLab('new');
       const namesrvAddr = `${cluster.namesrvAddr};${other.address}`;
-      await firstIs({ account: null, namesrvAddr }, /^D55\/unlisted .*whose namesrvAddr does not name it/, usual);
+      await firstIs({ account: null, namesrvAddr }, /^D55\/unlisted .*whose namesrvAddr does not include it/, usual);
     });
   });

@@ -43,8 +43,8 @@ test('of a server that this machine alone may not reach, nothing is said that on
     const running = healthy({ brokers: [replica(0, { ...gone, unreachable }), replica(1)] });
     return diagnose(new Deployment([], [], [], [], running)).map(({ about }) => about.consequence);
   };
-  assert.match(toldOf(gone.unreachable).join(), /^Clients fail on its queues/);
-  assert.match(toldOf(noRoute).join(), /^Programs on this machine cannot use it/);
+  assert.match(toldOf(gone.unreachable).join(), /^Requests for its queues fail/);
+  assert.match(toldOf(noRoute).join(), /^Programs on this machine cannot reach it/);
 });
 
 const writtenBy = path.join(import.meta.dirname, '../testing/cases/written-by');

@@ -38,5 +38,5 @@ test('each server has a file named after it, and only its owner reads one with a
     readFileSync(path.join(site, names[0]!), 'utf8'),
     /^brokerName=orders\ninnerClient.*"secretKey":"s"\}\n$/,
   );
-  assert.throws(() => assertEmpty(site, 'site'), /--save site: there are files already/);
+  assert.throws(() => assertEmpty(site, 'site'), /--save site: the folder already contains files/);
 });

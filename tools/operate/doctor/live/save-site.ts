@@ -9,7 +9,7 @@ import type { RunningFile } from './running-files.ts';
 /** Throws `SetupError` for a folder with files: those of another day would count among the new ones. */
 export function assertEmpty(folder: string, typed: string): void {
   if (existsSync(folder) && readdirSync(folder).length > 0)
-    throw new SetupError(`--save ${typed}: there are files already. Name a folder that is new or empty.`);
+    throw new SetupError(`--save ${typed}: the folder already contains files. Specify a new or empty folder.`);
 }
 
 /** Writes a file for each server. Returns the path of each below `shown`. */
@@ -38,7 +38,8 @@ export function saveSite(
 
 /** As comments, so that other commands do not take them for configured. */
 function possibleDefaultsText({ possibleDefaults }: RunningFile): string {
-  const advice = "# This may be a default that an upgrade moves. Uncomment it once the server's own file has the line.";
+  const advice =
+    "# This may be a default that changes in an upgrade. Uncomment it once the server's configuration file contains the line.";
   return Array.from(possibleDefaults, ([key, value]) => `${advice}\n#${propertiesText({ [key]: value })}`).join('');
 }
 

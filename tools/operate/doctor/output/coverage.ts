@@ -56,8 +56,10 @@ function assumed(files: readonly ConfFile[], containers: readonly Workload[], is
   const [image] = unversioned.flatMap(
     ({ facts: { workload } }) => workload?.docker?.image ?? workload?.pods?.image ?? [],
   );
-  const why = image ? `: the image ${image} names none` : '';
-  const note = isLive ? `assumed for ${unversioned.length} of them` : `the default${why}; --version names yours`;
+  const why = image ? `: the image ${image} does not specify a release` : '';
+  const note = isLive
+    ? `assumed for ${unversioned.length} of them`
+    : `the default${why}; use --version to specify yours`;
   return `Checked: ${parts.join('; ')}${unversioned.length > 0 ? ` (${note})` : ''}.`;
 }
 

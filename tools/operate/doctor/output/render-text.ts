@@ -97,8 +97,8 @@ function renderFinding(
   const basis = basisText(basisOf(about, references));
   return [
     ...head,
-    row('then', about.consequence),
-    row('do', about.remedy),
+    row('effect', about.consequence),
+    row('fix', about.remedy),
     ...below,
     ...(basis === '' ? [] : [row('see', basis)]),
     ...(typeof about.proof === 'string' ? [] : [row('proof', withoutPlaceholders(proofText(about, references)))]),

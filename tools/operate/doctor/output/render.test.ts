@@ -39,11 +39,14 @@ const text = renderText(read, findings, references, plain);
 
 test('people read the cause, its places and what to do, each kind explained once', () => {
   assert.match(text, /^error {4}broker-0\.conf:8\n {9}D4 commas in controllerAddr = [^]*?also +broker-1\.conf:8$/m);
-  assert.equal(text.split('Separate the controllers by semicolons.').length, 2);
+  assert.equal(text.split('Separate the controllers with semicolons.').length, 2);
   assert.equal(text.split('D4 commas').length, 2);
   assert.match(text, /^Not checked: x\.properties \(cannot tell/m);
   assert.match(text, /4 files: \d+ errors, \d+ warnings\. The check is incomplete: 1 item was not checked\.$/m);
-  assert.match(text, /^Checked: 1 controller, 3 brokers as release 5\.3\.3 \(the default; --version names yours\)\.$/m);
+  assert.match(
+    text,
+    /^Checked: 1 controller, 3 brokers as release 5\.3\.3 \(the default; use --version to specify yours\)\.$/m,
+  );
   assert.match(text, /^Not checked: NameServers \(no file given\), stores \(--store\)\.$/m);
   assert.ok(text.split('\n').every((line) => line.length <= 101));
 });

@@ -10,7 +10,7 @@ export function renderRules(references: References): string {
         const basis = about.requirement ?? about.link ?? about.reason ?? '';
         return [name, about.severity, about.finds, basis, shownProof(proofText(about, references))];
       });
-      const table = markdownTable(['Case', 'Severity', 'Finds', 'Because of', 'Proof'], rows);
+      const table = markdownTable(['Case', 'Severity', 'Finds', 'Reason', 'Proof'], rows);
       return `### ${id}: ${title}\n\n${table.join('\n')}`;
     })
     .join('\n\n');

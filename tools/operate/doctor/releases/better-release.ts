@@ -81,7 +81,7 @@ export function verdictOn(deployment: Deployment, version: string): string {
   const from = deployment.files.find(({ role }) => role === worst.role)?.facts.from;
   const isNotNew = from != null && hitsOf(asRelease(deployment, from)).some(({ issue }) => issue === worst);
   const already = isNotNew ? ` ${from}, which you run now, has this issue too.` : '';
-  return `Do not go to ${version} with these files: ${title[0]!.toLowerCase()}${title.slice(1)}${already} ${advice}`;
+  return `Do not upgrade to ${version} with these files: ${title[0]!.toLowerCase()}${title.slice(1)}${already} ${advice}`;
 }
 
 /** Where the settings of a running cluster will be, if its owner saves them. */

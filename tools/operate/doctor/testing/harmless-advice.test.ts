@@ -62,12 +62,15 @@ for (const { id, cases } of rules) {
 
 test('a misspelled line is not corrected where another line sets the key already', () => {
   const remedy = advice([fixedBroker(0, { nameServerAddr: '10.0.0.1:9876' })]).get('D6/misspelled')!;
-  assert.match(remedy, /^Remove the line: line \d+ sets namesrvAddr/);
+  assert.match(remedy, /^Remove the line: line \d+ already sets namesrvAddr/);
 });
 
 test('a misspelled line that says something else than the right one may be what is meant', () => {
   const remedy = (value: boolean) =>
     advice([fixedBroker(0, { autoCreateTopicEnable: true, enableAutoCreateTopic: value })]).get('D6/misspelled')!;
-  assert.match(remedy(false), /^Remove the line: line \d+ sets .* If this value is meant, write it there first\.$/);
-  assert.match(remedy(true), /^Remove the line: line \d+ sets autoCreateTopicEnable\.$/);
+  assert.match(
+    remedy(false),
+    /^Remove the line: line \d+ already sets .* If you intended this value, copy it to that line first\.$/,
+  );
+  assert.match(remedy(true), /^Remove the line: line \d+ already sets autoCreateTopicEnable\.$/);
 });

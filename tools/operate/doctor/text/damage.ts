@@ -75,7 +75,7 @@ const detects: readonly Detect[] = [
     const stray = strayIn(text);
     const name = nameAtStart.exec(withoutStrays(text))?.[1];
     if (stray === null || !isKey(file, name)) return null;
-    const place = stray.at === 0 ? 'before' : 'behind';
+    const place = stray.at === 0 ? 'before' : 'after';
     const isSeparator = value === '' && text.length > name.length + 1;
     const meant = isSeparator ? withoutStrays(text).replace(/^\s*\w+\s*[=:]?\s*/, '') : value;
     const what = isSeparator ? `${stray.name} instead of = after ${name}` : `${stray.name} ${place} ${name}`;
@@ -124,7 +124,7 @@ const detects: readonly Detect[] = [
     const isRight =
       spec.kind === 'boolean' ? !/^true$/i.test(meant) : convertValue(spec, value, file.version) !== undefined;
     if (spec.kind !== 'string' && isRight) return null;
-    const place = stray.at === 0 ? 'before' : stray.at === text.trimEnd().length - 1 ? 'behind' : 'in';
+    const place = stray.at === 0 ? 'before' : stray.at === text.trimEnd().length - 1 ? 'after' : 'in';
     return { kind: 'stray', key, what: `${stray.name} ${place} ${meant}`, meant, isLost: false };
   },
   function mark(file, { key, value }) {
@@ -133,7 +133,7 @@ const detects: readonly Detect[] = [
     const meant = value.replace(/^[=>:]+\s*/, '').replace(/[;,\s]+$/, '');
     const isLast = value.startsWith(meant);
     if (meant === value.trimEnd() || (isLast && spec.kind === 'string' && !single.test(key))) return null;
-    const what = isLast ? `the ${value.trimEnd().at(-1)} at its end` : `the second ${value[0]}`;
+    const what = isLast ? `the trailing "${value.trimEnd().at(-1)}"` : `the second ${value[0]}`;
     return { kind: 'mark', key, what, meant, isLost: false };
   },
 ];

@@ -6,7 +6,7 @@ import { readable } from '../../../model/deployment/text/readable.ts';
 
 /** What a process goes by for `key`, whatever its damaged line was meant to say. */
 export function valueInForce(file: ConfFile, key: string): string {
-  if (isSecret(key) || specOf(file.reader, key) === undefined) return 'RocketMQ does not use the value that was meant.';
+  if (isSecret(key) || specOf(file.reader, key) === undefined) return 'RocketMQ does not use the intended value.';
   const value = oneLine(readable(file.text(key)));
   const isDefault = file.given(key) === undefined;
   const what = value === '' ? 'nothing' : value;

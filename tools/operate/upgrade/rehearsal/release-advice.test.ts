@@ -20,5 +20,5 @@ test('without a named release, one is recommended for the cluster as it will be,
 });
 
 test('a named release is assessed', async () => {
-  assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^Do not go to 5\.3\.3/);
+  assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^Do not upgrade to 5\.3\.3/);
 });

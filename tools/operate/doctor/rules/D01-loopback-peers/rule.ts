@@ -8,7 +8,7 @@ import { at, type Rule } from '../../rule.ts';
 /** What makes loopback wrong here: a member on another machine, or a broker. */
 function someoneElsewhere(file: ConfFile, deployment: Deployment): string | null {
   const remote = memberAddresses(file).find((address) => !isLoopback(endpoint(address)?.host ?? 'localhost'));
-  if (remote !== undefined) return `member ${remote}`;
+  if (remote !== undefined) return `a controller at ${remote}`;
   const dials = deployment.brokers.flatMap((broker) => splitAddresses(broker.text('controllerAddr')));
   const contacted = dials.find((address) => !isLoopback(endpoint(address)?.host ?? 'localhost'));
   if (contacted !== undefined) return `a broker that connects to ${contacted}`;
@@ -19,15 +19,15 @@ function someoneElsewhere(file: ConfFile, deployment: Deployment): string | null
 }
 
 export const rule: Rule = {
-  title: 'Controllers are listed by addresses that brokers and other controllers can reach',
+  title: 'Controllers are listed with addresses that brokers and other controllers can reach',
   cases: {
     loopback: {
       severity: 'error',
       finds:
-        'a loopback address among the peers of a controller, while a broker or another controller is on another machine',
+        "a loopback address in a controller's peer list, while a broker or another controller is on another machine",
       consequence:
-        'A controller tells brokers the address of the leader. With a loopback address, a broker connects to its own machine and never comes online. The other controllers cannot reach this one either.',
-      remedy: 'List each controller by an address that every broker and controller reaches.',
+        "Brokers get the leader's address from the controllers. With a loopback address, a broker connects to its own machine and never comes online. The other controllers cannot reach this one either.",
+      remedy: 'List each controller with an address that every broker and controller can reach.',
       requirement: 'CTL-CFG-18',
       proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
     },
@@ -38,6 +38,6 @@ export const rule: Rule = {
       const other = someoneElsewhere(file, deployment);
       if (loopback === undefined || other === null) return [];
       const key = addressKey(file);
-      return [at('loopback', file, key, `${key} lists ${loopback}, and there is ${other}`)];
+      return [at('loopback', file, key, `${key} lists ${loopback}, but the cluster has ${other}`)];
     }),
 };

@@ -12,34 +12,38 @@ function alone(file: ConfFile): Diagnostic[] {
   const diagnostics: Diagnostic[] =
     wrong === null ? [] : [{ ...at(wrong.what, file, wrong.key, wrong.text), lacks: wrong.lacks }];
   const { group } = raftKeys(file);
-  return file.text(group) === '' ? [...diagnostics, at('group-missing', file, group, `no ${group}`)] : diagnostics;
+  return file.text(group) === ''
+    ? [...diagnostics, at('group-missing', file, group, `${group} is not set`)]
+    : diagnostics;
 }
 
 function size(first: ConfFile): Diagnostic[] {
   const addresses = isJRaft(first) ? commaList(first.text('jRaftInitConf')) : memberAddresses(first);
   if (addresses.every((address) => isLoopback(endpoint(address)?.host ?? ''))) return [];
-  if (addresses.length === 1) return [at('single', first, raftKeys(first).members, 'one controller')];
+  if (addresses.length === 1)
+    return [at('single', first, raftKeys(first).members, 'the group has only one controller')];
   return addresses.length % 2 === 0
-    ? [at('even', first, raftKeys(first).members, `${addresses.length} controllers`)]
+    ? [at('even', first, raftKeys(first).members, `the group has ${addresses.length} controllers`)]
     : [];
 }
 
 export const rule: Rule = {
-  title: 'Controllers of a group have one group name and one peer list, and each is in that list',
+  title: 'Controllers in a group share one group name and one peer list, which includes each of them',
   cases: {
     peers: {
       severity: 'error',
-      finds: 'peers missing, named twice or not written as id-host:port;id-host:port',
+      finds: 'a peer list that is missing, has a duplicate id, or is not in the form id-host:port;id-host:port',
       consequence: 'The controller exits at start with code 255.',
-      remedy: 'Write controllerDLegerPeers = n0-host:port;n1-host:port;n2-host:port.',
+      remedy: 'Set controllerDLegerPeers = n0-host:port;n1-host:port;n2-host:port.',
       requirement: 'CTL-CFG-03',
       proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
     },
     'self-id': {
       severity: 'error',
-      finds: 'a self id that is missing or not a peer',
+      finds: 'a self id that is missing or not in the peer list',
       consequence: 'The controller exits at start with code 255.',
-      remedy: 'Name the peer that this process is: controllerDLegerSelfId = n0, or jRaftServerId as in jRaftInitConf.',
+      remedy:
+        'Identify this process in the peer list: set controllerDLegerSelfId = n0, for example, or set jRaftServerId to its entry in jRaftInitConf.',
       requirement: 'CTL-CFG-04',
       proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
     },
@@ -47,7 +51,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'no group name',
       consequence: 'The controllers elect no leader, so no broker in controller mode comes online.',
-      remedy: 'Set controllerDLegerGroup, to the same name on every member.',
+      remedy: 'Set controllerDLegerGroup to the same name on every member.',
       requirement: 'CTL-CFG-02',
       proof: { tag: 'CTL-CFG-02', scenario: 'a controller with a different controllerDLegerGroup stays alone' },
     },
@@ -55,7 +59,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'members with different group names',
       consequence:
-        'The controller with the other name never joins: the group is one member short, and may have no majority.',
+        'The controller with the different name never joins, so the group is one member short and may have no majority.',
       remedy: 'Give every member the same group name.',
       requirement: 'CTL-CFG-02',
       proof: { tag: 'CTL-CFG-02', scenario: 'a controller with a different controllerDLegerGroup stays alone' },
@@ -63,24 +67,25 @@ export const rule: Rule = {
     'peers-differ': {
       severity: 'error',
       finds: 'members with different peer lists',
-      consequence: 'Controllers count majorities over different peers, and tell brokers different addresses.',
-      remedy: 'Copy one peer list to every member.',
+      consequence:
+        'The controllers calculate majorities from different peer lists, and give brokers different addresses.',
+      remedy: 'Use the same peer list on every member.',
       requirement: 'CTL-CFG-03',
       proof: { tag: 'CTL-CFG-03', scenario: 'one of three controllers lacks a peer in its file' },
     },
     address: {
       severity: 'error',
       harm: 'start',
-      finds: 'a member with the address of another machine, as after copying an entry',
+      finds: 'a member with the address of another machine, for example after copying an entry',
       consequence:
-        'The other controllers never reach the one whose address is missing: the group is one member short, and has no majority as soon as another one fails.',
-      remedy: 'Give each member the address of its own machine, in the peer list of every member.',
+        'The controller whose address is missing is unreachable. The group is one member short, and loses its majority as soon as another controller fails.',
+      remedy: "List each member with the address of its own machine, in every member's peer list.",
       requirement: 'CTL-CFG-03',
       proof: { tag: 'CTL-CFG-03', scenario: 'one of three controllers lacks a peer in its file' },
     },
     'self-id-twice': {
       severity: 'error',
-      finds: 'two members with one self id',
+      finds: 'two members with the same self id',
       consequence: 'Two processes act as the same member, and another member is missing.',
       remedy:
         'Compare the entries with the machines: either the id in one file or the address of an entry was copied. A controller that has already run stores its data under its id.',
@@ -99,8 +104,8 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'an even number of controllers',
       consequence:
-        'The group tolerates no more failures than with one controller less: a majority of 2 is 2, of 4 is 3.',
-      remedy: 'Run three controllers, or five.',
+        'The group tolerates no more failures than it would with one controller fewer: a majority is 2 out of 2, or 3 out of 4.',
+      remedy: 'Run three or five controllers.',
       requirement: 'CTL-DEP-04',
       proof: { tag: 'CTL-DEP-04', scenario: 'a killed master is replaced after <lost> was killed' },
     },

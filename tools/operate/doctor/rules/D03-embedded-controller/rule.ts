@@ -21,8 +21,8 @@ export const rule: Rule = {
     members: {
       severity: 'error',
       finds: 'an embedded controller that is not in its own peer list',
-      consequence: 'The whole process exits at start with code 255, the NameServer too.',
-      remedy: 'Correct the peers and the self id, or leave enableControllerInNamesrv off.',
+      consequence: 'The whole process exits at start with code 255.',
+      remedy: 'Correct the peer list and the self id, or leave enableControllerInNamesrv off.',
       requirement: 'CTL-CFG-04',
       proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
     },
@@ -30,7 +30,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'an embedded controller on the port of its NameServer',
       consequence: 'The port is used twice: the whole process, including the NameServer, exits with code 255.',
-      remedy: 'Give the controller a port of its own, such as 9878, in every peer list and in controllerAddr.',
+      remedy: 'Give the controller a separate port, such as 9878, in every peer list and in controllerAddr.',
       requirement: 'CTL-DEP-01',
       proof: { tag: 'CTL-DEP-01', scenario: 'a NameServer with an embedded controller serves a group' },
     },
@@ -49,7 +49,7 @@ export const rule: Rule = {
       if (!isEmbedded(file)) {
         return set === undefined
           ? []
-          : [lacking('off', file, [mode, 'true'], set, `${set} is set, and ${mode} is not true`)];
+          : [lacking('off', file, [mode, 'true'], set, `${set} is set, but ${mode} is not true`)];
       }
       const wrong = wrongMembers(file);
       if (wrong !== null) return [{ ...at('members', file, wrong.key, wrong.text), lacks: wrong.lacks }];

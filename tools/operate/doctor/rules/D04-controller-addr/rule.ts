@@ -9,16 +9,18 @@ const key = 'controllerAddr';
 
 function syntax(broker: ConfFile, { items }: ControllerList) {
   const text = broker.text(key);
-  if (items.length === 0) return [at('empty', broker, key, 'enableControllerMode is on, and controllerAddr is empty')];
+  if (items.length === 0)
+    return [at('empty', broker, key, 'enableControllerMode is true, but controllerAddr is empty')];
   if (text.includes(','))
     return [commas(broker, key, (whole) => `While ${whole} is down, a broker that starts finds no controller.`)];
   const portless = items.find((item) => endpoint(item) === null);
-  if (portless !== undefined) return [at('port', broker, key, `"${portless.trim()}" in ${key} is not host:port`)];
+  if (portless !== undefined)
+    return [at('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
   const namesrvs = splitAddresses(broker.text('namesrvAddr')).map(sameAddress);
   const namesrv = items.find((item) => namesrvs.includes(sameAddress(item)));
-  if (namesrv !== undefined) return [at('namesrv', broker, key, `${namesrv.trim()} in ${key} is in namesrvAddr too`)];
+  if (namesrv !== undefined) return [at('namesrv', broker, key, `${namesrv.trim()} in ${key} is also in namesrvAddr`)];
   const blank = items.find((item) => item !== item.trim());
-  return blank === undefined ? [] : [at('blank', broker, key, `a space beside "${blank.trim()}" in ${key}`)];
+  return blank === undefined ? [] : [at('blank', broker, key, `a space next to "${blank.trim()}" in ${key}`)];
 }
 
 function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: ControllerList) {
@@ -34,9 +36,21 @@ function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: Contr
       : [at('stranger', broker, key, `${extra.join(' and ')} in ${key} is not a controller in these files`)];
   }
   if (mayBeTheSame(missing, extra)) {
-    return [at('other-names', broker, key, `${key} lists ${extra.join(';')}, the controllers ${missing.join(';')}`)];
+    return [
+      at(
+        'other-names',
+        broker,
+        key,
+        `${key} lists ${extra.join(';')}, but the controllers are listed as ${missing.join(';')}`,
+      ),
+    ];
   }
-  const lacking = at('not-covered', broker, key, `${key} = ${items.join(';')} lacks ${missing.join(' and ')}`);
+  const lacking = at(
+    'not-covered',
+    broker,
+    key,
+    `${key} = ${items.join(';')} does not include ${missing.join(' and ')}`,
+  );
   if (missing.length < wanted.length) return [lacking];
   const consequence = 'No controller listens at any of these addresses, so the broker never comes online.';
   return [{ ...lacking, consequence }];
@@ -68,8 +82,8 @@ export const rule: Rule = {
     commas: {
       severity: 'error',
       finds: 'controllerAddr with commas',
-      consequence: 'RocketMQ reads the whole text as one address: the broker never comes online.',
-      remedy: 'Separate the controllers by semicolons.',
+      consequence: 'RocketMQ reads the whole value as one address, so the broker never comes online.',
+      remedy: 'Separate the controllers with semicolons.',
       requirement: 'CTL-BRK-03',
       proof: { tag: 'CTL-BRK-03', scenario: 'the leader of three controllers is killed' },
     },
@@ -86,22 +100,22 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'controllerAddr with the address of a NameServer',
       consequence:
-        'The port of a NameServer does not answer requests for controllers, even if a controller is embedded. A broker without another address never comes online.',
-      remedy: 'List the addresses in controllerDLegerPeers, or jRaftControllerRPCAddr, of the controllers.',
+        "A NameServer's port does not handle controller requests, even if a controller is embedded. A broker without another address never comes online.",
+      remedy: "List the addresses from the controllers' controllerDLegerPeers or jRaftControllerRPCAddr.",
       requirement: 'CTL-BRK-04',
       proof: { tag: 'CTL-BRK-02', scenario: 'brokers with an empty controllerAddr stay offline' },
     },
     blank: {
       severity: 'warning',
-      finds: 'spaces around a semicolon of controllerAddr',
+      finds: 'spaces around a semicolon in controllerAddr',
       consequence: 'RocketMQ keeps the space as part of the host name, which then does not resolve.',
-      remedy: 'Remove the blanks.',
+      remedy: 'Remove the spaces.',
       requirement: 'CTL-BRK-03',
       proof: { tag: 'CTL-BRK-03', scenario: 'the leader of three controllers is killed' },
     },
     'not-covered': {
       severity: 'error',
-      finds: 'a controller that is missing in controllerAddr',
+      finds: 'a controller that is missing from controllerAddr',
       consequence:
         'That controller gets no heartbeats. When it becomes the leader, it considers the broker dead and elects another master.',
       remedy: 'List every controller.',
@@ -113,10 +127,10 @@ export const rule: Rule = {
     },
     'other-names': {
       severity: 'warning',
-      finds: 'controllerAddr and peers that name controllers differently',
+      finds: 'controllerAddr and a peer list that use different names for the controllers',
       consequence:
         'The doctor cannot tell whether every controller is listed. Brokers use both forms, so both must resolve on their machines.',
-      remedy: 'Use the addresses of the peer list.',
+      remedy: 'Use the addresses from the peer list.',
       requirement: 'CTL-BRK-04',
       proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
     },
@@ -124,7 +138,7 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'an entry of controllerAddr that is not a controller',
       consequence: 'The broker keeps trying to connect to that address.',
-      remedy: 'Remove it, or give the doctor the file of that controller.',
+      remedy: "Remove the entry, or pass that controller's file to the doctor.",
       requirement: 'CTL-BRK-04',
       proof: {
         tag: 'CTL-BRK-04',
@@ -134,10 +148,10 @@ export const rule: Rule = {
     'raft-port': {
       severity: 'error',
       finds: 'controllerAddr with the Raft ports of jRaft controllers',
-      consequence: 'Those ports speak Raft only: the broker never comes online.',
-      remedy: 'List the addresses of jRaftControllerRPCAddr.',
+      consequence: 'Those ports serve only Raft traffic, so the broker never comes online.',
+      remedy: 'List the addresses from jRaftControllerRPCAddr.',
       requirement: 'CTL-CFG-16',
-      proof: 'the jRaft kernel is not built in the reference',
+      proof: "the jRaft kernel is not implemented in Switchlab's own server",
     },
   },
   check: (deployment) =>

@@ -7,7 +7,7 @@ export const rule: Rule = {
   cases: {
     'no-switch': {
       severity: 'error',
-      finds: 'one name for several controllers, and fetchControllerAddrByDnsLookup off',
+      finds: 'one host name for several controllers, with fetchControllerAddrByDnsLookup off',
       consequence:
         'The broker treats the name as one controller. The others get no heartbeats and consider the broker dead.',
       remedy: 'List every controller, or set fetchControllerAddrByDnsLookup = true (brokers from 5.1.0 on).',
@@ -16,15 +16,16 @@ export const rule: Rule = {
     },
     'no-domain': {
       severity: 'error',
-      finds: 'a list of controllers, and fetchControllerAddrByDnsLookup on',
-      consequence: 'The broker looks the whole text up as one host name. That fails, so it never comes online.',
+      finds: 'a list of controllers, with fetchControllerAddrByDnsLookup on',
+      consequence:
+        'The broker looks up the whole value as one host name. The lookup fails, so the broker never comes online.',
       remedy: 'Remove fetchControllerAddrByDnsLookup, or write one domain:port.',
       requirement: 'CTL-BRK-05',
       proof: { tag: 'CTL-BRK-05', scenario: 'brokers find the controller by its host name' },
     },
     'one-of-them': {
       severity: 'error',
-      finds: 'the address of one controller of several, and fetchControllerAddrByDnsLookup on',
+      finds: 'the address of only one of several controllers, with fetchControllerAddrByDnsLookup on',
       consequence:
         'The lookup finds only that controller. The others get no heartbeats, and consider the broker dead when they become leader.',
       remedy:
@@ -39,7 +40,7 @@ export const rule: Rule = {
       const key = 'controllerAddr';
       if (!broker.flag('fetchControllerAddrByDnsLookup')) {
         if (!isDomain) return [];
-        return [at('no-switch', broker, key, `${key} = ${items[0]!} stands for ${wanted.join(' and ')}`)];
+        return [at('no-switch', broker, key, `${key} = ${items[0]!} is a single name for ${wanted.join(' and ')}`)];
       }
       const [only] = items;
       if (
@@ -52,7 +53,7 @@ export const rule: Rule = {
             'one-of-them',
             broker,
             key,
-            `${key} = ${only} with fetchControllerAddrByDnsLookup, and there are ${wanted.join(' and ')}`,
+            `${key} = ${only} with fetchControllerAddrByDnsLookup, but the controllers are ${wanted.join(' and ')}`,
           ),
         ];
       if (items.length < 2) return [];

@@ -1,7 +1,7 @@
 import type { Case } from '../../rule.ts';
 
 const ignored = {
-  reason: 'RocketMQ reads the keys that its configuration classes have, and silently ignores all other lines.',
+  reason: 'RocketMQ reads only the keys that its configuration classes define, and silently ignores all other lines.',
   proof: { tag: 'CTL-BRK-01', scenario: 'a <role> has <key>=<value> by default' },
 } as const;
 
@@ -11,7 +11,7 @@ export const keyCases = {
     severity: 'error',
     invalidates: 'lines',
     harm: 'misled',
-    finds: 'a key that looks like a misspelt one',
+    finds: 'a key that looks misspelled',
     consequence: 'RocketMQ silently ignores the line: the setting keeps its default.',
     remedy:
       'Check the name for your release: the suggestion may be a different setting, and the corrected key takes effect at the next start.',
@@ -28,16 +28,16 @@ export const keyCases = {
   'fixed-place': {
     severity: 'warning',
     harm: 'misled',
-    finds: 'storePathConsumeQueue, storePathIndex, storeCheckpoint or abortFile with a folder of their own',
-    consequence: 'These parts of a store are always below storePathRootDir.',
+    finds: 'storePathConsumeQueue, storePathIndex, storeCheckpoint or abortFile set to a custom path',
+    consequence: 'These parts of a store are always under storePathRootDir.',
     remedy:
-      'Check that nothing expects the data there, and remove the lines. The whole store moves with storePathRootDir, while the broker is stopped.',
+      'Check that nothing expects the data there, and remove the lines. To relocate the whole store, stop the broker, move the data and change storePathRootDir.',
     ...ignored,
   },
   'other-role': {
     severity: 'warning',
     harm: 'misled',
-    finds: 'a key of another role',
+    finds: 'a key that belongs to another role',
     consequence: 'It has no effect in this process.',
     remedy: 'Move it to the file of that role.',
     reason: ignored.reason,
@@ -56,15 +56,15 @@ export const keyCases = {
   renamed: {
     severity: 'error',
     harm: 'misled',
-    finds: 'a key that the release calls differently',
+    finds: 'a key that has a different name in this release',
     consequence: 'RocketMQ silently ignores the line: the setting keeps its default.',
-    remedy: 'Write the name that the release has, with the same value.',
+    remedy: 'Use the key name of this release, with the same value.',
     ...ignored,
   },
   leftover: {
     severity: 'note',
     harm: 'advice',
-    finds: 'keys of another release with their default',
+    finds: 'keys from another release, set to their defaults',
     consequence:
       'They have no effect. A server that rewrites its configuration file adds every key that it knows, with its default.',
     remedy: 'No action is needed. They can be removed.',
@@ -73,7 +73,7 @@ export const keyCases = {
   unread: {
     severity: 'note',
     harm: 'misled',
-    finds: 'a key that the release accepts and does not read',
+    finds: 'a key that the release accepts but does not read',
     consequence: 'Its value has no effect.',
     remedy: 'Do not rely on it. The line can be removed.',
     reason: 'The configuration class has the key, and no code uses it.',

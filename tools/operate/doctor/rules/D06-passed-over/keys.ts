@@ -73,7 +73,7 @@ function isSwapped(key: string, meant: string): boolean {
 function misspelled(file: ConfFile, line: PlacedLine, meant: string): Diagnostic {
   const { key, value } = line;
   const isSure = rightName(file, key) === meant || key.toLowerCase() === meant.toLowerCase() || isSwapped(key, meant);
-  const name = isSure ? `the key is ${meant}` : `no release has the key; the nearest is ${meant}`;
+  const name = isSure ? `the correct key is ${meant}` : `no release has this key; the closest match is ${meant}`;
   const diagnostic = {
     ...about('misspelled', file, [line], `${shown(key, value)} has no effect: ${name}`),
     consequence: valueInForce(file, meant),
@@ -81,16 +81,16 @@ function misspelled(file: ConfFile, line: PlacedLine, meant: string): Diagnostic
   const other = file.given(meant);
   if (other !== undefined) {
     const isSame = other.value.trim() === value.trim() || shapesStore(meant);
-    const choice = isSame ? '' : ' If this value is meant, write it there first.';
-    return { ...diagnostic, remedy: `Remove the line: line ${other.line} sets ${meant}.${choice}` };
+    const choice = isSame ? '' : ' If you intended this value, copy it to that line first.';
+    return { ...diagnostic, remedy: `Remove the line: line ${other.line} already sets ${meant}.${choice}` };
   }
   if (shapesStore(meant)) return { ...diagnostic, remedy: correctOverStore(file, meant, value) };
   const right = file.role === 'proxy' ? `"${meant}": ${value}` : shown(meant, value);
-  return isSure ? { ...diagnostic, remedy: `Write ${right}. It takes effect at the next start.` } : diagnostic;
+  return isSure ? { ...diagnostic, remedy: `Set ${right}. It takes effect at the next start.` } : diagnostic;
 }
 
 const startsProxy =
-  'The proxy is enabled by an option, not a setting: mqbroker -c … --enable-proxy. Check that the command has it, and remove the line.';
+  'The proxy is enabled by a command-line option, not a setting: mqbroker -c … --enable-proxy. Check that the start command has this option, and remove the line.';
 
 function unknown(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic {
   const keys = lines.length === 1 ? 'the key' : 'the keys';
@@ -107,7 +107,12 @@ function fixedPlace(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] 
   if (first === undefined) return [];
   const real = others.length === 0 ? `${root}/${fixedPlaces.get(first.key)}` : root;
   return [
-    about('fixed-place', file, elsewhere, `${listed(elsewhere)}: no release reads that here; it belongs in ${real}`),
+    about(
+      'fixed-place',
+      file,
+      elsewhere,
+      `${listed(elsewhere)}: no release reads this setting; the data is always in ${real}`,
+    ),
   ];
 }
 
@@ -129,7 +134,7 @@ function ownerOf({ reader }: ConfFile, key: string): FileRole | undefined {
 
 function otherRole(file: ConfFile, lines: readonly PlacedLine[], owner: FileRole): Diagnostic {
   const what = lines.length === 1 ? 'is a key' : 'are keys';
-  const text = `${listed(lines)} ${what} of a ${processes[owner]}, not of a ${processes[file.reader]}`;
+  const text = `${listed(lines)} ${what} for a ${processes[owner]}, not for a ${processes[file.reader]}`;
   const diagnostic = about('other-role', file, lines, text);
   if (owner !== 'tiered') return diagnostic;
   const plugIn = 'messageStorePlugIn = org.apache.rocketmq.tieredstore.TieredMessageStore';

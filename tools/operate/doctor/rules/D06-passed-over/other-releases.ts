@@ -42,13 +42,13 @@ function mayHave(file: ConfFile, key: string): boolean {
 
 function renamedLine(file: ConfFile, line: PlacedLine, newName: string): Diagnostic {
   const { key, value } = line;
-  const text = `${shown(key, value)} has no effect in ${file.version}, which calls it ${newName}`;
+  const text = `${shown(key, value)} has no effect in ${file.version}, where the key is named ${newName}`;
   const other = file.given(newName);
   const name = file.role === 'proxy' ? `"${newName}"` : newName;
   const isPlain = file.role !== 'proxy' && !isSecret(key);
   const meant = isPlain ? `${name} = ${value.trim()}` : `${name}, with the same value`;
-  const carried = shapesStore(key) ? correctOverStore(file, newName, value) : `Write ${meant}.`;
-  const remedy = other === undefined ? carried : `Remove the line: line ${other.line} sets ${newName}.`;
+  const carried = shapesStore(key) ? correctOverStore(file, newName, value) : `Set ${meant}.`;
+  const remedy = other === undefined ? carried : `Remove the line: line ${other.line} already sets ${newName}.`;
   return { ...about('renamed', file, [line], text), remedy };
 }
 
@@ -58,8 +58,8 @@ function leftover(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic {
   const names = ordered
     .filter(isRenamed)
     .map(({ key }) => `${key} is now ${renamedTo(file.readerOf(key)!, file.version, key)}`);
-  const what = lines.length === 1 ? 'a default of another release' : 'defaults of another release';
-  const text = `${file.version} does not know ${listed(ordered)}: ${[what, ...names].join('; ')}`;
+  const what = lines.length === 1 ? 'a default from another release' : 'defaults from another release';
+  const text = `${file.version} does not recognize ${listed(ordered)}: ${[what, ...names].join('; ')}`;
   const remedy =
     'No action is needed now. Use the new name when you change the value; lines without a new name can be removed.';
   return { ...about('leftover', file, ordered, text), ...(names.length === 0 ? {} : { remedy }) };
@@ -68,11 +68,16 @@ function leftover(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic {
 function unknownHere(file: ConfFile, time: 'newer' | 'older', lines: readonly PlacedLine[]): Diagnostic {
   const [{ key }] = lines as [PlacedLine];
   const when = lines.length === 1 ? whenKnown(file.readerOf(key)!, key, file.version) : whenAll(file, time, lines);
-  const diagnostic = about('other-release', file, lines, `${file.version} does not know ${listed(lines)}: ${when}`);
+  const diagnostic = about(
+    'other-release',
+    file,
+    lines,
+    `${file.version} does not recognize ${listed(lines)}: ${when}`,
+  );
   if (time === 'older')
     return { ...diagnostic, remedy: 'Remove the keys that neither this nor a later release reads.' };
   const mode = lines.some((line) => line.key === 'enableControllerMode' && /^true$/i.test(line.value.trim()));
-  const consequence = 'The broker keeps the role of its file: no controller replaces a failed master.';
+  const consequence = 'The broker keeps the role set in its file, and no controller replaces a failed master.';
   return mode && file.role === 'broker' ? { ...diagnostic, consequence } : diagnostic;
 }
 

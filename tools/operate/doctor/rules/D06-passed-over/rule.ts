@@ -12,7 +12,7 @@ import { checkValues, valueCases } from './values.ts';
 function mark(file: ConfFile, { key, line }: PropertyLine): Diagnostic[] {
   const marked = key.slice(utf8Mark.length);
   if (!key.startsWith(utf8Mark) || /^[#!]/.test(marked)) return [];
-  return [{ case: 'encoding', file, line, text: `a byte-order mark before ${marked} is part of the key` }];
+  return [{ case: 'encoding', file, line, text: `a byte-order mark before ${marked} becomes part of the key` }];
 }
 
 /** Last line of an XML comment at the head, 0 without one: sample files of RocketMQ have their licence in it. */
@@ -34,7 +34,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
         case: 'encoding',
         file,
         line: first.line,
-        text: 'the file is UTF-16, and none of its keys is read',
+        text: 'the file is UTF-16, so none of its keys is read',
         remedy: lookAtStoreFirst,
       },
     ];
@@ -59,7 +59,7 @@ export const rule: Rule = {
       severity: 'error',
       invalidates: 'file',
       finds: 'a byte-order mark before the first key, or UTF-16',
-      consequence: 'RocketMQ does not recognize these keys: their settings keep the defaults, without a warning.',
+      consequence: 'RocketMQ does not recognize these keys, so the settings silently keep their defaults.',
       remedy: 'Save the file as UTF-8 without a byte-order mark.',
       reason: 'RocketMQ reads its file byte by byte, as ISO-8859-1.',
       proof: { tag: 'CTL-BRK-01', scenario: 'a <role> has <key>=<value> by default' },

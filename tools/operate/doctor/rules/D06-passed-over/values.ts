@@ -71,12 +71,12 @@ function wrongOne(file: ConfFile, line: PlacedLine): Diagnostic[] {
     enum: `not one of ${words.join(', ')}; ${inForce} is in effect`,
     double: `not a number; ${inForce} is in effect`,
   };
-  const text = `${shown(key, value)}: ${what[kind as keyof typeof what] ?? `no whole number; ${inForce} is in force`}`;
+  const text = `${shown(key, value)}: ${what[kind as keyof typeof what] ?? `not an integer; ${inForce} is in effect`}`;
   const meant = meantValue(value.trim(), words);
   // Ratios are percentages: 0.85 falls back to the 85 that was meant.
   const isSameRatio = key.endsWith('Ratio') && String(Math.round(Number(value) * 100)) === inForce;
   if (meant === inForce || isSameRatio) return [];
-  const remedy = meant === undefined ? {} : { remedy: `Write ${key} = ${meant}.` };
+  const remedy = meant === undefined ? {} : { remedy: `Set ${key} = ${meant}.` };
   return [{ ...about('value', file, [line], text), ...remedy, ...remedyFor(file, key, meant ?? value) }];
 }
 
@@ -89,9 +89,9 @@ function variables(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   );
   const [first] = open;
   if (first === undefined) return [];
-  const diagnostic = about('variable', file, open, `${listed(open)}: RocketMQ fills nothing in`);
+  const diagnostic = about('variable', file, open, `${listed(open)}: RocketMQ does not expand variables or ~`);
   const shaping = open.find(({ key }) => shapesStore(key));
-  return [{ ...diagnostic, ...(shaping === undefined ? {} : remedyFor(file, shaping.key, 'the path itself')) }];
+  return [{ ...diagnostic, ...(shaping === undefined ? {} : remedyFor(file, shaping.key, '<literal path>')) }];
 }
 
 /** These have rules of their own. */
@@ -102,10 +102,15 @@ function blanks(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const known = lines.filter(({ key }) => file.keys.get(key)?.spec.kind === 'string' && !lists.includes(key));
   const kept = known.filter(({ value }) => readText(value, file.version) !== value.trimEnd() && value.trim() !== '');
   if (kept.length === 0) return [];
-  const diagnostic = about('blank', file, kept, `a space at the end of ${listed(kept)}: ${file.version} keeps it`);
+  const diagnostic = about(
+    'blank',
+    file,
+    kept,
+    `a space at the end of ${listed(kept)}: ${file.version} does not trim it`,
+  );
   const shaping = kept.find(({ key }) => shapesStore(key));
   if (shaping === undefined) return [diagnostic];
-  const remedy = `Check the store first: it was made with the space. Remove it from all replicas at once, and before an upgrade: from 5.2.0 on ${shaping.key} is read without it.`;
+  const remedy = `Check the store first: it was created with the space. Remove the space on all replicas at once, and before an upgrade: from 5.2.0 on, ${shaping.key} is read without it.`;
   return [{ ...diagnostic, remedy }];
 }
 
@@ -117,7 +122,7 @@ function comments(file: ConfFile, lines: readonly PropertyLine[]): Diagnostic[] 
     const meant = value.slice(0, value.length - damage.what.length).trim();
     const isText = file.keys.get(key)?.spec.kind === 'string';
     if (!isText && meant === file.text(key)) return [];
-    const inForce = isText || isSecret(key) ? '' : `; ${oneLine(file.text(key))} is in force`;
+    const inForce = isText || isSecret(key) ? '' : `; ${oneLine(file.text(key))} is in effect`;
     const text = `${shown(key, meant)}${damage.what.slice(0, 3)}…: the comment is part of the value${inForce}`;
     return [{ ...about('comment', file, [line], text), ...remedyFor(file, key, meant) }];
   });
@@ -144,7 +149,7 @@ export const valueCases = {
     severity: 'error',
     invalidates: 'lines',
     harm: 'misled',
-    finds: 'a value that does not have the type of its key',
+    finds: 'a value of the wrong type for its key',
     consequence: 'RocketMQ silently uses the default, or false.',
     remedy:
       "Write a value of the key's type: digits only, true or false, or one of the allowed words, spelled exactly.",
@@ -155,8 +160,9 @@ export const valueCases = {
     finds: '~, $NAME or ${name} in a value',
     consequence:
       'The text is used literally: a path becomes a folder of that name in the working directory, and an address is unreachable.',
-    remedy: 'Write the value itself, or fill the file in before the process starts, with envsubst for example.',
-    reason: 'RocketMQ fills nothing in.',
+    remedy:
+      'Write the literal value, or substitute the variables before the process starts, for example with envsubst.',
+    reason: 'RocketMQ does not expand variables or placeholders.',
     proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
   },
   blank: {
@@ -164,24 +170,24 @@ export const valueCases = {
     invalidates: 'lines',
     harm: 'misled',
     finds: 'a space at the end of a name, an address or a folder, up to 5.1.4',
-    consequence: 'The space is part of the value: a name differs, and an address is unreachable.',
-    remedy: 'Remove the blank.',
+    consequence: 'The space becomes part of the value, so a name no longer matches and an address is unreachable.',
+    remedy: 'Remove the space.',
     ...like,
   },
   comment: {
     severity: 'error',
     invalidates: 'lines',
-    finds: 'a comment behind a value',
+    finds: 'a comment after a value',
     consequence:
-      'The comment becomes part of the value: a name, address or folder is wrong, a number keeps its default.',
-    remedy: 'Give the comment a line of its own.',
+      'The comment becomes part of the value: a name, address or folder is wrong, and a number keeps its default.',
+    remedy: 'Move the comment to a separate line.',
     ...like,
   },
   twice: {
     severity: 'warning',
     finds: 'a key that is set twice, to different values',
-    consequence: 'The last one counts.',
-    remedy: 'Check which of the two is meant, and remove the other. The last one is in effect.',
+    consequence: 'The last value takes effect.',
+    remedy: 'Check which value you intend, and remove the other line. The last value is the one in effect.',
     ...like,
   },
 } satisfies Record<string, Case>;

@@ -20,11 +20,11 @@ function hasFixedSlave(broker: ConfFile, groups: readonly BrokerGroup[]): boolea
 function modeOff(broker: ConfFile, groups: readonly BrokerGroup[]): Diagnostic[] {
   const key = 'controllerAddr';
   if (broker.text(key).trim() === '') return [];
-  const text = `${key} is set, and ${mode} is not true`;
+  const text = `${key} is set, but ${mode} is not true`;
   const isFixed = broker.given(mode) !== undefined || hasFixedSlave(broker, groups);
   const off = isFixed ? at('mode-off', broker, key, text) : lacking('mode-missing', broker, [mode, 'true'], key, text);
   // Only a broker whose role controllers decide has this id in its file.
-  return [broker.text('brokerId') === '-1' ? { ...off, remedy: `Write ${mode} = true.` } : off];
+  return [broker.text('brokerId') === '-1' ? { ...off, remedy: `Set ${mode} = true.` } : off];
 }
 
 function fixedRoles(broker: ConfFile, groups: readonly BrokerGroup[]) {
@@ -51,7 +51,7 @@ function half({ name, replicas }: BrokerGroup) {
   if (on === undefined) return [];
   const off = replicas.filter((broker) => !inControllerMode(broker));
   return off.map((broker) =>
-    lacking('half', broker, [mode, 'true'], mode, `${name} has fixed roles here, and controller mode in ${on.path}`),
+    lacking('half', broker, [mode, 'true'], mode, `${name} has fixed roles here, but controller mode in ${on.path}`),
   );
 }
 
@@ -62,7 +62,7 @@ export const rule: Rule = {
       severity: 'warning',
       harm: 'misled',
       finds: 'controllerAddr without enableControllerMode',
-      consequence: 'The broker never connects to a controller: its role is fixed, and no failed master is replaced.',
+      consequence: 'The broker never connects to a controller. Its role is fixed, and a failed master is not replaced.',
       remedy:
         'Remove controllerAddr while roles are fixed. Switching to controller mode is an upgrade of the whole group: the rehearse command tests it on copies.',
       requirement: 'CTL-BRK-01',
@@ -71,10 +71,10 @@ export const rule: Rule = {
     'mode-missing': {
       severity: 'warning',
       harm: 'misled',
-      finds: 'the same with the mode unset, in a group without a fixed-role slave',
-      consequence: 'The broker never connects to a controller: its role is fixed, and no failed master is replaced.',
+      finds: 'the same, with enableControllerMode unset, in a group without a fixed-role slave',
+      consequence: 'The broker never connects to a controller. Its role is fixed, and a failed master is not replaced.',
       remedy:
-        'Check which mode the group has run in. If it has no messages yet and controllers should elect its master, write enableControllerMode = true on every replica. If it has run with fixed roles, switching is an upgrade of the whole group: the rehearse command tests it on copies.',
+        'Check which mode the group has run in. If it has no messages yet and controllers should elect its master, set enableControllerMode = true on every replica. If it has run with fixed roles, switching is an upgrade of the whole group: the rehearse command tests it on copies.',
       requirement: 'CTL-BRK-01',
       proof: { tag: 'CTL-CMP-15', scenario: 'classic master/slave brokers never contact the controller' },
     },
@@ -83,7 +83,7 @@ export const rule: Rule = {
       finds: 'replicas of one group with and without controller mode',
       consequence: 'Clients see two masters, or the group has a slave that the controllers do not know.',
       remedy:
-        'Check which mode the group has run in, and stay with it on every replica. To change it, stop the whole group with its slaves fully caught up.',
+        'Check which mode the group has run in, and use that mode on every replica. To change it, stop the whole group with its slaves fully caught up.',
       requirement: 'CTL-UPG-03',
       proof: { tag: 'CTL-CMP-15', scenario: 'classic master/slave brokers never contact the controller' },
       leadsTo: ['D7/mode-off', 'D7/mode-missing', 'D7/fixed-roles'],
@@ -91,7 +91,7 @@ export const rule: Rule = {
     'fixed-roles': {
       severity: 'warning',
       harm: 'misled',
-      finds: 'a setting of controller mode without the mode',
+      finds: 'a controller-mode setting without controller mode',
       consequence: 'It has no effect.',
       remedy:
         'Remove the setting while roles are fixed. Switching to controller mode is an upgrade of the whole group: the rehearse command tests it on copies.',
@@ -101,9 +101,9 @@ export const rule: Rule = {
     'acting-master': {
       severity: 'warning',
       harm: 'misled',
-      finds: 'a setting of the acting-master mode in controller mode',
+      finds: 'an acting-master setting in controller mode',
       consequence:
-        'It has no effect: the SyncStateSet shrinks by time (haMaxTimeSlaveNotCatchup), down to minInSyncReplicas.',
+        'It has no effect: slaves leave the SyncStateSet after haMaxTimeSlaveNotCatchup, and minInSyncReplicas is the lower limit.',
       remedy: 'Remove the setting.',
       requirement: 'CTL-PAR-07',
       proof: { tag: 'CTL-PAR-07', scenario: 'a slave falls behind and catches up in time, haMaxGapNotInSync=<gap>' },

@@ -31,7 +31,9 @@ function fixed({ name, replicas }: BrokerGroup): Diagnostic[] {
   return [
     ...own.filter((broker) => isSlave(broker) && idOf(broker) <= 0).map(slaveId),
     ...own.filter((broker) => !isSlave(broker) && idOf(broker) !== 0).map((broker) => masterId(broker, master)),
-    ...masters.map((broker) => at('doubled', broker, 'brokerRole', `${name} has a master ${bothIn(broker, master!)}`)),
+    ...masters.map((broker) =>
+      at('doubled', broker, 'brokerRole', `${name} has a master both ${bothIn(broker, master!)}`),
+    ),
     ...[...byId].flatMap(([id, [first, ...others]]) =>
       others.map((broker, i) => {
         const free = Math.max(...byId.keys()) + 1 + i;
@@ -39,9 +41,9 @@ function fixed({ name, replicas }: BrokerGroup): Diagnostic[] {
           'doubled-slave',
           broker,
           'brokerId',
-          `${name} has a slave ${id} ${bothIn(broker, first!)}`,
+          `${name} has a slave with brokerId ${id} both ${bothIn(broker, first!)}`,
         );
-        return { ...diagnostic, remedy: `Write brokerId = ${free} here.` };
+        return { ...diagnostic, remedy: `Set brokerId = ${free} here.` };
       }),
     ),
   ];
@@ -69,22 +71,22 @@ function masterId(broker: ConfFile, master: ConfFile | undefined): Diagnostic {
       ? `brokerRole = ${broker.text(key)} with brokerId ${id}`
       : `brokerId = ${id} without brokerRole`;
   if (master === undefined || id < 0) return at('master-id', broker, 'brokerId', text);
-  const wording = `${text}, and the master is in ${master.path}`;
+  const wording = `${text}, and the group already has a master in ${master.path}`;
   if (key === 'brokerRole') return at('second-master', broker, key, wording);
   return lacking('second-master', broker, ['brokerRole', 'SLAVE'], key, wording);
 }
 
 export const rule: Rule = {
-  title: 'brokerRole and brokerId fit the mode of the broker',
+  title: "brokerRole and brokerId match the broker's mode",
   cases: {
     ignored: {
       severity: 'warning',
       harm: 'misled',
       finds: 'brokerRole in controller mode',
       consequence:
-        'It has no effect: the controller assigns role and id. Every master is shown as SYNC_MASTER, but that does not make replication synchronous.',
+        'It has no effect: the controller assigns the role and the id. Every master is shown as SYNC_MASTER, but that does not make replication synchronous.',
       remedy:
-        'Remove the line. allAckInSyncStateSet decides: true waits for slaves, false responds immediately, like ASYNC_MASTER.',
+        'Remove the line. Use allAckInSyncStateSet instead: with true, the master waits for its slaves; with false, it responds immediately, like ASYNC_MASTER.',
       requirement: 'CTL-ID-03',
       proof: { tag: 'CTL-ID-03', scenario: 'NameServers list the right broker ids after a failover' },
     },
@@ -92,7 +94,7 @@ export const rule: Rule = {
       severity: 'warning',
       harm: 'misled',
       finds: 'brokerId or haMasterAddress in controller mode',
-      consequence: 'It has no effect: the controller assigns the role, and an id from 1 upward.',
+      consequence: 'It has no effect: the controller assigns the role and an id of 1 or higher.',
       remedy: 'Remove the line.',
       requirement: 'CTL-ID-03',
       proof: { tag: 'CTL-ID-03', scenario: 'NameServers list the right broker ids after a failover' },
@@ -101,8 +103,8 @@ export const rule: Rule = {
       severity: 'note',
       harm: 'misled',
       finds: 'brokerRole = SLAVE with brokerId = -1 in controller mode',
-      consequence: 'It has no effect: the controller assigns role and id.',
-      remedy: 'Remove both lines, or leave them.',
+      consequence: 'It has no effect: the controller assigns the role and the id.',
+      remedy: 'You can remove both lines or leave them.',
       requirement: 'CTL-ID-03',
       proof: { tag: 'CTL-ID-03', scenario: 'NameServers list the right broker ids after a failover' },
     },
@@ -111,7 +113,7 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'a fixed-role slave whose brokerId is not above 0',
       consequence: 'The broker exits at start with code 253.',
-      remedy: 'Give the slave a brokerId from 1 upward.',
+      remedy: 'Give the slave a brokerId of 1 or higher.',
       requirement: 'CTL-PAR-01',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },
@@ -128,18 +130,19 @@ export const rule: Rule = {
     },
     'second-master': {
       severity: 'error',
-      finds: 'a brokerId above 0 without brokerRole = SLAVE, beside the master of the group',
+      finds: 'a brokerId above 0 without brokerRole = SLAVE, in a group that already has a master',
       consequence:
-        'The broker starts as a second master with brokerId 0: each registration replaces the other one, so clients reach the two in turn, and messages are in two logs.',
-      remedy: 'Check whether its store has messages of its own. If not, write brokerRole = SLAVE.',
+        "The broker starts as a second master with brokerId 0. The two overwrite each other's registration, so clients alternate between them and the messages are split across two commit logs.",
+      remedy:
+        'Check whether its store contains messages that the master does not have. If not, set brokerRole = SLAVE.',
       requirement: 'CTL-PAR-01',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },
     doubled: {
       severity: 'error',
-      finds: 'two fixed-role masters under one name',
+      finds: 'two fixed-role masters with the same brokerName',
       consequence:
-        'Each registration replaces the other one, so clients reach them in turn, and the messages are in two logs.',
+        "The two overwrite each other's registration, so clients alternate between them and the messages are split across two commit logs.",
       remedy:
         'Check both stores. If one has no messages of its own, make it the slave: brokerRole = SLAVE and brokerId = 1. If both have messages, they are two groups, and renaming one changes the route to its messages.',
       requirement: 'CTL-PAR-01',
@@ -148,8 +151,8 @@ export const rule: Rule = {
     'doubled-slave': {
       severity: 'error',
       finds: 'two slaves of one master with the same brokerId',
-      consequence: 'Each registration replaces the other one: clients know one of the two slaves at a time.',
-      remedy: 'Give each slave a brokerId of its own.',
+      consequence: "The two slaves overwrite each other's registration, so clients see only one of them at a time.",
+      remedy: 'Give each slave a unique brokerId.',
       requirement: 'CTL-PAR-01',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },

@@ -14,18 +14,19 @@ export const rule: Rule = {
     changed: {
       severity: 'error',
       harm: 'start',
-      finds: 'a brokerName or brokerClusterName other than in brokerIdentity',
+      finds: 'a brokerName or brokerClusterName that differs from the one in brokerIdentity',
       consequence:
-        'The broker logs that the name "in broker metadata is different", tries again forever, and clients do not find it.',
+        'The broker logs that the name "in broker metadata is different" and retries forever. Clients do not find it.',
       remedy:
-        'Check whether the store has messages that you need: they belong to the old name, so restore it. To use the new name or join another group, give the broker an empty storePathRootDir.',
+        'Check whether the store has messages that you need. If so, restore the old name, because they belong to it. To use the new name or join another group, give the broker an empty storePathRootDir.',
       requirement: 'CTL-ID-14',
       proof: { tag: 'CTL-ID-14', scenario: 'a slave without its identity files gets a new broker id' },
     },
     hash: {
       severity: 'error',
       finds: 'a # in brokerName or brokerClusterName',
-      consequence: 'brokerIdentity separates its fields by #: after a restart the broker reads a wrong identity.',
+      consequence:
+        'brokerIdentity uses # to separate its fields, so after a restart the broker reads the wrong identity.',
       remedy:
         'Check whether the broker has a store: messages stay under the name that they were sent to. For a new broker, use a name without #.',
       requirement: 'CTL-ID-14',
@@ -35,7 +36,7 @@ export const rule: Rule = {
   check: ({ switchingBrokers }) =>
     switchingBrokers.flatMap((broker) => {
       const hash = keys.find((key) => broker.text(key).includes('#'));
-      if (hash !== undefined) return [at('hash', broker, hash, `${hash} = ${broker.text(hash)}`)];
+      if (hash !== undefined) return [at('hash', broker, hash, `${hash} = ${broker.text(hash)} contains a #`)];
       const identity = broker.facts.store?.identity ?? null;
       if (identity === null) return [];
       const stored = { brokerClusterName: identity.cluster, brokerName: identity.broker };
@@ -45,7 +46,7 @@ export const rule: Rule = {
           'changed',
           broker,
           key,
-          `${key} = ${broker.text(key)}, and ${stored[key]} in ${broker.facts.store!.path}/brokerIdentity`,
+          `${key} = ${broker.text(key)}, but ${broker.facts.store!.path}/brokerIdentity contains ${stored[key]}`,
         ),
       );
     }),

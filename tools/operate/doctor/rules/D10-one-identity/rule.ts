@@ -73,9 +73,14 @@ function sharedFolder(broker: ConfFile, first: ConfFile): Diagnostic {
   const folder = broker.text('storePathRootDir');
   const key = 'storePathCommitLog';
   if (broker.given('storePathRootDir') !== undefined || broker.given(key) === undefined) {
-    return at('folder', broker, 'storePathRootDir', `${folder} is the store of ${first.path} too, on the same machine`);
+    return at(
+      'folder',
+      broker,
+      'storePathRootDir',
+      `${folder} is also the store of ${first.path}, on the same machine`,
+    );
   }
-  const text = `${key} moves the commit log alone: the store is ${folder}, as that of ${first.path} on the same machine`;
+  const text = `${key} moves only the commit log: the store is still ${folder}, which ${first.path} also uses on the same machine`;
   return at('folder', broker, key, text);
 }
 
@@ -88,54 +93,54 @@ export const rule: Rule = {
       consequence:
         'The controllers treat two brokers as one replica whose address keeps changing. Either can become master.',
       remedy:
-        'Check which of the two stores is the copy, before either starts. Without its brokerIdentity, the copy gets an id of its own; the original must keep it.',
+        'Check which of the two stores is the copy before you start either broker. Remove brokerIdentity from the copy, which then gets a new id. The original must keep its file.',
       requirement: 'CTL-ID-13',
       proof: { tag: 'CTL-ID-06', scenario: 'a new broker requests a broker id that is already assigned' },
     },
     folder: {
       severity: 'error',
       harm: 'start',
-      finds: 'two brokers of one machine with the same storePathRootDir',
-      consequence: 'The second one finds the store locked and exits with code 255.',
+      finds: 'two brokers on one machine with the same storePathRootDir',
+      consequence: 'The second broker finds the store locked and exits with code 255.',
       remedy:
-        "Check which broker's messages are in the folder: it keeps the folder, and the other needs its own storePathRootDir. If they run on different machines, pass --host file=name.",
+        "Check which broker's messages are in the folder. That broker keeps the folder, and the other needs its own storePathRootDir. If they run on different machines, pass --host file=name.",
       requirement: 'CTL-ID-14',
-      proof: 'the second process ends at once: STORE_LOCKED in docs/errors.md',
+      proof: 'the second process exits immediately: STORE_LOCKED in docs/errors.md',
       leadsTo: ['D66'],
     },
     copied: {
       severity: 'error',
       harm: 'start',
-      finds: 'two brokers with the same brokerIP1, listenPort and storePathRootDir, as after copying a file',
+      finds: 'two brokers with the same brokerIP1, listenPort and storePathRootDir, for example after copying a file',
       consequence:
-        'Clients, slaves and NameServers are sent to one and the same broker for both. On one machine, the second does not start.',
+        'Clients, slaves and NameServers reach the same broker for both. On a single machine, the second broker does not start.',
       remedy:
-        'Compare the files with the machines. On another machine, brokerIP1 (and brokerIP2) is the address of that one. On the same machine, each broker needs a listenPort and a storePathRootDir of its own. Of two versions of one file, give the doctor one.',
+        "Compare the files with the machines. If the brokers are on different machines, set brokerIP1 (and brokerIP2) to each machine's address. On the same machine, each broker needs its own listenPort and storePathRootDir. If these are two versions of one file, pass only one to the doctor.",
       reason: 'A broker announces brokerIP1 exactly as written.',
-      proof: 'no scenario gives two brokers one address',
+      proof: 'no scenario gives two brokers the same address',
     },
     'commit-log': {
       severity: 'error',
       harm: 'data',
-      finds: 'two brokers of one machine with one commit log and a storePathRootDir of their own',
+      finds: 'two brokers on one machine that share a commit log but have different values of storePathRootDir',
       consequence:
-        'Only storePathRootDir is locked: both start, write into the same files and destroy the messages in them.',
+        'Only storePathRootDir is locked, so both brokers start, write to the same files and corrupt the messages in them.',
       remedy:
-        'Check which of the two wrote the log before either starts: that one keeps the path, and the other gets its own storePathCommitLog. A broker whose log does not match its queues deletes the queues.',
+        'Check which broker wrote the commit log before you start either. That broker keeps the path, and the other needs its own storePathCommitLog. A broker whose commit log does not match its consume queues deletes the queues.',
       requirement: 'CTL-ID-14',
       proof: 'no scenario lets two brokers write one log',
     },
   },
   check: (deployment) => [
     ...[...copiedAddresses(deployment)].map(([broker, { first, address }]) =>
-      at('copied', broker, 'brokerIP1', `${address} is announced by ${first.path} too, with the same store`),
+      at('copied', broker, 'brokerIP1', `${address} is also announced by ${first.path}, with the same store`),
     ),
     ...repeated(deployment.brokers, identityOf).map(({ broker, first, value }) =>
       at(
         'identity',
         broker,
         'storePathRootDir',
-        `${broker.facts.store!.path} is ${value}, and so is the store of ${first.path}`,
+        `${broker.facts.store!.path} has the identity ${value}, and so does the store of ${first.path}`,
       ),
     ),
     ...repeated(deployment.brokers, (broker) => folderOf(broker, deployment))
@@ -144,7 +149,7 @@ export const rule: Rule = {
     ...repeated(deployment.brokers, (broker) => commitLogOf(broker, deployment))
       .filter(({ broker, first }) => folderOf(broker, deployment) !== folderOf(first, deployment))
       .map(({ broker, first, value }) =>
-        at('commit-log', broker, logKey(broker), `${value} is the log of ${first.path} too`),
+        at('commit-log', broker, logKey(broker), `${value} is also the commit log of ${first.path}`),
       ),
   ],
 };

@@ -11,7 +11,7 @@ function split({ replicas }: BrokerGroup) {
       const theirs = new Map((other.facts.store?.epochs ?? []).map(({ epoch, startOffset }) => [epoch, startOffset]));
       const entry = own.find(({ epoch, startOffset }) => theirs.has(epoch) && theirs.get(epoch) !== startOffset);
       if (entry === undefined) continue;
-      const text = `epoch ${entry.epoch} begins at ${entry.startOffset}, and at ${theirs.get(entry.epoch)} in the store of ${other.path}`;
+      const text = `epoch ${entry.epoch} starts at offset ${entry.startOffset} here, but at ${theirs.get(entry.epoch)} in the store of ${other.path}`;
       return [at('split', broker, 'storePathRootDir', text)];
     }
     return [];
@@ -31,7 +31,7 @@ function stale(deployment: Deployment) {
         'stale',
         broker,
         'storePathRootDir',
-        `${broker.facts.store!.path} ends with epoch ${last.epoch}, and no controller has data`,
+        `${broker.facts.store!.path} ends with epoch ${last.epoch}, but no controller has data`,
       ),
     ];
   });
@@ -44,10 +44,13 @@ function unread(broker: ConfFile): Diagnostic[] {
   const damage = broker.facts.store?.epochDamage ?? null;
   const place = broker.text(key) || `${broker.text(root)}/epochFileCheckpoint`;
   if (damage === 'folder') {
-    const remedy = `Check what is in that folder. Then write ${key} = ${path.posix.join(place, 'epochFileCheckpoint')}.`;
+    const remedy = `Check what is in that folder. Then set ${key} = ${path.posix.join(place, 'epochFileCheckpoint')}.`;
     return [{ ...at('folder', broker, key, `${place} is a folder in ${broker.facts.store!.path}`), remedy }];
   }
-  const texts = { stops: `${place} lacks a number in its first two lines`, lost: `${place} and its .bak are damaged` };
+  const texts = {
+    stops: `${place} does not start with two lines that each contain a number`,
+    lost: `${place} and its .bak are damaged`,
+  };
   return damage === null ? [] : [at(damage, broker, key, texts[damage])];
 }
 
@@ -55,18 +58,25 @@ function unread(broker: ConfFile): Diagnostic[] {
 function folder(broker: ConfFile): Diagnostic[] {
   const asFolder = (place: string) => path.posix.normalize(`${place}/`);
   if (broker.text(key) === '' || !asFolder(broker.text(root)).startsWith(asFolder(broker.text(key)))) return [];
-  return [at('folder', broker, key, `${key} = ${broker.text(key)}, and the store is in ${broker.text(root)}`)];
+  return [
+    at(
+      'folder',
+      broker,
+      key,
+      `${key} = ${broker.text(key)} is a folder, not a file (the store is in ${broker.text(root)})`,
+    ),
+  ];
 }
 
 export const rule: Rule = {
-  title: 'Epoch files fit the controllers, and those of the other replicas',
+  title: 'Epoch files are consistent with the controllers and with the other replicas',
   cases: {
     stale: {
       severity: 'error',
       harm: 'data',
-      finds: 'a store with epochs, under controllers without data',
+      finds: 'a store that has epochs, while the controllers have no data',
       consequence:
-        'The controllers begin at epoch 1 again. The epoch files of the brokers do not fit, and replicas compare their logs wrongly.',
+        "The controllers start again at epoch 1. The brokers' epoch files no longer match, so replicas compare their logs incorrectly.",
       remedy:
         "Check for the old controllers' folders or a backup, from which the epochs can continue. Otherwise back up all stores and find out which broker was master last, before you start anything.",
       requirement: 'CTL-UPG-12',
@@ -75,19 +85,20 @@ export const rule: Rule = {
     split: {
       severity: 'error',
       harm: 'data',
-      finds: 'stores of one group with an epoch at different offsets',
+      finds: 'stores in one group in which the same epoch starts at different offsets',
       consequence:
         'The replica that becomes slave truncates its log to the last epoch that both have, and loses the messages after it.',
-      remedy: 'Check which of the stores has the acknowledged messages, and keep copies of both, before either starts.',
+      remedy:
+        'Check which store has the acknowledged messages, and back up both stores before you start either broker.',
       requirement: 'CTL-DSN-04',
       proof: { tag: 'CTL-DSN-04', scenario: 'an old master returns with a longer log than the new one' },
     },
     folder: {
       severity: 'error',
       harm: 'data',
-      finds: 'a storePathEpochFile that is a folder: that of the store, or any (--store)',
+      finds: "a storePathEpochFile that is a folder: the store's folder or, with --store, any folder",
       consequence:
-        'No epoch is saved. After a restart the broker does not compare its log with that of the master, and may keep messages that the master does not have.',
+        "No epoch is saved. After a restart the broker does not compare its log with the master's, and may keep messages that the master does not have.",
       remedy:
         'Check whether epochFileCheckpoint exists in that folder: the setting must name the file, not its folder.',
       requirement: 'CTL-BRK-12',
@@ -96,21 +107,21 @@ export const rule: Rule = {
     stops: {
       severity: 'error',
       harm: 'start',
-      finds: 'an epoch file that is empty, or begins with anything but two numbers (--store)',
+      finds: 'an epoch file that is empty, or does not start with two numbers (--store)',
       consequence: 'The broker exits at start with a NumberFormatException, and does not look at the .bak file.',
-      remedy: 'Check whether the .bak file next to it is intact, and copy it over this one.',
+      remedy: 'Check whether the .bak file next to it is intact, and if so, copy it over this file.',
       link: 'https://github.com/apache/rocketmq/issues/10666',
       proof: 'no scenario damages an epoch file',
     },
     lost: {
       severity: 'error',
       harm: 'data',
-      finds: 'an epoch file and its .bak whose entries do not fit their number or checksum (--store)',
+      finds: 'an epoch file and its .bak whose entries do not match the recorded count or checksum (--store)',
       consequence:
-        'The broker runs without its epochs: it does not compare its log with that of the master, and may keep messages that the master does not have.',
+        "The broker runs without its epochs. It does not compare its log with the master's, and may keep messages that the master does not have.",
       remedy:
         'Look for a backup of the file. Without one, give the broker an empty store, which it fills from the master.',
-      reason: 'RocketMQ reads an epoch file as a whole or not at all.',
+      reason: 'RocketMQ reads an epoch file either completely or not at all.',
       proof: 'no scenario damages an epoch file',
     },
   },

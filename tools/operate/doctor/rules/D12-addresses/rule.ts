@@ -28,7 +28,12 @@ function announced(broker: ConfFile, deployment: Deployment) {
   const other = deployment.elsewhere(broker);
   if (loopback !== undefined && other !== null) {
     return [
-      at('loopback', broker, loopback.key, `${loopback.key} = ${loopback.host}, and ${other} is another machine`),
+      at(
+        'loopback',
+        broker,
+        loopback.key,
+        `${loopback.key} = ${loopback.host}, but the cluster also has a server on ${other}`,
+      ),
     ];
   }
   const empty = broker.given('brokerIP1');
@@ -36,7 +41,7 @@ function announced(broker: ConfFile, deployment: Deployment) {
   const [first, second] = given;
   if (first?.key !== 'brokerIP1' || second !== undefined || isLoopback(first.host)) return [];
   if (!isReplicated(broker, deployment)) return [];
-  return [at('ha-unset', broker, 'brokerIP1', `brokerIP1 = ${first.host}, and no brokerIP2`)];
+  return [at('ha-unset', broker, 'brokerIP1', `brokerIP1 = ${first.host}, but brokerIP2 is not set`)];
 }
 
 /** Whoever leaves brokerIP2 out does so in every file: that is one mistake. */
@@ -63,7 +68,7 @@ function fixedMaster({ replicas }: BrokerGroup) {
         'ha-master',
         slave,
         'haMasterAddress',
-        `haMasterAddress = ${configured}, and the master replicates at ${known.join(' and ')}`,
+        `haMasterAddress = ${configured}, but the master's HA address is ${known.join(' and ')}`,
       ),
     ];
   });
@@ -75,25 +80,25 @@ export const rule: Rule = {
     wildcard: {
       severity: 'error',
       finds: '0.0.0.0 as brokerIP1 or brokerIP2',
-      consequence: 'The broker announces exactly this address: clients and slaves connect to their own machines.',
+      consequence: 'The broker announces exactly this address, so clients and slaves connect to their own machines.',
       remedy: 'Announce the address of this machine; bindAddress controls where the broker listens.',
       requirement: 'CTL-DSN-20',
       proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
     },
     loopback: {
       severity: 'error',
-      finds: 'a loopback address as brokerIP1 or brokerIP2, while others are on other machines',
+      finds: 'a loopback address as brokerIP1 or brokerIP2, while other servers are on other machines',
       consequence:
         'Clients or slaves on other machines connect to themselves. Such a slave never gets in sync and is never elected.',
-      remedy: 'Announce an address that the other machines reach.',
+      remedy: 'Announce an address that the other machines can reach.',
       requirement: 'CTL-DSN-20',
       proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
     },
     empty: {
       severity: 'error',
-      finds: 'brokerIP1 without a value, while others are on other machines',
+      finds: 'brokerIP1 without a value, while other servers are on other machines',
       consequence:
-        'The broker announces ":10911", without an address: clients and slaves on other machines connect to themselves.',
+        'The broker announces ":10911", without an address, so clients and slaves on other machines connect to themselves.',
       remedy: 'Set brokerIP1 to the address of this machine, or remove the line.',
       requirement: 'CTL-DSN-20',
       proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
@@ -101,19 +106,19 @@ export const rule: Rule = {
     'ha-unset': {
       severity: 'warning',
       harm: 'advice',
-      finds: 'brokerIP1 without brokerIP2, where others replicate',
+      finds: 'brokerIP1 without brokerIP2, on a broker that others replicate from',
       consequence:
-        'The broker announces its first network interface for replication, which may be a bridge or another network.',
+        'The broker announces the address of its first network interface for replication. That interface may be a bridge or belong to another network.',
       remedy: 'Set brokerIP2 too.',
       requirement: 'CTL-DSN-20',
       proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
     },
     'ha-master': {
       severity: 'error',
-      finds: 'haMasterAddress of a fixed-role slave that is not the HA address of its master',
-      consequence: 'The slave connects to that address forever, whatever the NameServers say, and replicates nothing.',
-      remedy:
-        'Write brokerIP2 of the master with its HA port (listenPort + 1 unless haListenPort is set), or remove the line.',
+      finds: "a fixed-role slave whose haMasterAddress is not its master's HA address",
+      consequence:
+        'The slave keeps connecting to that address, regardless of what the NameServers report, and replicates nothing.',
+      remedy: "Use the master's brokerIP2 and HA port (listenPort + 1 unless haListenPort is set), or remove the line.",
       requirement: 'CTL-PAR-01',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },

@@ -66,7 +66,7 @@ function raftDiagnostics(found: readonly Collision[], deployment: Deployment): D
       const other = second.key === raftKey ? first : second;
       return `${other.port} (${other.use}${first.file === second.file ? '' : ` of ${other.file.path}`})`;
     });
-    const text = `${raftKey} has ports that are taken on the same machine: ${[...new Set(uses)].join(', ')}`;
+    const text = `${raftKey} has ports that are already in use on the same machine: ${[...new Set(uses)].join(', ')}`;
     return members.map((file) => at('raft', file, raftKey, text));
   });
 }
@@ -76,44 +76,46 @@ function listOf({ file }: Collision['first']): string {
 }
 
 export const rule: Rule = {
-  title: 'Each port of a machine is used once',
+  title: 'Each port on a machine is used only once',
   cases: {
     within: {
       severity: 'error',
       harm: 'start',
-      finds: 'one process with two uses for a port',
+      finds: 'one process that uses a port twice',
       consequence: 'The process exits with code 255.',
-      remedy: 'Move one of them.',
+      remedy: 'Change one of the two ports.',
       requirement: 'CTL-DEP-01',
-      proof: 'the process ends at once: PORT_IN_USE in docs/errors.md',
+      proof: 'the process exits immediately: PORT_IN_USE in docs/errors.md',
     },
     between: {
       severity: 'error',
       harm: 'start',
       finds:
-        'processes of one machine that share a port: listen, listen - 2, HA, metrics, controller, NameServer, proxy',
+        'processes on one machine that share a port: listen, listen - 2, HA, metrics, controller, NameServer, proxy',
       consequence: 'The second process to start exits with code 255.',
-      remedy: 'Keep listen ports of brokers on one machine at least 10 apart.',
+      remedy: 'Keep the listen ports of brokers on the same machine at least 10 apart.',
       requirement: 'CTL-DEP-01',
-      proof: 'the second process ends at once: PORT_IN_USE in docs/errors.md',
+      proof: 'the second process exits immediately: PORT_IN_USE in docs/errors.md',
     },
     neighbours: {
       severity: 'warning',
       harm: 'start',
       finds: 'the same for two brokers with adjacent ports, when their machines are unknown',
-      consequence: 'On one machine the second to start exits with code 255: "Address already in use".',
-      remedy: 'Keep listen ports of brokers on one machine at least 10 apart.',
+      consequence:
+        'If they are on the same machine, the second broker to start exits with code 255: "Address already in use".',
+      remedy: 'Keep the listen ports of brokers on the same machine at least 10 apart.',
       requirement: 'CTL-DEP-01',
-      proof: 'the second process ends at once: PORT_IN_USE in docs/errors.md',
+      proof: 'the second process exits immediately: PORT_IN_USE in docs/errors.md',
     },
     raft: {
       severity: 'error',
       harm: 'start',
-      finds: 'Raft ports of a DLedger group that other processes of the machine listen on',
+      finds: 'Raft ports of a DLedger group that other processes on the machine listen on',
       consequence: 'The second process to start exits with code 255.',
-      remedy: 'Give the members ports that nothing else has, such as 40911 to 40913, in dLegerPeers of every member.',
-      reason: 'A broker in DLedger mode listens on the port of its own entry, besides listenPort and listenPort - 2.',
-      proof: 'the reference has no DLedger commit log',
+      remedy: "Assign unused ports to the members, such as 40911 to 40913, in every member's dLegerPeers.",
+      reason:
+        'A broker in DLedger mode listens on the port in its dLegerPeers entry, in addition to listenPort and listenPort - 2.',
+      proof: "Switchlab's own server has no DLedger commit log",
     },
   },
   check: (deployment) => [...findProblems(deployment), ...neighbours(deployment)],

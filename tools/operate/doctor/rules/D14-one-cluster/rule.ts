@@ -19,19 +19,19 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'one brokerName in two clusters under the same controllers',
       consequence:
-        'Controllers know groups by brokerName alone: the replicas of both clusters become one group with one master, and truncate each other’s logs.',
+        "Controllers identify groups only by brokerName, so the replicas of both clusters become one group with one master, and truncate each other's logs.",
       remedy:
-        'Check whether these are replicas of one group: then one cluster name is a typo. Two groups that share a name must not run under the same controllers, and a group with a store cannot be renamed.',
+        'Check whether these are replicas of one group. If so, one cluster name is a typo. Two groups that share a name must not run under the same controllers, and a group with a store cannot be renamed.',
       requirement: 'CTL-ID-02',
       proof: 'no scenario runs two clusters under one controller',
     },
     masters: {
       severity: 'error',
-      finds: 'masters of two clusters with one brokerName under the same NameServers',
+      finds: 'masters of two clusters with the same brokerName under the same NameServers',
       consequence:
-        'NameServers know one master for each brokerName: the two take turns in the route, and clients of one cluster are sent to the broker of the other.',
+        "NameServers keep one master per brokerName. The two masters alternate in the route, so clients of one cluster are sent to the other cluster's broker.",
       remedy:
-        'Check which of the two can be restarted first, and give it a brokerName of its own, on its slaves too. Its messages and its consumer offsets stay.',
+        'Check which of the two can be restarted first, and give it and its slaves a different brokerName. Its messages and consumer offsets are preserved.',
       requirement: 'CTL-ID-02',
       proof: 'no scenario runs two clusters under one NameServer',
     },
@@ -39,9 +39,9 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'one brokerName in two clusters under the same NameServers',
       consequence:
-        'NameServers know groups by brokerName alone: clients of one cluster are sent to brokers of the other.',
+        "NameServers identify groups only by brokerName, so clients of one cluster are sent to the other cluster's brokers.",
       remedy:
-        'Check by their ids and addresses whether these are master and slave of one group: then one cluster name is a typo. A new brokerName would disconnect the slave from its master.',
+        'Check their ids and addresses to see whether these are the master and slave of one group. If so, one cluster name is a typo, and a new brokerName would disconnect the slave from its master.',
       requirement: 'CTL-ID-02',
       proof: 'no scenario runs two clusters under one NameServer',
     },
@@ -51,7 +51,7 @@ export const rule: Rule = {
       const other = groups.slice(0, i).find(({ name, cluster }) => name === group.name && cluster !== group.cluster);
       if (other === undefined) return [];
       const broker = group.replicas[0]!;
-      const text = `${group.name} is a broker of ${group.cluster} here, and of ${other.cluster} in ${other.replicas[0]!.path}`;
+      const text = `${group.name} belongs to ${group.cluster} here, but to ${other.cluster} in ${other.replicas[0]!.path}`;
       const isSwitching = [...group.replicas, ...other.replicas].some(inControllerMode);
       if (isSwitching && shares('controllerAddr', group, other)) return [at('controllers', broker, 'brokerName', text)];
       if (!shares('namesrvAddr', group, other)) return [];

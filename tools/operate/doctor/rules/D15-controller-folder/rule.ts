@@ -16,8 +16,9 @@ function findProblems(file: ConfFile) {
     return [at(isRenamed ? 'default' : 'renamed', file, key, text)];
   }
   if (folder === '') {
-    if (!isRenamed) return [at('renamed', file, key, `no ${key}: ${version} keeps its log in ~/DledgerController`)];
-    return [at('default', file, key, `no ${key}: the log is in ~/${file.text('controllerType')}Controller`)];
+    if (!isRenamed)
+      return [at('renamed', file, key, `${key} is not set, so ${version} keeps its log in ~/DledgerController`)];
+    return [at('default', file, key, `${key} is not set, so the log is in ~/${file.text('controllerType')}Controller`)];
   }
   if (temporaryFolder.test(folder))
     return [at('temporary', file, key, `${key} = ${folder}, which a reboot or a cleanup job empties`)];
@@ -27,15 +28,15 @@ function findProblems(file: ConfFile) {
 }
 
 export const rule: Rule = {
-  title: 'The data of a controller is in a permanent folder',
+  title: "A controller's data is in a permanent folder",
   cases: {
     default: {
       severity: 'warning',
       finds: 'no controllerStorePath',
       consequence:
-        'Roles and epochs are stored only in the home directory of the user who starts the controller. Started by another user, it starts without data.',
+        'Roles and epochs are stored only in the home directory of the user who starts the controller. If another user starts it, it starts without its data.',
       remedy:
-        "Check where this controller's data is. For a new controller, name a permanent folder. For an existing one, the path must lead to its current data, or it starts empty.",
+        "Check where this controller's data is. For a new controller, specify a permanent folder. For an existing one, the path must point to its current data, or the controller starts empty.",
       requirement: 'CTL-CFG-05',
       proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
     },
@@ -43,8 +44,8 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'no controllerStorePath before 5.2.0',
       consequence:
-        'From 5.2.0 on the default is ~/DLedgerController, with a capital L: after the upgrade the controller starts without data.',
-      remedy: 'Check where the current folder is, and name it as controllerStorePath before the upgrade.',
+        'From 5.2.0 on, the default is ~/DLedgerController, with a capital L, so after the upgrade the controller starts without its data.',
+      remedy: 'Check where the current folder is, and set controllerStorePath to it before the upgrade.',
       requirement: 'CTL-CFG-05',
       proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
     },
@@ -52,7 +53,7 @@ export const rule: Rule = {
       severity: 'error',
       harm: 'data',
       finds: 'a controllerStorePath that a reboot or a cleanup job empties',
-      consequence: 'When all controllers have lost their data, they know no broker, and epochs begin at 1 again.',
+      consequence: 'If all controllers lose their data, they no longer know any broker, and epochs start again at 1.',
       remedy:
         'Check whether the folder has data. If so, stop the controller and move the data to a permanent disk. If you only change the path, the controller starts without its data.',
       requirement: 'CTL-CFG-05',
@@ -61,7 +62,8 @@ export const rule: Rule = {
     missing: {
       severity: 'warning',
       finds: 'a controller folder that does not exist',
-      consequence: 'The controller starts without data, and gets it from the other controllers only if they have some.',
+      consequence:
+        'The controller starts without data, and can recover it only if the other controllers still have theirs.',
       remedy: 'Check the path: the folder should be missing only before the first start.',
       requirement: 'CTL-CFG-05',
       proof: { tag: 'CTL-CFG-05', scenario: 'a controller that lost its data joins again and the leader is killed' },
@@ -70,7 +72,7 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'DledgerController in a path from 5.2.0 on',
       consequence:
-        'Documentation and scripts for 5.2.0 and later use DLedgerController: a cleanup step misses this folder, and without the line the controller starts empty.',
+        'Documentation and scripts for 5.2.0 and later use DLedgerController. A cleanup step would miss this folder, and without this line the controller starts empty.',
       remedy:
         'Check whether the folder has data. If so, leave both unchanged, or stop the controller and rename the folder and the path together.',
       requirement: 'CTL-UPG-09',

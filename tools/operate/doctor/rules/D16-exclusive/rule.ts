@@ -28,7 +28,7 @@ function broker(file: ConfFile) {
             'dledger-store',
             file,
             'enableControllerMode',
-            `${file.facts.store!.path} has ${folder}: a DLedger commit log`,
+            `${file.facts.store!.path} contains ${folder}, a DLedger commit log`,
           ),
         ]),
   ];
@@ -39,13 +39,13 @@ function kernel(file: ConfFile) {
   const begin = isJRaft(file) ? 'controllerDLeger' : 'jRaft';
   const idle = file.facts.pairs.find(({ key }) => key.startsWith(begin) && file.given(key) !== undefined);
   if (idle === undefined) return [];
-  return [at('kernel', file, idle.key, `${idle.key} is set, and controllerType is ${file.text('controllerType')}`)];
+  return [at('kernel', file, idle.key, `${idle.key} is set, but controllerType is ${file.text('controllerType')}`)];
 }
 
-const conversion = `${ownCommand('convert')} has converted the stores of all members: docs/leave-dledger.md has the steps.`;
+const conversion = `${ownCommand('convert')} has converted the stores of all members (see docs/leave-dledger.md).`;
 
 export const rule: Rule = {
-  title: 'No options are combined that exclude each other',
+  title: 'Mutually exclusive options are not combined',
   cases: {
     'two-modes': {
       severity: 'error',
@@ -54,7 +54,7 @@ export const rule: Rule = {
       consequence: 'The broker exits at start with code 252.',
       remedy: `Check whether the store has a dledger- folder. If so, remove enableControllerMode until ${conversion} If not, remove enableDLegerCommitLog.`,
       requirement: 'CTL-UPG-05',
-      proof: 'the process ends at once: MODES_EXCLUSIVE in docs/errors.md',
+      proof: 'the process exits immediately: MODES_EXCLUSIVE in docs/errors.md',
     },
     'acting-master': {
       severity: 'warning',
@@ -71,10 +71,10 @@ export const rule: Rule = {
     'dledger-store': {
       severity: 'error',
       harm: 'data',
-      finds: 'controller mode over a store with a DLedger commit log',
+      finds: 'controller mode on a store with a DLedger commit log',
       consequence:
-        'The broker starts without an error but without its messages: they stay in a folder that it does not read.',
-      remedy: `Check the other members: the whole group stays in DLedger mode until ${conversion}`,
+        'The broker starts without an error, but its messages are missing: they remain in a folder that it does not read.',
+      remedy: `Check the other members: the whole group must stay in DLedger mode until ${conversion}`,
       requirement: 'CTL-UPG-05',
       proof: { tag: 'CTL-UPG-05', scenario: 'a DLedger store is opened in place although the plan forbids it' },
     },
@@ -85,7 +85,7 @@ export const rule: Rule = {
       consequence:
         'They have no effect: the controller runs the implementation that controllerType selects, with its defaults.',
       remedy:
-        'Check which implementation wrote the data of the controllers: with another controllerType they start without data. Then remove the settings of the other one.',
+        "Check which implementation wrote the controllers' data: with a different controllerType, they start without it. Then remove the settings of the other implementation.",
       requirement: 'CTL-CFG-11',
       proof: { tag: 'CTL-CFG-11', scenario: 'a controller has <key>=<value> by default' },
     },

@@ -5,7 +5,7 @@ import { at, type Rule } from '../../rule.ts';
 function findProblems(broker: ConfFile, replicas: number) {
   const least = broker.number('minInSyncReplicas');
   const acks = broker.number('inSyncReplicas');
-  const beside = `and ${replicas} of the replicas given can be in sync`;
+  const beside = `but only ${replicas} of the given replicas can be in sync`;
   const diagnostics = [];
   if (least > replicas)
     diagnostics.push(at('min-above', broker, 'minInSyncReplicas', `minInSyncReplicas = ${least}, ${beside}`));
@@ -33,20 +33,20 @@ function group({ replicas }: BrokerGroup) {
   return [
     ...full.flatMap((broker) => findProblems(broker, full.length)),
     ...differ.map((broker) => {
-      const counts = `${broker.number('minInSyncReplicas')}, and ${first!.number('minInSyncReplicas')} in ${first!.path}`;
+      const counts = `${broker.number('minInSyncReplicas')} here, but ${first!.number('minInSyncReplicas')} in ${first!.path}`;
       return at('min-differs', broker, 'minInSyncReplicas', `minInSyncReplicas is ${counts}`);
     }),
   ];
 }
 
 export const rule: Rule = {
-  title: 'A group has one replica more than must be in sync',
+  title: 'A group has at least one more replica than must be in sync',
   cases: {
     'min-above': {
       severity: 'error',
-      finds: 'minInSyncReplicas above the number of replicas, without learners',
-      consequence: 'The group refuses every message that waits for the store: "in-sync replicas not enough".',
-      remedy: 'Lower minInSyncReplicas, or add replicas (give the doctor the files of all).',
+      finds: 'minInSyncReplicas above the number of replicas, not counting learners',
+      consequence: 'The group refuses every message that waits to be stored: "in-sync replicas not enough".',
+      remedy: 'Lower minInSyncReplicas, or add replicas (and pass the files of all replicas to the doctor).',
       requirement: 'CTL-BRK-19',
       proof: { tag: 'CTL-BRK-19', scenario: 'sends are refused until the second replica starts, minInSyncReplicas=2' },
     },
@@ -62,15 +62,15 @@ export const rule: Rule = {
     'min-differs': {
       severity: 'warning',
       finds: 'replicas of one group with different minInSyncReplicas',
-      consequence: 'After a failover the group refuses messages in other situations than before.',
-      remedy: 'Use one value in the group.',
+      consequence: 'After a failover, the group needs a different number of in-sync replicas to accept messages.',
+      remedy: 'Use the same value on every replica.',
       requirement: 'CTL-PAR-08',
       proof: { tag: 'CTL-PAR-08', scenario: '<lost> of 3 replicas killed, minInSyncReplicas=2' },
     },
     'acks-above': {
       severity: 'error',
       finds: 'inSyncReplicas above the number of replicas',
-      consequence: 'Every send is stored and answered FLUSH_SLAVE_TIMEOUT.',
+      consequence: 'Every message is stored, but the send returns FLUSH_SLAVE_TIMEOUT.',
       remedy: 'Lower inSyncReplicas, or set allAckInSyncStateSet = true instead.',
       requirement: 'CTL-PAR-05',
       proof: {
@@ -81,8 +81,8 @@ export const rule: Rule = {
     'acks-all': {
       severity: 'warning',
       finds: 'inSyncReplicas equal to the number of replicas',
-      consequence: 'While one replica is down, every send is answered FLUSH_SLAVE_TIMEOUT.',
-      remedy: 'Set allAckInSyncStateSet = true instead: it waits for those that are in sync.',
+      consequence: 'While one replica is down, every send returns FLUSH_SLAVE_TIMEOUT.',
+      remedy: 'Set allAckInSyncStateSet = true instead: the master then waits only for the replicas that are in sync.',
       requirement: 'CTL-PAR-05',
       proof: {
         tag: 'CTL-PAR-05',

@@ -20,7 +20,7 @@ function acknowledged(broker: ConfFile, deployment: Deployment) {
   if (broker.text('brokerRole') === 'SYNC_MASTER') {
     return [at('sync-master', broker, 'brokerRole', `brokerRole = SYNC_MASTER in controller mode, without ${allAck}`)];
   }
-  return [at('default', broker, 'enableControllerMode', `no ${allAck}: it is false`)];
+  return [at('default', broker, 'enableControllerMode', `${allAck} is not set and defaults to false`)];
 }
 
 /** What speaks for or against a slave whose file was not given. */
@@ -59,19 +59,19 @@ function syncMasters({ replicas }: BrokerGroup, known: Known): Diagnostic[] {
     if (slaves === 0 && hasAllFiles && !known.hasLostSlaves) return [];
     const diagnostic = at('waits-for-nobody', master, 'brokerRole', `SYNC_MASTER with inSyncReplicas ${count}`);
     const remedy =
-      'Set inSyncReplicas = 2 on master and slave. While the slave is down, sends are then stored and answered FLUSH_SLAVE_TIMEOUT.';
+      'Set inSyncReplicas = 2 on master and slave. While the slave is down, messages are then stored, but sends return FLUSH_SLAVE_TIMEOUT.';
     return [slaves === 0 ? diagnostic : { ...diagnostic, remedy }];
   });
 }
 
 function waitsInVain(master: ConfFile, count: number, slaves: number, { isLive }: Known): Diagnostic {
   const found = slaves === 0 ? 'no slave' : `${slaves} ${slaves === 1 ? 'slave' : 'slaves'}`;
-  const rest = `and ${isLive ? 'the NameServers list' : 'the files have'} ${found} of ${master.text('brokerName')}`;
+  const rest = `but ${isLive ? 'the NameServers list' : 'the files define'} ${found} for ${master.text('brokerName')}`;
   const [key, wanted] =
     master.release === 'old' ? ['brokerRole', ''] : ['inSyncReplicas', ` with inSyncReplicas ${count}`];
   const diagnostic = at('waits-in-vain', master, key, `SYNC_MASTER${wanted}, ${rest}`);
   const remedy =
-    'Start the slaves that it waits for. ASYNC_MASTER would also end the errors, but gives up the second copy of each message.';
+    'Start the slaves that it waits for. ASYNC_MASTER would also stop the errors, but no longer guarantees the second copy of each message.';
   return isLive ? { ...diagnostic, remedy } : diagnostic;
 }
 
@@ -85,7 +85,7 @@ function group({ replicas }: BrokerGroup, deployment: Deployment) {
       'differs',
       broker,
       broker.given(allAck) ? allAck : 'enableControllerMode',
-      `${allAck} is false here, and true in ${waiting!.path}`,
+      `${allAck} is false here, but true in ${waiting!.path}`,
     ),
   );
 }
@@ -98,7 +98,7 @@ function unclean({ controllers, switchingBrokers }: Deployment) {
     .map((file) =>
       waiting === undefined
         ? at('unclean', file, key, `${key} = true`)
-        : at('unclean-lossless', file, key, `${key} = true, and ${allAck} = true in ${waiting.path}`),
+        : at('unclean-lossless', file, key, `${key} = true, although ${allAck} = true in ${waiting.path}`),
     );
 }
 
@@ -128,16 +128,16 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'SYNC_MASTER in controller mode without allAckInSyncStateSet',
       consequence:
-        'The master does not wait for a slave: a failover loses acknowledged messages, where the old cluster lost none.',
+        'The master does not wait for a slave, so a failover can lose acknowledged messages. With fixed roles, SYNC_MASTER prevented that.',
       remedy: 'Remove brokerRole and set allAckInSyncStateSet = true.',
       requirement: 'CTL-BRK-13',
       proof: { tag: 'lost-as-documented', scenario: 'messages lost in a failover with default settings are counted' },
     },
     'waits-for-nobody': {
       severity: 'error',
-      finds: 'a fixed-role SYNC_MASTER with inSyncReplicas 1, as from 5.0 on by default',
+      finds: 'a fixed-role SYNC_MASTER with inSyncReplicas 1, the default from 5.0 on',
       consequence:
-        'The master acknowledges messages before a slave has them, where 4.9 waits for a slave. If the master is lost, so are those that were not replicated yet.',
+        'The master acknowledges messages before a slave has them, whereas 4.9 waits for a slave. If the master is lost, so are the messages that were not replicated yet.',
       remedy:
         'Check first that a slave with the same brokerName and brokerClusterName replicates from this master. Only then raise inSyncReplicas: a master that waits for a missing slave fails every send.',
       requirement: 'CTL-PAR-01',
@@ -147,9 +147,9 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'a fixed-role SYNC_MASTER that waits for more slaves than it has',
       consequence:
-        'Every message is stored, and every send is answered FLUSH_SLAVE_TIMEOUT (by 4.9 SLAVE_NOT_AVAILABLE), which applications treat as a failure.',
+        'Every message is stored, but every send returns FLUSH_SLAVE_TIMEOUT (SLAVE_NOT_AVAILABLE in 4.9), which applications treat as a failure.',
       remedy:
-        'Write brokerRole = ASYNC_MASTER while it has no slave, or start the slaves that it waits for (give the doctor their files).',
+        'Set brokerRole = ASYNC_MASTER while it has no slave, or start the slaves that it waits for (and pass their files to the doctor).',
       requirement: 'CTL-PAR-01',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of a new <role> is killed, inSyncReplicas=<count>' },
     },
@@ -165,17 +165,18 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, not on loopback',
       consequence:
-        'A master without an in-sync slave acknowledges messages that are only in its memory: a power failure loses them.',
-      remedy: 'Set flushDiskType = SYNC_FLUSH, or minInSyncReplicas = 2 with a replica to spare.',
+        'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
+      remedy: 'Set flushDiskType = SYNC_FLUSH, or set minInSyncReplicas = 2 and run a spare replica.',
       requirement: 'CTL-PAR-10',
-      proof: 'a power failure cannot be played on one machine; CTL-RIP-03 shows that a master alone acknowledges',
+      proof:
+        'a power failure cannot be simulated on one machine; CTL-RIP-03 shows that a master without slaves acknowledges messages',
     },
     'unclean-lossless': {
       severity: 'error',
       harm: 'data',
-      finds: 'allAckInSyncStateSet under enableElectUncleanMaster',
+      finds: 'allAckInSyncStateSet with enableElectUncleanMaster',
       consequence:
-        'A replica that is not in sync may be elected: the others then delete every acknowledged message that it does not have.',
+        'A replica that is not in sync may be elected. The other replicas then delete every acknowledged message that it does not have.',
       remedy: 'Remove enableElectUncleanMaster.',
       requirement: 'CTL-PAR-10',
       proof: {

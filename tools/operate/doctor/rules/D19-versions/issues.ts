@@ -47,7 +47,7 @@ const cases = Object.fromEntries(
       finds: `a ${role} of ${rangeText(affected)}: ${title}`,
       consequence: `${capital(costs[harm])}. Releases: ${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}. ${capital(evidenceText(evidenceOf(issue)))}.`,
       remedy: avoid?.text ?? 'There is no workaround; use another release.',
-      proof: proof ?? 'only an affected release shows it',
+      proof: proof ?? 'the test needs an affected release',
     } as const;
     return [
       caseOf(issue),
@@ -62,10 +62,10 @@ export const issueCases: Readonly<Record<string, Case>> = {
     severity: 'note',
     harm: 'release',
     finds: 'known issues of a release that can affect the configuration',
-    consequence: 'Some failovers and crashes end worse than they should.',
-    remedy: 'Use the release with the fewest of them.',
-    reason: 'matrix/known-issues has each of them, with its location in the source.',
-    proof: 'each issue names its own',
+    consequence: 'Some failovers and crashes cause more harm than they should.',
+    remedy: 'Use the release with the fewest known issues.',
+    reason: 'matrix/known-issues describes each issue and its location in the source code.',
+    proof: 'each issue names its own scenario',
     leadsTo: told.filter((issue) => !standsAlone(issue)).map((issue) => `D19/${caseOf(issue)}`),
   },
   ...cases,
@@ -104,7 +104,7 @@ function observationOf(issue: KnownIssue, files: readonly ConfFile[]): Diagnosti
 function summary(deployment: Deployment, files: readonly ConfFile[]): Diagnostic {
   const { text, worst, version } = issueCount(deployment)!;
   const remedy = releaseAdvice(deployment, version);
-  return { ...at('release', files[0]!, usualKeys.broker, text), consequence: `At worst ${worst}.`, remedy };
+  return { ...at('release', files[0]!, usualKeys.broker, text), consequence: `At worst, ${worst}.`, remedy };
 }
 
 /** What everybody has every day, and what a setting prevents, is told in full. */

@@ -12,7 +12,7 @@ function pairs({ switchingBrokers, controllers, namesrvs }: Deployment): Diagnos
   if (controllers.length === 0) {
     if (namesrvs.length === 0) return [];
     const isOld = namesrvs.every(({ release }) => release === 'old');
-    const text = `controller mode, and none of the files has a controller: ${namesrvs.map(({ path }) => path).join(', ')}`;
+    const text = `controller mode is enabled, but none of these files defines a controller: ${namesrvs.map(({ path }) => path).join(', ')}`;
     return [at(isOld ? 'old-namesrv' : 'no-controller', broker, 'enableControllerMode', text)];
   }
   const newer = controllers.find(({ version }) => gte(version, byId));
@@ -21,7 +21,7 @@ function pairs({ switchingBrokers, controllers, namesrvs }: Deployment): Diagnos
     const isNew = gte(file.version, byId);
     const odd = isNew ? older : newer;
     if (odd === undefined) return [];
-    const text = `broker ${file.version}, controller ${odd.version} in ${odd.path}`;
+    const text = `the broker runs ${file.version}, but the controller in ${odd.path} runs ${odd.version}`;
     return [at(isNew ? 'new-broker' : 'old-broker', file, 'enableControllerMode', text)];
   });
 }
@@ -30,7 +30,7 @@ function mixedControllers({ controllerGroups }: Deployment): Diagnostic[] {
   return controllerGroups.flatMap((files) => {
     const [older, newer] = [false, true].map((side) => files.find(({ version }) => gte(version, byId) === side));
     if (older === undefined || newer === undefined) return [];
-    const text = `controller ${older.version} beside ${newer.version} in ${newer.path}`;
+    const text = `this controller runs ${older.version}, but the one in ${newer.path} runs ${newer.version}`;
     return [at('mixed-controllers', older, 'controllerDLegerPeers', text)];
   });
 }
@@ -43,7 +43,7 @@ function missingPrograms({ files }: Deployment): Diagnostic[] {
     )
     .map((file) =>
       Object.assign(at('no-such-server', file, '', `${file.version} has no ${file.role}: it was added in 5.0.0`), {
-        remedy: `Name the release that will run it, such as --version ${file.version} ${file.role}=5.3.3.`,
+        remedy: `Specify the release that will run it, such as --version ${file.version} ${file.role}=5.3.3.`,
       }),
     );
 }
@@ -54,9 +54,9 @@ export const rule: Rule = {
     'old-namesrv': {
       severity: 'error',
       harm: 'start',
-      finds: 'controller mode with NameServers of 4.9 and no controller',
+      finds: 'controller mode with 4.9 NameServers and no controller',
       consequence: 'The brokers run and print "boot success", but never come online.',
-      remedy: 'Run standalone controllers and list them in controllerAddr (give the doctor their files).',
+      remedy: 'Run standalone controllers and list them in controllerAddr (and pass their files to the doctor).',
       requirement: 'CTL-CMP-05',
       proof: { tag: 'CTL-CMP-05', scenario: 'controller-mode brokers with <nameservers> stay offline' },
     },
@@ -65,45 +65,45 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'controller mode without any controller, embedded or standalone',
       consequence: 'The brokers run and print "boot success", but never come online.',
-      remedy: 'Set enableControllerInNamesrv, or run standalone controllers (give the doctor their files).',
+      remedy: 'Set enableControllerInNamesrv, or run standalone controllers (and pass their files to the doctor).',
       requirement: 'CTL-CMP-08',
       proof: { tag: 'CTL-CMP-08', scenario: 'controller-mode brokers with <nameservers> stay offline' },
     },
     'old-broker': {
       severity: 'error',
       finds: 'a broker up to 5.1.0 under a controller from 5.1.1 on',
-      consequence: 'It keeps its current role forever; after a restart it does not come online.',
+      consequence: 'The broker keeps its current role forever, and does not come online after a restart.',
       remedy:
-        'Check the whole upgrade before you start: controllers and brokers must pass 5.1.1 together, and their data on disk is incompatible. The rehearse command tests it on copies.',
+        'Check the whole upgrade before you start: controllers and brokers must move to 5.1.1 or later together, and the old and new on-disk formats are incompatible. The rehearse command tests it on copies.',
       requirement: 'CTL-CMP-18',
-      proof: 'the protocol of 5.0.0 and 5.1.0 is not built in the reference',
+      proof: "the protocol of 5.0.0 and 5.1.0 is not implemented in Switchlab's own server",
     },
     'new-broker': {
       severity: 'error',
       harm: 'start',
       finds: 'a broker from 5.1.1 on under a controller up to 5.1.0',
-      consequence: 'It does not come online.',
+      consequence: 'The broker does not come online.',
       remedy:
-        'Check the whole upgrade before you start: controllers and brokers must pass 5.1.1 together, and their data on disk is incompatible. The rehearse command tests it on copies.',
+        'Check the whole upgrade before you start: controllers and brokers must move to 5.1.1 or later together, and the old and new on-disk formats are incompatible. The rehearse command tests it on copies.',
       requirement: 'CTL-CMP-19',
-      proof: 'the protocol of 5.0.0 and 5.1.0 is not built in the reference',
+      proof: "the protocol of 5.0.0 and 5.1.0 is not implemented in Switchlab's own server",
     },
     'mixed-controllers': {
       severity: 'error',
       harm: 'data',
-      finds: 'one controller group with members on both sides of 5.1.1',
-      consequence: 'They write different data into their common log, and cannot read each other’s.',
+      finds: 'one controller group with members from before 5.1.1 and from 5.1.1 on',
+      consequence: "They write different formats to their shared log, and cannot read each other's entries.",
       remedy:
-        "Check the whole upgrade before you start: all controllers must change at once, and the brokers' epochs depend on the old controllers' data. The rehearse command tests it on copies.",
+        "Check the whole upgrade before you start: all controllers must be upgraded at the same time, and the brokers' epochs depend on the old controllers' data. The rehearse command tests it on copies.",
       requirement: 'CTL-UPG-09',
-      proof: 'the protocol of 5.0.0 and 5.1.0 is not built in the reference',
+      proof: "the protocol of 5.0.0 and 5.1.0 is not implemented in Switchlab's own server",
     },
     'no-such-server': {
       severity: 'error',
       harm: 'start',
-      finds: 'the file of a controller or proxy, with a release before 5.0.0',
+      finds: 'a controller or proxy file, with a release before 5.0.0',
       consequence: 'The file was not checked.',
-      remedy: 'Name the release that will run it, such as --version controller=5.3.3.',
+      remedy: 'Specify the release that will run it, such as --version controller=5.3.3.',
       reason: 'Controllers and proxies were added in 5.0.0.',
       proof: 'a release before 5.0.0 has no such program to start',
       hidesFile: true,

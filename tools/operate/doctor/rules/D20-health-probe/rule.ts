@@ -23,9 +23,9 @@ export const rule: Rule = {
   cases: {
     ha: {
       severity: 'error',
-      finds: 'a health probe (of a pod, or --probe) at the HA port of a broker up to 5.3.1',
-      consequence: 'Each probe leaks memory in the broker, which runs out after days or weeks.',
-      remedy: 'Probe listenPort.',
+      finds: 'a health probe (of a pod, or --probe) on the HA port of a broker up to 5.3.1',
+      consequence: 'Each probe leaks memory in the broker, which runs out of memory after days or weeks.',
+      remedy: 'Probe listenPort instead.',
       leadsTo: ['D19/reg-12'],
       requirement: 'CTL-REG-12',
       proof: { tag: 'CTL-REG-12', scenario: '50 connections to the HA port open and close without a handshake' },
@@ -37,12 +37,19 @@ export const rule: Rule = {
       if (gte(broker.version, '5.3.2') || broker.flag('enableDLegerCommitLog')) return [];
       const own = broker.facts.workload?.pods?.probes.find(({ port }) => port === haPort(broker));
       if (own !== undefined) {
-        const text = `a probe of the pod connects to ${own.port}: HA port of a ${broker.version}`;
+        const text = `a pod probe connects to ${own.port}, the HA port of a ${broker.version} broker`;
         return [{ case: 'ha', file: { path: own.path }, line: own.line, text }];
       }
       const probe = probed(broker, { probes: deployment.probes, hostOf: deployment.hostOf(broker) });
       if (probe === undefined) return [];
       const key = broker.given('haListenPort') === undefined ? 'listenPort' : 'haListenPort';
-      return [at('ha', broker, key, `a probe connects to ${probe}: HA port ${haPort(broker)} of a ${broker.version}`)];
+      return [
+        at(
+          'ha',
+          broker,
+          key,
+          `a probe connects to ${probe}, the HA port (${haPort(broker)}) of a ${broker.version} broker`,
+        ),
+      ];
     }),
 };

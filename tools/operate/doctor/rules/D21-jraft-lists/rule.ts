@@ -8,19 +8,21 @@ const rpc = 'jRaftControllerRPCAddr';
 
 function findProblems(file: ConfFile) {
   const unset = [raft, rpc].find((key) => file.given(key) === undefined);
-  if (unset !== undefined) return [at('default', file, unset, `no ${unset}: it is ${file.text(unset)}`)];
+  if (unset !== undefined)
+    return [at('default', file, unset, `${unset} is not set and defaults to ${file.text(unset)}`)];
   const semicolon = [raft, rpc].find((key) => file.text(key).includes(';'));
-  if (semicolon !== undefined) return [at('separator', file, semicolon, `${semicolon} = ${file.text(semicolon)}`)];
+  if (semicolon !== undefined)
+    return [at('separator', file, semicolon, `semicolons in ${semicolon} = ${file.text(semicolon)}`)];
   const [members, addresses] = [commaList(file.text(raft)), commaList(file.text(rpc))];
   if (members.length !== addresses.length) {
-    return [at('length', file, rpc, `${raft} has ${members.length} entries, ${rpc} ${addresses.length}`)];
+    return [at('length', file, rpc, `${raft} has ${members.length} entries, but ${rpc} has ${addresses.length}`)];
   }
   const hosts = [members, addresses].map((list) => list.map((item) => sameName(endpoint(item)?.host ?? item)));
   const place = hosts[0]!.findIndex((host, i) => host !== hosts[1]![i]);
   const isPermutation = hosts[0]!.toSorted().join() === hosts[1]!.toSorted().join();
   if (place < 0 || !isPermutation) return [];
   return [
-    at('order', file, rpc, `entry ${place + 1} is ${members[place]} in ${raft} and ${addresses[place]} in ${rpc}`),
+    at('order', file, rpc, `entry ${place + 1} is ${members[place]} in ${raft}, but ${addresses[place]} in ${rpc}`),
   ];
 }
 
@@ -33,33 +35,33 @@ export const rule: Rule = {
       consequence: 'The default lists three controllers on localhost.',
       remedy: 'Set both lists on every member.',
       requirement: 'CTL-CFG-16',
-      proof: 'the jRaft kernel is not built in the reference',
+      proof: "the jRaft kernel is not implemented in Switchlab's own server",
     },
     separator: {
       severity: 'error',
-      finds: 'semicolons in a list of jRaft',
+      finds: 'semicolons in a jRaft list',
       consequence:
-        'The list cannot be read, and the controller does not start: jRaft separates by commas, controllerAddr by semicolons.',
-      remedy: 'Separate by commas.',
+        'The list cannot be parsed, so the controller does not start. Unlike controllerAddr, jRaft lists are separated by commas.',
+      remedy: 'Separate the entries with commas.',
       requirement: 'CTL-CFG-15',
-      proof: 'the jRaft kernel is not built in the reference',
+      proof: "the jRaft kernel is not implemented in Switchlab's own server",
     },
     length: {
       severity: 'error',
       finds: 'lists of different lengths',
       consequence:
-        "Brokers get the leader's address by its position in the list, so a leader without an entry is unreachable.",
-      remedy: 'Give each member of jRaftInitConf its entry in jRaftControllerRPCAddr.',
+        "The leader's address is looked up by its position in the list, so a leader without an entry is unreachable.",
+      remedy: 'Give each member of jRaftInitConf an entry in jRaftControllerRPCAddr.',
       requirement: 'CTL-CFG-16',
-      proof: 'the jRaft kernel is not built in the reference',
+      proof: "the jRaft kernel is not implemented in Switchlab's own server",
     },
     order: {
       severity: 'error',
       finds: 'lists of the same machines in different orders',
-      consequence: 'Brokers are told the address of another member than the leader.',
-      remedy: 'Use one order for both.',
+      consequence: "Brokers get another member's address instead of the leader's.",
+      remedy: 'Use the same order in both lists.',
       requirement: 'CTL-CFG-16',
-      proof: 'the jRaft kernel is not built in the reference',
+      proof: "the jRaft kernel is not implemented in Switchlab's own server",
     },
   },
   check: ({ controllers }) => controllers.filter(isJRaft).flatMap(findProblems),

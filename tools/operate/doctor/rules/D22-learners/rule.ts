@@ -12,14 +12,15 @@ function group({ name, replicas }: BrokerGroup, { controllers }: Deployment) {
   const unclean = controllers.find((file) => file.flag('enableElectUncleanMaster'));
   if (first === undefined) return [];
   const diagnostics = [];
-  if (full.length === 0)
-    diagnostics.push(at('only', first, key, `every replica of ${name} that is given is a learner`));
+  if (full.length === 0) diagnostics.push(at('only', first, key, `every given replica of ${name} is a learner`));
   else if (full.length === 1) {
-    diagnostics.push(at('one-candidate', first, key, `${name} has one replica beside its learners: ${full[0]!.path}`));
+    diagnostics.push(
+      at('one-candidate', first, key, `${name} has only one replica that is not a learner: ${full[0]!.path}`),
+    );
   }
   if (unclean !== undefined) {
     diagnostics.push(
-      at('unclean', first, key, `a learner in ${name}, and enableElectUncleanMaster in ${unclean.path}`),
+      at('unclean', first, key, `${name} has a learner, and enableElectUncleanMaster is set in ${unclean.path}`),
     );
   }
   const stores = full.flatMap(({ facts }) => facts.store ?? []);
@@ -35,23 +36,24 @@ export const rule: Rule = {
     only: {
       severity: 'error',
       finds: 'a group of learners only',
-      consequence: `By the documentation no master is ever elected. In releases ${affected} the first learner becomes master, and no other replica ever gets in sync.`,
-      remedy: 'Leave two replicas of each group without asyncLearner (give the doctor the files of all).',
+      consequence: `According to the documentation, no master is ever elected. In releases ${affected}, the first learner becomes master, and no other replica ever gets in sync.`,
+      remedy:
+        'Leave two replicas of each group without asyncLearner (and pass the files of all replicas to the doctor).',
       requirement: 'CTL-BRK-16',
       proof: { tag: 'CTL-BRK-16', scenario: 'a learner is the first broker to register in a new group' },
     },
     'one-candidate': {
       severity: 'warning',
       finds: 'a group with one replica that is not a learner',
-      consequence: 'When that one fails, no replica can take over.',
+      consequence: 'If that replica fails, no other can take over.',
       remedy: 'Add a replica without asyncLearner.',
       requirement: 'CTL-BRK-16',
       proof: { tag: 'CTL-BRK-16', scenario: 'a learner does not replace the only master' },
     },
     unclean: {
       severity: 'error',
-      finds: 'a learner under enableElectUncleanMaster',
-      consequence: `Releases ${affected} elect it when no other replica is left: messages that it does not have are lost.`,
+      finds: 'a learner with enableElectUncleanMaster',
+      consequence: `Releases ${affected} elect the learner when no other replica is left, and the messages that it does not have are lost.`,
       remedy: 'Remove enableElectUncleanMaster.',
       requirement: 'CTL-BRK-16',
       proof: { tag: 'CTL-BRK-16', scenario: 'a learner is not elected with enableElectUncleanMaster=true' },

@@ -11,33 +11,35 @@ function syntax(broker: ConfFile) {
   const given = broker.given(key);
   const comment = broker.commentedOut(key);
   if (given === undefined && comment !== undefined && !broker.facts.workload)
-    return [lacking('put-out', broker, [key, comment.value], key, `no line sets ${key}`)];
+    return [lacking('put-out', broker, [key, comment.value], key, `${key} is not set`)];
   if (given !== undefined && (damageAt(broker, given) !== undefined || isPlaceholder(key, given.value))) return [];
   const text = broker.text(key);
   // RocketMQ drops empty entries at the end only: any other is an address without a port to it.
   const list = text.replace(/;+$/, '');
   const items = list === '' ? [] : list.split(';');
-  if (text.includes(',')) return [commas(broker, key, () => 'Clients of the others do not find the broker.')];
+  if (text.includes(','))
+    return [commas(broker, key, () => 'Clients of the other NameServers do not find the broker.')];
   const scheme = /\b\w+:\/\//.exec(text)?.[0];
   if (scheme !== undefined) return [at('scheme', broker, key, `${scheme} in ${key} = ${text.trim()}`)];
   const portless = items.find((item) => endpoint(item.trim()) === null);
-  if (portless !== undefined) return [at('port', broker, key, `"${portless.trim()}" in ${key} is not host:port`)];
+  if (portless !== undefined)
+    return [at('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
   const space = items.find((item) => item !== item.trim());
   if (space === undefined) return [];
   const isAtEnd = /^\S.*\s$/.test(space) && list.endsWith(space);
-  const place = isAtEnd ? 'at the end of' : `beside "${space.trim()}" in`;
+  const place = isAtEnd ? 'at the end of' : `next to "${space.trim()}" in`;
   return [at('blank', broker, key, `a space ${place} ${key} = ${text.trim()}`)];
 }
 
 /** A proxy starts with any text. */
 function syntaxOfProxy(proxy: ConfFile): Diagnostic[] {
   const consequence =
-    'RocketMQ keeps the space as part of the address: the proxy reaches no NameServer there, and without another one its clients find no topic.';
+    'RocketMQ keeps the space as part of the address, so the proxy cannot reach that NameServer. If there is no other, its clients find no topics.';
   const [found] = syntax(proxy);
   if (found?.case === 'commas') {
     const { whole } = readEntries(proxy.text(key));
-    const known = whole === '' ? 'no NameServer' : `${whole} alone`;
-    return [{ ...found, consequence: `RocketMQ splits the list at semicolons: the proxy knows ${known}.` }];
+    const known = whole === '' ? 'no NameServer' : `only ${whole}`;
+    return [{ ...found, consequence: `RocketMQ splits the list only at semicolons, so the proxy knows ${known}.` }];
   }
   return found?.case === 'blank' ? [{ ...found, consequence }] : [];
 }
@@ -47,9 +49,9 @@ export const rule: Rule = {
   cases: {
     'put-out': {
       severity: 'warning',
-      finds: 'namesrvAddr in a comment alone',
+      finds: 'namesrvAddr that is commented out',
       consequence:
-        'Unless the command that starts the broker has -n, or its environment NAMESRV_ADDR, it registers nowhere: clients do not find it.',
+        'Unless the broker is started with -n or with NAMESRV_ADDR in its environment, it registers with no NameServer, and clients do not find it.',
       remedy: 'Check whether the command has -n. If not, uncomment the line.',
       requirement: 'CTL-DEP-09',
       proof: 'no scenario starts a broker without a NameServer',
@@ -58,19 +60,19 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'namesrvAddr with commas',
       consequence:
-        'RocketMQ reads the whole text as one address: the broker exits at start, or runs and clients do not find it.',
-      remedy: 'Separate the NameServers by semicolons.',
+        'RocketMQ reads the whole value as one address. The broker either exits at start, or runs but is not visible to clients.',
+      remedy: 'Separate the NameServers with semicolons.',
       requirement: 'CTL-DEP-09',
-      proof: 'no scenario gives a broker an address that nobody can dial',
+      proof: 'no scenario gives a broker an unreachable address',
     },
     scheme: {
       severity: 'error',
       finds: 'http:// or another scheme in namesrvAddr',
       consequence:
-        'The broker starts, and looks for a machine called http://…: it registers nowhere, and no client finds it.',
-      remedy: 'Write host:port without it: clients speak the protocol of RocketMQ, not HTTP.',
+        'The broker starts, but looks for a host named http://…. It registers with no NameServer, and clients do not find it.',
+      remedy: "Write host:port without a scheme. Clients use RocketMQ's own protocol, not HTTP.",
       requirement: 'CTL-DEP-09',
-      proof: 'no scenario gives a broker an address that nobody can dial',
+      proof: 'no scenario gives a broker an unreachable address',
     },
     port: {
       severity: 'error',
@@ -78,16 +80,16 @@ export const rule: Rule = {
       consequence: 'The broker exits at start with code 253: "The Name Server Address[…] illegal".',
       remedy: 'Write each entry as host:port.',
       requirement: 'CTL-DEP-09',
-      proof: 'no scenario gives a broker an address that nobody can dial',
+      proof: 'no scenario gives a broker an unreachable address',
     },
     blank: {
       severity: 'error',
-      finds: 'spaces around a semicolon of namesrvAddr; up to 5.1.4 also at its end',
+      finds: 'spaces around a semicolon in namesrvAddr; up to 5.1.4 also at its end',
       consequence:
-        'RocketMQ keeps the space: in a host name, which then resolves to nothing, or in a port, and the broker exits at start with code 253.',
-      remedy: 'Remove the blanks.',
+        'RocketMQ keeps the space. A host name with a space does not resolve, and a port with a space makes the broker exit at start with code 253.',
+      remedy: 'Remove the spaces.',
       requirement: 'CTL-DEP-09',
-      proof: 'no scenario gives a broker an address that nobody can dial',
+      proof: 'no scenario gives a broker an unreachable address',
     },
   },
   check: ({ brokers, files }) => [

@@ -27,8 +27,10 @@ function incomplete(file: ConfFile): Diagnostic[] {
   const preferred = file.text('preferredLeaderId');
   const isUnknown = known.size > 0 && preferred !== '' && preferred.split(';').some((id) => !known.has(id));
   return [
-    ...(file.text('dLegerGroup') === '' ? [at('group-missing', file, 'dLegerGroup', 'no dLegerGroup')] : []),
-    ...(isUnknown ? [at('preferred', file, 'preferredLeaderId', `preferredLeaderId = ${preferred} is no member`)] : []),
+    ...(file.text('dLegerGroup') === '' ? [at('group-missing', file, 'dLegerGroup', 'dLegerGroup is not set')] : []),
+    ...(isUnknown
+      ? [at('preferred', file, 'preferredLeaderId', `preferredLeaderId = ${preferred} is not a member of the group`)]
+      : []),
   ];
 }
 
@@ -39,7 +41,7 @@ function loopback(files: readonly ConfFile[], deployment: Deployment): Diagnosti
     const other = member === undefined ? null : elsewhere(file, files, deployment);
     return other === null
       ? []
-      : [at('loopback', file, key, `${key} has ${member!.id} at ${member!.address}, and ${other}`)];
+      : [at('loopback', file, key, `${key} lists ${member!.id} at ${member!.address}, but ${other}`)];
   });
 }
 
@@ -52,7 +54,7 @@ function elsewhere(file: ConfFile, files: readonly ConfFile[], deployment: Deplo
   // On one machine each would have a port of its own.
   const ports = new Set(files.map((other) => listenPort(other, 10911)));
   return hosts.length === 0 && ports.size === 1 && files.length > 1
-    ? `its brokers have one listenPort, ${[...ports][0]}, and so several machines`
+    ? `its brokers all use listenPort ${[...ports][0]}, so they must be on different machines`
     : null;
 }
 
@@ -63,32 +65,32 @@ function size([first]: readonly ConfFile[]): Diagnostic[] {
   return length % 2 === 0 ? [at('even', first!, key, `${length} members in ${key}`)] : [];
 }
 
-const noScenario = 'no scenario starts a DLedger group with this mistake';
+const noScenario = 'no scenario starts a DLedger group with this error';
 
 const link = 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/en/dledger/deploy_guide.md';
 
 export const rule: Rule = {
-  title: 'Brokers of a DLedger group have one list of members, and each is another one of them',
+  title: 'Brokers in a DLedger group share one member list, and each has a different id from it',
   cases: {
     peers: {
       severity: 'error',
       harm: 'start',
-      finds: 'dLegerPeers missing, with an id twice, or not written as n0-host:port;n1-host:port',
+      finds: 'dLegerPeers that is missing, has a duplicate id, or is not in the form n0-host:port;n1-host:port',
       consequence: 'The broker exits at start with code 255.',
-      remedy: 'Write dLegerPeers = n0-host:port;n1-host:port;n2-host:port, with semicolons and without spaces.',
+      remedy: 'Set dLegerPeers = n0-host:port;n1-host:port;n2-host:port, with semicolons and without spaces.',
       link,
-      reason: 'DLedger separates members by semicolons, and the id of each from its address by the first hyphen.',
+      reason: 'DLedger splits the list at semicolons, and splits each entry into id and address at the first hyphen.',
       proof: noScenario,
     },
     'no-number': {
       severity: 'error',
       harm: 'start',
-      finds: 'a dLegerSelfId that is not one letter and a number',
+      finds: 'a dLegerSelfId that is not one letter followed by a number',
       consequence:
-        'The broker exits at start with code 255 and a NumberFormatException: it derives its brokerId from that number.',
-      remedy: 'Name the members n0, n1 and n2, in dLegerPeers of every broker and in dLegerSelfId of each.',
+        'The broker exits at start with code 255 and a NumberFormatException, because it derives its brokerId from the number in the id.',
+      remedy: "Name the members n0, n1 and n2, in every broker's dLegerPeers and dLegerSelfId.",
       link,
-      reason: 'All but the first letter of the id has to be a number.',
+      reason: 'Everything after the first letter of the id must be a number.',
       proof: noScenario,
     },
     'self-id': {
@@ -96,7 +98,7 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'a dLegerSelfId that is missing or not a member',
       consequence: 'The broker exits at start with code 255.',
-      remedy: 'Name the entry of dLegerPeers that this broker is: dLegerSelfId = n0.',
+      remedy: "Set dLegerSelfId to this broker's id in dLegerPeers, such as dLegerSelfId = n0.",
       link,
       reason: 'A broker finds its own Raft address by its id.',
       proof: noScenario,
@@ -104,21 +106,21 @@ export const rule: Rule = {
     'self-id-twice': {
       severity: 'error',
       harm: 'start',
-      finds: 'two brokers of a DLedger group with one dLegerSelfId, as after copying a file',
+      finds: 'two brokers in a DLedger group with the same dLegerSelfId, for example after copying a file',
       consequence:
         'Two processes claim to be the same member, and another member is missing. Without a majority there is no leader, and the group accepts no messages.',
       remedy:
         'Give each broker the id of its own entry: n0, n1, n2. A member that has already run stores its data under its id.',
       link,
-      reason: 'A member refuses requests for any other id than its own.',
+      reason: 'A member refuses requests for any id other than its own.',
       proof: noScenario,
     },
     'group-missing': {
       severity: 'error',
       harm: 'start',
-      finds: 'no dLegerGroup',
-      consequence: 'Members do not answer each other: no leader is ever elected, and the group accepts no messages.',
-      remedy: 'Set dLegerGroup, to the same name on every member.',
+      finds: 'dLegerGroup is not set',
+      consequence: "Members reject each other's requests, so no leader is elected and the group accepts no messages.",
+      remedy: 'Set dLegerGroup to the same name on every member.',
       link,
       reason: 'Each request between members carries the name of the group, and is refused without one.',
       proof: noScenario,
@@ -128,16 +130,16 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'a preferredLeaderId that is not a member',
       consequence: 'It has no effect: any member can become leader.',
-      remedy: 'Write ids of dLegerPeers, separated by semicolons.',
+      remedy: 'Use ids from dLegerPeers, separated by semicolons.',
       link,
-      reason: 'The leader hands over only to members that it knows.',
+      reason: 'The leader transfers leadership only to members that it knows.',
       proof: noScenario,
     },
     'group-differs': {
       severity: 'error',
       finds: 'members with different dLegerGroup',
       consequence:
-        'A member refuses requests of another group: the group is one member short, and may have no majority.',
+        'A member refuses requests from another group, so the group is one member short and may have no majority.',
       remedy: 'Give every member the same dLegerGroup.',
       link,
       reason: 'Each request between members carries the name of the group.',
@@ -145,23 +147,24 @@ export const rule: Rule = {
     },
     'peers-differ': {
       severity: 'error',
-      finds: 'members with different lists of members',
-      consequence: 'Members count majorities over different lists: elections fail, or two leaders are elected.',
-      remedy: 'Copy one dLegerPeers to every member.',
+      finds: 'members with different member lists',
+      consequence:
+        'The members calculate majorities from different lists, so elections fail or two leaders are elected.',
+      remedy: 'Use the same dLegerPeers on every member.',
       link,
-      reason: 'A majority is more than half of the entries that a member has.',
+      reason: "A majority is more than half of the entries in a member's list.",
       proof: noScenario,
       leadsTo: ['D24/even', 'D24/single'],
     },
     address: {
       severity: 'error',
       harm: 'start',
-      finds: 'a member with the address of another machine, as after copying an entry',
+      finds: 'a member with the address of another machine, for example after copying an entry',
       consequence:
-        'The member whose address is missing is unreachable: the group loses its majority as soon as another one fails.',
-      remedy: 'Give each member the address of its own machine, in dLegerPeers of every member.',
+        'The member whose address is missing is unreachable, so the group loses its majority as soon as another one fails.',
+      remedy: "List each member with the address of its own machine, in every member's dLegerPeers.",
       link,
-      reason: 'Members know each other by this list alone.',
+      reason: 'Members find each other only through this list.',
       proof: noScenario,
     },
     loopback: {
@@ -170,9 +173,9 @@ export const rule: Rule = {
       finds: 'a loopback address in dLegerPeers, while members are on several machines',
       consequence:
         'Each broker looks for the others on its own machine. No leader is ever elected, and no broker registers as master.',
-      remedy: 'List each member by the address of its machine, the same list in every file.',
+      remedy: 'List each member with the address of its machine, and use the same list in every file.',
       link,
-      reason: 'The sample files of RocketMQ are for three brokers on one machine.',
+      reason: "RocketMQ's sample files are for three brokers on one machine.",
       proof: noScenario,
     },
     single: {
@@ -181,16 +184,17 @@ export const rule: Rule = {
       consequence: 'Its messages have no replica, and there is no failover.',
       remedy: 'Run three members on three machines.',
       link,
-      reason: 'A majority of one is one.',
+      reason: 'A single member is its own majority.',
       proof: noScenario,
     },
     even: {
       severity: 'warning',
       finds: 'an even number of members',
-      consequence: 'The group tolerates no more failures than with one member less: of two, none may fail.',
-      remedy: 'Run three members, or five.',
+      consequence:
+        'The group tolerates no more failures than it would with one member fewer. With two members, neither may fail.',
+      remedy: 'Run three or five members.',
       link,
-      reason: 'A majority of 2 is 2, of 4 is 3.',
+      reason: 'A majority is 2 out of 2, or 3 out of 4.',
       proof: noScenario,
     },
   },

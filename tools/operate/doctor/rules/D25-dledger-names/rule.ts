@@ -47,40 +47,40 @@ function sharedNames(groups: readonly (readonly ConfFile[])[]): Diagnostic[] {
 const link = 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/en/dledger/deploy_guide.md';
 
 export const rule: Rule = {
-  title: 'A DLedger group has one brokerName, and a name of its own',
+  title: 'The members of a DLedger group share one brokerName, which no other group uses',
   cases: {
     names: {
       severity: 'error',
       finds: 'members of a DLedger group with different brokerName',
       consequence:
-        'Clients see several brokers. After an election, the queues under the name of the old leader are in no route, though the new leader has their messages.',
+        "Clients see several brokers. After an election, the queues under the old leader's name disappear from the routes, although the new leader has their messages.",
       remedy:
-        'Check which member leads (clusterList shows it with id 0), and give all members its brokerName: clients know queues by that name.',
+        'Check which member is the leader (clusterList shows it with id 0), and give all members its brokerName: clients identify queues by that name.',
       link,
       reason: 'A NameServer keeps one entry for each brokerName, with the leader as its master.',
-      proof: 'no scenario starts a DLedger group with this mistake',
+      proof: 'no scenario starts a DLedger group with this error',
     },
     clusters: {
       severity: 'error',
       finds: 'members of a DLedger group with different brokerClusterName',
       consequence:
-        'After an election the group belongs to another cluster: tools and proxies of the first one miss it.',
+        'After an election, the group moves to another cluster, so the tools and proxies of the original cluster no longer see it.',
       remedy: 'Check which name the leader has, and give all members that brokerClusterName.',
       link,
-      reason: 'Each member registers with the cluster name of its own file.',
-      proof: 'no scenario starts a DLedger group with this mistake',
+      reason: 'Each member registers with the cluster name from its own file.',
+      proof: 'no scenario starts a DLedger group with this error',
       leadsTo: ['D14'],
     },
     shared: {
       severity: 'error',
-      finds: 'two DLedger groups with one brokerName',
+      finds: 'two DLedger groups with the same brokerName',
       consequence:
-        'Both leaders register as the master of one broker, and each replaces the other: clients reach half of the messages at a time.',
+        "Both leaders register as master under the same name and overwrite each other's registration, so clients can reach only half of the messages at a time.",
       remedy:
-        'Check which group clients have used so far: it keeps the brokerName, and the other one gets a name that no group has.',
+        'Check which group clients have used so far. That group keeps the brokerName, and the other needs an unused name.',
       link,
       reason: 'A NameServer keeps one address for each brokerName and id.',
-      proof: 'no scenario starts a DLedger group with this mistake',
+      proof: 'no scenario starts a DLedger group with this error',
     },
   },
   check: (deployment) => {

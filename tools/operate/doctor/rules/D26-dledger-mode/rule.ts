@@ -39,22 +39,22 @@ function forgotten(broker: ConfFile): Diagnostic[] {
   const members = broker.given('dLegerPeers')?.value.trim() ?? '';
   const isMentioned = broker.facts.pairs.some((pair) => /^enableDLed?gerCommitLog$/i.test(pair.key));
   if (members === '' || isMentioned || inControllerMode(broker)) return [];
-  return [lacking('off', broker, [key, 'true'], 'dLegerPeers', `dLegerPeers is set, and ${key} is not`)];
+  return [lacking('off', broker, [key, 'true'], 'dLegerPeers', `dLegerPeers is set, but ${key} is not`)];
 }
 
-const noScenario = 'no scenario starts a DLedger group with this mistake';
-const wayOut = `Plan the change to controller mode: ${ownCommand('convert')} preserves all messages, and docs/leave-dledger.md has the steps.`;
+const noScenario = 'no scenario starts a DLedger group with this error';
+const wayOut = `Plan the migration to controller mode. ${ownCommand('convert')} preserves all messages; see docs/leave-dledger.md for the steps.`;
 
 export const rule: Rule = {
-  title: 'A broker of a DLedger group is in DLedger mode, and has no role of its own',
+  title: 'A broker in a DLedger group runs in DLedger mode and has no fixed role',
   cases: {
     off: {
       severity: 'error',
       finds: 'members of a DLedger group without enableDLegerCommitLog',
-      consequence: 'The broker is a plain master: its messages have no replica, and there is no failover.',
+      consequence: 'The broker runs as a standalone master: its messages have no replica, and there is no failover.',
       remedy:
-        'Check whether the broker has messages already: a new one only needs enableDLegerCommitLog = true. One with messages keeps them in its old log, and the other members do not get these.',
-      reason: 'The keys of DLedger take effect only in DLedger mode.',
+        'Check whether the broker already has messages. A new broker only needs enableDLegerCommitLog = true. Existing messages stay in the old commit log and are not replicated to the other members.',
+      reason: 'DLedger settings take effect only in DLedger mode.',
       proof: noScenario,
     },
     slave: {
@@ -62,8 +62,8 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'brokerRole = SLAVE without a brokerId above 0 in DLedger mode',
       consequence: 'The broker exits at start with code 253: "Slave\'s brokerId must be > 0".',
-      remedy: 'Remove brokerRole and brokerId: the group elects its master, and ids follow from dLegerSelfId.',
-      reason: 'The broker checks the role before it looks at the mode.',
+      remedy: 'Remove brokerRole and brokerId: the group elects its master, and ids are derived from dLegerSelfId.',
+      reason: 'The broker checks the role before it checks the mode.',
       proof: noScenario,
     },
     leave: {

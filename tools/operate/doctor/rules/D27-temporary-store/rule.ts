@@ -13,30 +13,30 @@ function findProblems(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   if (broker.facts.workload != null) return [];
   const isTrial = isLoopback(deployment.hostOf(broker) ?? '');
   return [
-    at(isTrial ? 'trial' : 'temporary', broker, key, `${key} is below ${temporaryFolder.exec(broker.text(key))![1]}`),
+    at(isTrial ? 'trial' : 'temporary', broker, key, `${key} is under ${temporaryFolder.exec(broker.text(key))![1]}`),
   ];
 }
 
 export const rule: Rule = {
-  title: 'The messages of a broker are in a permanent folder',
+  title: "A broker's messages are in a permanent folder",
   cases: {
     temporary: {
       severity: 'error',
       harm: 'service',
-      finds: 'a store below /tmp, or another folder that a reboot or a cleanup job empties',
+      finds: 'a store under /tmp, or another folder that a reboot or a cleanup job empties',
       consequence: "A reboot or the system's cleanup job deletes the messages, topics and consumer offsets.",
       remedy:
         'Check whether the store has data. If so, stop the broker and move the whole folder to a permanent disk before you change the path: with an empty folder, the broker starts without its messages.',
-      reason: 'Systems empty /tmp at a reboot, or delete files there that nobody has used for some days.',
+      reason: 'Systems empty /tmp at a reboot, or delete files there that have not been used for several days.',
       proof: 'no scenario reboots a machine',
     },
     trial: {
       severity: 'note',
       harm: 'service',
-      finds: 'the same in a cluster that is on one machine alone',
-      consequence: 'A reboot empties /tmp, and the messages are gone.',
-      remedy: 'Check whether you will need the messages: the sample files have these paths for a trial.',
-      reason: 'Systems empty /tmp at a reboot, or delete files there that nobody has used for some days.',
+      finds: 'the same, in a cluster on a single machine',
+      consequence: 'A reboot empties /tmp, and the messages are lost.',
+      remedy: 'Check whether you will need the messages. The sample files use these paths only for trials.',
+      reason: 'Systems empty /tmp at a reboot, or delete files there that have not been used for several days.',
       proof: 'no scenario reboots a machine',
     },
   },

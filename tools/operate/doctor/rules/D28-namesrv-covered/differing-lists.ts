@@ -25,6 +25,13 @@ function lacking(lists: readonly { readonly broker: ConfFile; readonly list: Rea
   return lists.flatMap(({ broker, list }) => {
     const missing = usual.filter((address) => !list.has(address));
     if (missing.length === 0) return [];
-    return [at('lacks', broker, 'namesrvAddr', `namesrvAddr lacks ${missing.join(' and ')}, which other brokers have`)];
+    return [
+      at(
+        'lacks',
+        broker,
+        'namesrvAddr',
+        `namesrvAddr does not include ${missing.join(' and ')}, which other brokers list`,
+      ),
+    ];
   });
 }

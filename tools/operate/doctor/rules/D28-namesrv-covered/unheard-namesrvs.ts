@@ -30,11 +30,11 @@ export function unreachedNamesrvs(deployment: Deployment): Diagnostic[] {
   if (wrong.length > 0) {
     const ports = [...listened];
     return wrong.map(({ broker, list }) => {
-      const text = `namesrvAddr = ${list.map(textOf).join(';')}, and the NameServer listens on ${ports.join(' and ')}`;
+      const text = `namesrvAddr = ${list.map(textOf).join(';')}, but the NameServer listens on ${ports.join(' and ')}`;
       const diagnostic = at('other-port', broker, 'namesrvAddr', text);
       if (ports.length > 1 || list.length > 1) return diagnostic;
       const [{ host, port }] = list as [NamesrvAddress];
-      const remedy = `Write namesrvAddr = ${host}:${ports[0]} for every broker, or listenPort = ${port} for the NameServer.`;
+      const remedy = `Set namesrvAddr = ${host}:${ports[0]} for every broker, or listenPort = ${port} for the NameServer.`;
       return Object.assign(diagnostic, { remedy });
     });
   }

@@ -22,28 +22,28 @@ function findProblems(file: ConfFile, dialled: ReadonlySet<string>): Diagnostic[
   if (first === undefined) return [];
   const isContacted = idle.some(({ value }) => dialled.has(sameAddress(`${own?.host}:${value.trim()}`)));
   const lines = idle.map(({ key, value }) => (Number(value) > 0 ? `${key} = ${value.trim()}` : key)).join(' and ');
-  const port = own === null ? 'that of its own entry' : `${own.port}, as in its own entry`;
+  const port = own === null ? 'the one' : `${own.port}, the one`;
   return [
     {
       case: isContacted ? 'dialled' : idle.some(({ key }) => key !== 'listenPort') ? 'invented' : 'idle',
       file: { path: first.path ?? file.path },
       line: first.line,
-      text: `${lines} without effect: the port of a controller is ${port} in ${addressKey(file)}`,
+      text: `${lines}: no effect, because the controller's port is ${port} in its ${addressKey(file)} entry`,
       places: others.map(({ path = file.path, line }) => ({ path, line })),
     },
   ];
 }
 
 export const rule: Rule = {
-  title: 'The port of a controller is that of its own entry in the peer list',
+  title: "A controller's port is set by its entry in the peer list",
   cases: {
     dialled: {
       severity: 'error',
       harm: 'start',
       finds: 'a controller port that brokers connect to, set with a key that has no effect',
-      consequence: 'No controller listens on the port that brokers connect to: they never come online.',
+      consequence: 'No controller listens on the port that brokers connect to, so they never come online.',
       remedy:
-        'Write the port into the entry of each member in controllerDLegerPeers (jRaft: jRaftControllerRPCAddr), or the port of those entries into controllerAddr. Then remove the lines.',
+        "Use this port in each member's entry in controllerDLegerPeers (jRaft: jRaftControllerRPCAddr), or use the ports of those entries in controllerAddr. Then remove the lines.",
       requirement: 'CTL-CFG-03',
       proof: { tag: 'CTL-BRK-02', scenario: 'brokers with an empty controllerAddr stay offline' },
       leadsTo: ['D4/not-covered', 'D4/stranger', 'D4/other-names'],
@@ -52,17 +52,17 @@ export const rule: Rule = {
       severity: 'error',
       harm: 'misled',
       finds: 'a port for a controller under a key that no release has, such as controllerPort',
-      consequence: 'RocketMQ ignores the line without a warning: a controller listens on the port of its own entry.',
-      remedy: 'Write the port into the entry of this member in controllerDLegerPeers, in every file that lists it.',
+      consequence: 'RocketMQ silently ignores the line. A controller listens on the port in its peer list entry.',
+      remedy: "Set the port in this member's entry in controllerDLegerPeers, in every file that lists it.",
       requirement: 'CTL-CFG-03',
       proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
     },
     idle: {
       severity: 'warning',
       harm: 'misled',
-      finds: 'another listenPort of a controller than in its own entry',
-      consequence: 'The line has no effect: a controller listens on the port of its own entry.',
-      remedy: 'Remove the line, or change the port in the entry of this member, in every file that lists it.',
+      finds: 'a controller whose listenPort differs from the port in its peer list entry',
+      consequence: 'The line has no effect. A controller listens on the port in its peer list entry.',
+      remedy: "Remove the line, or change the port in this member's entry, in every file that lists it.",
       requirement: 'CTL-CFG-03',
       proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
     },

@@ -22,14 +22,14 @@ export function announced(broker: DockerBroker, all: readonly DockerBroker[]): D
   const direct = published.filter((port) => port.published === listen);
   const bound = direct.find(({ boundTo }) => boundTo !== undefined && isLoopback(boundTo));
   if (bound !== undefined) {
-    const text = `${workload.name} announces ${address}:${listen}, and ${listen} is published on ${bound.boundTo} alone`;
+    const text = `${workload.name} announces ${address}:${listen}, but port ${listen} is published only on ${bound.boundTo}`;
     const remedy = `Publish "${listen}:${listen}" without an address, or announce 127.0.0.1 for clients on this machine.`;
     return [seen('unpublished', bound, text, remedy)];
   }
   // Clients of the proxy alone need no other port.
   if (direct.length > 0 || (published.length === 0 && ofProxy.length > 0)) return [];
   if (published.length > 0) return [moved(broker, published[0]!, all)];
-  const text = `${workload.name} announces ${address}:${listen}, and no port is published to ${listen}`;
+  const text = `${workload.name} announces ${address}:${listen}, but port ${listen} is not published`;
   return [seen('unpublished', workload.ports[0] ?? workload, text, `Publish ${unchanged(listen)}.`)];
 }
 
@@ -44,15 +44,15 @@ function isWithProxy({ command }: Workload): boolean {
 function withProxy(workload: Workload, diagnostic: Diagnostic): Diagnostic {
   if (!isWithProxy(workload)) return diagnostic;
   const consequence =
-    'Clients are told the address of the container, such as 172.18.0.3, by the NameServer and by the proxy. From another machine, and with Docker Desktop from this one too, they get "connect to 172.18.0.3:10911 failed", or UNAVAILABLE with gRPC.';
+    'The NameServer and the proxy give clients the container\'s address, such as 172.18.0.3. Clients on other machines (with Docker Desktop, also on this one) get "connect to 172.18.0.3:10911 failed", or UNAVAILABLE with gRPC.';
   return { ...diagnostic, consequence };
 }
 
 /** The port of the samples is published, and the broker has moved to another one. */
 function unreached(broker: DockerBroker, port: PublishedPort): Diagnostic {
   const { workload, listen } = broker;
-  const text = `${workload.name} listens on ${listen}, and ${port.published} is published to ${port.target}, where nothing listens`;
-  const remedy = `Publish ${unchanged(listen)}, and write brokerIP1 = <address of this machine> into ${confName(broker.broker)}.`;
+  const text = `${workload.name} listens on ${listen}, but host port ${port.published} is mapped to ${port.target}, where nothing listens`;
+  const remedy = `Publish ${unchanged(listen)}, and set brokerIP1 = <address of this machine> in ${confName(broker.broker)}.`;
   return seen('unpublished', port, text, remedy, [broker.broker.place('listenPort')]);
 }
 
@@ -64,15 +64,15 @@ function unannounced(
 ) {
   // A proxy in the process of the broker tells its clients the same address; one in a container of its own tells its own.
   if (!isWithProxy(workload) && docker.clients.some(({ isTool }) => !isTool))
-    return seen('inside-only', port, 'no brokerIP1, and the port of the broker is published');
+    return seen('inside-only', port, "the broker's port is published, but brokerIP1 is not set");
   const what = address === null ? 'has no brokerIP1' : 'has an empty brokerIP1';
-  const text = `${workload.name} ${what}, and its port ${port.target} is published`;
+  const text = `${workload.name} ${what}, but its port ${port.target} is published`;
   const announce = 'brokerIP1 = <address of this machine>';
   const file = confName(broker);
   if (port.published === port.target || port.target === grpcPort)
-    return seen('unannounced', port, text, `Write ${announce} into ${file}.`);
+    return seen('unannounced', port, text, `Set ${announce} in ${file}.`);
   const listen = freePort(workload.name, port.published, all);
-  const remedy = `Write ${announce} and listenPort = ${listen} into ${file}, and publish ${unchanged(listen)}.`;
+  const remedy = `Set ${announce} and listenPort = ${listen} in ${file}, and publish ${unchanged(listen)}.`;
   return seen('unannounced', port, text, remedy);
 }
 
@@ -80,8 +80,8 @@ function unannounced(
 function loopback({ broker, workload, docker, address }: DockerBroker): Diagnostic[] {
   const [client] = docker.clients.toSorted((a, b) => Number(a.isTool) - Number(b.isTool));
   if (client === undefined) return [];
-  const text = `${workload.name} announces ${address}, and ${client.name} is another container`;
-  const remedy = `Set brokerIP1 to an address of this machine that ${client.name} and your clients both reach, or give ${client.name} network_mode: "service:${workload.name}".`;
+  const text = `${workload.name} announces ${address}, but ${client.name} runs in another container`;
+  const remedy = `Set brokerIP1 to an address of this machine that ${client.name} and your clients can both reach, or give ${client.name} network_mode: "service:${workload.name}".`;
   return [seen(client.isTool ? 'loopback-tool' : 'loopback', broker.place('brokerIP1'), text, remedy, [client])];
 }
 
@@ -90,8 +90,8 @@ function moved({ broker, workload, listen, address }: DockerBroker, port: Publis
   const owner = all.find(
     (other) => other.workload !== workload && other.workload.ports.some((one) => one.published === listen),
   );
-  const there = owner === undefined ? 'where nobody listens' : `which leads to ${owner.workload.name}`;
-  const text = `${workload.name} announces ${address}:${listen}, ${there}: it is published at ${port.published}`;
+  const there = owner === undefined ? 'where nothing listens' : `which is mapped to ${owner.workload.name}`;
+  const text = `${workload.name} announces ${address}:${listen}, ${there}; this broker is published on port ${port.published}`;
   const own = freePort(workload.name, port.published, all);
   const remedy = `Set listenPort = ${own} in ${confName(broker)}, and publish ${unchanged(own)}.`;
   return seen('moved', port, text, remedy, [broker.place('brokerIP1')]);

@@ -39,20 +39,20 @@ function replication({ groups }: Deployment, all: readonly DockerBroker[]): Diag
       // In their own network slaves reach the container, unless it sends them to the machine.
       const isOutside = address !== null && broker.given('brokerIP2')?.value.trim() === address && publishes(listen);
       if (!isOutside || isPublished || docker.hasUnresolvedPorts || broker.isUnresolved('brokerIP2')) return [];
-      const text = `${workload.name} announces ${address}:${port} to ${nameOf(others[0]!)}, and does not publish that port`;
+      const text = `${workload.name} announces ${address}:${port} to ${nameOf(others[0]!)}, but does not publish that port`;
       return [seen('ha-port', workload.ports[0]!, text, `Publish "${port}:${port}" too.`, [broker.place('brokerIP2')])];
     }
     const isElsewhere = `${nameOf(slave)} is on another machine`;
     const unpublished = seen(
       'ha-port',
       workload.ports[0] ?? workload,
-      `${workload.name} does not publish its HA port ${port}, and ${isElsewhere}`,
+      `${workload.name} does not publish its HA port ${port}, although ${isElsewhere}`,
       `Publish "${port}:${port}" too.`,
     );
     const unannounced = seen(
       'ha-address',
       broker.place('brokerIP1'),
-      `${workload.name} has no brokerIP2, and ${isElsewhere}`,
+      `${workload.name} has no brokerIP2, although ${isElsewhere}`,
       `Set brokerIP2 = ${address ?? '<address of this machine>'}.`,
     );
     return [
@@ -67,84 +67,86 @@ function nameOf({ facts, path }: ConfFile): string {
 }
 
 export const rule: Rule = {
-  title: 'Clients reach the address that a broker in a container announces',
+  title: 'Clients can reach the address that a containerized broker announces',
   cases: {
     unannounced: {
       severity: 'error',
       finds: 'a broker in a container with a published port and no brokerIP1',
       consequence:
-        'Clients ask a NameServer and are told the address of the container, such as 172.18.0.3:10911. From another machine, and with Docker Desktop from this one too, they get "connect to 172.18.0.3:10911 failed".',
-      remedy: 'Set brokerIP1 to the address of the machine.',
-      reason: 'Without brokerIP1 a broker announces its first network interface.',
+        'The NameServer gives clients the container\'s address, such as 172.18.0.3:10911. Clients on other machines (with Docker Desktop, also on this one) get "connect to 172.18.0.3:10911 failed".',
+      remedy: "Set brokerIP1 to the host's address.",
+      reason: 'Without brokerIP1, a broker announces the address of its first network interface.',
       proof,
     },
     'inside-only': {
       severity: 'note',
-      finds: 'the same, where clients have another way: a proxy, or the network of the containers',
+      finds: 'the same, when clients can use a proxy or the container network instead',
       consequence:
-        'Clients in the network of the containers work, and those of a proxy. All others are told the address of the container and get "connect to 172.18.0.3:10911 failed".',
+        'Clients in the container network and clients of a proxy work. All others receive the container\'s address and get "connect to 172.18.0.3:10911 failed".',
       remedy: 'For clients that use the published port, set brokerIP1 to the address of this machine.',
-      reason: 'Without brokerIP1 a broker announces its first network interface.',
+      reason: 'Without brokerIP1, a broker announces the address of its first network interface.',
       proof,
     },
     moved: {
       severity: 'error',
-      finds: 'a port of a broker that is published under another number',
+      finds: 'a broker port that is published under a different number',
       consequence:
         'A broker announces the port that it listens on. Clients that connect to it reach another broker, or nothing.',
-      remedy: 'Publish the ports unchanged, and give the broker the listenPort that is free on the machine.',
-      reason: 'Clients dial brokerIP1 with listenPort.',
+      remedy: 'Give the broker a listenPort that is free on the host, and publish its ports under the same numbers.',
+      reason: 'Clients connect to brokerIP1:listenPort.',
       proof,
     },
     unpublished: {
       severity: 'error',
       finds:
         'a broker whose listen port is not published, though it announces an address of its machine or publishes 10911',
-      consequence: 'Clients get the address from a NameServer, and "connect to … failed" when they use it.',
-      remedy: 'Publish the listen port unchanged.',
-      reason: 'Clients dial brokerIP1 with listenPort.',
+      consequence: 'Clients receive the address from a NameServer, and get "connect to … failed" when they use it.',
+      remedy: 'Publish the listen port under the same number.',
+      reason: 'Clients connect to brokerIP1:listenPort.',
       proof,
     },
     loopback: {
       severity: 'error',
       finds: 'a broker that announces 127.0.0.1 to other containers',
-      consequence: 'In another container 127.0.0.1 is that container: it gets "connect to 127.0.0.1:10911 failed".',
-      remedy: 'Set brokerIP1 to an address of the machine.',
-      reason: 'Every container has a loopback interface of its own.',
+      consequence:
+        'Inside another container, 127.0.0.1 is that container itself, so it gets "connect to 127.0.0.1:10911 failed".',
+      remedy: 'Set brokerIP1 to an address of the host.',
+      reason: 'Every container has its own loopback interface.',
       proof,
     },
     'loopback-tool': {
       severity: 'warning',
       finds: 'the same, when the other container is a dashboard or an exporter',
       consequence:
-        'It lists the broker, and fails with "connect to 127.0.0.1:10911 failed" when it asks it for anything.',
-      remedy: 'Set brokerIP1 to an address of the machine.',
-      reason: 'Every container has a loopback interface of its own.',
+        'The tool lists the broker, but every request to the broker fails with "connect to 127.0.0.1:10911 failed".',
+      remedy: 'Set brokerIP1 to an address of the host.',
+      reason: 'Every container has its own loopback interface.',
       proof,
     },
     shared: {
       severity: 'error',
-      finds: 'two containers that announce one address',
-      consequence: 'Clients cannot tell the two apart: messages for one broker are sent to the other.',
-      remedy: 'Give each broker the brokerIP1 of its own machine; on one machine, a listenPort of its own.',
-      reason: 'Clients dial brokerIP1 with listenPort.',
+      finds: 'two containers that announce the same address',
+      consequence: 'Clients cannot tell the two apart, so messages for one broker are sent to the other.',
+      remedy:
+        "Set each broker's brokerIP1 to the address of its own host. On the same host, give each a different listenPort.",
+      reason: 'Clients connect to brokerIP1:listenPort.',
       proof,
     },
     'ha-port': {
       severity: 'error',
       finds:
-        'a master in a container that does not publish its HA port, and slaves on other machines, or sent to its machine',
-      consequence: 'The slave starts, registers and replicates nothing.',
-      remedy: 'Publish the HA port unchanged.',
+        'a containerized master that does not publish its HA port, while its slaves are on other machines or connect through its host',
+      consequence: 'The slave starts and registers, but replicates nothing.',
+      remedy: 'Publish the HA port under the same number.',
       requirement: 'CTL-PAR-01',
       proof,
     },
     'ha-address': {
       severity: 'error',
       finds: 'a master in a container without brokerIP2, and slaves on other machines',
-      consequence: 'Slaves are told the address of the container: they start, register and replicate nothing.',
-      remedy: 'Set brokerIP2 to the address of the machine.',
-      reason: 'Without brokerIP2 a broker announces its first network interface for replication.',
+      consequence: "Slaves receive the container's address. They start and register, but replicate nothing.",
+      remedy: "Set brokerIP2 to the host's address.",
+      reason: 'Without brokerIP2, a broker announces the address of its first network interface for replication.',
       proof,
     },
   },

@@ -38,15 +38,21 @@ function readingOf(workload: Workload): Diagnostic[] {
     return [seen('no-option', place, text, `Add -c ${mount.target} to the command.`, [mount])];
   }
   const orMount = path?.startsWith('/') ? `, or mount ${mount?.source} at ${path}` : '';
-  const remedy = mount === undefined ? undefined : `Write -c ${mount.target}${orMount}.`;
+  const remedy = mount === undefined ? undefined : `Use -c ${mount.target}${orMount}.`;
   const places = mount === undefined ? [] : [mount];
   if (from === 'missing') {
-    const text = `${name} is started with -c ${path}, which is neither mounted nor in the image ${docker.image}`;
+    const text = `${name} is started with -c ${path}, which is neither mounted nor included in the image ${docker.image}`;
     return [seen('missing', place, text, remedy, places)];
   }
   if (from === 'image' && mount !== undefined) {
     return [
-      seen('sample', place, `${name} reads ${path} of its image, and ${mount.target} is mounted`, remedy, places),
+      seen(
+        'sample',
+        place,
+        `${name} reads ${path} from its image instead of the mounted ${mount.target}`,
+        remedy,
+        places,
+      ),
     ];
   }
   const release = /rocketmq-([\d.]+)\//.exec(path ?? '')?.[1];
@@ -58,7 +64,7 @@ function readingOf(workload: Workload): Diagnostic[] {
 function ignoringOf({ files }: Deployment): Diagnostic[] {
   return files.flatMap(({ facts: { start } }) => {
     if (start?.ignored === undefined) return [];
-    const text = `${start.name} is started without -c: it does not read ${start.ignored}`;
+    const text = `${start.name} is started without -c, so it does not read ${start.ignored}`;
     return [
       seen('no-option', start, text, `Add -c and the path of that file to the command.`, [
         { path: start.ignored, line: 1 },
@@ -68,15 +74,16 @@ function ignoringOf({ files }: Deployment): Diagnostic[] {
 }
 
 export const rule: Rule = {
-  title: 'A process reads the configuration that is meant for it',
+  title: 'A process reads the configuration file intended for it',
   cases: {
     'no-option': {
       severity: 'error',
       harm: 'service',
-      finds: 'a configuration that is mounted into a container, or lies beside a start script, whose command has no -c',
+      finds:
+        'a configuration file that is mounted into a container or is next to a start script, while the command has no -c',
       consequence:
-        'None of its lines takes effect. The process runs with defaults: a broker has the name and address of its machine or container, and access control is off.',
-      remedy: 'Name the file with -c.',
+        "None of the file's lines takes effect. The process runs with defaults: a broker uses the name and address of its machine or container, and access control is off.",
+      remedy: 'Pass the file with -c.',
       reason: noFile,
       proof,
       leadsTo: ['D30', 'D63'],
@@ -84,18 +91,18 @@ export const rule: Rule = {
     missing: {
       severity: 'error',
       harm: 'start',
-      finds: 'a file named by -c that the container does not have',
+      finds: 'a file named by -c that does not exist in the container',
       consequence: 'The process exits at start with code 255.',
-      remedy: 'Mount a file at this path, or name the one that is there.',
+      remedy: 'Mount a file at this path, or point -c to the file that exists.',
       reason: noFile,
       proof,
     },
     sample: {
       severity: 'error',
-      finds: 'a command that names the sample of the image, while another configuration is mounted',
+      finds: "a command that uses the image's sample file, while another configuration file is mounted",
       consequence:
         "None of the mounted file's lines takes effect. The broker is broker-a of DefaultCluster, the image's default.",
-      remedy: 'Name the mounted file with -c.',
+      remedy: 'Pass the mounted file with -c.',
       reason: noFile,
       proof,
       leadsTo: ['D30', 'D8/doubled'],
@@ -103,9 +110,10 @@ export const rule: Rule = {
     latest: {
       severity: 'warning',
       harm: 'start',
-      finds: 'a path with a release named by -c, and an image without one',
-      consequence: 'As soon as the image is another release, the path does not exist, and the process exits at start.',
-      remedy: 'Name the release in the tag of the image, or mount a file and name that.',
+      finds: 'a -c path that contains a release number, with an image tag that does not',
+      consequence:
+        'When the image changes to another release, the path no longer exists and the process exits at start.',
+      remedy: 'Pin the release in the image tag, or mount a file and pass it with -c.',
       reason: noFile,
       proof,
     },

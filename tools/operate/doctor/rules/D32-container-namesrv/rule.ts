@@ -9,7 +9,7 @@ import { programOf } from '../../../../model/deployment/platforms/program.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 const proof = 'no scenario runs containers';
-const unregistered = 'The broker starts and is in no route: clients get "No route info of this topic".';
+const unregistered = 'The broker starts but is missing from the routes, so clients get "No route info of this topic".';
 
 interface NameServer {
   readonly name: string;
@@ -56,13 +56,13 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
     }
     const named = known.find(({ names }) => names.includes(host));
     if (named !== undefined && named.listen !== port) {
-      const wording = `the broker connects to ${address}, and ${named.name} listens on ${named.listen}`;
+      const wording = `the broker connects to ${address}, but ${named.name} listens on ${named.listen}`;
       return [
         seen(
           'published',
           place,
           wording,
-          `Write ${host}:${named.listen}: a published port works only from outside the containers.`,
+          `Use ${host}:${named.listen}: a published port works only from outside the containers.`,
         ),
       ];
     }
@@ -76,7 +76,7 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
     )
       return [];
     return [
-      seen('stranger', place, `the broker connects to ${address}, and no container is called ${host}`, `Set ${set}.`),
+      seen('stranger', place, `the broker connects to ${address}, but no container is named ${host}`, `Set ${set}.`),
     ];
   });
 }
@@ -123,32 +123,32 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'a broker in a container without a NameServer address in any file, option or variable',
       consequence: unregistered,
-      remedy: 'Name the NameServers in NAMESRV_ADDR, with -n or as namesrvAddr.',
+      remedy: 'Specify the NameServers in NAMESRV_ADDR, with -n, or in namesrvAddr.',
       requirement: 'CTL-DEP-09',
       proof,
     },
     loopback: {
       severity: 'error',
-      finds: 'a loopback address as NameServer of a broker in another container',
-      consequence: `In the container 127.0.0.1 is the container itself. ${unregistered}`,
+      finds: 'a loopback address as the NameServer address of a broker in another container',
+      consequence: `Inside the container, 127.0.0.1 is the container itself. ${unregistered}`,
       remedy: "Use the NameServer's service name.",
-      reason: 'Every container has a loopback interface of its own.',
+      reason: 'Every container has its own loopback interface.',
       proof,
     },
     published: {
       severity: 'error',
-      finds: 'the name of a container with the port that it has on the machine',
+      finds: 'a container name with the port that is published on the host',
       consequence: `Between containers, only the port that the NameServer listens on works. ${unregistered}`,
       remedy: 'Write the port that the NameServer listens on.',
-      reason: 'Published ports are those of the machine.',
+      reason: 'Published ports exist only on the host.',
       proof,
     },
     stranger: {
       severity: 'error',
-      finds: 'a NameServer whose name no container has',
-      consequence: `The name leads nowhere. ${unregistered}`,
+      finds: 'a NameServer host name that matches no container',
+      consequence: `The name does not resolve. ${unregistered}`,
       remedy: "Use the NameServer's service name.",
-      reason: 'Names without a dot are those of services, containers and aliases of the same network.',
+      reason: 'Names without a dot refer to services, containers and aliases in the same network.',
       proof,
     },
   },

@@ -5,7 +5,7 @@ import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount } from '../../../../model/deployment/platforms/workload.ts';
 
 const proof = 'no scenario runs containers';
-const layer = 'What a process writes outside of a volume is part of its container.';
+const layer = 'Data that a process writes outside a volume is stored in the container.';
 
 /** Folder of the messages in the container; null when the image decides. */
 function storeOf({ broker, docker }: DockerBroker): string | null {
@@ -29,14 +29,14 @@ function unkept(broker: DockerBroker): Diagnostic[] {
   if (store === null || folders.some(({ target }) => isBelow(store, target) || isBelow(target, store))) return [];
   const meant = folders.find(({ target }) => /(store|data)\/?$/.test(target));
   if (meant === undefined)
-    return [seen('none', workload, `messages are kept in ${store}, which is in no volume`, moveTo(store))];
-  const text = `messages are kept in ${store}, and the volume is at ${meant.target}`;
+    return [seen('none', workload, `messages are stored in ${store}, which is not on a volume`, moveTo(store))];
+  const text = `messages are stored in ${store}, but the volume is mounted at ${meant.target}`;
   return [seen('missed', meant, text, moveTo(store))];
 }
 
 /** With other volumes Docker makes a new container, and the old one goes with all that is in it. */
 function moveTo(store: string): string {
-  return `Check first whether the container has messages that you need. If so, stop it, and copy them out: docker cp. Then mount a volume with them at ${store}.`;
+  return `Check first whether the container has messages that you need. If so, stop it and copy them out with docker cp. Then mount a volume that contains them at ${store}.`;
 }
 
 /** The images of Apache run as this user and this group. */
@@ -58,16 +58,16 @@ function unwritable(broker: DockerBroker): Diagnostic[] {
   if (mount?.owner === undefined || mount.owner === 'unknown' || !(isOfOld || docker.home === '/home/rocketmq'))
     return [];
   const folder = mount.source;
-  const remedy = `Check the folder's owner: ls -ldn ${folder}. If it is not ${rocketmq}: sudo chown -R ${rocketmq}:${rocketmq} ${folder}`;
+  const remedy = `Check the folder's owner: ls -ldn ${folder}. If it is not ${rocketmq}, run: sudo chown -R ${rocketmq}:${rocketmq} ${folder}`;
   if (mount.owner === 'absent')
     // Of folders elsewhere only the machine tells on which the containers run.
     return !isBeside(mount)
       ? []
-      : [seen('no-folder', mount, `${folder} is not there yet, and the broker runs as user ${rocketmq}`, remedy)];
+      : [seen('no-folder', mount, `${folder} does not exist yet, and the broker runs as user ${rocketmq}`, remedy)];
   const { user, group, mode } = mount.owner;
   const mayWrite = user === rocketmq ? 0o200 : group === rocketmq ? 0o020 : 0o002;
   if ((mode & mayWrite) !== 0) return [];
-  const text = `${folder} belongs to user ${user}, and the broker runs as user ${rocketmq}`;
+  const text = `${folder} belongs to user ${user}, but the broker runs as user ${rocketmq}`;
   return [seen('unwritable', mount, text, remedy)];
 }
 
@@ -81,36 +81,37 @@ function shared(brokers: readonly DockerBroker[]): Diagnostic[] {
     const owner = owners.get(place);
     if (owner === undefined) owners.set(place, broker);
     if (owner === undefined || owner.workload === workload) return [];
-    const text = `${owner.workload.name} and ${workload.name} keep their messages in the same folder, ${kept.source}`;
+    const text = `${owner.workload.name} and ${workload.name} store their messages in the same folder, ${kept.source}`;
     return [seen('shared', kept.mount, text, undefined, [keptIn(owner)!.mount])];
   });
 }
 
 export const rule: Rule = {
-  title: 'A volume keeps the messages of a broker in a container',
+  title: 'A containerized broker stores its messages on a volume',
   cases: {
     missed: {
       severity: 'error',
-      finds: 'a volume for messages that are elsewhere in the container',
+      finds: 'a volume that is not mounted where the messages are stored',
       consequence:
-        'The volume stays empty. The messages are deleted with the container: by docker compose down, or a new image.',
-      remedy: 'Check whether the container has messages that you need. Then mount the volume where they are kept.',
+        'The volume stays empty. The messages are deleted when the container is removed, for example by docker compose down or an image update.',
+      remedy: 'Check whether the container has messages that you need. Then mount the volume where they are stored.',
       reason: layer,
       proof,
     },
     none: {
       severity: 'note',
       finds: 'a broker in a container without a volume',
-      consequence: 'The messages are deleted with the container: by docker compose down, or a new image.',
-      remedy: 'Check whether the container has messages that you need. Then mount a volume where they are kept.',
+      consequence:
+        'The messages are deleted when the container is removed, for example by docker compose down or an image update.',
+      remedy: 'Check whether the container has messages that you need. Then mount a volume where they are stored.',
       reason: layer,
       proof,
     },
     unwritable: {
       severity: 'error',
       harm: 'start',
-      finds: "a host folder for the store that the container's user may not write",
-      consequence: 'The broker exits at start with code 253, or with a NullPointerException of ScheduleMessageService.',
+      finds: "a host folder for the store that the container's user cannot write to",
+      consequence: 'The broker exits at start with code 253, or with a NullPointerException in ScheduleMessageService.',
       remedy: "Check the folder's owner, and change it to user 3000.",
       link: 'https://github.com/apache/rocketmq-docker/issues/17',
       proof,
@@ -118,7 +119,7 @@ export const rule: Rule = {
     'no-folder': {
       severity: 'note',
       harm: 'start',
-      finds: 'such a folder that is not there yet',
+      finds: 'a host folder for the store that does not exist yet',
       consequence:
         'Docker creates the folder as root. The broker cannot write to it, and exits at start with code 253 or a NullPointerException.',
       remedy: "Check the folder's owner, and change it to user 3000.",
@@ -128,11 +129,12 @@ export const rule: Rule = {
     shared: {
       severity: 'error',
       harm: 'start',
-      finds: 'two brokers in containers with one folder for their messages',
-      consequence: 'The second one finds the store locked and exits: "Lock failed,MQ already started".',
-      remedy: "Check which broker's messages are in the folder: it keeps the folder, and the other needs its own.",
+      finds: 'two containerized brokers that share a store folder',
+      consequence: 'The second broker finds the store locked and exits: "Lock failed,MQ already started".',
+      remedy:
+        "Check which broker's messages are in the folder. That broker keeps the folder, and the other needs its own.",
       requirement: 'CTL-ID-14',
-      proof: 'the second process ends at once: STORE_LOCKED in docs/errors.md',
+      proof: 'the second process exits immediately: STORE_LOCKED in docs/errors.md',
     },
   },
   check(deployment) {

@@ -12,16 +12,16 @@ const proof = 'no scenario runs containers';
 function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
   const { docker, command, name, pods } = workload;
   if (isIdle(workload)) {
-    const text = `${name} has no command, and neither has its image`;
+    const text = `${name} has no command, and neither does its image`;
     const added = programFor(workload);
-    const remedy = /\.ya?ml$/.test(workload.path) ? `Add command: ${added}` : `Write behind the image: ${added}`;
+    const remedy = /\.ya?ml$/.test(workload.path) ? `Add command: ${added}` : `Add after the image name: ${added}`;
     return [seen('none', workload, text, remedy)];
   }
   if (command === null) return [];
   const typo = isApaches(docker?.image ?? pods?.image ?? '') ? typoIn(command.words) : null;
   if (typo !== null) {
-    const text = `${name} is started with ${typo.written}, and its image has no such program`;
-    return [seen('misspelt', command, text, `Write ${typo.meant}.`)];
+    const text = `${name} is started with ${typo.written}, but its image has no such program`;
+    return [seen('misspelt', command, text, `Use ${typo.meant}.`)];
   }
   const { others } = docker ?? programOf(command.words) ?? { others: [] };
   const ofJava = others.find((word) => /^-(D\w|X|server$)/.test(word));
@@ -34,7 +34,7 @@ function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
   // A lone & at the end changes nothing.
   if (/\w/.test(dropped)) {
     const text = `Docker Compose drops "${dropped}" from the command of ${name}`;
-    return [seen('cut', command, text, `Write command: ${listOf(command.words, docker.dropped)}`)];
+    return [seen('cut', command, text, `Use command: ${listOf(command.words, docker.dropped)}`)];
   }
   const conf = files.find(({ facts }) => facts.workload === workload);
   const isTooOld = conf?.release === 'old' && command.words.includes('--enable-proxy');
@@ -51,12 +51,12 @@ interface Command {
 function othersOf({ place, name, others }: Command, conf: ConfFile | undefined): Diagnostic[] {
   const option = others.find((word) => /^--?[a-z]/i.test(word));
   if (option !== undefined)
-    return [seen('option', place, `${name} is started with ${option}, an option that its program does not have`)];
+    return [seen('option', place, `${name} is started with ${option}, an option that its program does not support`)];
   return others.flatMap((word): Diagnostic[] => {
     const [, key = '', value = ''] = /^(\w+)=(.*)$/.exec(word) ?? [];
     if (conf === undefined || !Object.hasOwn(keysOfRole[conf.role], key) || conf.text(key) === value) return [];
     const text = `${word} in the command of ${name} has no effect: ${key} is ${conf.text(key) || 'empty'}`;
-    return [seen('setting', place, text, `Write ${key} = ${value} into the file named by -c.`)];
+    return [seen('setting', place, text, `Set ${key} = ${value} in the file that -c names.`)];
   });
 }
 
@@ -87,18 +87,18 @@ export const rule: Rule = {
       severity: 'error',
       harm: 'start',
       finds: 'a container of an Apache image without a command',
-      consequence: 'Nothing of RocketMQ runs there: the container exits at once.',
-      remedy: 'Name the program: command: sh mqbroker -c, and the path of its file.',
-      reason: 'The images of Apache have no command of their own.',
+      consequence: 'No RocketMQ process runs, and the container exits immediately.',
+      remedy: 'Specify the program: command: sh mqbroker -c, followed by the path of the configuration file.',
+      reason: "Apache's images have no default command.",
       proof,
     },
     misspelt: {
       severity: 'error',
       harm: 'start',
-      finds: 'a program that images of Apache do not have, such as mqnameserver',
-      consequence: 'The container exits at once: its program is not found.',
+      finds: "a program that Apache's images do not contain, such as mqnameserver",
+      consequence: 'The container exits immediately because the program is not found.',
       remedy: 'The programs are mqnamesrv, mqbroker, mqcontroller and mqproxy.',
-      reason: 'The images have the programs of the distribution.',
+      reason: 'The images contain the same programs as the distribution.',
       proof,
     },
     cut: {
@@ -114,11 +114,11 @@ export const rule: Rule = {
     option: {
       severity: 'error',
       harm: 'start',
-      finds: 'an option that the program does not have',
+      finds: 'an option that the program does not support',
       consequence: 'The program prints its usage and exits.',
       remedy:
         'Remove it. mqbroker takes -c, -n, and from 5.0 on --enable-proxy; mqnamesrv and mqcontroller take -c and -n.',
-      reason: 'The programs refuse options that they do not know.',
+      reason: 'The programs reject unknown options.',
       proof,
     },
     setting: {
@@ -126,7 +126,7 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'a setting after the options of mqbroker, such as autoCreateTopicEnable=false',
       consequence: 'The broker ignores it without a warning.',
-      remedy: 'Write it into the configuration file.',
+      remedy: 'Move it to the configuration file.',
       reason: 'mqbroker reads settings only from its file, except for -n.',
       proof,
     },

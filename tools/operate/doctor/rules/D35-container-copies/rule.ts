@@ -5,23 +5,23 @@ import type { Rule } from '../../rule.ts';
 const proof = 'no scenario runs containers';
 
 export const rule: Rule = {
-  title: 'Each broker and each NameServer is a service of its own',
+  title: 'Each broker and each NameServer is a separate service',
   cases: {
     broker: {
       severity: 'error',
-      finds: 'several containers of one service that are the same broker',
+      finds: 'a service with several containers that are all the same broker',
       consequence:
-        'All have one brokerName and id. Each registration replaces the other ones, so clients reach them in turn, and the messages are in several logs.',
-      remedy: 'Make a service for each broker, with a configuration, a volume and ports of its own.',
+        "All containers have the same brokerName and id. They overwrite each other's registration, so clients alternate between them and the messages are split across several commit logs.",
+      remedy: 'Define a service for each broker, with its own configuration, volume and ports.',
       requirement: 'CTL-PAR-01',
       proof,
     },
     namesrv: {
       severity: 'error',
-      finds: 'several NameServers behind the name of one service',
+      finds: 'several NameServers behind one service name',
       consequence:
-        'NameServers do not share what they know. A broker registers with the one that the name leads to; clients of the others get "No route info of this topic".',
-      remedy: 'Make a service for each NameServer, and list all of them in namesrvAddr.',
+        'NameServers do not share data. A broker registers only with the one that the name resolves to, and clients of the others get "No route info of this topic".',
+      remedy: 'Define a service for each NameServer, and list all of them in namesrvAddr.',
       requirement: 'CTL-DEP-09',
       proof,
     },

@@ -35,7 +35,7 @@ function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnos
     if (runs === undefined || isUnresolved || ofOthers.test(key) || file.given(key) === undefined) return [];
     const wanted = file.text(key);
     if (isSame(runs, wanted)) return [];
-    return [at('differs', file, key, `${shown(key, wanted)}, and ${address} runs with ${shown(key, runs)}`)];
+    return [at('differs', file, key, `${shown(key, wanted)}, but ${address} runs with ${shown(key, runs)}`)];
   });
 }
 
@@ -45,7 +45,9 @@ function unfiled(file: ConfFile, { address, settings, release }: ServerSnapshot)
   return settingsLines(file.role, release, settings)
     .filter(([key]) => file.given(key) === undefined && !ofOthers.test(key) && file.keys.has(key))
     .filter(([key, value]) => !isSame(value, file.text(key)))
-    .map(([key, value]) => at('unfiled', file, key, `${address} runs with ${shown(key, value)}, which the file lacks`));
+    .map(([key, value]) =>
+      at('unfiled', file, key, `${address} runs with ${shown(key, value)}, which is not in the file`),
+    );
 }
 
 function isSame(one: string, other: string): boolean {
@@ -54,33 +56,33 @@ function isSame(one: string, other: string): boolean {
 
 const common = {
   harm: 'misled',
-  reason: 'A running server was asked for its settings.',
-  proof: 'the finding is what a running cluster shows',
+  reason: 'The settings were read from the running server.',
+  proof: 'the finding is observed directly on a running cluster',
 } as const;
 
 export const rule: Rule = {
-  title: 'Files say what runs',
+  title: 'Configuration files match the running servers',
   cases: {
     differs: {
       ...common,
       severity: 'warning',
-      finds: 'a line whose value is not that of the running server',
-      consequence: 'The next start takes the value of the file.',
+      finds: "a line whose value differs from the running server's",
+      consequence: 'At the next start, the server switches to the value in the file.',
       remedy: 'Write the intended value into the file before the next restart.',
     },
     unfiled: {
       ...common,
       severity: 'warning',
-      finds: 'a setting of a running server that its file lacks',
+      finds: 'a setting of a running server that is not in its file',
       consequence: 'The setting is lost at the next start.',
-      remedy: 'Write the line into the file if it is meant to stay.',
+      remedy: 'Add the line to the file if you want to keep the setting.',
     },
     'no-server': {
       ...common,
       severity: 'warning',
-      finds: 'a file with which no server of the cluster runs',
-      consequence: 'Its server does not run, or was started with another file.',
-      remedy: 'Look for its process, and for the file named by -c in its command line.',
+      finds: 'a file that no running server in the cluster uses',
+      consequence: 'Its server is not running, or was started with another file.',
+      remedy: 'Look for its process, and check which file -c names on its command line.',
     },
   },
   check,

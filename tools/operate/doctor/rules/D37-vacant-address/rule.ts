@@ -41,7 +41,7 @@ function vacant({ broker, workload, docker }: DockerBroker, workloads: readonly 
     return addresses.flatMap((address) => {
       const subnet = subnets.find((one) => isForContainers(address, one));
       if (subnet === undefined || neighbours.includes(address)) return [];
-      const text = `${key} has ${address}, which is in the subnet ${subnet.cidr}, and no container has it; ${known}`;
+      const text = `${key} contains ${address}, which is in the subnet ${subnet.cidr}, but is not assigned to any container; ${known}`;
       return [at('vacant', broker, key, text)];
     });
   });
@@ -54,9 +54,9 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'an address in the subnet of a Compose file that none of its containers has',
       consequence:
-        'Nothing answers at that address. A broker that reaches no NameServer is in no route, and one that announces the address gets no connections.',
-      remedy: 'Write the ipv4_address of the container that is meant.',
-      reason: 'Only its containers and its gateway have addresses in the subnet of a bridge network.',
+        'Nothing responds at that address. A broker that reaches no NameServer is missing from the routes, and a broker that announces the address gets no connections.',
+      remedy: 'Use the ipv4_address of the intended container.',
+      reason: 'In the subnet of a bridge network, only the containers and the gateway have addresses.',
       proof: 'no scenario runs containers',
     },
   },

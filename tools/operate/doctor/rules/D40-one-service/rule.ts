@@ -25,15 +25,15 @@ function findProblems(broker: ConfFile, role: keyof typeof lists, { workloads }:
       const own = listOfPods(found.workloads, address!.port);
       const list =
         own === null
-          ? `Make the ${several} a StatefulSet with a headless Service, and list each pod`
-          : `Write ${key} = ${own}`;
+          ? `Run the ${several} as a StatefulSet with a headless Service, and list each pod`
+          : `Set ${key} = ${own}`;
       const lookUp = `; or set ${lookup} = true${service.isHeadless ? '' : ', with a headless Service (clusterIP: None)'}`;
       const one = gte(broker.version, '5.1.0') ? lookUp : '';
       const diagnostic = at(role, broker, key, `${key} = ${item.trim()} is one Service for ${pods} ${several}`);
       const size = found.workloads[0]!.pods!.size;
       const isOperated = broker.facts.workload?.kind === 'operator' && role === 'namesrv';
       const remedy = isOperated
-        ? 'Set nameServers: "" in the Broker: the operator then lists each pod.'
+        ? 'Set nameServers: "" in the Broker resource. The operator then lists each pod.'
         : `${list}${one}.`;
       return [{ ...diagnostic, remedy, places: [size, { path: service.path, line: service.line }] }];
     });
@@ -46,19 +46,19 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'namesrvAddr with one Service for several NameServers',
       consequence:
-        'NameServers share nothing. The broker registers with the one that it reaches, and clients of the others get "No route info of this topic".',
+        'NameServers do not share data. The broker registers only with the one that it reaches, and clients of the others get "No route info of this topic".',
       remedy: 'List each NameServer.',
-      reason: 'the broker opens one connection for each entry of the list, and a Service leads it to one pod',
-      proof: 'Services exist in Kubernetes alone',
+      reason: 'the broker opens one connection for each entry of the list, and a Service routes it to one pod',
+      proof: 'Services exist only in Kubernetes',
     },
     controller: {
       severity: 'error',
       finds: 'controllerAddr with one Service for several controllers',
       consequence:
-        'The broker sends its heartbeats to the one that it reaches. The others consider it dead when they become leader, and elect another master.',
+        'The broker sends its heartbeats only to the controller that it reaches. The others consider it dead when they become leader, and elect another master.',
       remedy: 'List each controller.',
-      reason: 'the broker opens one connection for each entry of the list, and a Service leads it to one pod',
-      proof: 'Services exist in Kubernetes alone',
+      reason: 'the broker opens one connection for each entry of the list, and a Service routes it to one pod',
+      proof: 'Services exist only in Kubernetes',
       leadsTo: ['D5/no-switch', 'D4/stranger', 'D4/not-covered'],
     },
   },

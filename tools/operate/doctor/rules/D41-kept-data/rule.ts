@@ -36,18 +36,18 @@ function findProblems(workload: Workload, file: ConfFile | undefined): Diagnosti
   const kept = mounts.filter(isKept).map(({ target }) => target);
   const mount = folder === null ? mounts.find(isScratchForData) : mountOf(folder, mounts);
   if (folder === null ? kept.length > 0 : mount !== undefined && mount.kind !== 'scratch') return [];
-  const stores = `the ${workload.role} stores in ${folder ?? mount?.target ?? 'its home folder'}`;
+  const stores = `the ${workload.role} stores its data in ${folder ?? mount?.target ?? 'its home folder'}`;
   if (mount !== undefined)
     return [{ case: 'scratch', file: { path: mount.path }, line: mount.line, text: `${stores}, which is an emptyDir` }];
-  const volumes = `, and the volumes are at ${kept.join(' and ')}`;
-  const text = `${stores}${kept.length === 0 ? ', which is on no volume' : volumes}`;
+  const volumes = `, but the volumes are mounted at ${kept.join(' and ')}`;
+  const text = `${stores}${kept.length === 0 ? ', which is not on a volume' : volumes}`;
   return [{ case: kept.length === 0 ? 'none' : 'beside', file: { path }, line, text }];
 }
 
 const isScratchForData = ({ kind, target }: Mount) => kind === 'scratch' && /store|data/i.test(target);
 
-const reason = 'Kubernetes deletes an emptyDir with its pod, and the file system of a container with the container';
-const proof = 'volumes of pods exist in Kubernetes alone';
+const reason = "Kubernetes deletes an emptyDir with its pod, and a container's file system with the container";
+const proof = 'volumes of pods exist only in Kubernetes';
 
 export const rule: Rule = {
   title: 'The data of brokers and controllers outlives their pods',
@@ -56,37 +56,38 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'the data of a broker or controller on an emptyDir',
       consequence:
-        'Every update, eviction or failed node replaces the pod, and all that it stored is gone: messages and offsets, or roles and epochs.',
+        'Every update, eviction or node failure replaces the pod and deletes all of its data: messages and offsets, or roles and epochs.',
       remedy:
-        'Check whether consumers have consumed all messages: the change replaces the pods, too. Then mount a volume of volumeClaimTemplates there, in a StatefulSet.',
+        'Check whether consumers have consumed all messages, because this change also replaces the pods. Then mount a volume from volumeClaimTemplates there, in a StatefulSet.',
       reason,
       proof,
     },
     operator: {
       severity: 'error',
-      finds: 'storageMode: EmptyDir for a Broker or Controller of the operator',
+      finds: 'storageMode: EmptyDir for a Broker or Controller resource of the operator',
       consequence:
-        'Every update, eviction or failed node replaces the pod, and all that it stored is gone: messages and offsets, or roles and epochs.',
+        'Every update, eviction or node failure replaces the pod and deletes all of its data: messages and offsets, or roles and epochs.',
       remedy:
-        'Check whether consumers have consumed all messages: the change replaces the pods, too. Then set storageMode: StorageClass, and a storageClassName in volumeClaimTemplates.',
+        'Check whether consumers have consumed all messages, because this change also replaces the pods. Then set storageMode: StorageClass, and a storageClassName in volumeClaimTemplates.',
       reason,
       proof,
     },
     none: {
       severity: 'error',
-      finds: 'the data of a broker or controller on no volume',
-      consequence: 'The data is in the container itself, and gone whenever that is restarted.',
+      finds: 'the data of a broker or controller that is not on a volume',
+      consequence: 'The data is stored in the container itself, and is lost whenever the container restarts.',
       remedy:
-        'Check whether consumers have consumed all messages: the change replaces the pods, too. Then mount a volume of volumeClaimTemplates there, in a StatefulSet.',
+        'Check whether consumers have consumed all messages, because this change also replaces the pods. Then mount a volume from volumeClaimTemplates there, in a StatefulSet.',
       reason,
       proof,
     },
     beside: {
       severity: 'error',
-      finds: 'a volume that is mounted beside the folder with the data',
-      consequence: 'The volume stays empty. The data is in the container itself, and gone whenever that is restarted.',
+      finds: 'a volume that is not mounted at the data folder',
+      consequence:
+        'The volume stays empty. The data is stored in the container itself, and is lost whenever the container restarts.',
       remedy:
-        'Check whether consumers have consumed all messages: the change replaces the pods, too. Then mount the volume at that folder.',
+        'Check whether consumers have consumed all messages, because this change also replaces the pods. Then mount the volume at that folder.',
       reason,
       proof,
     },

@@ -36,7 +36,7 @@ function shared(files: readonly ConfFile[]): Diagnostic[] {
     const given = key === null ? undefined : file.given(key);
     const workloads = same.flatMap(({ facts }) => facts.workload ?? []);
     if (same.length < 2 || key === null || given === undefined) return [];
-    const text = `${key} = ${given.value.trim()} for ${workloads.map(({ name }) => name).join(' and ')}, which read one text`;
+    const text = `${key} = ${given.value.trim()} for ${workloads.map(({ name }) => name).join(' and ')}, which share one configuration`;
     const places = workloads.map(({ path, line }) => ({ path, line }));
     return [{ ...at(key === 'brokerName' ? 'broker' : 'member', file, key, text), places }];
   });
@@ -49,20 +49,20 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'several pods that are the same fixed-role broker',
       consequence:
-        'Each pod has messages of its own, and all register under one name and id. Clients see only the one that registered last; the messages of the others cannot be consumed.',
+        'Each pod stores its own messages, but all register under the same name and id. Clients see only the one that registered last; the messages of the others cannot be consumed.',
       remedy:
-        'Check what each pod has stored: it stays with the volume of that pod. Then give each broker a StatefulSet with replicas: 1 and a brokerName of its own, or use controller mode, which makes such pods master and slaves.',
+        "Check what each pod has stored, because the data stays on that pod's volume. Then give each broker a StatefulSet with replicas: 1 and its own brokerName, or use controller mode, in which such pods become master and slaves.",
       requirement: 'CTL-PAR-01',
-      proof: 'several pods of one configuration exist in Kubernetes alone',
+      proof: 'pods that share a configuration exist only in Kubernetes',
       leadsTo: ['D8/doubled'],
     },
     member: {
       severity: 'error',
       finds: 'several pods that claim to be the same member of a group',
       consequence:
-        'All pods claim to be the same member and the other members are missing: the group never elects a leader.',
+        'All pods claim to be the same member and the other members are missing, so the group never elects a leader.',
       remedy:
-        'Give each pod a text of its own in the ConfigMap, named like the pod, and start it with -c /conf/$(POD_NAME); POD_NAME comes from fieldRef: metadata.name.',
+        'Give each pod its own entry in the ConfigMap, named after the pod, and start it with -c /conf/$(POD_NAME); POD_NAME comes from fieldRef: metadata.name.',
       requirement: 'CTL-CFG-04',
       proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
     },

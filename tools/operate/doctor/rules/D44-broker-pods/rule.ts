@@ -12,7 +12,7 @@ function ofVolume({ role, replicas, mounts, pods }: Workload): Diagnostic[] {
       {
         ...place,
         case: 'one-volume',
-        text: `${replicas} ${role} pods share the claim behind ${kept.target}`,
+        text: `${replicas} ${role} pods share the volume claim mounted at ${kept.target}`,
         places: [pods.size],
       },
     ];
@@ -24,7 +24,7 @@ function ofVolume({ role, replicas, mounts, pods }: Workload): Diagnostic[] {
       case: 'overlap',
       file: { path },
       line,
-      text: `a Deployment starts the new ${role} before the old one has ended, on the same volume`,
+      text: `a Deployment starts the new ${role} before the old one has stopped, on the same volume`,
     },
   ];
 }
@@ -44,7 +44,7 @@ function ofName(broker: ConfFile): Diagnostic[] {
       case: 'name',
       file: { path },
       line,
-      text: 'no brokerName, and the pods of a Deployment have a new name each time',
+      text: "brokerName is not set, and a Deployment's pods get a new name each time they are created",
     },
   ];
 }
@@ -54,30 +54,30 @@ export const rule: Rule = {
   cases: {
     'one-volume': {
       severity: 'error',
-      finds: 'several pods with one claim for their data',
-      consequence: 'The first pod locks the store; each other one exits with "Lock failed,MQ already started".',
+      finds: 'several pods that share one volume claim for their data',
+      consequence: 'The first pod locks the store; every other pod exits with "Lock failed,MQ already started".',
       remedy:
-        'Check whose messages the claim holds: it can go on with one broker. The others get volumes of their own from volumeClaimTemplates of a StatefulSet.',
+        "Check which broker's messages are on the claim. Only that broker can keep it. Give the others their own volumes from the volumeClaimTemplates of a StatefulSet.",
       reason: 'a broker locks the file `lock` in its store for as long as it runs',
-      proof: 'claims exist in Kubernetes alone',
+      proof: 'claims exist only in Kubernetes',
     },
     overlap: {
       severity: 'warning',
       finds: 'a Deployment with a volume and a rolling update',
       consequence:
-        'At each update the new pod finds the store locked, and exits with "Lock failed,MQ already started". With a readiness probe the old one never stops, and the update hangs.',
+        'At each update the new pod finds the store locked, and exits with "Lock failed,MQ already started". With a readiness probe, the old pod never stops, and the update hangs.',
       remedy: 'Set strategy: { type: Recreate }, or use a StatefulSet.',
       reason: 'a broker locks the file `lock` in its store for as long as it runs',
-      proof: 'updates of a Deployment exist in Kubernetes alone',
+      proof: 'updates of a Deployment exist only in Kubernetes',
     },
     name: {
       severity: 'warning',
       finds: 'a broker without brokerName in a Deployment',
       consequence:
-        'After each restart clients see another broker. Consumers in broadcast mode start over, and in controller mode the store no longer fits its name.',
-      remedy: 'Check the current name with mqadmin clusterList, and write it as brokerName.',
-      reason: 'without brokerName a broker takes the name of its host, which is that of the pod',
-      proof: 'names of pods exist in Kubernetes alone',
+        "After each restart clients see a different broker. Consumers in broadcast mode start over, and in controller mode the store no longer matches the broker's name.",
+      remedy: 'Check the current name with mqadmin clusterList, and set brokerName to it.',
+      reason: 'without brokerName, a broker uses its host name, which is the pod name',
+      proof: 'names of pods exist only in Kubernetes',
     },
   },
   check: ({ workloads, brokers }) => [...workloads.flatMap(ofVolume), ...brokers.flatMap(ofName)],

@@ -23,42 +23,43 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   const own = broker.place('brokerIP1');
   if (given === undefined && broker.facts.isPartial) return [];
   if (given === undefined) {
-    const text = `${outside} leads to the broker from outside, and it has no brokerIP1`;
-    const ports = isMoved ? ', and make listenPort, targetPort and nodePort one number from 30000 on' : '';
+    const text = `${outside} exposes the broker externally, but the broker has no brokerIP1`;
+    const ports = isMoved ? ', and set listenPort, targetPort and nodePort to the same number, 30000 or higher' : '';
     const remedy =
       workload.kind === 'operator'
-        ? 'Set hostNetwork: true in the Broker: then it announces the address of its node.'
+        ? "Set hostNetwork: true in the Broker resource. The broker then announces its node's address."
         : `Set brokerIP1 to the address of the node or load balancer${ports}.`;
     return [{ ...place, case: 'unannounced', text, remedy, places: [own] }];
   }
   // A name of the cluster is meant for clients in it.
   if (!isMoved || broker.facts.isPartial || !isIpAddress(given.value.trim())) return [];
-  const text = `the broker announces ${given.value.trim()}:${listen}, and ${outside} leads to it`;
+  const text = `the broker announces ${given.value.trim()}:${listen}, but is exposed through ${outside}`;
   return [
     { case: 'moved', file: { path: own.path }, line: own.line, text, places: [{ path: port.path, line: port.line }] },
   ];
 }
 
 const reason = 'A broker announces brokerIP1 and its listenPort, regardless of any Service.';
-const proof = 'Services exist in Kubernetes alone';
+const proof = 'Services exist only in Kubernetes';
 
 export const rule: Rule = {
-  title: 'Clients outside of Kubernetes reach the address that a broker announces',
+  title: 'Clients outside Kubernetes can reach the address that a broker announces',
   cases: {
     unannounced: {
       severity: 'error',
-      finds: 'a broker that a NodePort or LoadBalancer Service offers outside, without brokerIP1',
+      finds: 'a broker that a NodePort or LoadBalancer Service exposes, without brokerIP1',
       consequence:
-        'NameServers tell clients the address of the pod. Outside of Kubernetes they get "connect to 10.244.1.7:10911 failed".',
+        'NameServers give clients the pod\'s address. Clients outside Kubernetes get "connect to 10.244.1.7:10911 failed".',
       remedy: 'Set brokerIP1 to the address of the node or load balancer.',
       reason,
       proof,
     },
     moved: {
       severity: 'error',
-      finds: 'a broker that is offered outside under another port than it announces',
-      consequence: 'Clients connect to the announced port, where nothing or another broker listens on the node.',
-      remedy: 'Make listenPort, targetPort and the outside port one number; node ports begin at 30000.',
+      finds: 'a broker that is exposed on a different port than it announces',
+      consequence:
+        'Clients connect to the announced port, but nothing listens on that port of the node, or another broker does.',
+      remedy: 'Set listenPort, targetPort and the external port to the same number. Node ports start at 30000.',
       reason,
       proof,
     },

@@ -26,15 +26,15 @@ function ofPod(file: ConfFile, key: string, { host }: Endpoint, { workloads }: D
   const { serviceName, services, names, size } = workload.pods!;
   const own = services.find(({ name }) => name === service);
   if (serviceName !== null && serviceName !== service) {
-    const text = `${key} names ${host}, and the StatefulSet has serviceName: ${serviceName}`;
+    const text = `${key} names ${host}, but the StatefulSet has serviceName: ${serviceName}`;
     return { ...at('pod', file, key, text), places: [size] };
   }
   if (own !== undefined && !own.isHeadless) {
-    const text = `${key} names ${host}, and the Service ${service} is not headless`;
+    const text = `${key} names ${host}, but the Service ${service} is not headless`;
     return { ...at('pod', file, key, text), places: [placeOf(own)] };
   }
   if (names.includes(pod)) return null;
-  return { ...at('no-pod', file, key, `${key} names ${host}, and the last pod is ${names.at(-1)}`), places: [size] };
+  return { ...at('no-pod', file, key, `${key} names ${host}, but the last pod is ${names.at(-1)}`), places: [size] };
 }
 
 /** Why the name of a Service leads nowhere; null when it does, or when the manifests do not have it. */
@@ -52,10 +52,10 @@ function ofService(
   if (service === undefined) {
     const [other] = named;
     if (other === undefined) return null;
-    const text = `${key} names ${host} from the namespace ${namespace}, and that Service is in ${other.namespace}`;
+    const text = `${key} names ${host} from the namespace ${namespace}, but that Service is in ${other.namespace}`;
     return {
       ...at('namespace', file, key, text),
-      remedy: `Write ${host}.${other.namespace}:${port}.`,
+      remedy: `Use ${host}.${other.namespace}:${port}.`,
       places: [placeOf(other)],
     };
   }
@@ -68,7 +68,7 @@ function ofService(
       places: [placeOf(service)],
     };
   if (isHeadless || ports.length === 0 || ports.includes(port)) return null;
-  const text = `${key} connects to port ${port} of the Service ${host}, which has ${ports.join(' and ')}`;
+  const text = `${key} connects to port ${port} of the Service ${host}, which only has ${ports.join(' and ')}`;
   return { ...at('port', file, key, text), places: [placeOf(service)] };
 }
 
@@ -76,7 +76,7 @@ function ofService(
 function ofMachine(file: ConfFile, key: string, { host }: Endpoint, { workloads }: Deployment): Diagnostic | null {
   const isName = servicesNamed(host, workloads).length > 0 || podMeant(host, workloads) !== null;
   if (!isName || file.facts.workload?.pods?.knowsServices !== false) return null;
-  const text = `${key} names ${host}, and a pod with hostNetwork: true does not know the names of Services`;
+  const text = `${key} names ${host}, but a pod with hostNetwork: true cannot resolve Service names`;
   return { ...at('machine', file, key, text), places: [placeOf(file.facts.workload)] };
 }
 
@@ -91,7 +91,7 @@ function findProblems(file: ConfFile, key: string, deployment: Deployment): Diag
   return [];
 }
 
-const proof = 'names of Services and pods exist in Kubernetes alone';
+const proof = 'names of Services and pods exist only in Kubernetes';
 const docs = 'https://kubernetes.io/docs/concepts';
 
 export const rule: Rule = {
@@ -102,39 +102,40 @@ export const rule: Rule = {
       finds: 'the name of a pod whose StatefulSet has no such headless Service',
       consequence: 'Kubernetes creates no DNS entry for the pod, so connections fail with UnknownHostException.',
       remedy:
-        'Compare the two: the Service needs clusterIP: None, and the StatefulSet its name as serviceName. Neither can be changed in place, so create that resource again; claims and their data stay.',
+        "Compare the two: the Service needs clusterIP: None, and the StatefulSet needs the Service's name as serviceName. Neither can be changed in place, so recreate the resource. Volume claims and their data are preserved.",
       link: `${docs}/workloads/controllers/statefulset/#stable-network-id`,
       proof,
     },
     'no-pod': {
       severity: 'error',
       finds: 'the name of a pod beyond the replicas of its StatefulSet',
-      consequence: 'Nothing answers under this name. In a list of controllers it counts as a member that has failed.',
-      remedy: 'Make replicas and the list equal. The first pod has the number 0.',
+      consequence: 'No pod has this name. In a list of controllers, it counts as a failed member.',
+      remedy: 'Make the list match the number of replicas. Pods are numbered from 0.',
       link: `${docs}/workloads/controllers/statefulset/#ordinal-index`,
       proof,
     },
     idle: {
       severity: 'error',
       finds: 'a Service that selects no pod',
-      consequence: 'Connections to it are refused, or end by a time-out.',
-      remedy: 'Make selector of the Service equal to labels in the template of the pods.',
+      consequence: 'Connections to it are refused or time out.',
+      remedy: "Make the Service's selector match the labels in the pod template.",
       link: `${docs}/services-networking/service/#defining-a-service`,
       proof,
     },
     port: {
       severity: 'error',
       finds: 'a port that a Service does not have',
-      consequence: 'Connections to it are refused, or end by a time-out.',
-      remedy: 'Write a port of the Service; its targetPort is the one on which the process listens.',
+      consequence: 'Connections to it are refused or time out.',
+      remedy: "Use one of the Service's ports. Its targetPort is the port that the process listens on.",
       link: `${docs}/services-networking/service/#defining-a-service`,
       proof,
     },
     machine: {
       severity: 'error',
-      finds: 'the name of a Service in the configuration of a pod on the network of its machine',
-      consequence: 'The pod asks the DNS of its machine: UnknownHostException, and it registers nowhere.',
-      remedy: 'Write dnsPolicy: ClusterFirstWithHostNet beside hostNetwork: true.',
+      finds: 'a Service name in the configuration of a pod on the host network',
+      consequence:
+        "The pod uses its node's DNS, so the lookup fails with UnknownHostException and the broker registers with no NameServer.",
+      remedy: 'Add dnsPolicy: ClusterFirstWithHostNet next to hostNetwork: true.',
       link: `${docs}/services-networking/dns-pod-service/#pod-s-dns-policy`,
       proof,
     },

@@ -24,21 +24,22 @@ function findProblems({ role, environment, pods, docker, path }: Workload): Diag
   // Docker lends a container as much swap again.
   if (docker !== undefined && heap.bytes === limit.bytes) return [];
   const place = { file: { path: heap.line.path ?? path }, line: heap.line.line };
-  const text = `${heap.text} for the heap, and a memory limit of ${limit.text} for the ${docker === undefined ? 'pod' : 'container'}`;
+  const text = `the heap is ${heap.text}, but the ${docker === undefined ? 'pod' : 'container'} has a memory limit of ${limit.text}`;
   return [{ ...place, case: 'heap', text, places: [{ path: limit.path, line: limit.line }] }];
 }
 
 export const rule: Rule = {
-  title: 'The heap of a broker fits into the memory of its pod or container',
+  title: "A broker's heap fits in the memory of its pod or container",
   cases: {
     heap: {
       severity: 'error',
       harm: 'start',
-      finds: 'a heap as large as the memory limit of the pod, or larger than that of the container',
-      consequence: 'A broker takes its whole heap at start, and is killed: exit code 137, OOMKilled in Kubernetes.',
+      finds: "a heap as large as the pod's memory limit, or larger than the container's",
+      consequence:
+        'A broker allocates its whole heap at start and is killed with exit code 137 (OOMKilled in Kubernetes).',
       remedy:
-        'Set the limit to twice the heap, or -Xms and -Xmx to half of the limit: the log files are mapped into memory, too.',
-      reason: 'the start script of brokers sets -XX:+AlwaysPreTouch',
+        'Set the limit to twice the heap, or -Xms and -Xmx to half of the limit, because the log files are also mapped into memory.',
+      reason: "the broker's start script sets -XX:+AlwaysPreTouch",
       proof: 'no scenario limits the memory of a broker',
     },
   },

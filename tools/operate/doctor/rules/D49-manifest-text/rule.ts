@@ -15,7 +15,7 @@ function joined({ facts, role }: ConfFile): Diagnostic[] {
     return others.length > 1;
   });
   if (first === undefined) return [];
-  const text = `${within} is a single line, of which RocketMQ reads ${first.key} alone`;
+  const text = `${within} is a single line, so RocketMQ reads only ${first.key}`;
   return [{ case: 'joined', file: { path }, line: begins ?? first.line, text }];
 }
 
@@ -28,35 +28,35 @@ function variables({ facts }: ConfFile): Diagnostic[] {
     if (name === undefined || other !== undefined || isUnresolved) return [];
     const isAddress = /^brokerIP[12]$/.test(key) && /POD_?IP/i.test(name);
     const remedy = 'Remove the line: without it a broker announces the address of its pod.';
-    const text = `${shown(key, value.trim())}: nothing fills in this variable`;
+    const text = `${shown(key, value.trim())}: this variable is never expanded`;
     return [{ case: 'variable', file: { path }, line, text, ...(isAddress && { remedy }) }];
   });
 }
 
 export const rule: Rule = {
-  title: 'A configuration in a ConfigMap reaches RocketMQ as it was meant',
+  title: 'A configuration in a ConfigMap reaches RocketMQ as intended',
   cases: {
     joined: {
       severity: 'error',
       harm: 'misled',
-      finds: 'a configuration in a ConfigMap whose lines are joined to one',
+      finds: 'a configuration in a ConfigMap whose lines are joined into one',
       consequence:
         'YAML folds the text after > into one line. RocketMQ reads one key from it, and uses defaults for all others.',
       remedy:
-        'Check where the process stores now: with defaults that is the home folder, under the name of the host. Then write | instead of >.',
+        'Check where the process stores its data now: with the defaults, that is the home folder, and the broker uses its host name. Then replace > with |.',
       link: 'https://yaml.org/spec/1.2.2/#813-folded-style',
-      proof: 'ConfigMaps exist in Kubernetes alone',
+      proof: 'ConfigMaps exist only in Kubernetes',
       leadsTo: ['D6', 'D72'],
     },
     variable: {
       severity: 'error',
       finds: 'a variable in a configuration that the process reads from a ConfigMap',
       consequence:
-        'Kubernetes fills in variables in command, args and env, not in ConfigMaps: RocketMQ takes the text as it is.',
+        'Kubernetes expands variables in command, args and env, but not in ConfigMaps. RocketMQ uses the text literally.',
       remedy:
-        'Write the value; or let the command of the container make the file: envsubst < /conf/broker.conf > /tmp/broker.conf, and -c /tmp/broker.conf.',
+        "Write the literal value, or generate the file in the container's command: envsubst < /conf/broker.conf > /tmp/broker.conf, then pass -c /tmp/broker.conf.",
       link: 'https://kubernetes.io/docs/concepts/configuration/configmap/',
-      proof: 'ConfigMaps exist in Kubernetes alone',
+      proof: 'ConfigMaps exist only in Kubernetes',
       leadsTo: ['D6/variable', 'D6/value', 'D23/port', 'D12/ha-unset'],
     },
   },

@@ -32,7 +32,7 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
     add(
       'queues-deleted',
       'storePathCommitLog',
-      `storePathRootDir = ${folder}, and no storePathCommitLog: ${from} has the commit log in ~/store/commitlog, and ${file.version} looks for it in ${folder}/commitlog`,
+      `storePathRootDir = ${folder} without storePathCommitLog: ${from} keeps the commit log in ~/store/commitlog, but ${file.version} looks for it in ${folder}/commitlog`,
     );
   // Releases before 5.0.0 have no epochs.
   if (
@@ -45,7 +45,7 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
     add(
       'epochs-left',
       'storePathEpochFile',
-      `no storePathEpochFile: ${from} has it in ~/store, and ${file.version} looks for it in ${folder}`,
+      `storePathEpochFile is not set: ${from} keeps the file in ~/store, but ${file.version} looks for it in ${folder}`,
     );
   for (const [former, now] of file.role === 'broker' && crosses(sizesRenamed) ? sizes : []) {
     const line = file.facts.pairs.findLast(({ key }) => key === former);
@@ -58,7 +58,7 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
     );
     found.push({
       ...diagnostic,
-      remedy: `Check that the files of the store have this size, and write ${shown(now, line.value)} instead.`,
+      remedy: `Check that the store's files have this size, and set ${shown(now, line.value)} instead.`,
     });
   }
   return found;
@@ -70,7 +70,7 @@ export function controllerLeftBehind(file: ConfFile, from: string): Diagnostic[]
   const isOver = lt(from, '5.2.0') && gte(from, '5.0.0') && gte(file.version, '5.2.0');
   const isController = file.role === 'controller' || isEmbedded(file);
   if (!isOver || !isController || (file.given(key)?.value.trim() ?? '') !== '') return [];
-  const text = `no ${key}: ${from} has the data in ~/DledgerController, and ${file.version} looks for it in ~/DLedgerController`;
+  const text = `${key} is not set: ${from} keeps the data in ~/DledgerController, but ${file.version} looks for it in ~/DLedgerController`;
   return [orPossiblyUnset(at('controller-left', file, key, text), file, key)];
 }
 
@@ -81,7 +81,7 @@ function orPossiblyUnset(diagnostic: Diagnostic, file: ConfFile, key: string): D
   const line = shown(key, value);
   return {
     ...diagnostic,
-    text: oneLine(`${line} may be the default of ${file.facts.from}, and ${file.version} has another default`),
-    remedy: `Check that the configuration file of this server sets ${key} to the path shown, and add the line before the upgrade if it does not. Name that file beside --live to have it checked.`,
+    text: oneLine(`${line} may be the default of ${file.facts.from}, and ${file.version} has a different default`),
+    remedy: `Check that this server's configuration file sets ${key} to the path shown, and add the line before the upgrade if it does not. To check the file, pass it together with --live.`,
   };
 }

@@ -22,7 +22,7 @@ function pinned(file: ConfFile, writer: string): Diagnostic[] {
   const list = old.map(({ key, before, after }) => `${key} = ${before} (now ${after || 'unset'})`).join(', ');
   const sized = sizedForMachine(file);
   const pools = sized.length === 0 ? '' : `, and values sized for that machine's processors: ${sized.join(', ')}`;
-  const text = `a process of ${writer} wrote this file, with its own defaults: ${list}${pools}`;
+  const text = `release ${writer} wrote this file and included its defaults: ${list}${pools}`;
   const places = old.slice(1).map(({ key }) => file.place(key));
   return [{ ...at('pinned', file, first.key, text), places }];
 }
@@ -35,11 +35,11 @@ function findProblems(file: ConfFile): Diagnostic[] {
   return [...leftBehind(file, from), ...controllerLeftBehind(file, from), ...pins, ...otherDefaults(file, from)];
 }
 
-const reason = 'The configuration classes of the two releases differ in it.';
-const proof = 'the lab gives every broker and controller folders of its own, and writes what it relies on';
+const reason = 'The configuration classes of the two releases differ here.';
+const proof = 'the lab gives every broker and controller its own folders, and sets every value that it relies on';
 
 export const rule: Rule = {
-  title: 'An upgrade finds what the old release has left, and keeps its behaviour',
+  title: 'After an upgrade, servers find their data and keep their behaviour',
   cases: {
     'queues-deleted': {
       severity: 'error',
@@ -56,7 +56,8 @@ export const rule: Rule = {
       severity: 'error',
       harm: 'data',
       finds: 'controller mode without storePathEpochFile in an upgrade from 5.0.0 or 5.1.0 to 5.1.1 or newer',
-      consequence: "The broker starts without the epochs of its log, which show where it differs from a new master's.",
+      consequence:
+        "The broker starts without its epochs, which it needs to find where its log diverges from a new master's.",
       remedy: 'Look for ~/store/epochFileCheckpoint, and move it to the store folder while the broker is stopped.',
       reason: 'From 5.1.1 on the default of storePathEpochFile follows storePathRootDir.',
       proof,
@@ -65,8 +66,8 @@ export const rule: Rule = {
       severity: 'error',
       harm: 'data',
       finds: 'no controllerStorePath in an upgrade from before 5.2.0 to 5.2.0 or newer',
-      consequence: 'The controller starts without data: it knows no broker, and epochs begin at 1 again.',
-      remedy: 'Check where the data is today, and write that folder as controllerStorePath before the upgrade.',
+      consequence: 'The controller starts without its data. It knows no brokers, and epochs start again at 1.',
+      remedy: 'Check where the data is now, and set controllerStorePath to that folder before the upgrade.',
       reason: 'From 5.2.0 on the default folder is spelled with a capital L.',
       proof,
       leadsTo: ['D15/default'],
@@ -76,8 +77,8 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'mapedFileSize… in an upgrade from 4.5.1 or older to 4.5.2 or newer',
       consequence:
-        'The new release takes its default, and does not start on files of another size: "length not matched message store config value", exit code 253.',
-      remedy: 'Check the size of the files, and write the new name with it.',
+        'The new release uses its default size, and does not start if the files have a different size: "length not matched message store config value", exit code 253.',
+      remedy: 'Check the size of the files, and set that size under the new key name.',
       reason: 'From 4.5.2 on the key is spelled mappedFileSize….',
       proof,
     },
@@ -86,17 +87,17 @@ export const rule: Rule = {
       harm: 'advice',
       finds: 'defaults that the upgrade changes (--from)',
       consequence: 'Unless these keys are set, the broker behaves differently after the upgrade.',
-      remedy: 'No action is needed unless you rely on an old value: then set it explicitly.',
+      remedy: 'No action is needed unless you rely on an old value. In that case, set it explicitly.',
       reason,
       proof,
     },
     pinned: {
       severity: 'note',
       harm: 'advice',
-      finds: 'defaults of an old release in a file that its process wrote',
+      finds: 'defaults of an old release in a file that the server itself wrote',
       consequence: 'The new release keeps these values because the file sets them, although they were only defaults.',
       remedy: 'Remove the lines that you did not choose. The new defaults take effect at the next start.',
-      reason: 'After a configuration update a process writes every setting into its file.',
+      reason: 'After a configuration update, a process writes every setting into its file.',
       proof,
     },
   },

@@ -18,21 +18,21 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     const value = broker.given(key)?.value.trim();
     const names = moved.find((pair) => value === `${prefix}${pair[isMoved ? 0 : 1]}`);
     if (names === undefined) return [];
-    const remedy = `Write ${key} = ${prefix}${names[isMoved ? 1 : 0]}. It is the same storage: the data stays where it is.`;
+    const remedy = `Set ${key} = ${prefix}${names[isMoved ? 1 : 0]}. This is the same storage, so the data stays where it is.`;
     return [{ ...at('moved', broker, key, `${key} = ${value}, which ${broker.version} does not have`), remedy }];
   });
 }
 
 export const rule: Rule = {
-  title: 'The classes of a tiered store have the names of the release',
+  title: 'Tiered store class names match the release',
   cases: {
     moved: {
       severity: 'error',
-      finds: 'a class of the tiered store by its name before or after 5.3.0',
+      finds: 'a tiered store class name from the other side of the 5.3.0 rename',
       consequence: 'The broker does not find the class, and cannot open its tiered store.',
-      remedy: 'Write the name that the release has.',
+      remedy: 'Use the class name of this release.',
       reason: 'The classes were moved in 5.3.0.',
-      proof: 'the reference has no tiered store',
+      proof: "Switchlab's own server has no tiered store",
     },
   },
   check: ({ brokers }) => brokers.flatMap(findProblems),

@@ -8,7 +8,7 @@ import { groupsOf } from '../../../../model/cluster/groups.ts';
 
 /** The server may be healthy, and unreachable only from this machine. */
 const outOfReach = {
-  consequence: 'Programs on this machine cannot use it. Others may reach it.',
+  consequence: 'Programs on this machine cannot reach it. Programs on other machines may be able to.',
   remedy:
     'Run the check from a machine where its clients run. If it is unreachable there too, check whether it is running.',
 };
@@ -45,34 +45,34 @@ function unlistedMembers(running: Snapshot): Diagnostic[] {
     const missing = readPeers(first!.settings!.get('dLegerPeers') ?? '').peers.filter(({ id }) => !listed.has(id));
     if (missing.length === 0) return [];
     const names = some(missing.map(({ id, host }) => `${id} on ${host}`));
-    return [atServer('member', first!, `of the DLedger group of ${name}, no NameServer lists ${names}`)];
+    return [atServer('member', first!, `no NameServer lists ${names} from the DLedger group of ${name}`)];
   });
 }
 
 const common = {
   harm: 'now',
-  reason: 'Other servers of the cluster name its address.',
+  reason: 'Other servers in the cluster list its address.',
 } as const;
-const proof = 'the finding is what a running cluster shows';
+const proof = 'the finding is observed directly on a running cluster';
 
 export const rule: Rule = {
-  title: 'Every server of a running cluster answers',
+  title: 'Every server in a running cluster responds',
   cases: {
     master: {
       ...common,
       severity: 'error',
-      finds: 'a master in the routes that does not answer',
-      consequence: 'Clients fail on its queues until another broker is master, or this one is back.',
-      remedy: 'Check its process and its log. A process that is frozen counts as alive while its connections are open.',
+      finds: 'a master in the routes that does not respond',
+      consequence: 'Requests for its queues fail until this broker recovers or another becomes master.',
+      remedy: 'Check its process and its log. A frozen process is considered alive while its connections are open.',
       proof: { tag: 'CTL-DSN-13', scenario: 'a killed master is replaced before its heartbeat time-out' },
       leadsTo: ['D55', 'D54'],
     },
     slave: {
       ...common,
       severity: 'warning',
-      finds: 'a slave that does not answer',
+      finds: 'a slave that does not respond',
       consequence: 'Its group has one replica fewer. Stopping the master now may leave the group without any broker.',
-      remedy: 'Check its process and its log, and start it before anything else of its group stops.',
+      remedy: 'Check its process and its log, and start it before you stop any other broker in its group.',
       proof,
       leadsTo: ['D17', 'D18/waits-for-nobody', 'D18/waits-in-vain', 'D93', 'D54/out'],
     },
@@ -81,24 +81,24 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'a member of a DLedger group that no NameServer lists',
       consequence: 'Without a majority of its members the group accepts no messages.',
-      remedy: 'Check its process and its log, and start it before another member stops.',
-      reason: 'The other members have it in dLegerPeers.',
+      remedy: 'Check its process and its log, and start it before you stop another member.',
+      reason: 'The other members list it in dLegerPeers.',
       proof,
     },
     controller: {
       ...common,
       severity: 'warning',
-      finds: 'a controller that does not answer',
+      finds: 'a controller that does not respond',
       consequence: 'Without a majority of the controllers, a failed master is not replaced.',
-      remedy: 'Check its process and its log, and start it before another controller stops.',
+      remedy: 'Check its process and its log, and start it before you stop another controller.',
       proof: { tag: 'CTL-DEP-04', scenario: 'a killed master is replaced after <lost> was killed' },
     },
     namesrv: {
       ...common,
       severity: 'warning',
-      finds: 'a NameServer that does not answer, although brokers have it in namesrvAddr',
-      consequence: 'Clients that know only this one find no broker.',
-      remedy: 'Start it, or take it out of namesrvAddr of every broker and client.',
+      finds: 'a NameServer that does not respond, although brokers list it in namesrvAddr',
+      consequence: 'Clients that use only this NameServer find no brokers.',
+      remedy: 'Start it, or remove it from the namesrvAddr of every broker and client.',
       proof,
     },
   },

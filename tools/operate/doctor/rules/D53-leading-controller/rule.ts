@@ -31,8 +31,8 @@ function withoutLeader(
     !own.some(({ metadata }) => metadata!.isLeader) &&
     evaluate('led', { ...snapshot, controllers: [...own, ...silent] }).value === 'no';
   return (groups.length === 0 && silent.length > 0 ? [[]] : groups).filter(isLeaderless).map((own) => {
-    const why = silent.length === 0 ? '' : `; no answer from ${some(silent.map(({ address }) => address))}`;
-    const text = `none of ${counted(own.length + silent.length, 'controller')} leads${why}`;
+    const why = silent.length === 0 ? '' : `; no response from ${some(silent.map(({ address }) => address))}`;
+    const text = `no leader among ${counted(own.length + silent.length, 'controller')}${why}`;
     return atServer('no-leader', own[0] ?? silent[0]!, text);
   });
 }
@@ -46,7 +46,7 @@ function ofDifferentReleases(controllers: readonly ControllerSnapshot[]): Diagno
 }
 
 export const rule: Rule = {
-  title: 'The controllers that run have a leader and one release',
+  title: 'The running controllers have a leader and run the same release',
   cases: {
     'no-leader': {
       severity: 'error',
@@ -54,7 +54,7 @@ export const rule: Rule = {
       finds: 'controllers without a leader',
       consequence:
         'Traffic continues. If a master fails now, it is not replaced, and a broker that starts stays offline.',
-      remedy: 'Start the controllers that are missing: more than half of them must run and reach each other.',
+      remedy: 'Start the missing controllers. More than half of them must be running and able to reach each other.',
       requirement: 'CTL-DEP-04',
       proof: {
         tag: 'CTL-DEP-04',
@@ -66,10 +66,10 @@ export const rule: Rule = {
       severity: 'warning',
       harm: 'now',
       finds: 'controllers of one group that run different releases',
-      consequence: 'The next leader follows the rules of its own release.',
+      consequence: "The group's behaviour depends on which release the next leader runs.",
       remedy: 'Finish that upgrade before you begin another one.',
-      reason: 'The releases are those of their answers.',
-      proof: 'the finding is what a running cluster shows',
+      reason: "The releases are taken from the servers' responses.",
+      proof: 'the finding is observed directly on a running cluster',
     },
   },
   check,

@@ -13,7 +13,7 @@ export function reasonOf(slave: BrokerSnapshot, master: BrokerSnapshot | undefin
   const behind = masters! - own!;
   return [
     ...(since ? [`it has received nothing from its master since ${timeText(heardMs)}`] : []),
-    ...(behind > 0 ? [`it lacks the last ${bytesText(behind)}`] : []),
+    ...(behind > 0 ? [`it is ${bytesText(behind)} behind its master`] : []),
   ].reduce((text, part) => `${text}: ${part}`, '');
 }
 

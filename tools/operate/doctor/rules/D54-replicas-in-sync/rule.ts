@@ -27,7 +27,7 @@ function outOfSync(snapshot: Snapshot, group: BrokerGroup): Diagnostic[] {
   return electableReplicas(group)
     .filter(({ name }) => evaluate('in the SyncStateSet', snapshot, { servers: [name] }).value === 'no')
     .map((broker) => {
-      const text = `not in the SyncStateSet of ${group.name}${reasonOf(broker, group.master)}`;
+      const text = `this replica is not in the SyncStateSet of ${group.name}${reasonOf(broker, group.master)}`;
       return Object.assign(atServer('out', broker, text), isStalled(snapshot, group, broker) ? stalled : {});
     });
 }
@@ -39,7 +39,7 @@ function isStalled(snapshot: Snapshot, group: BrokerGroup, slave: BrokerSnapshot
 
 const stalled = {
   remedy:
-    'It copied nothing between two polls, so waiting will not help. Do not stop the master. If the slave entered controller mode with a shorter log than its master, stop it, empty its store and start it again. Otherwise look for "HAClient" in its log.',
+    'It replicated nothing between two polls, so waiting will not help. Do not stop the master. If the slave entered controller mode with a shorter log than its master, stop it, empty its store and start it again. Otherwise look for "HAClient" in its log.',
 };
 
 export const rule: Rule = {
@@ -49,9 +49,9 @@ export const rule: Rule = {
       severity: 'error',
       harm: 'now',
       finds: 'a broker group without a master',
-      consequence: 'It takes no messages.',
+      consequence: 'The group accepts no messages.',
       remedy:
-        'Check that the store of the last master has your messages in commitlog before you start that broker: its slaves discard what it lacks. With controllers, mqadmin getSyncStateSet names the replicas that can be elected. If it lists one address under two broker ids, that broker has run on two stores, and doctor --live with your configuration files gives the remedy.',
+        "Check that the last master's store has your messages in commitlog before you start that broker, because its slaves discard anything that it does not have. In controller mode, mqadmin getSyncStateSet lists the replicas that can be elected. If it shows one address under two broker ids, that broker has run on two stores; run doctor --live with your configuration files for the fix.",
       requirement: 'CTL-DSN-15',
       proof: {
         tag: 'CTL-DSN-15',
@@ -61,9 +61,10 @@ export const rule: Rule = {
     'changed-store': {
       severity: 'error',
       harm: 'now',
-      finds: 'a group without a master, whose last master runs on another store and so has a new broker id',
+      finds:
+        'a group without a master, whose last master now runs on a different store and therefore has a new broker id',
       consequence:
-        'It takes no messages, and waiting does not help: controllers elect only members of the SyncStateSet.',
+        'The group accepts no messages, and waiting does not help: controllers elect only members of the SyncStateSet.',
       remedy: changedStoreRemedy,
       requirement: 'CTL-DSN-15',
       proof: {
@@ -74,7 +75,7 @@ export const rule: Rule = {
     out: {
       severity: 'warning',
       harm: 'now',
-      finds: 'a replica that runs and is not in the SyncStateSet',
+      finds: 'a running replica that is not in the SyncStateSet',
       consequence: 'It cannot become master. If the master stops now, only another in-sync replica can take over.',
       remedy: 'Wait until it has caught up. If it does not, look for "HAClient" in its log.',
       requirement: 'CTL-BRK-11',

@@ -27,7 +27,7 @@ function unlisted({ namesrvs, brokers }: Snapshot): Diagnostic[] {
     if (missing.length === 0) return [];
     const names = missing.map(({ address, brokerName }) => `${brokerName} (${address})`);
     const unnamed = missing.some(({ settings }) => settings?.get('namesrvAddr')?.includes(namesrv.address) === false);
-    const why = unnamed ? ', whose namesrvAddr does not name it' : '';
+    const why = unnamed ? ', whose namesrvAddr does not include it' : '';
     return [atServer('unlisted', namesrv, `this NameServer does not list ${some(names)}${why}`)];
   });
 }
@@ -45,15 +45,15 @@ function otherMasters({ namesrvs, records }: Snapshot): Diagnostic[] {
     const wrong = reported.find(({ master }) => master !== right);
     if (wrong === undefined) return [];
     const others = elected === null ? reported[0]!.namesrv.address : 'the controllers';
-    const text = `for this NameServer ${wrong.master} is master of ${name}, for ${others} it is ${right}`;
+    const text = `this NameServer lists ${wrong.master} as master of ${name}, but according to ${others} it is ${right}`;
     return [atServer('other-master', wrong.namesrv, text)];
   });
 }
 
-const reason = 'NameServers share nothing: each knows the brokers that register with it.';
+const reason = 'NameServers do not share data: each knows only the brokers that register with it.';
 
 export const rule: Rule = {
-  title: 'NameServers that run agree with each other and with the controllers',
+  title: 'Running NameServers agree with each other and with the controllers',
   cases: {
     'no-broker': {
       severity: 'error',
@@ -61,16 +61,17 @@ export const rule: Rule = {
       finds: 'NameServers without any broker',
       consequence: 'Clients get "No route info of this topic".',
       remedy:
-        'Start the brokers. If they run, check that their namesrvAddr names this NameServer. In controller mode a broker registers only once its group has a master: give the doctor your configuration files as well, so that it can ask the controllers.',
+        'Start the brokers. If they are running, check that their namesrvAddr includes this NameServer. In controller mode, a broker registers only once its group has a master. Pass your configuration files as well, so that the doctor can query the controllers.',
       reason,
-      proof: 'the finding is what a running cluster shows',
+      proof: 'the finding is observed directly on a running cluster',
     },
     unlisted: {
       severity: 'warning',
       harm: 'now',
-      finds: 'a NameServer that lacks brokers which another one has',
-      consequence: 'Clients that ask this one get "No route info of this topic", or reach only a part of the brokers.',
-      remedy: 'List every NameServer in namesrvAddr of every broker.',
+      finds: 'a NameServer that is missing brokers that another NameServer lists',
+      consequence:
+        'Clients that query this NameServer get "No route info of this topic", or reach only some of the brokers.',
+      remedy: "List every NameServer in every broker's namesrvAddr.",
       reason,
       proof: 'no scenario leaves a NameServer out of namesrvAddr',
       leadsTo: ['D28'],
@@ -78,10 +79,11 @@ export const rule: Rule = {
     'other-master': {
       severity: 'error',
       harm: 'now',
-      finds: 'a NameServer that lists another master than the rest',
+      finds: 'a NameServer that lists a different master than the others',
       consequence:
-        'Some producers send to a broker that is no longer master: it refuses them, or their messages are lost.',
-      remedy: 'Check whether the former master reaches the controllers, and restart it if it does not become a slave.',
+        'Some producers send to a broker that is no longer master. It refuses them, or their messages are lost.',
+      remedy:
+        'Check whether the former master can reach the controllers, and restart it if it does not become a slave.',
       reason,
       proof: { tag: 'CTL-REG-08', scenario: 'the network from the master to the controllers is cut' },
     },

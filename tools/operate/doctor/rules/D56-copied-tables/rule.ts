@@ -24,8 +24,16 @@ function checkSlave(slave: BrokerSnapshot, master: BrokerSnapshot): Diagnostic[]
   const offsets = lackedBy(slave, master, 'offsets');
   const readers = [...new Set(offsets.map((name) => name.slice(name.lastIndexOf('@') + 1)))];
   const have = `${some(readers)} ${readers.length === 1 ? 'has' : 'have'}`;
-  const tables = atServer('tables', slave, `lacks ${names.join(' and ')} of its master ${master.address}`);
-  const progress = atServer('offsets', slave, `lacks the offsets that ${have} on its master ${master.address}`);
+  const tables = atServer(
+    'tables',
+    slave,
+    `this slave is missing ${names.join(' and ')} that its master ${master.address} has`,
+  );
+  const progress = atServer(
+    'offsets',
+    slave,
+    `this slave is missing the offsets that ${have} on its master ${master.address}`,
+  );
   return [names.length === 0 ? [] : tables, readers.length === 0 ? [] : progress].flat();
 }
 
@@ -37,7 +45,7 @@ function check({ running }: Deployment): Diagnostic[] {
 }
 
 const remedy =
-  'Stop no master before the slave has them. Look for "SyncTopicConfig", "SyncConsumerOffset" and "SyncSubscriptionGroup" in the log of the slave.';
+  'Do not stop the master until the slave has them. Look for "SyncTopicConfig", "SyncConsumerOffset" and "SyncSubscriptionGroup" in the slave\'s log.';
 const reason = 'A slave copies these tables at least once a minute.';
 
 export const rule: Rule = {
@@ -48,7 +56,7 @@ export const rule: Rule = {
       harm: 'now',
       finds: 'a slave without topics or consumer groups that its master has had for a while',
       consequence:
-        'When it becomes master they are gone: clients get "topic not exist" or "subscription group not exist".',
+        'If the slave becomes master, they are lost, and clients get "topic not exist" or "subscription group not exist".',
       remedy,
       reason,
       proof: { tag: 'CTL-REG-01', scenario: 'a new master has the topics with a message type' },
@@ -57,7 +65,7 @@ export const rule: Rule = {
       severity: 'warning',
       harm: 'now',
       finds: 'a slave without consumer offsets that its master has had for a while',
-      consequence: 'When it becomes master, these groups consume old messages again or skip messages.',
+      consequence: 'If the slave becomes master, these groups consume old messages again or skip messages.',
       remedy,
       reason,
       proof: { tag: 'CTL-REG-21', scenario: 'consumer offsets that slaves had time to copy survive a failover' },

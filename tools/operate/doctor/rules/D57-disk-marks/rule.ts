@@ -14,21 +14,25 @@ function check(broker: BrokerSnapshot): Diagnostic[] {
     isNew ? Math.max(least, Math.min(most, Number(settings?.get(key) ?? most))) : most;
   const full = mark('diskSpaceWarningLevelRatio', 35, 90);
   if (used > full)
-    return [atServer('full', broker, `its disk is ${used} % full, and it refuses messages above ${full} %`)];
+    return [atServer('full', broker, `the broker's disk is ${used} % full, and it refuses messages above ${full} %`)];
   // The commit log can have a disk of its own.
   const ofQueues = percent('consumeQueueDiskRatio');
   if (ofQueues > full) {
-    const text = `the disk of its consume queues is ${ofQueues} % full, and it refuses messages above ${full} %`;
+    const text = `the broker's consume queue disk is ${ofQueues} % full, and it refuses messages above ${full} %`;
     return [atServer('full', broker, text)];
   }
   const cleaned = Math.min(full, mark('diskSpaceCleanForciblyRatio', 30, 85));
   if (used > cleaned)
     return [
-      atServer('deletes', broker, `its disk is ${used} % full: above ${cleaned} % it deletes its oldest messages`),
+      atServer(
+        'deletes',
+        broker,
+        `the broker's disk is ${used} % full; above ${cleaned} % it deletes its oldest messages`,
+      ),
     ];
   const most = Number(settings?.get('diskMaxUsedSpaceRatio') ?? 75);
   if (used <= most) return [];
-  const text = `its disk is ${used} % full, more than diskMaxUsedSpaceRatio = ${most}; above ${full} % it refuses messages`;
+  const text = `the broker's disk is ${used} % full, more than diskMaxUsedSpaceRatio = ${most}; above ${full} % it refuses messages`;
   return [atServer('tight', broker, text)];
 }
 
@@ -36,11 +40,11 @@ const common = {
   harm: 'now',
   remedy: 'Use a larger disk, or keep messages for a shorter time (fileReservedTime, in hours).',
   reason: 'DefaultMessageStore compares the disk usage with three thresholds.',
-  proof: 'the finding is what a running cluster shows',
+  proof: 'the finding is observed directly on a running cluster',
 } as const;
 
 export const rule: Rule = {
-  title: 'The disks of running brokers have room',
+  title: 'The disks of running brokers have enough free space',
   cases: {
     full: {
       ...common,
@@ -51,14 +55,15 @@ export const rule: Rule = {
     deletes: {
       ...common,
       severity: 'error',
-      finds: 'a broker whose disk is so full that it deletes messages before their time',
-      consequence: 'Messages are deleted before fileReservedTime is over, including unconsumed ones.',
+      finds: 'a broker whose disk is so full that it deletes messages early',
+      consequence: 'Messages are deleted before fileReservedTime expires, including unconsumed ones.',
     },
     tight: {
       ...common,
       severity: 'warning',
       finds: 'a broker whose disk is fuller than diskMaxUsedSpaceRatio',
-      consequence: 'It deletes expired files at any hour. If that makes no room, it soon refuses messages.',
+      consequence:
+        'The broker deletes expired files at any time of day. If that does not free enough space, it will soon refuse messages.',
     },
   },
   check: ({ running }: Deployment) => running?.brokers.flatMap(check) ?? [],

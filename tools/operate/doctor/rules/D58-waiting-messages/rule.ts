@@ -20,7 +20,9 @@ function delayed(broker: BrokerSnapshot): Diagnostic[] {
     byLevel > 0 ? counted(byLevel, 'delayed message') : '',
     timers > 0 ? counted(timers, 'timer message') : '',
   ].filter((text) => text !== '');
-  return kinds.length === 0 ? [] : [atServer('later', broker, `${kinds.join(' and ')} of ${broker.brokerName} wait`)];
+  return kinds.length === 0
+    ? []
+    : [atServer('later', broker, `${broker.brokerName} has ${kinds.join(' and ')} pending`)];
 }
 
 function unread(broker: BrokerSnapshot): Diagnostic[] {
@@ -30,7 +32,7 @@ function unread(broker: BrokerSnapshot): Diagnostic[] {
     return atServer(
       'unread',
       broker,
-      `${group} has not read ${messages} messages of ${broker.brokerName}; it is at ${until}`,
+      `${group} has ${messages} unconsumed messages on ${broker.brokerName}; it has consumed up to ${until}`,
     );
   });
 }
@@ -44,7 +46,7 @@ export const rule: Rule = {
       finds: 'delayed messages and timer messages that a master has not delivered yet',
       consequence: 'An upgrade preserves them. A rollback to an older release can lose them, or deliver them again.',
       remedy: 'Consider them when you schedule an upgrade.',
-      reason: 'The known issues of releases name what becomes of such messages.',
+      reason: 'The known issues describe what happens to such messages in each release.',
       proof: {
         tag: 'CTL-PND-02',
         scenario: 'a slave of the implementation under test goes on with pending messages of the second implementation',
@@ -53,12 +55,12 @@ export const rule: Rule = {
     unread: {
       severity: 'note',
       harm: 'advice',
-      finds: 'a consumer group that has not read 1000 messages or more',
+      finds: 'a consumer group with a backlog of 1000 messages or more',
       consequence:
         'After an upgrade, these consumers first have to work through old messages, which can look like a fault.',
-      remedy: 'Check whether its consumers run. A group that nobody uses any more can be deleted.',
-      reason: 'The broker compares the offsets of the group with the ends of its queues.',
-      proof: 'the finding is what a running cluster shows',
+      remedy: 'Check whether its consumers are running. If the group is no longer used, you can delete it.',
+      reason: "The broker compares the group's offsets with the maximum offsets of its queues.",
+      proof: 'the finding is observed directly on a running cluster',
     },
   },
   check: ({ running }: Deployment) =>

@@ -54,31 +54,31 @@ const finish = 'Finish or roll back that upgrade before you begin another one.';
 const common = {
   harm: 'now',
   remedy: finish,
-  reason: 'The releases are those of their answers.',
-  proof: 'the finding is what a running cluster shows',
+  reason: "The releases are taken from the servers' responses.",
+  proof: 'the finding is observed directly on a running cluster',
 } as const;
 
 export const rule: Rule = {
-  title: 'The brokers that run are of one release',
+  title: 'The running brokers have the same release',
   cases: {
     loses: {
       ...common,
       severity: 'error',
-      finds: 'replicas of two releases in one group that harm each other by a known issue',
-      consequence: 'The replicas of one group harm each other.',
+      finds: 'replicas in one group that run two releases with a known incompatibility',
+      consequence: 'A known issue affects groups that mix these releases.',
     },
     replicas: {
       ...common,
       severity: 'warning',
-      finds: 'replicas of two releases in one group',
+      finds: 'replicas in one group that run different releases',
       consequence:
-        'An upgrade is under way, or was left half done: what a failover does depends on which replica takes over.',
+        'An upgrade is in progress or was left unfinished. The result of a failover depends on which replica takes over.',
     },
     groups: {
       ...common,
       severity: 'warning',
-      finds: 'broker groups of different releases',
-      consequence: 'An upgrade is under way, or was left half done: clients find other features on each group.',
+      finds: 'broker groups that run different releases',
+      consequence: 'An upgrade is in progress or was left unfinished. The groups offer clients different features.',
     },
   },
   check,

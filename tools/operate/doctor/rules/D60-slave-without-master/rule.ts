@@ -17,7 +17,9 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
   const hosts = new Set(masters.map((master) => deployment.hostOf(master)));
   return slavesWithoutMaster(deployment.groups).flatMap((slave) => {
     if (slave.given(name) === undefined)
-      return named.length === 0 ? [] : [at('unnamed', slave, name, `no ${name}: the slave uses its host name`)];
+      return named.length === 0
+        ? []
+        : [at('unnamed', slave, name, `${name} is not set, so the slave uses its host name`)];
     const own = slave.text(name);
     const meant = alike.find(own);
     if (meant !== undefined) return [otherName(slave, meant)];
@@ -25,7 +27,12 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
     const host = deployment.hostOf(slave);
     const isElsewhere = host !== null && [...hosts].some((other) => other !== null && other !== host);
     if (!isElsewhere) return [];
-    const diagnostic = at('no-master', slave, name, `${name} = ${own}, and no master of that name is among the files`);
+    const diagnostic = at(
+      'no-master',
+      slave,
+      name,
+      `${name} = ${own}, but none of the files defines a master with that name`,
+    );
     const remedy = remedyFor(slave, deployment);
     return [remedy === null ? diagnostic : { ...diagnostic, remedy }];
   });
@@ -36,13 +43,13 @@ function remedyFor(slave: ConfFile, { groups }: Deployment): string | null {
   const masters = groups.flatMap(({ replicas }) => (replicas.length === 1 ? replicas.filter(isFixedMaster) : []));
   const [master, ...others] = masters.filter((one) => one.text(cluster) === slave.text(cluster));
   if (master === undefined || others.length > 0 || shareNamesrv(master, slave) === false) return null;
-  return `Check which master it is for. If it is the one in ${master.path}, make sure that this slave's commitlog folder is empty, and write ${name} = ${master.text(name)} here. Otherwise pass its master's file too.`;
+  return `Check which master this slave belongs to. If it is the one in ${master.path}, make sure that this slave's commitlog folder is empty, and set ${name} = ${master.text(name)} here. Otherwise pass its master's file too.`;
 }
 
 function otherName(slave: ConfFile, meant: ConfFile): Diagnostic {
   const master = meant.text(name);
-  const text = `${name} = ${slave.text(name)}, and its master in ${meant.path} is ${master}`;
-  const remedy = `Check that the commitlog folder of this slave is empty, then write ${name} = ${master} here.`;
+  const text = `${name} = ${slave.text(name)}, but its master in ${meant.path} is named ${master}`;
+  const remedy = `Check that this slave's commitlog folder is empty, then set ${name} = ${master} here.`;
   return { ...at('other-name', slave, name, text), remedy };
 }
 
@@ -59,10 +66,10 @@ function shareNamesrv(a: ConfFile, b: ConfFile): boolean | null {
 
 function otherNamesrvs(slave: ConfFile, master: ConfFile): Diagnostic {
   const key = 'namesrvAddr';
-  const text = `${key} = ${slave.text(key)}, and the master in ${master.path} registers at ${master.text(key)}`;
+  const text = `${key} = ${slave.text(key)}, but the master in ${master.path} registers with ${master.text(key)}`;
   return {
     ...at('other-namesrvs', slave, key, text),
-    remedy: `Write ${key} = ${master.text(key)} here, as for the master.`,
+    remedy: `Set ${key} = ${master.text(key)} here, the same as on the master.`,
   };
 }
 
@@ -75,74 +82,72 @@ function strangers({ brokers, namesrvs }: Deployment): Diagnostic[] {
     if (master === undefined) return own.slice(0, 1).map((other) => otherNamesrvs(slave, other));
     if (own.some((other) => other.text(cluster) === slave.text(cluster))) return [];
     const its = master.text(cluster);
-    const text = `${cluster} = ${slave.text(cluster)}, and its master in ${master.path} has ${its}`;
-    const remedy = `Check which of the two names clients and scripts use, and write it into both files: ${cluster} = ${its} here, if the master is right.`;
+    const text = `${cluster} = ${slave.text(cluster)}, but its master in ${master.path} has ${its}`;
+    const remedy = `Check which of the two names clients and scripts use, and set it in both files. If the master's name is correct, set ${cluster} = ${its} here.`;
     const areOld = (namesrvs.length === 0 ? [slave] : namesrvs).every(({ release }) => release === 'old');
     return [{ ...at(areOld ? 'two-clusters' : 'other-cluster', slave, cluster, text), remedy }];
   });
 }
 
 export const rule: Rule = {
-  title: 'A slave has the brokerName and the brokerClusterName of its master',
+  title: 'A slave has the same brokerName and brokerClusterName as its master',
   cases: {
     'other-name': {
       severity: 'error',
-      finds: 'a fixed-role slave whose brokerName resembles that of the master, and is another one',
+      finds: "a fixed-role slave whose brokerName is similar to the master's but not identical",
       consequence:
-        'A slave belongs to the master that has its brokerName. This one has none: it replicates nothing, and its master has no slave.',
-      remedy: 'Check that the commitlog folder of the slave is empty, then give it the brokerName of its master.',
-      reason: 'NameServers tell a slave the address of the master under its own brokerName.',
-      proof: 'a slave under a name of its own waits for a master for ever',
+        'A slave belongs to the master with the same brokerName. No master has this name, so the slave replicates nothing and its intended master has no slave.',
+      remedy: "Check that the slave's commitlog folder is empty, then give it its master's brokerName.",
+      reason: 'NameServers give a slave the address of the master that has the same brokerName.',
+      proof: 'a slave with a different name would wait for a master forever',
       leadsTo: ['D18/waits-for-nobody', 'D18/waits-in-vain'],
     },
     unnamed: {
       severity: 'error',
-      finds: 'a fixed-role slave without a brokerName, beside masters that have one',
+      finds: 'a fixed-role slave without a brokerName, while the masters have one',
       consequence:
-        'Its name is the host name, under which there is no master: the slave replicates nothing, and its master has no slave.',
-      remedy: 'Check which master the slave is for, and write the brokerName of that one.',
-      reason: 'NameServers tell a slave the address of the master under its own brokerName.',
-      proof: 'a slave under a name of its own waits for a master for ever',
+        'The slave uses its host name, and no master has that name. The slave replicates nothing, and its intended master has no slave.',
+      remedy: "Check which master the slave belongs to, and use that master's brokerName.",
+      reason: 'NameServers give a slave the address of the master that has the same brokerName.',
+      proof: 'a slave with a different name would wait for a master forever',
       leadsTo: ['D18/waits-for-nobody', 'D18/waits-in-vain'],
     },
     'no-master': {
       severity: 'warning',
-      finds:
-        'a fixed-role slave under whose brokerName no file has a master, though there are files of several machines',
-      consequence: 'Without a master of its brokerName a slave replicates nothing.',
-      remedy: "Check which master it is for. Pass that master's file too, or write its brokerName here.",
-      reason: 'NameServers tell a slave the address of the master under its own brokerName.',
-      proof: 'a slave under a name of its own waits for a master for ever',
+      finds: 'a fixed-role slave whose brokerName matches no master, although files from several machines were given',
+      consequence: 'A slave replicates nothing unless a master has the same brokerName.',
+      remedy: "Check which master this slave belongs to. Pass that master's file too, or use its brokerName here.",
+      reason: 'NameServers give a slave the address of the master that has the same brokerName.',
+      proof: 'a slave with a different name would wait for a master forever',
     },
     'other-cluster': {
       severity: 'error',
-      finds:
-        'a slave whose brokerClusterName is not that of its master, letter by letter, with NameServers from 5.0 on',
+      finds: "a slave whose brokerClusterName does not exactly match its master's, with NameServers from 5.0 on",
       consequence:
-        'NameServers do not tell the slave where its master is: it replicates nothing ("HAClient connect to master null failed"), and its master has no slave.',
-      remedy: 'Check which of the two names clients and scripts use, and write it into both files.',
-      reason: 'From 5.0 on NameServers look for the master in the cluster that the slave names.',
-      proof: 'no scenario gives master and slave two cluster names',
+        'NameServers do not tell the slave where its master is. The slave replicates nothing ("HAClient connect to master null failed"), and its master has no slave.',
+      remedy: 'Check which of the two names clients and scripts use, and set it in both files.',
+      reason: "From 5.0 on, NameServers look for the master in the slave's cluster.",
+      proof: 'no scenario gives master and slave different cluster names',
       leadsTo: ['D14/namesrvs'],
     },
     'other-namesrvs': {
       severity: 'error',
-      finds: 'a slave without a NameServer in common with the master of its name',
+      finds: 'a slave that shares no NameServer with its master',
       consequence:
-        'The NameServers of the slave do not know its master: it replicates nothing, and its master has no slave.',
+        "The slave's NameServers do not know its master. The slave replicates nothing, and its master has no slave.",
       remedy: 'List the same NameServers in every file of a cluster.',
-      reason: 'NameServers share nothing, and tell a slave where its master is.',
-      proof: 'a slave under a name of its own waits for a master for ever',
+      reason: "NameServers do not share data, and a slave gets its master's address from them.",
+      proof: 'a slave with a different name would wait for a master forever',
       leadsTo: ['D18/waits-for-nobody'],
     },
     'two-clusters': {
       severity: 'warning',
-      finds: 'the same with NameServers of 4.x',
+      finds: 'the same, with 4.x NameServers',
       consequence:
-        'The slave copies its master, and NameServers list both in both clusters. From 5.0 on the slave does not find its master.',
-      remedy: 'Check which of the two names clients and scripts use, and write it into both files.',
-      reason: 'From 5.0 on NameServers look for the master in the cluster that the slave names.',
-      proof: 'no scenario gives master and slave two cluster names',
+        'The slave replicates from its master, and NameServers list both brokers in both clusters. From 5.0 on, the slave does not find its master.',
+      remedy: 'Check which of the two names clients and scripts use, and set it in both files.',
+      reason: "From 5.0 on, NameServers look for the master in the slave's cluster.",
+      proof: 'no scenario gives master and slave different cluster names',
       leadsTo: ['D14/namesrvs'],
     },
   },

@@ -15,13 +15,14 @@ function findProblems(slave: ConfFile, { replicas }: BrokerGroup): Diagnostic[] 
   if (slave.release === 'old' || slave.flag(key)) return [];
   // In controller mode each replica may be master.
   const master = replicas.find((broker) => !isFixedSlave(broker) && broker.flag(key));
-  if (master !== undefined) return [at('half', slave, key, `no ${key} here, and ${key} = true in ${master.path}`)];
+  if (master !== undefined)
+    return [at('half', slave, key, `${key} is not set here, but ${key} = true in ${master.path}`)];
   if (inControllerMode(slave) || !isAsked(slave)) return [];
-  const text = slave.given(key) === undefined ? `no ${key}: it is false` : `${key} = false`;
-  return [at('refuses', slave, key, `${text}, and from 5.0 on such a slave serves no messages`)];
+  const text = slave.given(key) === undefined ? `${key} is not set and defaults to false` : `${key} = false`;
+  return [at('refuses', slave, key, `${text}; from 5.0 on, such a slave serves no messages`)];
 }
 
-const reason = 'From 5.0.0 on a slave without the setting refuses every pull; 4.9 serves it.';
+const reason = 'From 5.0.0 on, a slave without this setting refuses every pull request. In 4.9, it serves them.';
 
 export const rule: Rule = {
   title: 'Consumers can read from the slaves that they are redirected to',
@@ -31,7 +32,7 @@ export const rule: Rule = {
       harm: 'advice',
       finds: 'a fixed-role slave without slaveReadEnable from 5.0 on',
       consequence:
-        'While the master is down, consumers get no message from the slave either, but "system busy". With 4.9 they do.',
+        'While the master is down, consumers get "system busy" from the slave instead of messages. In 4.9, they get messages.',
       remedy: 'Set slaveReadEnable = true on master and slave, before an upgrade from 4.x.',
       reason,
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
@@ -40,7 +41,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'slaveReadEnable on the master and not on its slave, from 5.0 on',
       consequence:
-        'The master sends consumers that are far behind to the slave, and the slave refuses them with "system busy".',
+        'The master redirects consumers that are far behind to the slave, and the slave refuses them with "system busy".',
       remedy: 'Set slaveReadEnable = true on the slave too.',
       reason,
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },

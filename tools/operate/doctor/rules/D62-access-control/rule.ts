@@ -33,7 +33,7 @@ function isWritten(broker: ConfFile, key: string): boolean {
 /** A proxy checks the requests of gRPC clients itself. */
 function checkProxy(proxy: ConfFile): Diagnostic[] {
   if (lt(proxy.version, oldUntil) || !isWritten(proxy, 'enableACL') || isWritten(proxy, switches[0])) return [];
-  return [at('gone-from-proxy', proxy, 'enableACL', `enableACL = true protects nothing from ${oldUntil} on`)];
+  return [at('gone-from-proxy', proxy, 'enableACL', `enableACL = true has no effect from ${oldUntil} on`)];
 }
 
 function findProblems(broker: ConfFile): Diagnostic[] {
@@ -45,13 +45,20 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     return [...early, ...ending(broker)];
   }
   if (gte(broker.version, oldUntil) && isWritten(broker, 'aclEnable') && on.length === 0)
-    return [at('gone', broker, 'aclEnable', `aclEnable = true protects nothing from ${oldUntil} on`)];
+    return [at('gone', broker, 'aclEnable', `aclEnable = true no longer enables access control from ${oldUntil} on`)];
   return [...ending(broker), ...incomplete(broker, on), ...(on.length === 0 ? [] : knownSecrets(broker))];
 }
 
 function ending(broker: ConfFile): Diagnostic[] {
   if (gte(broker.version, oldUntil) || !isWritten(broker, 'aclEnable') || isWritten(broker, switches[0])) return [];
-  return [at('ends', broker, 'aclEnable', `aclEnable = true works up to 5.3.2, and protects nothing from 5.3.3 on`)];
+  return [
+    at(
+      'ends',
+      broker,
+      'aclEnable',
+      `aclEnable = true works up to 5.3.2, but no longer enables access control from 5.3.3 on`,
+    ),
+  ];
 }
 
 /** Settings that make a user when the broker starts, also when it checks nobody. */
@@ -60,13 +67,15 @@ const makers = ['initAuthenticationUser', 'innerClientAuthenticationCredentials'
 /** Users that the file makes, with the password that documentation and samples have. */
 function knownSecrets(broker: ConfFile): Diagnostic[] {
   const known = makers.filter((key) => sampleSecret.test(broker.given(key)?.value ?? ''));
-  return known.map((key) => at('known-secret', broker, key, `the password in ${key} is that of the documentation`));
+  return known.map((key) =>
+    at('known-secret', broker, key, `the password in ${key} is the example password from the documentation`),
+  );
 }
 
 /** With access control and without a user, nobody can make the first one. */
 function firstUser(broker: ConfFile): string {
   if (makers.some((key) => broker.given(key) !== undefined) || broker.flag('migrateAuthFromV1Enabled')) return '';
-  return ', and initAuthenticationUser = {"username":"…","password":"…"} unless the broker has users already';
+  return ', and initAuthenticationUser = {"username":"…","password":"…"} unless the broker already has users';
 }
 
 function incomplete(broker: ConfFile, on: readonly (typeof switches)[number][]): Diagnostic[] {
@@ -86,7 +95,7 @@ function incomplete(broker: ConfFile, on: readonly (typeof switches)[number][]):
   }
   const user = on.length === 0 && broker.given('initAuthenticationUser') !== undefined;
   if (user && broker.commentedOut(switches[0])?.value.trim() === 'true' && broker.given(switches[0]) === undefined) {
-    const text = `initAuthenticationUser is set, and no line sets ${switches[0]}`;
+    const text = `initAuthenticationUser is set, but ${switches[0]} is not`;
     return [lacking('put-out', broker, [switches[0], 'true'], 'initAuthenticationUser', text)];
   }
   if (on.length !== 1 || on[0] !== 'authorizationEnabled') return [];
@@ -99,29 +108,29 @@ const migration = [
   'migrateAuthFromV1Enabled = true, which imports the accounts of plain_acl.yml but not its allow list',
   'and, for a broker with replicas, innerClientAuthenticationCredentials',
 ].join(', ');
-const proof = 'no scenario has mistakes in these keys';
+const proof = 'no scenario has errors in these keys';
 
 export const rule: Rule = {
-  title: 'Access control is switched on by keys that the release reads',
+  title: 'Access control is enabled with keys that the release reads',
   cases: {
     gone: {
       severity: 'error',
       harm: 'open',
-      finds: 'aclEnable from 5.3.3 on, without the access control that has taken its place',
+      finds: 'aclEnable from 5.3.3 on, without its replacement, ACL 2.0',
       consequence:
-        'The broker accepts the line and checks nothing: it no longer reads plain_acl.yml, and logs no warning.',
+        'The broker accepts the line but performs no access checks. It no longer reads plain_acl.yml, and logs no warning.',
       remedy: `Before a broker of this release starts, set ${migration}.`,
-      reason: 'No code of 5.3.3 and newer reads aclEnable.',
+      reason: '5.3.3 and later never read aclEnable.',
       proof,
       leadsTo: ['D19/acl-enable-protects-nothing'],
     },
     'gone-from-proxy': {
       severity: 'error',
       harm: 'open',
-      finds: 'enableACL of a proxy from 5.3.3 on, without the access control that has taken its place',
-      consequence: 'The proxy ignores the key: it authenticates no client, and logs no warning.',
+      finds: 'enableACL on a proxy from 5.3.3 on, without its replacement, ACL 2.0',
+      consequence: 'The proxy ignores the key. It does not authenticate clients, and logs no warning.',
       remedy:
-        'Write "authenticationEnabled": true and "authorizationEnabled": true, with the providers org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider and ProxyAuthorizationMetadataProvider, and the innerClientAuthenticationCredentials of the brokers.',
+        'Write "authenticationEnabled": true and "authorizationEnabled": true, with the providers org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider and ProxyAuthorizationMetadataProvider, and the brokers\' innerClientAuthenticationCredentials.',
       reason: 'The key was removed after 5.3.2.',
       proof,
     },
@@ -129,47 +138,49 @@ export const rule: Rule = {
       severity: 'note',
       harm: 'advice',
       finds: 'aclEnable up to 5.3.2',
-      consequence: 'After an upgrade to 5.3.3 or newer the broker checks nothing, and logs no warning.',
+      consequence: 'After an upgrade to 5.3.3 or newer, the broker performs no access checks, and logs no warning.',
       remedy: `No action is needed now. In an upgrade to 5.3.3 or newer, set ${migration}.`,
-      reason: 'No code of 5.3.3 and newer reads aclEnable.',
+      reason: '5.3.3 and later never read aclEnable.',
       proof,
     },
     'too-early': {
       severity: 'error',
       harm: 'open',
       finds: 'authenticationEnabled or authorizationEnabled before 5.3.0, without aclEnable',
-      consequence: 'The release does not know the key: the broker checks nothing, and logs no warning.',
+      consequence:
+        'This release does not recognize the key. The broker performs no access checks, and logs no warning.',
       remedy:
         'Set aclEnable = true, with the accounts in conf/plain_acl.yml. The keys in this file exist only from 5.3.0 on.',
-      reason: 'These keys begin with 5.3.0.',
+      reason: 'These keys were added in 5.3.0.',
       proof,
     },
     'no-provider': {
       severity: 'error',
       harm: 'start',
-      finds: 'access control, or credentials of the broker itself, without a provider of users or rules',
+      finds: 'access control or internal broker credentials without a metadata provider for users or rules',
       consequence:
-        'Every request is refused: "The … MetadataProvider is not configured". With initAuthenticationUser or innerClientAuthenticationCredentials the broker does not even start.',
-      remedy: 'Name the providers.',
+        'Every request is refused: "The … MetadataProvider is not configured". With initAuthenticationUser or innerClientAuthenticationCredentials, the broker does not even start.',
+      remedy: 'Set the metadata providers.',
       reason: 'The providers have no default.',
       proof,
     },
     'known-secret': {
       severity: 'warning',
       harm: 'open',
-      finds: 'initAuthenticationUser or innerClientAuthenticationCredentials with the password of the documentation',
+      finds:
+        'initAuthenticationUser or innerClientAuthenticationCredentials with the example password from the documentation',
       consequence: 'The password is public, and this user has all permissions.',
       remedy:
-        'Write a password of your own, the same on every broker of the group. A user that exists keeps the old one: change that with mqadmin updateUser.',
+        'Choose your own password, and use it on every broker in the group. An existing user keeps the old password; change it with mqadmin updateUser.',
       reason: 'The password is published.',
       proof,
     },
     'put-out': {
       severity: 'warning',
       harm: 'open',
-      finds: 'a first user, and authenticationEnabled in a comment',
-      consequence: 'The broker creates the user, but authenticates no client.',
-      remedy: 'Uncomment it once every client and broker has an account.',
+      finds: 'an initial user, while authenticationEnabled is commented out',
+      consequence: 'The broker creates the user, but does not authenticate clients.',
+      remedy: 'Uncomment authenticationEnabled once every client and broker has an account.',
       reason: 'authenticationEnabled is false by default.',
       proof,
     },

@@ -41,7 +41,7 @@ function refusedAddresses(deployment: Deployment): Diagnostic[] {
   }
   return [...refused].map(([{ path, white }, slaves]) => {
     const missing = [...slaves].map((slave) => addressOf(slave) ?? slave.facts.workload?.name ?? slave.path);
-    const text = `globalWhiteRemoteAddresses ${white.entries.length === 0 ? 'is empty, and brokers need it' : 'lacks brokers'}: ${missing.join(', ')}`;
+    const text = `globalWhiteRemoteAddresses ${white.entries.length === 0 ? 'is empty, but must list these brokers' : 'is missing these brokers'}: ${missing.join(', ')}`;
     const all = [...new Set(deployment.brokers.flatMap((broker) => addressOf(broker) ?? []))];
     const remedy = `List the addresses of all brokers under globalWhiteRemoteAddresses, in the file of every broker${all.length === 0 ? ', or a pattern for them, such as 10.244.*.* for pods' : `: ${all.join(', ')}`}.`;
     return { case: 'refused', file: { path }, line: white.line, text, remedy };
@@ -93,7 +93,7 @@ function unsigned(group: BrokerGroup): Diagnostic[] {
       signs(master) && slave.text(credentials).replaceAll(/\s/g, '') !== master.text(credentials).replaceAll(/\s/g, '');
     // Told once for two replicas that may both be master.
     if (!isOther || (slaves.includes(master) && slaves.indexOf(master) > slaves.indexOf(slave))) return [];
-    return [at('other-credentials', slave, credentials, `${credentials} differs from that in ${master.path}`)];
+    return [at('other-credentials', slave, credentials, `${credentials} differs from the value in ${master.path}`)];
   });
 }
 
@@ -107,7 +107,7 @@ function unprotected({ brokers }: Deployment): Diagnostic[] {
     // Of keys that have no effect another rule tells.
     const open = own.filter((broker) => accessControlOf(broker) === 'nothing' && !isMeant(broker));
     return open.map((broker) =>
-      lacking('half', broker, [key, 'true'], key, `no access control here, and ${key} = true in ${example.path}`),
+      lacking('half', broker, [key, 'true'], key, `access control is off here, but ${key} = true in ${example.path}`),
     );
   });
 }
@@ -118,7 +118,7 @@ function mixed({ replicas }: BrokerGroup): Diagnostic[] {
     replicas.find((broker) => accessControlOf(broker) === control),
   );
   if (accounts === undefined || users === undefined) return [];
-  const text = `${keyOf.accounts} = true here, and ${keyOf.users} = true in ${users.path}`;
+  const text = `${keyOf.accounts} = true here, but ${keyOf.users} = true in ${users.path}`;
   return [at('mixed', accounts, keyOf.accounts, text)];
 }
 
@@ -129,7 +129,7 @@ function withoutAccounts({ replicas }: BrokerGroup, deployment: Deployment): Dia
   if (example === undefined) return [];
   const lacking = checking.filter((broker) => accountsOf(broker, deployment).length === 0);
   return lacking.map((broker) => {
-    const text = `${keyOf.accounts} = true, and no plain_acl.yml was found for this broker as there is in ${example.path}`;
+    const text = `${keyOf.accounts} = true, but no plain_acl.yml was found for this broker (another broker in its group has ${example.path})`;
     return at('no-accounts', broker, keyOf.accounts, text);
   });
 }
@@ -149,15 +149,15 @@ const proof = {
   scenario: 'a new master lacks topics and consumer groups because brokers have no account',
 };
 const copiesNothingElse =
-  'The slave copies the log, and neither topics, groups nor offsets: they are missing when it has to serve.';
+  'The slave replicates the commit log, but not topics, consumer groups or offsets. These are missing when it takes over.';
 
 export const rule: Rule = {
-  title: 'Access control lets the brokers of a group work together, and all of them have it',
+  title: 'Access control is enabled on all brokers in a group, and lets them reach each other',
   cases: {
     refused: {
       severity: 'error',
       finds: 'brokers that are not in globalWhiteRemoteAddresses of plain_acl.yml',
-      consequence: `The master answers its slave "No accessKey is configured". ${copiesNothingElse}`,
+      consequence: `The master rejects its slave with "No accessKey is configured". ${copiesNothingElse}`,
       remedy: 'List the addresses of all brokers under globalWhiteRemoteAddresses, in the file of every broker.',
       link: 'https://github.com/apache/rocketmq/issues/3115',
       proof,
@@ -165,39 +165,39 @@ export const rule: Rule = {
     unsigned: {
       severity: 'error',
       finds: 'authenticationEnabled in a group without innerClientAuthenticationCredentials',
-      consequence: `The master answers its slave "username cannot be null". ${copiesNothingElse}`,
-      remedy: `Set ${credentials} = {"accessKey":"…","secretKey":"…"} to one user, the same on every broker of the group.`,
+      consequence: `The master rejects its slave with "username cannot be null". ${copiesNothingElse}`,
+      remedy: `Set ${credentials} = {"accessKey":"…","secretKey":"…"} to the same user on every broker in the group.`,
       requirement: 'CTL-ACC-03',
       proof,
     },
     'other-credentials': {
       severity: 'error',
       finds: 'brokers of one group with different innerClientAuthenticationCredentials',
-      consequence: `Each broker knows the user of its own file, so the master refuses the slave. ${copiesNothingElse}`,
-      remedy: `Write the same ${credentials} into the file of every broker of the group.`,
-      reason: 'A broker makes the user of its own credentials at its first start, and knows no other.',
+      consequence: `Each broker knows only the user in its own file, so the master refuses the slave. ${copiesNothingElse}`,
+      remedy: `Set the same ${credentials} on every broker in the group.`,
+      reason: 'At its first start, a broker creates the user named in its own credentials, and knows no other.',
       proof,
     },
     'unknown-account': {
       severity: 'error',
-      finds: 'innerClientAuthenticationCredentials that are no account of plain_acl.yml, where brokers have aclEnable',
+      finds: 'innerClientAuthenticationCredentials that match no account in plain_acl.yml, on brokers with aclEnable',
       consequence: `The master refuses its slave. ${copiesNothingElse}`,
       remedy: `Add the account to the plain_acl.yml of every broker, with admin: true, or list the addresses of all brokers under globalWhiteRemoteAddresses.`,
-      reason: 'With aclEnable a broker knows the accounts of its files alone.',
+      reason: 'With aclEnable, a broker knows only the accounts in its own files.',
       proof,
     },
     mixed: {
       severity: 'error',
       finds: 'brokers of one group, some with aclEnable and some with authenticationEnabled',
       consequence:
-        'Clients get other rights, or none, as soon as another broker of the group is master: each has accounts of its own.',
-      remedy: 'Give all brokers of the group the same kind: authenticationEnabled, as aclEnable ends with 5.3.2.',
-      reason: 'Accounts of plain_acl.yml and users are kept apart.',
+        'Each broker has its own accounts, so clients get different permissions, or none, when another broker in the group becomes master.',
+      remedy: 'Use authenticationEnabled on all brokers in the group, because aclEnable works only up to 5.3.2.',
+      reason: 'Accounts in plain_acl.yml and ACL 2.0 users are stored separately.',
       proof: 'no scenario mixes them',
     },
     'no-accounts': {
       severity: 'warning',
-      finds: 'a broker with aclEnable whose plain_acl.yml is missing, where others of its group have one',
+      finds: 'a broker with aclEnable whose plain_acl.yml is missing, while others in its group have one',
       consequence: 'A broker without the file creates an empty one, and refuses every client after a failover to it.',
       remedy:
         "Check whether this broker's conf folder has plain_acl.yml. If so, pass it to the doctor; otherwise copy it there.",
@@ -209,8 +209,8 @@ export const rule: Rule = {
       harm: 'open',
       finds: 'a broker without access control in a cluster that has it',
       consequence:
-        'This broker checks nothing: its topics are not protected, nor those of its group when it is master.',
-      remedy: 'Copy the settings of access control from the other brokers, with their accounts.',
+        "This broker performs no access checks. Its topics are unprotected, and so are its group's topics while it is master.",
+      remedy: 'Copy the access control settings and accounts from the other brokers.',
       reason: 'Every broker checks its own requests.',
       proof: 'no scenario leaves one broker open',
     },

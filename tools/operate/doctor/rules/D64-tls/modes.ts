@@ -67,8 +67,8 @@ export function modeClash(deployment: Deployment): Diagnostic[] {
     const asking = refused[server.mode];
     const client = asking === null ? undefined : byAsking.get(asking)?.find(({ name }) => name !== server.name);
     if (client === undefined) continue;
-    const speaks = client.asks === 'tls' ? 'speaks TLS' : 'speaks no TLS';
-    const text = `-Dtls.server.mode=${server.mode} in ${server.name}, and ${client.name} ${speaks}`;
+    const speaks = client.asks === 'tls' ? 'uses TLS' : 'does not use TLS';
+    const text = `-Dtls.server.mode=${server.mode} in ${server.name}, but ${client.name} ${speaks}`;
     return [{ case: 'modes', file: server.place, line: server.place.line, text, places: [client.place] }];
   }
   return [];

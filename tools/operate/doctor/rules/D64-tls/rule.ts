@@ -45,12 +45,12 @@ function inOwnFile(file: TlsFile): Diagnostic[] {
 }
 
 const remedy =
-  'Start the process with -Dtls.server.mode=enforcing (in JAVA_OPT_EXT), and write certificates and keys into the file that -Dtls.config.file names, /etc/rocketmq/tls.properties by default, with tls.test.mode.enable=false. Then remove the lines here.';
-const reason = 'TLS is set by system properties of Java and by a file of its own.';
-const proof = 'processes of the lab run without TLS';
+  'Start the process with -Dtls.server.mode=enforcing (in JAVA_OPT_EXT), and configure certificates and keys in the file named by -Dtls.config.file (/etc/rocketmq/tls.properties by default), with tls.test.mode.enable=false. Then remove the lines here.';
+const reason = 'TLS is configured through Java system properties and a separate file.';
+const proof = "the lab's processes run without TLS";
 
 export const rule: Rule = {
-  title: 'TLS is set where RocketMQ reads it, and fits together',
+  title: 'TLS settings are consistent, and are set where RocketMQ reads them',
   cases: {
     'not-encrypted': {
       severity: 'error',
@@ -75,8 +75,8 @@ export const rule: Rule = {
       harm: 'open',
       finds: 'tls.server.mode or tls.enable in tls.properties',
       consequence:
-        'Unless Java has the option as well, the mode stays permissive: servers still accept unencrypted connections, and clients open them.',
-      remedy: 'Pass it to Java as a -D option, in JAVA_OPT_EXT of every process.',
+        'Unless the option is also passed to Java, the mode stays permissive: servers still accept unencrypted connections, and clients open them.',
+      remedy: "Pass it to Java as a -D option, in every process's JAVA_OPT_EXT.",
       reason: 'The file configures certificates and keys. Only system properties set the mode.',
       proof,
     },
@@ -93,29 +93,29 @@ export const rule: Rule = {
     'any-certificate': {
       severity: 'error',
       harm: 'open',
-      finds: 'client certificates that are required, and not checked',
+      finds: 'client certificates that are required but not verified',
       consequence: 'Every certificate is accepted, whoever signed it.',
-      remedy: 'Add tls.server.authClient=true, and name your authorities in tls.server.trustCertPath.',
+      remedy: 'Add tls.server.authClient=true, and list your CA certificates in tls.server.trustCertPath.',
       reason: 'tls.server.authClient is false by default.',
       proof,
     },
     certificate: {
       severity: 'error',
-      finds:
-        'a certificate that has expired, does not fit its key, or is not signed by the authority of the other side',
-      consequence: 'Connections by TLS fail: the processes of the cluster do not find each other.',
+      finds: "a certificate that has expired, does not match its key, or is not signed by the other side's CA",
+      consequence: "TLS connections fail, so the cluster's processes cannot reach each other.",
       remedy: 'Install a valid certificate with its matching key. Running processes reload it automatically.',
-      reason: 'Both sides check the certificate of the other one as far as the file says so.',
+      reason: "Each side verifies the other's certificate if the file requires it.",
       proof,
     },
     modes: {
       severity: 'error',
-      finds: 'processes of one cluster with TLS modes that exclude each other',
+      finds: 'processes in one cluster with incompatible TLS modes',
       consequence:
-        'The server closes the connection without an answer: brokers do not register, or do not find each other.',
+        'The server closes the connection without a response, so brokers cannot register or cannot reach each other.',
       remedy:
-        'Give all processes the same -Dtls.server.mode, and -Dtls.enable=true where that is enforcing. To change a running cluster, use permissive for all first.',
-      reason: 'A server that enforces TLS also uses it as a client, and one that disables TLS accepts none.',
+        'Give all processes the same -Dtls.server.mode, and -Dtls.enable=true if the mode is enforcing. To change a running cluster, switch all processes to permissive first.',
+      reason:
+        'A server that enforces TLS also uses it as a client, and one that disables TLS accepts no TLS connections.',
       proof,
     },
   },

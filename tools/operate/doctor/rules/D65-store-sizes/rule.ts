@@ -28,11 +28,11 @@ function wrongSizes(broker: ConfFile): Diagnostic[] {
   const wording = [first, ...others].map(([key, { folder, bytes }]) => {
     const own =
       broker.given(key) === undefined ? `${key} is ${broker.text(key)} by default` : `${key} = ${broker.text(key)}`;
-    return `${own}, and the files in ${folder} have ${bytes} bytes`;
+    return `${own}, but the files in ${folder} are ${bytes} bytes long`;
   });
   const lines = [first, ...others].map(([key, { bytes }]) => `${key} = ${bytes}`);
   const places = others.filter(([key]) => broker.given(key)).map(([key]) => broker.place(key));
-  const remedy = `Write ${lines.join(' and ')}: the store has these sizes.`;
+  const remedy = `Set ${lines.join(' and ')} to match the store.`;
   return [{ ...at('other-size', broker, first[0], wording.join('; ')), remedy, places }];
 }
 
@@ -52,12 +52,12 @@ function formerNames(broker: ConfFile): Diagnostic[] {
   const made = broker.facts.store?.sizes[now]?.bytes;
   // The files are told to have another size already, with what to write.
   if (made !== undefined && made !== real) return [];
-  const text = `${first.key} = ${first.value.trim()} has no effect: from ${renamedSince} on the key is ${now}, and new files have ${real} bytes`;
+  const text = `${first.key} = ${first.value.trim()} has no effect: from ${renamedSince} on the key is ${now}, and new files are ${real} bytes long`;
   const places = others.map(({ key }) => broker.place(key));
   const remedy =
     made === undefined
       ? bySize(broker, changes)
-      : 'Remove the line: with the name corrected, the broker exits with code 253.';
+      : 'Remove the line. If you correct the key name, the broker exits with code 253.';
   return [{ ...at('former-name', broker, first.key, text), places, remedy }];
 }
 
@@ -70,33 +70,34 @@ function bySize(broker: ConfFile, lines: readonly { readonly key: string; readon
       now === 'mappedFileSizeConsumeQueue'
         ? `${root}/consumequeue/*/*`
         : broker.text('storePathCommitLog') || `${root}/commitlog`;
-    return `ls -l ${files}. If they have ${value.trim()} bytes, write ${now} = ${value.trim()}; if not, remove the line.`;
+    return `run ls -l ${files}. If they are ${value.trim()} bytes long, set ${now} = ${value.trim()}; if not, remove the line.`;
   });
   return `Check the store first: ${advice.join(' Then ')}`;
 }
 
 export const rule: Rule = {
-  title: 'The files of a store have the sizes of the configuration',
+  title: "The sizes of the store's files match the configuration",
   cases: {
     'other-size': {
       severity: 'error',
       harm: 'start',
-      finds: 'a mappedFileSize… other than the size of the files in the store (--store)',
+      finds: 'a mappedFileSize… that differs from the size of the files in the store (--store)',
       consequence:
         'The broker exits with code 253: "length not matched message store config value, please check it manually".',
-      remedy: 'Check the store first: the configuration must have the size of its existing files.',
-      reason: 'A broker opens only files of the size that it would make itself.',
-      proof: 'the process ends at once, and no scenario changes the sizes of a store',
+      remedy: 'Check the store first: the configuration must match the size of its existing files.',
+      reason: 'A broker opens only files of the configured size.',
+      proof: 'the process exits immediately, and no scenario changes the sizes of a store',
     },
     'former-name': {
       severity: 'warning',
       harm: 'misled',
       finds: 'mapedFileSizeCommitLog or mapedFileSizeConsumeQueue, with one p, from 4.5.2 on',
       consequence:
-        'A store created since then works. With an older one, whose files have the configured size, the broker exits with code 253: "length not matched message store config value".',
-      remedy: 'Check the store first: if its files have the size of the line, correct its name; if not, remove it.',
+        'A store created by 4.5.2 or later works. With an older store, whose files have the configured size, the broker exits with code 253: "length not matched message store config value".',
+      remedy:
+        'Check the store first: if its files have the size in this line, correct the key name; if not, remove the line.',
       reason: 'The keys were renamed in 4.5.2, and the former names are ignored.',
-      proof: 'the process ends at once, and no scenario changes the sizes of a store',
+      proof: 'the process exits immediately, and no scenario changes the sizes of a store',
     },
   },
   check: ({ brokers }) => brokers.flatMap((broker) => [...wrongSizes(broker), ...formerNames(broker)]),

@@ -17,15 +17,15 @@ function folders(broker: ConfFile): Diagnostic[] {
   if (hasLog && folder === normal(broker.text(root)))
     return [at('one-folder', broker, log, `${log} and ${root} are both ${broker.text(root)}`)];
   if (!hasRoot || hasLog || !lt(broker.version, logFollowsSince)) return [];
-  const text = `${root} = ${broker.text(root)}, and no ${log}: ${broker.version} keeps it in ~/store`;
+  const text = `${root} = ${broker.text(root)} without ${log}: ${broker.version} keeps the commit log in ~/store`;
   return [at('log-left', broker, root, text)];
 }
 
 function halfMoved(broker: ConfFile, folder: string): Diagnostic {
   const parent = path.posix.dirname(folder);
   const whole = path.posix.basename(folder) === 'commitlog' ? parent : path.posix.join(parent, 'store');
-  const remedy = `Check the store first, in ~/store. Without data there, write ${root} = ${whole} here. With data, stop the broker, and move all but commitlog to that folder before you write the line.`;
-  return { ...at('half-moved', broker, log, `${log} = ${broker.text(log)}, and no ${root}`), remedy };
+  const remedy = `Check the store first, in ~/store. If it has no data, set ${root} = ${whole} here. If it has data, stop the broker and move everything except commitlog to that folder before you add the line.`;
+  return { ...at('half-moved', broker, log, `${log} = ${broker.text(log)} without ${root}`), remedy };
 }
 
 /** What a store says of the place of its log. */
@@ -37,10 +37,10 @@ function storedLog(broker: ConfFile): Diagnostic[] {
   const isInside = place === '.' || place.startsWith(`${own}/`);
   if (segments !== undefined && !isInside)
     return [
-      at('log-elsewhere', broker, log, `the commit log is in ${segments.folder}, and ${log} = ${broker.text(log)}`),
+      at('log-elsewhere', broker, log, `the commit log is in ${segments.folder}, but ${log} = ${broker.text(log)}`),
     ];
   if (segments !== undefined || queues === undefined || !isInside) return [];
-  const text = `${store.path} has queues and no commit log, which this broker looks for ${place === '.' ? `below ${root}` : `in ${place}`}`;
+  const text = `${store.path} has consume queues but no commit log; this broker looks for the log ${place === '.' ? `under ${root}` : `in ${place}`}`;
   return [at('log-missing', broker, broker.given(log) === undefined ? root : log, text)];
 }
 
@@ -49,18 +49,18 @@ function normal(folder: string): string {
 }
 
 const deletes =
-  'A broker that finds no commit log deletes all queues of the store, sets the consumer offsets back, and reports "boot success".';
+  'A broker that finds no commit log deletes all consume queues in the store, resets the consumer offsets, and reports "boot success".';
 
 export const rule: Rule = {
-  title: 'The parts of a store are together',
+  title: 'The parts of a store are kept together',
   cases: {
     'log-elsewhere': {
       severity: 'error',
       harm: 'data',
-      finds: 'a storePathCommitLog outside of a store that has a commit log (--store)',
+      finds: 'a storePathCommitLog outside a store that has a commit log (--store)',
       consequence: deletes,
       remedy:
-        'Check both folders before the broker starts: write the one that has the latest files as storePathCommitLog.',
+        'Check both folders before the broker starts, and set storePathCommitLog to the one with the newest files.',
       reason: 'Queues without a commit log are treated as leftovers.',
       proof: 'no scenario moves a commit log',
       leadsTo: ['D65/other-size'],
@@ -68,10 +68,10 @@ export const rule: Rule = {
     'log-missing': {
       severity: 'error',
       harm: 'data',
-      finds: 'a store with queues and without a commit log where the broker looks for it (--store)',
+      finds: 'a store with consume queues but no commit log where the broker looks for it (--store)',
       consequence: deletes,
       remedy:
-        'Look for the commit log before the broker starts, first in ~/store/commitlog, and write its folder as storePathCommitLog. Ignore this for a copy that was made without the log.',
+        'Look for the commit log before the broker starts, first in ~/store/commitlog, and set storePathCommitLog to its folder. Ignore this for a copy that was made without the log.',
       reason: 'Queues without a commit log are treated as leftovers.',
       proof: 'no scenario moves a commit log',
     },
@@ -80,29 +80,29 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'one folder for storePathRootDir and storePathCommitLog',
       consequence:
-        'The broker treats its other files as parts of the log, and exits with code 253, from 5.0 on at its second start: "length not matched message store config value".',
+        'The broker treats its other files as commit log segments and exits with code 253 (from 5.0 on, at its second start): "length not matched message store config value".',
       remedy:
-        'Check the store first. For a new one, remove storePathCommitLog. Otherwise stop the broker, and move the files with 20 digits into a folder commitlog before you do so.',
-      reason: 'All files in the folder of the log have to be segments.',
+        'Check the store first. For a new store, remove storePathCommitLog. Otherwise, stop the broker, move the files with 20-digit names into a subfolder named commitlog, and then remove the line.',
+      reason: 'Every file in the commit log folder must be a segment.',
       proof: 'no scenario moves a commit log',
     },
     'half-moved': {
       severity: 'warning',
       finds: 'storePathCommitLog without storePathRootDir',
       consequence:
-        "Only the commit log is there. Queues, topics, consumer offsets and the checkpoint stay in ~/store, which may be on another disk, or outside a container's volumes.",
+        "Only the commit log is stored at that path. Queues, topics, consumer offsets and the checkpoint stay in ~/store, which may be on another disk, or outside a container's volumes.",
       remedy: 'Check whether ~/store has data, and move it when you set storePathRootDir.',
-      reason: 'Everything but the commit log is below storePathRootDir.',
-      proof: 'the lab gives every broker a folder of its own',
+      reason: 'Everything except the commit log is under storePathRootDir.',
+      proof: 'the lab gives every broker its own folder',
     },
     'log-left': {
       severity: 'warning',
       finds: 'storePathRootDir without storePathCommitLog before 4.9.4',
       consequence:
-        "The commit log stays in ~/store/commitlog, which may be on another disk, or outside a container's volumes. After an upgrade to 4.9.4 or newer the broker looks below storePathRootDir, finds no log, deletes every consume queue, and reports success.",
-      remedy: `Check whether ~/store/commitlog has files. If so, write ${log} with that folder before you upgrade. A new broker gets the folder below ${root}.`,
+        "The commit log stays in ~/store/commitlog, which may be on another disk, or outside a container's volumes. After an upgrade to 4.9.4 or newer, the broker looks under storePathRootDir, finds no log, deletes every consume queue, and reports success.",
+      remedy: `Check whether ~/store/commitlog has files. If so, set ${log} to that folder before you upgrade. For a new broker, use a folder under ${root}.`,
       reason: 'Before 4.9.4 the default of storePathCommitLog did not follow storePathRootDir.',
-      proof: 'the lab gives every broker a folder of its own',
+      proof: 'the lab gives every broker its own folder',
     },
   },
   check: ({ brokers }) => {

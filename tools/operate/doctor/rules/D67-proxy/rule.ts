@@ -25,12 +25,13 @@ function brokersOf({ brokers }: Deployment): Brokers {
 function otherCluster(proxy: ConfFile, { clusters }: Brokers): Diagnostic[] {
   const own = proxy.text(cluster);
   if (clusters.length === 0 || clusters.includes(own)) return [];
-  const wording = proxy.given(cluster) === undefined ? `no ${cluster}: it is ${own}` : `${cluster} = ${own}`;
-  const text = `${wording}, and the brokers are of ${clusters.join(' and ')}`;
+  const wording =
+    proxy.given(cluster) === undefined ? `${cluster} is not set and defaults to ${own}` : `${cluster} = ${own}`;
+  const text = `${wording}, but the brokers belong to ${clusters.join(' and ')}`;
   const remedy =
     clusters.length === 1
       ? `Write "${cluster}": "${clusters[0]}" here.`
-      : `Write the one that this proxy serves as "${cluster}".`;
+      : `Set "${cluster}" to the cluster that this proxy serves.`;
   return [{ ...at('cluster', proxy, cluster, text), remedy }];
 }
 
@@ -41,7 +42,7 @@ function otherNamesrvs(proxy: ConfFile, { namesrvs: theirs }: Brokers): Diagnost
     (list) => list.length > 0 && list.every((address) => isIpAddress(endpoint(address)?.host ?? '')),
   );
   if (!isReported || own.some((address) => theirs.includes(address))) return [];
-  const text = `${namesrvs} = ${own.join(';')}, and the brokers register at ${theirs.join(' and ')}`;
+  const text = `${namesrvs} = ${own.join(';')}, but the brokers register with ${theirs.join(' and ')}`;
   return [at('namesrvs', proxy, namesrvs, text)];
 }
 
@@ -49,7 +50,7 @@ function otherNamesrvs(proxy: ConfFile, { namesrvs: theirs }: Brokers): Diagnost
 function unfit(brokers: readonly ConfFile[]): Diagnostic[] {
   return brokers.flatMap((broker) => {
     if (broker.release === 'old')
-      return [at('old-broker', broker, 'brokerName', `a broker of ${broker.version} behind a proxy`)];
+      return [at('old-broker', broker, 'brokerName', `a ${broker.version} broker behind a proxy`)];
     return (['timerWheelEnable', 'clusterTopicEnable', 'brokerTopicEnable'] as const)
       .filter((key) => !broker.flag(key))
       .map((key) =>
@@ -58,7 +59,7 @@ function unfit(brokers: readonly ConfFile[]): Diagnostic[] {
   });
 }
 
-const proof = 'the lab starts no proxy';
+const proof = 'the lab does not start a proxy';
 
 export const rule: Rule = {
   title: 'A proxy belongs to the cluster of its brokers',
@@ -69,26 +70,26 @@ export const rule: Rule = {
       finds: 'a rocketMQClusterName that no broker has',
       consequence:
         'The proxy finds no broker for its own topic, and exits with code 1: "create system broadcast topic DefaultHeartBeatSyncerTopic failed on cluster".',
-      remedy: 'Write the brokerClusterName of the brokers.',
-      reason: 'A proxy asks NameServers for the brokers of that cluster.',
+      remedy: "Use the brokers' brokerClusterName.",
+      reason: 'A proxy queries the NameServers for the brokers of that cluster.',
       proof,
     },
     namesrvs: {
       severity: 'error',
       harm: 'start',
       finds: 'a proxy and brokers without a NameServer in common',
-      consequence: 'The NameServers of the proxy know none of these brokers, so the proxy does not start.',
-      remedy: 'Write the namesrvAddr of the brokers.',
-      reason: 'NameServers share nothing: only those that a broker registers with know it.',
+      consequence: "The proxy's NameServers know none of these brokers, so the proxy does not start.",
+      remedy: 'Use the same namesrvAddr as the brokers.',
+      reason: 'NameServers do not share data: a broker is known only to those that it registers with.',
       proof,
     },
     'old-broker': {
       severity: 'error',
-      finds: 'a broker of 4.x behind a proxy',
+      finds: 'a 4.x broker behind a proxy',
       consequence:
-        'gRPC clients receive nothing: the proxy asks by POP, which the broker answers "request type 200050 not supported".',
+        'gRPC clients receive nothing. The proxy consumes with POP requests, which the broker rejects with "request type 200050 not supported".',
       remedy: 'Upgrade the brokers to 5.x before clients use the proxy.',
-      reason: 'POP began with 5.0.',
+      reason: 'POP was added in 5.0.',
       proof,
     },
     'no-timer': {
@@ -102,9 +103,9 @@ export const rule: Rule = {
     'no-route': {
       severity: 'error',
       finds: 'clusterTopicEnable or brokerTopicEnable = false on a broker behind a proxy',
-      consequence: 'The proxy finds neither the brokers of its cluster nor the one that a message came from.',
+      consequence: 'The proxy cannot find the brokers of its cluster, or the broker that a message came from.',
       remedy: 'Remove the line: true is the default.',
-      reason: 'A proxy looks for brokers by the routes of these topics.',
+      reason: 'A proxy finds brokers through the routes of these topics.',
       proof,
     },
   },

@@ -24,13 +24,15 @@ function findProblems(file: AccountsFile, readers: readonly ConfFile[]): Diagnos
     ...file.illegal.map(({ kind, line, why }) => diagnostic(kind, line, why)),
     ...(open === undefined
       ? []
-      : [diagnostic('everybody', open.line, `${open.text} in globalWhiteRemoteAddresses is everybody`)]),
+      : [diagnostic('everybody', open.line, `${open.text} in globalWhiteRemoteAddresses matches every address`)]),
     ...file.idle.map(({ line, why }) => diagnostic('twice', line, why)),
     ...keys.flatMap(([name, word]) => {
       if (word === null) return [];
       if (name === 'secretKey' && samples.has(word.text))
-        return [diagnostic('sample', word.line, 'secretKey is that of the sample file')];
-      return isOld && isOtherValue(word) ? [diagnostic('number', word.line, `${name} without quotes is a number`)] : [];
+        return [diagnostic('sample', word.line, 'secretKey is the one from the sample file')];
+      return isOld && isOtherValue(word)
+        ? [diagnostic('number', word.line, `${name} without quotes is read as a number`)]
+        : [];
     }),
   ];
 }
@@ -45,7 +47,7 @@ function differing(deployment: Deployment): Diagnostic[] {
     if (first === undefined) return [];
     const other = others.find((files) => contentOf(files) !== contentOf(first));
     if (other === undefined) return [];
-    const text = `accounts differ from those in ${first[0]!.path}, of the same group`;
+    const text = `accounts differ from those in ${first[0]!.path}, which belongs to the same group`;
     return [{ case: 'differs', file: other[0]!, line: other[0]!.accounts[0]?.line ?? 1, text }];
   });
 }
@@ -57,9 +59,9 @@ function contentOf(files: readonly AccountsFile[]): string {
     .join('\n');
 }
 
-const proof = 'no scenario has mistakes in this file';
+const proof = 'no scenario has errors in this file';
 const notStarting =
-  'The broker does not start. Its message, a ClassCastException of AccessValidator, names another cause.';
+  'The broker does not start. The error that it prints, a ClassCastException in AccessValidator, is misleading.';
 
 export const rule: Rule = {
   title: 'The accounts of plain_acl.yml are valid, secret, and the same on all brokers of a group',
@@ -70,14 +72,14 @@ export const rule: Rule = {
       finds: 'a plain_acl.yml that brokers cannot read',
       consequence: notStarting,
       remedy:
-        'Correct the line. The file has to be YAML in UTF-8, with spaces instead of tabs, and a dash before each member of a list.',
+        'Correct the line. The file has to be YAML in UTF-8, with spaces instead of tabs, and a dash before each list item.',
       reason: 'A broker with aclEnable = true reads the file at start.',
       proof,
     },
     'short-key': {
       severity: 'error',
       harm: 'start',
-      finds: 'an accessKey or a secretKey of 6 characters or less',
+      finds: 'an accessKey or a secretKey of 6 characters or fewer',
       consequence: notStarting,
       remedy: 'Use more than 6 characters, here and in the clients.',
       link: 'https://github.com/apache/rocketmq/issues/1379',
@@ -89,32 +91,32 @@ export const rule: Rule = {
       finds: 'an allow list entry in a form that RocketMQ does not accept, such as a host name or 10.0.0.0/24',
       consequence: notStarting,
       remedy: 'Write addresses as 10.0.0.5, 10.0.0.*, 10.0.0.5-9 or 10.0.0.{5,7}.',
-      reason: 'RocketMQ has patterns of its own, and no names.',
+      reason: 'RocketMQ uses its own address patterns, and does not accept host names.',
       proof,
     },
     everybody: {
       severity: 'error',
       harm: 'open',
       finds: 'a global allow list entry that matches every address',
-      consequence: 'The broker authenticates no client: accounts and their permissions have no effect.',
-      remedy: 'List the addresses of the brokers alone, and give clients accounts.',
-      reason: 'An address of that list needs no account.',
+      consequence: 'The broker does not authenticate clients, so accounts and their permissions have no effect.',
+      remedy: "List only the brokers' addresses, and create accounts for clients.",
+      reason: 'Addresses on that list need no account.',
       proof,
     },
     twice: {
       severity: 'warning',
       finds: 'a duplicate key or account',
-      consequence: 'One of the two is silently ignored: its accounts or permissions are missing.',
-      remedy: 'Make one of them.',
-      reason: 'The last of duplicate keys takes effect, and the first of duplicate accounts.',
+      consequence: 'One of the two is silently ignored, so its accounts or permissions are missing.',
+      remedy: 'Merge them into one.',
+      reason: 'With duplicate keys, the last one takes effect; with duplicate accounts, the first.',
       proof,
     },
     sample: {
       severity: 'warning',
       harm: 'open',
       finds: 'a secretKey that was never changed from the sample file',
-      consequence: 'The secret is public: the account protects nothing.',
-      remedy: 'Write a secret of your own, here and in the clients.',
+      consequence: 'The secret is public, so the account protects nothing.',
+      remedy: 'Choose your own secret, and set it here and in the clients.',
       reason: 'The sample file is part of every distribution.',
       proof,
     },
@@ -122,16 +124,17 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'an unquoted accessKey or secretKey that releases before 5.1.1 read as a number or a date',
       consequence:
-        'The broker uses the number\'s value, not the digits as written: clients are refused with "Check signature failed" or "No acl config".',
-      remedy: 'Put it into quotes.',
-      reason: 'YAML has several forms of numbers, such as octal ones that begin with 0.',
+        'The broker uses the number\'s value, not the digits as written, so clients are refused with "Check signature failed" or "No acl config".',
+      remedy: 'Put the value in quotes.',
+      reason: 'YAML has several number formats, such as octal numbers that begin with 0.',
       proof,
     },
     differs: {
       severity: 'warning',
       finds: 'brokers of one group with different accounts',
-      consequence: 'After a failover, the other broker refuses clients that this one accepts, or accepts others.',
-      remedy: 'Copy one file to all brokers of the group.',
+      consequence:
+        'After a failover, the other broker refuses clients that this one accepts, or accepts clients that this one refuses.',
+      remedy: 'Use the same file on all brokers in the group.',
       reason: 'Every broker reads its own file.',
       proof,
     },

@@ -12,10 +12,18 @@ function queues(broker: ConfFile): Diagnostic[] {
   if (hasFiles === store.hasRocksDbQueues) return [];
   const readsRocksDb = type.toLowerCase() === 'defaultrocksdb';
   if (readsRocksDb === store.hasRocksDbQueues) return [];
-  const wording = broker.given('storeType') === undefined ? `no storeType: it is ${type}` : `storeType = ${type}`;
+  const wording =
+    broker.given('storeType') === undefined ? `storeType is not set and defaults to ${type}` : `storeType = ${type}`;
   return readsRocksDb
-    ? [at('rocksdb-over-files', broker, 'storeType', `${wording}, and the queues in ${store.path} are files`)]
-    : [at('files-over-rocksdb', broker, 'storeType', `${wording}, and the queues in ${store.path} are in RocksDB`)];
+    ? [at('rocksdb-over-files', broker, 'storeType', `${wording}, but the consume queues in ${store.path} are files`)]
+    : [
+        at(
+          'files-over-rocksdb',
+          broker,
+          'storeType',
+          `${wording}, but the consume queues in ${store.path} are in RocksDB`,
+        ),
+      ];
 }
 
 /** D16 tells of controller mode over a DLedger log. */
@@ -28,12 +36,17 @@ function modes(broker: ConfFile): Diagnostic[] {
         'dledger',
         broker,
         'brokerRole',
-        `fixed roles, and ${store.path} has ${store.dledgerFolder}, a DLedger commit log`,
+        `the broker has a fixed role, but ${store.path} contains ${store.dledgerFolder}, a DLedger commit log`,
       ),
     ];
   if (store.identity === null || store.epochs.length === 0) return [];
   return [
-    at('controller-mode', broker, 'enableControllerMode', `fixed roles, and ${store.path} was used in controller mode`),
+    at(
+      'controller-mode',
+      broker,
+      'enableControllerMode',
+      `the broker has a fixed role, but ${store.path} was used in controller mode`,
+    ),
   ];
 }
 
@@ -45,41 +58,42 @@ export const rule: Rule = {
     'rocksdb-over-files': {
       severity: 'error',
       harm: 'data',
-      finds: 'storeType = defaultRocksDB over a store whose queues are files (--store)',
-      consequence: 'Messages that are in the store cannot be consumed any more: RocksDB has no queues of them.',
+      finds: 'storeType = defaultRocksDB on a store whose queues are files (--store)',
+      consequence:
+        'The messages already in the store can no longer be consumed, because RocksDB has no consume queues for them.',
       remedy:
-        'Check the store first: while it has messages that are needed, keep storeType = default with rocksdbCQDoubleWriteEnable = true, until all others have expired. Then change the type.',
+        'Check the store first. If it has messages that you need, keep storeType = default with rocksdbCQDoubleWriteEnable = true until all messages from before that change have expired. Then change the type.',
       link: 'https://github.com/apache/rocketmq/issues/8589',
       proof,
     },
     'files-over-rocksdb': {
       severity: 'error',
       harm: 'data',
-      finds: 'queue files over a store whose queues are in RocksDB (--store)',
+      finds: 'file-based queues on a store whose queues are in RocksDB (--store)',
       consequence:
-        'Messages that were written with RocksDB cannot be consumed any more: there are no queue files of them.',
-      remedy: 'Check the store first: it was written with storeType = defaultRocksDB, and needs the line.',
+        'Messages that were written with RocksDB can no longer be consumed, because there are no consume queue files for them.',
+      remedy: 'Check the store first: it was written with storeType = defaultRocksDB, and still needs that setting.',
       link: 'https://github.com/apache/rocketmq/issues/8589',
       proof,
     },
     dledger: {
       severity: 'error',
       harm: 'data',
-      finds: 'a fixed-role broker over a store with a DLedger commit log (--store)',
+      finds: 'a fixed-role broker on a store with a DLedger commit log (--store)',
       consequence:
-        'The broker starts without an error but without its messages: they stay in a folder that it does not read.',
+        'The broker starts without an error, but its messages are missing: they remain in a folder that it does not read.',
       remedy:
-        'Check whether everything in the DLedger log was consumed. Until then the group needs enableDLegerCommitLog = true, as before.',
+        'Check whether everything in the DLedger log was consumed. Until it has been, the group needs enableDLegerCommitLog = true, as before.',
       requirement: 'CTL-UPG-05',
       proof: { tag: 'CTL-UPG-05', scenario: 'a DLedger store is opened in place although the plan forbids it' },
     },
     'controller-mode': {
       severity: 'warning',
-      finds: 'a fixed-role broker over a store that was used in controller mode (--store)',
+      finds: 'a fixed-role broker on a store that was used in controller mode (--store)',
       consequence:
-        'The broker takes the role that its file says. If another replica was master last, messages that only that one has are lost.',
+        'The broker takes the role set in its file. If another replica was the last master, the messages that exist only on that replica are lost.',
       remedy:
-        'Check whether the group is to leave controller mode. If not, set enableControllerMode = true again. If so, the replica with the longest commit log has to be the master.',
+        'Check whether the group is meant to leave controller mode. If not, set enableControllerMode = true again. If so, the replica with the longest commit log has to be the master.',
       reason: 'In controller mode any replica may have been the last master.',
       proof,
     },

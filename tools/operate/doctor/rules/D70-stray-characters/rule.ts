@@ -8,7 +8,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
   return damagesOf(file).flatMap((damage) => {
     const { kind, key, what, isLost, line } = damage;
     if (kind !== 'stray') return [];
-    const text = isLost ? `${what}: the line sets nothing` : `${key}: ${what}`;
+    const text = isLost ? `${what}: the line has no effect` : `${key}: ${what}`;
     const consequence = valueInForce(file, key);
     return [{ ...placed(isLost ? 'key' : 'value', file, line, text), consequence, ...remedyOverStore(file, damage) }];
   });
@@ -21,21 +21,23 @@ export const rule: Rule = {
       severity: 'error',
       invalidates: 'lines',
       harm: 'misled',
-      finds: 'a no-break space, a full-width = or an invisible character beside a key',
-      consequence: 'It is part of the key, which RocketMQ does not know: the setting keeps its default.',
-      remedy: 'Retype the line; text that is copied from a page or a chat has such characters.',
+      finds: 'a no-break space, a full-width = or an invisible character next to a key',
+      consequence:
+        'The character becomes part of the key. RocketMQ does not recognize that key, so the setting keeps its default.',
+      remedy: 'Retype the line. Text copied from a web page or a chat often contains such characters.',
       reason: 'RocketMQ accepts only ASCII spaces, tabs, = and : as separators.',
-      proof: 'no scenario has such a file: what happens is that of a missing line',
+      proof: 'no scenario uses such a file; the effect is the same as that of a missing line',
     },
     value: {
       severity: 'error',
       invalidates: 'lines',
       harm: 'misled',
       finds: 'such a character in a value',
-      consequence: 'It is part of the value: a number keeps its default, a name or an address is another one.',
-      remedy: 'Retype the value; text that is copied from a page or a chat has such characters.',
+      consequence:
+        'The character becomes part of the value, so a number keeps its default, and a name or address no longer matches.',
+      remedy: 'Retype the value. Text copied from a web page or a chat often contains such characters.',
       reason: 'RocketMQ trims only ASCII spaces and tabs from a value.',
-      proof: 'no scenario has such a file: what happens is that of a missing line, or of another value',
+      proof: 'no scenario uses such a file; the effect is the same as that of a missing line, or of another value',
     },
   },
   check: ({ files }) => files.filter(({ role }) => role !== 'proxy').flatMap(findProblems),

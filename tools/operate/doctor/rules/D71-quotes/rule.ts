@@ -17,7 +17,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
 }
 
 export const rule: Rule = {
-  title: 'Values stand without quotes',
+  title: 'Values are not quoted',
   cases: {
     quotes: {
       severity: 'error',
@@ -25,10 +25,10 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'quotes around a key or a value',
       consequence:
-        'They are part of it: numbers and words keep their defaults, switches are off, and names, addresses and folders have quotes in them.',
+        'The quotes become part of the key or value. Numbers and enumerations keep their defaults, booleans are false, and names, addresses and paths contain the quotes.',
       remedy: 'Remove the quotes.',
       reason: 'A properties file has no quoting; RocketMQ reads quotes as ordinary characters.',
-      proof: 'no scenario has such a file: what happens is that of missing lines, or of other values',
+      proof: 'no scenario uses such a file; the effect is the same as that of missing lines, or of other values',
     },
   },
   check: ({ files }) => files.filter(({ role }) => role !== 'proxy').flatMap(findProblems),

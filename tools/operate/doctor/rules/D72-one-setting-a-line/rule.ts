@@ -7,9 +7,9 @@ import { remedyOverStore } from '../../text/over-store.ts';
 
 /** What a finding says of each damage. */
 const texts: Readonly<Partial<Record<Damage['kind'], (damage: Damage) => string>>> = {
-  swallowed: ({ key, what }) => `a backslash ends the line of ${key}, which swallows that of ${what}`,
-  second: ({ key, what }) => `${what} is on the line of ${key}, and part of its value`,
-  prefix: ({ key, what }) => `"${what}" before ${key}: the line sets nothing`,
+  swallowed: ({ key, what }) => `the ${key} line ends with a backslash, which joins the ${what} line to it`,
+  second: ({ key, what }) => `${what} is on the same line as ${key}, and becomes part of its value`,
+  prefix: ({ key, what }) => `"${what}" before ${key}: the line has no effect`,
   mark: ({ key, line, what }) => `${shown(key, line.value)}: ${what} is part of the value`,
 };
 
@@ -27,8 +27,8 @@ const about = {
   harm: 'misled',
   invalidates: 'lines',
   reason:
-    'RocketMQ reads its file as Java reads properties: a line is a key, a separator, and all the rest is the value.',
-  proof: 'no scenario has such a file: what happens is that of missing lines, or of other values',
+    'RocketMQ reads the file as Java properties: each line has a key and a separator, and the rest of the line is the value.',
+  proof: 'no scenario uses such a file; the effect is the same as that of missing lines, or of other values',
 } as const;
 
 export const rule: Rule = {
@@ -37,25 +37,26 @@ export const rule: Rule = {
     swallowed: {
       ...about,
       finds: 'a backslash at the end of a line, before another setting',
-      consequence: 'The next line is part of this value: its own setting keeps the default, without a warning.',
+      consequence: 'The next line becomes part of this value, and the setting on that line silently keeps its default.',
       remedy: 'Remove the backslash.',
     },
     second: {
       ...about,
       finds: 'two settings on one line',
-      consequence: 'The second one is part of the value of the first: both are wrong, without a warning.',
-      remedy: 'Give each setting a line of its own.',
+      consequence: "The second setting becomes part of the first one's value, so both are silently wrong.",
+      remedy: 'Put each setting on a separate line.',
     },
     prefix: {
       ...about,
-      finds: 'a word before the key, as export or a list mark',
-      consequence: 'RocketMQ treats the word as the key: the setting keeps its default, without a warning.',
+      finds: 'a word before the key, such as export or a list bullet',
+      consequence: 'RocketMQ treats the word as the key, so the setting silently keeps its default.',
       remedy: 'Begin the line with the key.',
     },
     mark: {
       ...about,
       finds: 'a semicolon, a comma or a second = around a value',
-      consequence: 'It is part of the value: a number keeps its default, a name or folder is another one.',
+      consequence:
+        'The character becomes part of the value, so a number keeps its default, and a name or path no longer matches.',
       remedy: 'Remove it.',
     },
   },

@@ -37,7 +37,7 @@ function eaten(file: ConfFile, line: PlacedLine): Diagnostic {
     line,
     `${shown(line.key, meant)} is read as ${oneLine(readable(line.value))}`,
   );
-  const remedy = `Write ${line.key} = ${readable(meant).replaceAll(/\\+/g, '/')}.`;
+  const remedy = `Set ${line.key} = ${readable(meant).replaceAll(/\\+/g, '/')}.`;
   return { ...diagnostic, remedy, ...remedyOverStore(file, { key: line.key, meant }) };
 }
 
@@ -66,7 +66,7 @@ function differing({ files }: Deployment): Diagnostic[] {
     return [...byName].flatMap(([name, own]) => {
       const other = own.find(({ line }) => line.value !== own[0]!.line.value);
       if (other === undefined) return [];
-      const text = `${key} = ${name} has other bytes here than in ${own[0]!.file.path}`;
+      const text = `${key} = ${name} is encoded differently here and in ${own[0]!.file.path}`;
       return [placed('bytes', other.file, other.line, text)];
     });
   });
@@ -74,7 +74,7 @@ function differing({ files }: Deployment): Diagnostic[] {
 
 const like = {
   reason: 'RocketMQ reads its file byte by byte, as ISO-8859-1 with escapes, and writes it as UTF-8 without escapes.',
-  proof: 'no scenario has such a file: what happens is that of another name or folder',
+  proof: 'no scenario uses such a file; the effect is the same as that of another name or folder',
 } as const;
 
 export const rule: Rule = {
@@ -94,11 +94,11 @@ export const rule: Rule = {
       ...like,
       severity: 'warning',
       harm: 'misled',
-      finds: 'a name or folder with non-ASCII characters',
+      finds: 'a name or path with non-ASCII characters',
       consequence:
-        'RocketMQ misreads these characters, in the same way from every copy of the file. After mqadmin updateBrokerConfig and a restart they change again, which gives another cluster, broker or folder.',
+        'RocketMQ misreads these characters, but in the same way on every server. After mqadmin updateBrokerConfig and a restart they change again, which results in a different cluster name, broker name or path.',
       remedy:
-        'Check whether there is data yet. If not, use ASCII letters. Otherwise leave the line, and change settings in the file only, never with updateBrokerConfig.',
+        'Check whether the broker already has data. If not, use ASCII letters. Otherwise leave the line, and change settings in the file only, never with updateBrokerConfig.',
     },
     backslashes: {
       ...like,
@@ -106,16 +106,16 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'a value with doubled backslashes',
       consequence:
-        'It is right until mqadmin updateBrokerConfig rewrites the file with single ones. At the next restart the value is another one.',
+        'It works until mqadmin updateBrokerConfig rewrites the file with single backslashes. After the next restart, the value is different.',
       remedy: 'Write / instead of \\\\: it means the same on Windows.',
     },
     bytes: {
       ...like,
       severity: 'error',
-      finds: 'one name that two files have in different encodings',
-      consequence: 'These are two names to RocketMQ: the brokers belong to two clusters or groups.',
+      finds: 'one name that is encoded differently in two files',
+      consequence: 'RocketMQ sees two different names, so the brokers belong to different clusters or groups.',
       remedy:
-        'Check which of them clients use, and which has messages. Save the other file in the same encoding, best as UTF-8.',
+        'Check which name clients use, and which has messages. Save the other file in the same encoding, preferably UTF-8.',
     },
   },
   check: (deployment) => [

@@ -20,7 +20,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
   if (lines.length === 0) return [];
   const named = lines.slice(0, namedMax).map(({ key, value }) => shown(key, value));
   const more = lines.length - named.length;
-  const text = `never filled in: ${new Intl.ListFormat('en').format(more > 0 ? [...named, `${more} more`] : named)}`;
+  const text = `placeholder not replaced: ${new Intl.ListFormat('en').format(more > 0 ? [...named, `${more} more`] : named)}`;
   return [placed('open', file, lines, text)];
 }
 
@@ -33,9 +33,10 @@ export const rule: Rule = {
       finds: 'xxx.xxx.xxx.xxx, <ip>, {{ name }}, __NAME__, @NAME@, %NAME%, YOUR_HOST_IP and the like',
       consequence:
         'RocketMQ uses the text literally: an address is unreachable, and a folder of that name is created in the working directory.',
-      remedy: 'Write the real values, or run the tool that fills this template in and give the file that it makes.',
-      reason: 'RocketMQ fills nothing in.',
-      proof: 'no scenario gives a broker an address that nobody can dial',
+      remedy:
+        'Write the real values, or run the tool that renders this template and pass the resulting file to the doctor.',
+      reason: 'RocketMQ does not expand variables or placeholders.',
+      proof: 'no scenario gives a broker an unreachable address',
     },
   },
   check: ({ files }) => files.filter(({ role }) => role !== 'proxy').flatMap(findProblems),

@@ -14,11 +14,16 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     const text = shown(key, value);
     const host = value.replace(/^\w+:\/\//, '').replace(/[/,; ].*$/, '');
     const [, bare, port] = /^([^:]+):(\d+)$/.exec(host) ?? [];
-    const fix = { remedy: `Write the address alone: ${key} = ${bare ?? host}.` };
-    if (host !== value) return [{ ...at('host', broker, key, `${text} is more than one address`), ...fix }];
+    const fix = { remedy: `Write only the address: ${key} = ${bare ?? host}.` };
+    if (host !== value) return [{ ...at('host', broker, key, `${text} is not a single address or host name`), ...fix }];
     if (port === undefined) return [];
     const port10911 = key === 'brokerIP1' ? broker.text('listenPort') : 'port';
-    const diagnostic = at('port', broker, key, `${text} has a port, which makes it ${value}:${port10911}`);
+    const diagnostic = at(
+      'port',
+      broker,
+      key,
+      `${text} includes a port, so the broker announces ${value}:${port10911}`,
+    );
     return [{ ...diagnostic, ...fix }];
   });
 }
@@ -29,18 +34,18 @@ export const rule: Rule = {
     port: {
       severity: 'error',
       finds: 'brokerIP1 or brokerIP2 with a port',
-      consequence: 'The broker starts, and announces the address with both ports: no client or slave can connect.',
-      remedy: 'Write the address alone; listenPort is the port.',
+      consequence: 'The broker starts, and announces the address with both ports, so no client or slave can connect.',
+      remedy: 'Write only the address. The port is set by listenPort.',
       reason: 'A broker appends a colon and its port to the address.',
-      proof: 'no scenario gives a broker an address that nobody can dial',
+      proof: 'no scenario gives a broker an unreachable address',
     },
     host: {
       severity: 'error',
       finds: 'brokerIP1 or brokerIP2 with http://, a path, or several addresses',
-      consequence: 'The broker starts, and announces exactly this text: no client or slave can connect.',
+      consequence: 'The broker starts, and announces exactly this text, so no client or slave can connect.',
       remedy: 'Write one address or host name.',
       reason: 'A broker appends a colon and its port to the text.',
-      proof: 'no scenario gives a broker an address that nobody can dial',
+      proof: 'no scenario gives a broker an unreachable address',
     },
   },
   check: ({ brokers }) => brokers.flatMap(findProblems),

@@ -22,10 +22,10 @@ function unreadable(broker: ConfFile): Diagnostic[] {
   if (given === undefined || damageAt(broker, given) !== undefined) return [];
   const wanted = mended(broker.text(key));
   if (wanted === null) return [];
-  const diagnostic = at('unreadable', broker, key, `${key} = ${given.value.trim()} cannot be read`);
+  const diagnostic = at('unreadable', broker, key, `${key} = ${given.value.trim()} cannot be parsed`);
   const isSure = /\d/.test(wanted);
   return [
-    isSure ? { ...diagnostic, remedy: `Write ${key} = ${wanted}, with one space between the levels.` } : diagnostic,
+    isSure ? { ...diagnostic, remedy: `Set ${key} = ${wanted}, with one space between the levels.` } : diagnostic,
   ];
 }
 
@@ -39,30 +39,30 @@ function differing({ replicas, name }: BrokerGroup): Diagnostic[] {
   const text =
     most.length === fewer.length
       ? `the replicas of ${name} have different delay levels: ${other.text(key).trim()} here`
-      : `${fewer.length} delay levels here, and ${most.length} in another replica of ${name}`;
+      : `${fewer.length} delay levels here, but ${most.length} in another replica of ${name}`;
   const isDefault = longest.text(key) === defaultAt('broker', longest.version, key, machine);
-  const remedy = `Check which list the master has, since messages wait by it, and write that one on every replica${isDefault ? '' : `: ${key} = ${longest.text(key).trim()} is the longer one`}.`;
+  const remedy = `Check which list the master has, because pending messages use it, and set that list on every replica${isDefault ? '' : `: ${key} = ${longest.text(key).trim()} is the longer one`}.`;
   return [{ ...at('differ', other, key, text), remedy, places: [longest.place(key)] }];
 }
 
 export const rule: Rule = {
-  title: 'messageDelayLevel can be read, and is the same on every replica',
+  title: 'messageDelayLevel is valid and is the same on every replica',
   cases: {
     unreadable: {
       severity: 'error',
       harm: 'start',
-      finds: 'delay levels with commas, repeated spaces, or other units than s, m, h and d',
+      finds: 'delay levels with commas, repeated spaces, or units other than s, m, h and d',
       consequence: 'The broker exits at start with code 253: "parse message delay level failed".',
-      remedy: 'Separate the levels by one space each, and write them as 10s, 5m, 2h or 1d.',
-      reason: 'RocketMQ splits the list at each space, and takes the last letter of each level for its unit.',
+      remedy: 'Separate the levels with single spaces, and write them as 10s, 5m, 2h or 1d.',
+      reason: 'RocketMQ splits the list at each space, and takes the last letter of each level as its unit.',
       proof: 'no scenario changes the delay levels',
     },
     differ: {
       severity: 'error',
       finds: 'replicas of one group with different delay levels',
       consequence:
-        'When another replica serves, pending messages are delivered at other times, and those of a level that it lacks stay where they are.',
-      remedy: 'Check which list the master has, and write that one on every replica.',
+        'When another replica takes over, pending messages are delivered at different times, and messages with a level that it does not have are not delivered.',
+      remedy: 'Check which list the master has, and set that list on every replica.',
       reason: 'A pending message stores the number of its level, not the time.',
       proof: 'no scenario changes the delay levels',
     },

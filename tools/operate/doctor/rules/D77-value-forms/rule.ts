@@ -36,9 +36,9 @@ function findProblems(file: ConfFile): Diagnostic[] {
 const says = {
   hours: 'is not a list of hours',
   'no-hour': 'is not an hour of the day',
-  reserved: 'keeps no file',
+  reserved: 'deletes files immediately',
   permission: 'allows neither reading nor writing',
-  port: 'is no port',
+  port: 'is not a valid port',
 } as const;
 
 const proof = 'no scenario runs for a day, or starts a process that cannot start';
@@ -50,17 +50,17 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'deleteWhen with anything but hours, such as 04:00 or "04"',
       consequence:
-        'The commit log is never cleaned, not even when the disk is full: reading the hour fails at each attempt, with a NumberFormatException in store.log.',
-      remedy: 'Write the hour alone, as 04, and several with semicolons, as 04;16.',
-      reason: 'RocketMQ splits the text at semicolons and wants a whole number in each part.',
+        'The commit log is never cleaned, not even when the disk is full, because parsing the hour always fails with a NumberFormatException in store.log.',
+      remedy: 'Write only the hour, such as 04. Separate several hours with semicolons: 04;16.',
+      reason: 'RocketMQ splits the text at semicolons and expects an integer in each part.',
       proof,
     },
     'no-hour': {
       severity: 'warning',
-      finds: 'deleteWhen with an hour that no day has',
+      finds: 'deleteWhen with an invalid hour',
       consequence: 'Old files stay until the disk is nearly full.',
       remedy: 'Write an hour from 0 to 23.',
-      reason: 'RocketMQ compares the number with the hour of the clock.',
+      reason: 'RocketMQ compares the number with the current hour.',
       proof,
     },
     reserved: {
@@ -68,16 +68,16 @@ export const rule: Rule = {
       harm: 'data',
       finds: 'fileReservedTime = 0 or less',
       consequence:
-        'It does not mean forever: at the hour of deleteWhen every file of the commit log but the last one is deleted, read or not.',
-      remedy: 'Write the hours that messages have to stay, as 72.',
-      reason: 'A file is too old when its last change and fileReservedTime hours have passed.',
+        'The value does not mean "keep forever". At the deleteWhen hour, every commit log file except the last is deleted, whether or not it was consumed.',
+      remedy: 'Set the number of hours to keep messages, such as 72.',
+      reason: 'A file expires fileReservedTime hours after its last modification.',
       proof,
     },
     permission: {
       severity: 'error',
       finds: 'brokerPermission without read and write',
-      consequence: 'The broker registers, and refuses every message and every pull.',
-      remedy: 'Write 6 for read and write, 4 for read only, 2 for write only.',
+      consequence: 'The broker registers, but refuses every message and every pull.',
+      remedy: 'Use 6 for read and write, 4 for read only, 2 for write only.',
       reason: 'The number is a sum: 4 is read, 2 is write.',
       proof,
     },
@@ -87,7 +87,7 @@ export const rule: Rule = {
       finds: 'a port above 65535 or below 0',
       consequence: 'The process cannot listen there, and exits at start.',
       remedy: 'Write a port from 1 to 65535.',
-      reason: 'There are no other ports.',
+      reason: 'TCP has no ports outside this range.',
       proof,
     },
   },

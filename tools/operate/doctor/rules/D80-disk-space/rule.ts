@@ -11,28 +11,28 @@ const limits = { diskSpaceWarningLevelRatio: refusesAt, diskSpaceCleanForciblyRa
 function findProblems(broker: ConfFile): Diagnostic[] {
   const raised = Object.entries(limits).flatMap(([limit, most]) =>
     broker.given(limit) !== undefined && broker.number(limit) > most
-      ? [at('capped', broker, limit, `${limit} = ${broker.text(limit)} counts as ${most}`)]
+      ? [at('capped', broker, limit, `${limit} = ${broker.text(limit)} is treated as ${most}`)]
       : [],
   );
   if (broker.given(key) === undefined || broker.number(key) < refusesAt) return raised;
-  const text = `${key} = ${broker.text(key)}, and the broker refuses messages from ${refusesAt} % on`;
+  const text = `${key} = ${broker.text(key)}, but the broker refuses messages once the disk is ${refusesAt} % full`;
   return [at(broker.release === 'old' ? 'too-late' : 'no-effect', broker, key, text), ...raised];
 }
 
 const remedy =
-  'Remove the line. To have more room, keep messages for a shorter time (fileReservedTime, in hours), or use a larger disk.';
+  'Remove the line. To free space, keep messages for a shorter time (fileReservedTime, in hours), or use a larger disk.';
 const proof = 'no scenario fills a disk';
 
 export const rule: Rule = {
-  title: 'A broker deletes old files before its disk is too full to take messages',
+  title: 'A broker deletes old files before its disk is too full to accept messages',
   cases: {
     'too-late': {
       severity: 'error',
       finds: 'diskMaxUsedSpaceRatio of 90 or more up to 4.9',
       consequence:
-        'When the disk is 90 % full, sending fails with "service not available now, maybe disk full". Files would be deleted above this setting only, so it stays that way until the hour of deleteWhen.',
+        'When the disk is 90 % full, sending fails with "service not available now, maybe disk full". Early cleanup starts only above this setting, so sends keep failing until the deleteWhen hour.',
       remedy,
-      reason: 'The setting says when files are deleted. The limit for new messages is another one.',
+      reason: 'This setting controls when files are deleted. A separate limit controls when new messages are refused.',
       proof,
     },
     'no-effect': {
@@ -40,9 +40,9 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'the same from 5.0 on',
       consequence:
-        'From 85 % on the broker deletes its oldest files, whatever fileReservedTime says. From 90 % on sending fails with "service not available now, maybe disk full".',
+        'At 85 % disk usage, the broker deletes its oldest files regardless of fileReservedTime. At 90 %, sending fails with "service not available now, maybe disk full".',
       remedy,
-      reason: 'The setting says when files are deleted. The limit for new messages is another one.',
+      reason: 'This setting controls when files are deleted. A separate limit controls when new messages are refused.',
       proof,
     },
     capped: {
@@ -50,7 +50,7 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'diskSpaceWarningLevelRatio above 90, or diskSpaceCleanForciblyRatio above 85',
       consequence:
-        'From 85 % on the broker deletes its oldest files, whatever fileReservedTime says. From 90 % on it refuses messages.',
+        'At 85 % disk usage, the broker deletes its oldest files regardless of fileReservedTime. At 90 %, it refuses messages.',
       remedy,
       reason: 'Both limits can be lowered, not raised.',
       proof,

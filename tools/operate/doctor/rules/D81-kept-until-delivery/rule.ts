@@ -21,8 +21,8 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   const found: Diagnostic[] = [];
   const { level, hours } = longestLevel(broker);
   if (broker.given('messageDelayLevel') !== undefined && hours > kept) {
-    const text = `messages wait up to ${level}, and are deleted after ${reserved}`;
-    const remedy = `Write fileReservedTime = ${Math.ceil(hours) + 24} on every replica, if the disk has the room; otherwise take the longer levels out of use.`;
+    const text = `messages can be delayed by up to ${level}, but are deleted after ${reserved}`;
+    const remedy = `Set fileReservedTime = ${Math.ceil(hours) + 24} on every replica, if the disk has enough space; otherwise stop using the longer levels.`;
     found.push({ ...at('level', broker, 'messageDelayLevel', text), places, remedy });
   }
   const timer = 'timerMaxDelaySec';
@@ -31,7 +31,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   if (lt(broker.version, '5.1.0') && seconds * 1000 >= 2 ** 31)
     found.push(at('overflow', broker, timer, `${timer} = ${seconds} is too large for ${broker.version}`));
   if (kept < rollsAfterHours && seconds > kept * 3600) {
-    const text = `messages may wait ${seconds} seconds, and are deleted after ${reserved}`;
+    const text = `messages can be delayed by up to ${seconds} seconds, but are deleted after ${reserved}`;
     found.push({ ...at('timer', broker, timer, text), places });
   }
   return found;
@@ -46,18 +46,19 @@ export const rule: Rule = {
       severity: 'error',
       harm: 'data',
       finds: 'a delay level that is longer than fileReservedTime',
-      consequence: 'Files are deleted with the messages that still wait in them: those are never delivered.',
+      consequence: 'Files are deleted while they still contain pending messages, which are then never delivered.',
       remedy: 'Keep files longer than the longest delay.',
-      reason: 'A delayed message waits in the commit log, whose files are deleted by their age.',
+      reason: 'A delayed message waits in the commit log, whose files are deleted by age.',
       proof,
     },
     timer: {
       severity: 'error',
       harm: 'data',
-      finds: 'timerMaxDelaySec beyond a fileReservedTime of less than 48 hours',
-      consequence: 'A message that waits longer than files are kept is deleted with its file, and never delivered.',
-      remedy: 'Write fileReservedTime = 72, if the disk has the room. More is not needed, however long messages wait.',
-      reason: 'Every two days the timer writes what still waits into the log again.',
+      finds: 'timerMaxDelaySec longer than a fileReservedTime of less than 48 hours',
+      consequence:
+        'A message that is delayed for longer than files are kept is deleted with its file, and never delivered.',
+      remedy: 'Set fileReservedTime = 72, if the disk has enough space. That is enough for any delay.',
+      reason: 'Every two days, the timer rewrites pending messages to the commit log.',
       proof,
     },
     overflow: {

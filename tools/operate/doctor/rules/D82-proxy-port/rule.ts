@@ -28,8 +28,8 @@ function findProblems(workload: Workload, deployment: Deployment): Diagnostic[] 
   const isWritten = conf !== undefined && conf.facts.workload?.docker?.reads.from === 'file';
   const where = isWritten
     ? confName(conf)
-    : 'a file that you mount as rmq-proxy.json into the conf folder of RocketMQ, beside "rocketMQClusterName"';
-  return [seen('moved', moved, text, `Write "${key}": ${own} into ${where}, and publish "${own}:${own}".`)];
+    : 'a file that you mount as rmq-proxy.json in RocketMQ\'s conf folder, next to "rocketMQClusterName"';
+  return [seen('moved', moved, text, `Set "${key}": ${own} in ${where}, and publish "${own}:${own}".`)];
 }
 
 export const rule: Rule = {
@@ -37,12 +37,12 @@ export const rule: Rule = {
   cases: {
     moved: {
       severity: 'error',
-      finds: 'a proxy in a container whose gRPC port is published under another number',
+      finds: 'a proxy in a container whose gRPC port is published under a different number',
       consequence:
         'A client connects, and is redirected to the port that the proxy listens on. There it gets no response: "Expected the service ProducerImpl [FAILED] to be RUNNING", or DEADLINE_EXCEEDED.',
-      remedy: 'Give the proxy the published port as grpcServerPort, and publish it unchanged.',
-      reason: 'The routes that a proxy gives out have its own grpcServerPort.',
-      proof: 'the lab starts no proxy',
+      remedy: "Set the proxy's grpcServerPort to the published port, and publish it under the same number.",
+      reason: 'The routes that a proxy returns contain its grpcServerPort.',
+      proof: 'the lab does not start a proxy',
     },
   },
   check: (deployment) => deployment.workloads.flatMap((workload) => findProblems(workload, deployment)),

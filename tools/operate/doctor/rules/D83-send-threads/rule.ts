@@ -13,16 +13,16 @@ function findProblems(broker: ConfFile): Diagnostic[] {
 }
 
 export const rule: Rule = {
-  title: 'Send threads do not waste processor time on a spin lock',
+  title: 'Send threads do not waste CPU time on a spin lock',
   cases: {
     spinning: {
       severity: 'warning',
       finds: 'more than 16 send threads without useReentrantLockWhenPutMessage',
       consequence:
-        'Only one thread writes at a time. The others spin and take processor time from it: under load, sending fails with "[TIMEOUT_CLEAN_QUEUE]broker busy, start flow control for a while".',
+        'Only one thread writes at a time. The others spin and take CPU time from it. Under load, sending fails with "[TIMEOUT_CLEAN_QUEUE]broker busy, start flow control for a while".',
       remedy: 'Set useReentrantLockWhenPutMessage = true, and use about as many threads as there are processors.',
       reason: 'The default lock is a spin lock, which suits few threads.',
-      proof: 'the reference has no threads of its own for sending',
+      proof: "Switchlab's own server has no send threads",
     },
   },
   check: ({ brokers }) => brokers.flatMap(findProblems),

@@ -19,24 +19,29 @@ const credentials = 'innerClientAuthenticationCredentials';
 function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const isByFile = accessControlOf(broker) === 'accounts';
   if (isByFile && isWhite(proxy, broker, deployment)) return [];
-  const whose = isByFile ? 'an account of plain_acl.yml with admin: true' : 'a user that the brokers have';
+  const whose = isByFile ? 'an account from plain_acl.yml that has admin: true' : 'a user that exists on the brokers';
   const account = gte(proxy.version, withUsers)
-    ? `"${credentials}": "{\\"accessKey\\":\\"…\\",\\"secretKey\\":\\"…\\"}" with ${whose}`
-    : `into its conf/tools.yml accessKey and secretKey of ${whose}`;
+    ? `set "${credentials}": "{\\"accessKey\\":\\"…\\",\\"secretKey\\":\\"…\\"}" for ${whose}`
+    : `put the accessKey and secretKey of ${whose} in its conf/tools.yml`;
   const remedy = proxy.keys.has(key)
-    ? `Write "${key}": true into the file of the proxy, and ${account}.`
-    : 'List the address of the proxy under globalWhiteRemoteAddresses in the plain_acl.yml of every broker: this release of the proxy has no account.';
+    ? `Set "${key}": true in the proxy's configuration file, and ${account}.`
+    : "List the proxy's address under globalWhiteRemoteAddresses in the plain_acl.yml of every broker, because this release of the proxy cannot use an account.";
   if (!proxy.flag(key)) {
     const control = isByFile ? 'aclEnable' : 'authenticationEnabled';
     return [
-      { ...at('unsigned', proxy, key, `no "${key}": true, and brokers authenticate clients (${control})`), remedy },
+      {
+        ...at('unsigned', proxy, key, `"${key}" is not true, but the brokers authenticate clients (${control})`),
+        remedy,
+      },
     ];
   }
   const signer = signerOf(proxy) ?? toolsOf(proxy, deployment)[0]?.account ?? null;
   if (signer !== null) return isUnknown(signer, broker, deployment) ? [unknown(proxy, broker)] : [];
   // The tools.yml of the proxy may be there, and was not given.
   if (isByFile && toolsOf(proxy, deployment).length === 0 && accountsOf(proxy, deployment).length === 0) return [];
-  return [{ ...at('no-account', proxy, key, `"${key}": true, and no account to sign with`), remedy }];
+  return [
+    { ...at('no-account', proxy, key, `"${key}" is true, but the proxy has no account to sign requests with`), remedy },
+  ];
 }
 
 function isWhite(proxy: ConfFile, broker: ConfFile, deployment: Deployment): boolean {
@@ -71,31 +76,31 @@ const refused = {
   severity: 'error',
   harm: 'start',
   link: 'https://github.com/apache/rocketmq/issues/9958',
-  proof: 'the lab starts no proxy',
+  proof: 'the lab does not start a proxy',
 } as const;
-const exits = 'it exits with code 1: "create system broadcast topic DefaultHeartBeatSyncerTopic failed".';
+const exits = 'exits with code 1: "create system broadcast topic DefaultHeartBeatSyncerTopic failed".';
 
 export const rule: Rule = {
-  title: 'A proxy signs what it sends to brokers with access control',
+  title: 'A proxy signs its requests to brokers that have access control',
   cases: {
     unsigned: {
       ...refused,
       finds:
         'a proxy without enableAclRpcHookForClusterMode in front of brokers with aclEnable or authenticationEnabled',
-      consequence: `The proxy sends its own requests without an account. The brokers refuse them, and ${exits}`,
-      remedy: `Write "${key}": true into the file of the proxy, with an account that the brokers know.`,
+      consequence: `The proxy sends its own requests without an account. The brokers refuse them, and the proxy ${exits}`,
+      remedy: `Set "${key}": true in the proxy's configuration file, with an account that exists on the brokers.`,
     },
     'no-account': {
       ...refused,
       finds: 'a proxy with enableAclRpcHookForClusterMode and without an account',
-      consequence: `The proxy has nothing to sign with. The brokers refuse its requests, and ${exits}`,
-      remedy: 'Name an account that the brokers know.',
+      consequence: `The proxy has no credentials to sign with. The brokers refuse its requests, and it ${exits}`,
+      remedy: 'Specify an account that exists on the brokers.',
     },
     unknown: {
       ...refused,
       finds: 'a proxy that signs with an account, or a secret, that brokers do not have',
-      consequence: `The brokers refuse the requests of the proxy, and ${exits}`,
-      remedy: 'Write accessKey and secretKey as the brokers have them.',
+      consequence: `The brokers refuse the proxy's requests, and it ${exits}`,
+      remedy: 'Use the same accessKey and secretKey as on the brokers.',
     },
   },
   check: (deployment) => {

@@ -5,14 +5,14 @@ const ofBroker = 'enableSlaveActingMaster';
 const ofNamesrv = 'supportActingMaster';
 
 export const rule: Rule = {
-  title: 'NameServers let a slave act as master where brokers do',
+  title: 'NameServers support acting masters if the brokers use them',
   cases: {
     unsupported: {
       severity: 'warning',
       finds: 'enableSlaveActingMaster with a NameServer that has no supportActingMaster = true',
       consequence:
-        'When the master is down, this NameServer tells clients of no master at all: ordered consumption stops, and consumer offsets are not stored.',
-      remedy: `Set ${ofNamesrv} = true on every NameServer, and restart them one after the other.`,
+        'When the master is down, this NameServer reports no master to clients. Ordered consumption stops, and consumer offsets are not stored.',
+      remedy: `Set ${ofNamesrv} = true on every NameServer, and restart them one at a time.`,
       link: 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/cn/SlaveActingMasterMode.md',
       proof: 'no scenario lets a slave act as master',
     },
@@ -23,7 +23,7 @@ export const rule: Rule = {
     return namesrvs
       .filter((namesrv) => !namesrv.flag(ofNamesrv))
       .map((namesrv) =>
-        at('unsupported', namesrv, ofNamesrv, `no ${ofNamesrv} = true, and brokers have ${ofBroker} = true`),
+        at('unsupported', namesrv, ofNamesrv, `${ofNamesrv} is not true, but brokers have ${ofBroker} = true`),
       );
   },
 };

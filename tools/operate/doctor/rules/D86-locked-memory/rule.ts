@@ -18,15 +18,15 @@ function findProblems(broker: ConfFile): Diagnostic[] {
 }
 
 export const rule: Rule = {
-  title: 'Memory that a broker locks is enough, and is released',
+  title: 'A broker locks enough memory, and releases it',
   cases: {
     'small-pool': {
       severity: 'error',
       finds: 'transientStorePoolEnable with a transientStorePoolSize of 1 or 2',
       consequence:
-        'The file that is written and the next one take all buffers. The broker then refuses messages: "[REJECTREQUEST]system busy, start flow control for a while".',
+        'The current commit log file and the next one use all buffers. The broker then refuses messages: "[REJECTREQUEST]system busy, start flow control for a while".',
       remedy:
-        'Write transientStorePoolSize = 5, the default, if there is 5 GiB of memory for it; otherwise remove transientStorePoolEnable.',
+        'Set transientStorePoolSize = 5, the default, if there is 5 GiB of memory for it; otherwise remove transientStorePoolEnable.',
       link: 'https://github.com/apache/rocketmq/issues/2439',
       proof: 'no scenario fills a log of 1 GiB',
     },

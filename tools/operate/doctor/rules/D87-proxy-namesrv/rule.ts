@@ -18,21 +18,21 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     workload.environment.some(({ key, value }) => key === 'NAMESRV_ADDR' || value.includes('rocketmq.namesrv')) ||
     workload.mounts.some(({ target }) => /proxy[^/]*\.json$/.test(target) || /\/conf\/?$/.test(target));
   if (isReported) return [];
-  const text = `${workload.name} is started with --enable-proxy and without -n: a proxy does not read namesrvAddr of the broker`;
+  const text = `${workload.name} is started with --enable-proxy and without -n, but the proxy does not read the broker's namesrvAddr`;
   return [seen('untold', command, text, `Add -n "${own.value.trim()}" to the command.`, [broker.place('namesrvAddr')])];
 }
 
 export const rule: Rule = {
-  title: 'A proxy in the process of a broker knows the NameServers',
+  title: 'A proxy embedded in a broker has the NameServer addresses',
   cases: {
     untold: {
       severity: 'error',
       harm: 'start',
-      finds: 'mqbroker --enable-proxy whose NameServers are in the file of the broker alone',
+      finds: "mqbroker --enable-proxy with the NameServers only in the broker's file",
       consequence: 'The process exits at start: "The configuration item NamesrvAddr is not configured".',
-      remedy: 'Name the NameServers with -n, or in the environment as NAMESRV_ADDR.',
+      remedy: 'Pass the NameServers with -n, or in the environment variable NAMESRV_ADDR.',
       link: 'https://github.com/apache/rocketmq/issues/6868',
-      proof: 'the lab starts no proxy',
+      proof: 'the lab does not start a proxy',
     },
   },
   check: ({ brokers }) => brokers.flatMap(findProblems),

@@ -11,23 +11,23 @@ function quoted({ name, path, environment }: Pick<Workload, 'name' | 'path' | 'e
     seen(
       'quotes',
       { path: own, line },
-      `${key} of ${name} is ${value}, with the quotes`,
-      `Write - ${key}=${value.slice(1, -1)}`,
+      `${key} of ${name} is ${value}, including the quotes`,
+      `Write the entry without quotes: - ${key}=${value.slice(1, -1)}`,
     ),
   );
 }
 
 export const rule: Rule = {
-  title: 'Variables of a container have no quotes in their values',
+  title: "A container's environment variables have no quotes in their values",
   cases: {
     quotes: {
       severity: 'error',
       harm: 'start',
       finds: 'quotes after the = of a variable in the environment list of a Compose file',
       consequence:
-        'Docker Compose passes the quotes on as part of the value. Java then reads its first option as a class name, "Could not find or load main class", and an address is unreachable.',
+        'Docker Compose passes the quotes on as part of the value. Java then reads its first option as a class name ("Could not find or load main class"), and an address is unreachable.',
       remedy: 'Remove the quotes, or put them around the whole entry.',
-      reason: 'An entry of the list is one text, and YAML removes quotes only around all of it.',
+      reason: 'A list entry is a single string, and YAML removes quotes only if they surround the whole entry.',
       proof: 'no scenario runs containers',
     },
   },

@@ -22,7 +22,7 @@ function findProblems(deployment: Deployment): Diagnostic[] {
     if (own === undefined) return [];
     const place = { path: namesrvAddr.path ?? path, line: namesrvAddr.line };
     const text = `${name} looks for its NameServer at ${own}`;
-    return [seen('loopback', place, text, `Write ${namesrvIn(path, deployment)} instead.`)];
+    return [seen('loopback', place, text, `Use ${namesrvIn(path, deployment)} instead.`)];
   });
 }
 
@@ -33,9 +33,9 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'a dashboard or an exporter in a container with a loopback address as NameServer',
       consequence:
-        'In the container 127.0.0.1 is the container itself. Its pages stay empty, or say "connect to [127.0.0.1:9876] failed", older ones "connect to <null> failed".',
+        'Inside the container, 127.0.0.1 is the container itself. The pages stay empty or show "connect to [127.0.0.1:9876] failed" (in older versions, "connect to <null> failed").',
       remedy: "Use the NameServer's service name.",
-      reason: 'Every container has a loopback interface of its own.',
+      reason: 'Every container has its own loopback interface.',
       proof: 'no scenario runs containers',
     },
   },

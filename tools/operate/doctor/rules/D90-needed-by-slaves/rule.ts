@@ -17,7 +17,7 @@ const isStuckLater = ({ replicas }: BrokerGroup) =>
 function keepsTooShort(broker: ConfFile): Diagnostic[] {
   const hours = broker.number(reserved);
   if (broker.given(reserved) === undefined || !(hours > 0 && hours < awayHours)) return [];
-  return [at('short', broker, reserved, `${reserved} = ${hours} hours, and the group has slaves`)];
+  return [at('short', broker, reserved, `${reserved} = ${hours} hours in a group with slaves`)];
 }
 
 function cleansTooEarly(broker: ConfFile): Diagnostic[] {
@@ -34,19 +34,19 @@ function check({ groups }: Deployment): Diagnostic[] {
 }
 
 const proof = { tag: 'CTL-DSN-20', scenario: 'the master deletes old messages while a slave is paused' };
-const reason = 'A master deletes files without asking which of them its slaves have.';
+const reason = 'A master deletes files without checking whether its slaves have replicated them.';
 
 export const rule: Rule = {
-  title: 'A master keeps messages for as long as a slave may be away',
+  title: 'A master keeps messages for as long as a slave may be offline',
   cases: {
     short: {
       severity: 'note',
       harm: 'advice',
       finds: 'fileReservedTime of less than 24 hours in a group with slaves',
       consequence:
-        'A slave that was away for longer may lack messages that its master has deleted. It then silently stops replicating.',
+        'A slave that was offline for longer may be missing messages that its master has deleted. It then silently stops replicating.',
       remedy:
-        'Check whether the disks have the room for fileReservedTime = 72. If not, empty the store of a slave that was away for longer before it starts.',
+        'Check whether the disks have enough space for fileReservedTime = 72. If not, empty the store of a slave that was offline for longer than fileReservedTime before it starts.',
       reason,
       proof,
     },
@@ -54,8 +54,8 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'diskSpaceCleanForciblyRatio below diskMaxUsedSpaceRatio in a group with slaves',
       consequence:
-        'Above this ratio the broker deletes its oldest files regardless of fileReservedTime. A slave that lacks them silently stops replicating.',
-      remedy: `Remove the line, or write a lower ${tight}: above that only files past fileReservedTime are deleted.`,
+        'Above this ratio, the broker deletes its oldest files regardless of fileReservedTime. A slave that has not replicated them silently stops replicating.',
+      remedy: `Remove the line, or lower ${tight} instead: above that ratio, only files older than fileReservedTime are deleted.`,
       reason,
       proof,
     },

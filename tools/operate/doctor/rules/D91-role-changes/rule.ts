@@ -22,7 +22,7 @@ function byCode(broker: ConfFile): Diagnostic[] {
   const [first] = lacking;
   if (first === undefined) return [];
   const place = broker.given(first) === undefined ? 'authenticationEnabled' : first;
-  return [at('by-code', broker, place, `${lacking.join(' and ')} without ${roleChange}`)];
+  return [at('by-code', broker, place, `request code ${roleChange} is missing from ${lacking.join(' and ')}`)];
 }
 
 function codesIn(list: string): string[] {
@@ -39,13 +39,13 @@ function byAddress(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const hosts = [...items, ...wanted].map((address) => endpoint(address.trim())?.host ?? '');
   const out = [...new Set(hosts)].filter((host) => isIpAddress(host) && !white.some((lets) => lets?.(host)));
   if (out.length === 0) return [];
-  const text = `globalWhiteRemoteAddresses lacks controllers: ${out.join(', ')}`;
+  const text = `globalWhiteRemoteAddresses is missing these controllers: ${out.join(', ')}`;
   return [{ case: 'by-address', file, line: file.white.line, text }];
 }
 
 const consequence =
   "The broker rejects the controller's notification of its new role. It finds out by polling, so a failover takes up to syncBrokerMetadataPeriod longer, 5 s by default.";
-const reason = 'Controllers do not sign what they send.';
+const reason = 'Controllers do not sign their requests.';
 const proof = { tag: 'CTL-DSN-21', scenario: 'brokers find the new master when notifications are lost' };
 
 export const rule: Rule = {

@@ -18,44 +18,45 @@ function findProblems(tools: ToolsFile, broker: ConfFile, deployment: Deployment
     // Others are in the database of the broker.
     const first = firstUserOf(broker);
     const isOther = first?.accessKey === account.accessKey && first.secretKey !== account.secretKey;
-    return isOther ? [diagnostic('unknown', `secretKey differs from that in ${firstUser} of ${broker.path}`)] : [];
+    return isOther ? [diagnostic('unknown', `secretKey differs from the one in ${firstUser} of ${broker.path}`)] : [];
   }
   const files = accountsOf(broker, deployment);
   if (files.length === 0 || files.some((file) => file.damage !== null)) return [];
   const own = files.flatMap(({ accounts }) => accounts).find(({ accessKey }) => accessKey?.text === account.accessKey);
   const where = `in ${files[0]!.path}`;
-  if (own === undefined) return [diagnostic('unknown', `accessKey has no account ${where}`)];
-  if (own.secretKey?.text !== account.secretKey) return [diagnostic('unknown', `secretKey differs from that ${where}`)];
-  return own.admin ? [] : [diagnostic('no-admin', `the account has no admin: true ${where}`)];
+  if (own === undefined) return [diagnostic('unknown', `accessKey matches no account ${where}`)];
+  if (own.secretKey?.text !== account.secretKey)
+    return [diagnostic('unknown', `secretKey differs from the one ${where}`)];
+  return own.admin ? [] : [diagnostic('no-admin', `the account does not have admin: true ${where}`)];
 }
 
-const proof = 'no scenario has mistakes in this file';
+const proof = 'no scenario has errors in this file';
 
 export const rule: Rule = {
-  title: 'The account of mqadmin may do everything',
+  title: "mqadmin's account has admin permissions",
   cases: {
     unsigned: {
       severity: 'warning',
       finds: 'a tools.yml without an account, or one that mqadmin cannot read',
       consequence: 'mqadmin continues without an account, and brokers refuse its requests.',
-      remedy: 'Write accessKey and secretKey of an admin into it, as YAML in UTF-8.',
-      reason: 'mqadmin writes the error into its log alone.',
+      remedy: "Put an admin's accessKey and secretKey in the file, as YAML in UTF-8.",
+      reason: 'mqadmin reports the error only in its log.',
       proof,
     },
     unknown: {
       severity: 'warning',
-      finds: 'an account in tools.yml that brokers do not have, or with another secret',
-      consequence: 'Brokers refuse what mqadmin asks: "No acl config" or "check signature failed".',
+      finds: 'an account in tools.yml that brokers do not have, or with a different secret',
+      consequence: 'Brokers refuse mqadmin\'s requests with "No acl config" or "check signature failed".',
       remedy:
-        'Write accessKey and secretKey as the broker has them. Quote secrets that consist of digits, or they are read as numbers.',
-      reason: 'Brokers compare the signature with that of the account that they know.',
+        'Use the same accessKey and secretKey as on the broker. Quote secrets that consist of digits, or they are read as numbers.',
+      reason: 'Brokers verify the signature against their own copy of the account.',
       proof,
     },
     'no-admin': {
       severity: 'warning',
       finds: 'an account in tools.yml that is not an admin',
-      consequence: 'Brokers refuse mqadmin whatever changes topics, groups or their configuration.',
-      remedy: 'Name an account with admin: true in tools.yml.',
+      consequence: 'Brokers refuse every mqadmin command that changes topics, groups or broker configuration.',
+      remedy: 'Use an account with admin: true in tools.yml.',
       reason: 'These requests need an admin.',
       proof,
     },

@@ -12,7 +12,9 @@ function findProblems({ groups }: Deployment): Diagnostic[] {
   if (own.some(({ length }) => length > 1))
     return [
       ...moved,
-      ...alone.map((broker) => at('one-alone', broker, key, `no other broker here is ${nameOf(broker)}`)),
+      ...alone.map((broker) =>
+        at('one-alone', broker, key, `no other broker in these files is named ${nameOf(broker)}`),
+      ),
     ];
   // A single file may be one of several replicas.
   return alone.length < 2 ? moved : [...moved, ...allAlone(alone)];
@@ -28,7 +30,7 @@ function atNoAddress(broker: ConfFile): Diagnostic {
     'moved',
     broker,
     'brokerIP1',
-    `no brokerIP1, and controllers of ${broker.version} know a broker by its address`,
+    `brokerIP1 is not set, but ${broker.version} controllers identify a broker by its address`,
   );
 }
 
@@ -40,19 +42,19 @@ function allAlone(brokers: readonly ConfFile[]): Diagnostic[] {
   if (names.size < named.length) return [];
   const why =
     named.length < brokers.length
-      ? `no ${key} in ${brokers.length - named.length} of ${brokers.length} files: a broker then uses its host name`
-      : `each of ${brokers.length} brokers has a ${key} of its own (${[...names].join(', ')})`;
+      ? `${key} is not set in ${brokers.length - named.length} of ${brokers.length} files (the host name is used instead)`
+      : `each of the ${brokers.length} brokers has a different ${key} (${[...names].join(', ')})`;
   const places = brokers.map((broker) => broker.place(key));
-  return [placed('alone', brokers[0]!, places, `${why}, so that no group has a second one`)];
+  return [placed('alone', brokers[0]!, places, `${why}, so no group has a second broker`)];
 }
 
 function nameOf(broker: ConfFile): string {
-  return broker.given(key) === undefined ? 'called as the machine of this one' : broker.text(key);
+  return broker.given(key) === undefined ? "after this broker's host" : broker.text(key);
 }
 
 const like = {
   requirement: 'CTL-RIP-02',
-  proof: 'a group of one has no failover to show',
+  proof: 'a group with one broker cannot fail over',
 } as const;
 
 export const rule: Rule = {
@@ -63,9 +65,9 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'several brokers in controller mode, each alone in its group',
       consequence:
-        'No broker takes over from another: controllers elect a master among brokers with one brokerName and one brokerClusterName.',
+        'No broker can take over from another, because controllers elect a master only among brokers with the same brokerName and brokerClusterName.',
       remedy:
-        'Check whether files of replicas are missing here, and give them too. If there are none, give each group a second broker with the same names. Brokers without messages can also become one group: write one brokerName for all of them.',
+        'Check whether you left out the files of replicas, and pass them too. If there are no replicas, give each group a second broker with the same names. Brokers without messages can also be merged into one group by giving them the same brokerName.',
       leadsTo: ['D17', 'D18'],
     },
     moved: {
@@ -73,9 +75,9 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'a broker up to 5.1.0 that is alone in its group in controller mode and has no brokerIP1',
       consequence:
-        'When the machine gets another address, the broker counts as a new one: it starts as a slave, and its group has no master. From 5.1.1 on brokers keep an id.',
+        "When the machine's address changes, the controllers treat the broker as a new one. It starts as a slave, and its group has no master. From 5.1.1 on, brokers have a persistent id.",
       remedy:
-        'Set brokerIP1 to a stable address. If it is a slave already, check whether another broker has messages of the group. If none has, set enableElectUncleanMaster = true on the controllers, make this broker master with mqadmin electMaster, and set it back to false.',
+        "Set brokerIP1 to a stable address. If it is already a slave, check whether another broker has any of the group's messages. If none has, set enableElectUncleanMaster = true on the controllers, make this broker master with mqadmin electMaster, and set the option back to false.",
       requirement: 'CTL-REG-20',
       proof: { tag: 'CTL-REG-20', scenario: 'a slave keeps its broker id at another address' },
       leadsTo: ['D19/reg-20'],
@@ -83,10 +85,10 @@ export const rule: Rule = {
     'one-alone': {
       ...like,
       severity: 'warning',
-      finds: 'a broker in controller mode that is alone in its group, where others have replicas',
+      finds: 'a broker in controller mode that is alone in its group, while other groups have replicas',
       consequence: 'While it is down, no other broker serves its messages.',
       remedy:
-        'Check whether the file of its replica is missing here, or has another brokerName or brokerClusterName. If it has no replica, start one.',
+        "Check whether its replica's file was left out, or has a different brokerName or brokerClusterName. If it has no replica, start one.",
     },
   },
   check: findProblems,

@@ -14,7 +14,7 @@ const refused = {
   severity: 'error',
   harm: 'start',
   consequence: 'The process exits at start.',
-  reason: 'RocketMQ reads a configuration as a whole or not at all.',
+  reason: 'RocketMQ reads a configuration file either completely or not at all.',
   proof: 'no scenario starts a process that cannot read its file',
 } as const;
 
@@ -24,8 +24,8 @@ export const rule: Rule = {
     file: {
       ...refused,
       hidesFile: true,
-      finds: 'a JSON file with an error in its syntax, an empty one, or a file without the right to read it',
-      remedy: 'Correct the file at this line. Its settings are not checked before.',
+      finds: 'a JSON file that is empty or has a syntax error, or a file without read permission',
+      remedy: 'Correct the file at this line. Its settings cannot be checked until then.',
     },
     line: {
       ...refused,

@@ -25,13 +25,13 @@ const like = {
 } as const;
 
 export const rule: Rule = {
-  title: 'A broker can read the tables of its store',
+  title: 'A broker can read the metadata tables in its store',
   cases: {
     unreadable: {
       ...like,
       severity: 'error',
       harm: 'start',
-      finds: 'a table below config that is damaged, and its .bak too (--store)',
+      finds: 'a table in the config folder that is damaged, along with its .bak (--store)',
       consequence: 'The broker exits at start with code 253, and prints nothing.',
       remedy:
         "Check for a readable copy in a backup or in another replica's store, and replace the file with it. Otherwise move the file and its .bak away: the broker starts, and the table's contents are lost.",
@@ -42,15 +42,15 @@ export const rule: Rule = {
       harm: 'data',
       finds: 'a damaged or empty table without a .bak (--store)',
       consequence:
-        'The broker starts as if the table had never had an entry: topics, groups or offsets are gone, without a message on the screen.',
+        'The broker starts with an empty table. Topics, groups or offsets are lost, and nothing is printed to the console.',
       remedy:
         "Check for a readable copy in a backup or in another replica's store, and replace the file with it before the broker starts.",
     },
     older: {
       ...like,
       severity: 'warning',
-      finds: 'a damaged, empty or missing table with a .bak that can be read (--store)',
-      consequence: 'The broker takes the .bak: changes since then are lost, most often those of a few seconds.',
+      finds: 'a damaged, empty or missing table with a readable .bak (--store)',
+      consequence: 'The broker uses the .bak file. Later changes are lost, usually those of the last few seconds.',
       remedy: 'Check whether a newer copy exists. If not, let the broker start: it rewrites the table.',
     },
   },

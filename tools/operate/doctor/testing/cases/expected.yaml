@@ -13,7 +13,7 @@
   at: ['compose.yaml:14', b/broker.conf:5, a/broker.conf:5]
   cause: '10911|10931'
   do: 'listenPort *= *10931'
-  never: [one machine, the same store, D13]
+  never: [one machine, same machine, single machine, the same store, D13]
 03-compose-other-file: { at: ['compose.yaml:4', 'compose.yaml:6'], cause: 'mqbroker|-c', do: '-c' }
 04-k8s-configmap:
   at: ['broker.yaml:9']
@@ -69,7 +69,7 @@
   at: ['namesrv-n0.conf:5', 'namesrv-n1.conf:5', 'namesrv-n2.conf:5']
   cause: '10\.0\.0\.2:9877'
   do: address
-  never: ['belongs to namesrv-n1']
+  never: ['is also used in namesrv-n1']
 31-controller-port-key:
   at: ['controller-0.conf:5', 'controller-0.conf:6', 'broker-a.conf:4', 'controller-0.conf:2']
   cause: 'listenPort|controllerPort|9878'
@@ -104,25 +104,25 @@
   cause: allAckInSyncStateSet
   do: allAckInSyncStateSet
   never: ['4\.4\.0']
-  checked: 'release 5\.3\.3 .*apache/rocketmq:latest names none'
+  checked: 'release 5\.3\.3 .*apache/rocketmq:latest does not specify a release'
 77-compose-reset: { at: ['compose.yaml:6'], cause: 'broker has no NameServer address', do: 'NAMESRV_ADDR=namesrv:9876' }
 79-compose-debug-file:
   at: ['compose.yaml:6']
-  cause: 'no volume'
+  cause: 'not on a volume'
   do: 'Mount|mount'
   never: ['D32 ']
   unchecked: ['docker-compose\.debug\.yml: docker compose reads compose\.yaml here']
 68-start-scripts:
   arguments: [--version, 4.9.7]
   at: ['start.cmd:2', 'start.sh:4']
-  cause: 'without -c: it does not read .*conf/broker.conf'
+  cause: 'without -c, so it does not read .*conf/broker.conf'
   do: '-c'
   never: [ExecStart]
   checked: '3 brokers, 1 NameServer'
 65-pod-reads-file-of-its-node: { checked: '1 broker as release 4\.9\.7' }
 63-image-from-a-mirror:
   at: ['compose.yaml:10']
-  cause: 'a and b keep their messages in the same folder'
+  cause: 'a and b store their messages in the same folder'
   do: needs its own
   also: ['D84 ']
 74-service-without-command: { at: ['compose.yaml:3'], cause: 'broker has no command', do: 'sh mqbroker -c /home' }
@@ -138,11 +138,11 @@
   never: [never comes online]
 67-groups-of-one:
   at: ['broker-1.conf:2']
-  cause: 'each of 3 brokers has a brokerName of its own'
-  do: 'files of replicas are missing.*one brokerName for all'
+  cause: 'each of the 3 brokers has a different brokerName'
+  do: 'left out the files of replicas.*one group by giving them the same brokerName'
 73-proxy-json:
   at: ['rmq-proxy.json:3']
-  cause: 'the brokers are of c'
+  cause: 'the brokers belong to c'
   do: '"rocketMQClusterName": "c"'
   also: ['brokerIP1 = 0\.0\.0\.0']
 71-damaged-tables:
@@ -166,52 +166,52 @@
 76-clusterName:
   arguments: [--version, 5.1.4]
   at: ['broker.conf:1']
-  cause: 'clusterName = prod has no effect: the key is brokerClusterName'
+  cause: 'clusterName = prod has no effect: the correct key is brokerClusterName'
   do: 'brokerClusterName = prod'
   also: ['uses DefaultCluster for brokerClusterName']
   never: [was added in]
 64-proxy-unsigned/plain-acl:
   arguments: [--version, 5.2.0]
   at: ['rmq-proxy.json:1']
-  cause: 'no "enableAclRpcHookForClusterMode": true.*aclEnable'
+  cause: '"enableAclRpcHookForClusterMode" is not true.*aclEnable'
   do: 'enableAclRpcHookForClusterMode.*conf/tools\.yml'
   also: ['exits with code 1']
   never: [Zt7Qp0sLw3]
 64-proxy-unsigned/no-credentials:
   arguments: [--version, 5.5.0]
   at: ['rmq-proxy.json:1']
-  cause: 'no account to sign with'
+  cause: 'no account to sign requests with'
   do: 'innerClientAuthenticationCredentials'
   never: [q7Vt2Lm9xR]
 
 # What people ask about first clusters in controller mode.
 86-misspelt-program:
   at: ['compose.yaml:4']
-  cause: 'ns is started with mqnameserver, and its image has no such program'
-  do: 'Write mqnamesrv\.'
+  cause: 'ns is started with mqnameserver, but its image has no such program'
+  do: 'Use mqnamesrv\.'
   also: ['started with mqborker', 'brokerIP1 = 0\.0\.0\.0']
 87-names-in-chinese:
   at: ['stock-2.conf:2']
-  cause: 'a broker of 库存 here, and of 订单 in'
+  cause: 'belongs to 库存 here, but to 订单 in'
   do: 'typo'
 81-role-in-controller-mode:
   at: ['broker.conf:3']
   cause: 'brokerRole = ASYNC_MASTER in controller mode'
-  do: 'allAckInSyncStateSet.*false responds immediately'
+  do: 'allAckInSyncStateSet.*false, it responds immediately'
   also: ['shown as SYNC_MASTER']
 82-lone-slave:
   arguments: [--version, 5.1.0]
   at: ['broker.conf:1']
-  cause: 'no brokerIP1, and controllers of 5\.1\.0 know a broker by its address'
+  cause: 'brokerIP1 is not set, but 5\.1\.0 controllers identify a broker by its address'
   do: 'stable address.*electMaster'
   also: ['starts as a slave']
 83-store-of-another-group:
   arguments: [--version, 5.1.4, --store, 'stock-2.conf=83-store-of-another-group/store']
   at: ['stock-2.conf:2']
-  cause: 'brokerName = stock, and returns in'
+  cause: 'brokerName = stock, but .*brokerIdentity contains returns'
   do: 'empty storePathRootDir'
-  also: ['is different', 'never filled in: brokerIP1 = xxxx']
-  never: [is announced by]
+  also: ['is different', 'placeholder not replaced: brokerIP1 = xxxx']
+  never: [is also announced by]
 84-nameservers-on-one-machine:
   at: ['namesrv-1.conf:1']
   cause: 'NameServer port 9876 is the NameServer port of'
@@ -219,7 +219,7 @@
   never: [listen ports of brokers]
 85-operator-image:
   at: ['mq.yaml:6']
-  cause: 'ns runs apache/rocketmq:5\.2\.0, which starts nothing'
+  cause: 'ns runs apache/rocketmq:5\.2\.0, which has no start command'
   do: 'build-namesrv-image\.sh 5\.2\.0'
   also: ['build-broker-image\.sh 5\.2\.0 in images/broker/alpine']
 
@@ -227,14 +227,14 @@
 70-bugs-of-a-release/strategy:
   arguments: [--version, 5.3.0]
   at: ['broker.conf:8']
-  cause: 'exits at start when its file names a strategy'
+  cause: 'exits at start if its file sets an authentication strategy'
   do: 'Remove authenticationStrategy'
   never: [m4Wc8Rk1zN]
 70-bugs-of-a-release/behind-a-proxy:
   arguments: [--version, 5.3.3]
   at: ['broker.conf:10']
-  cause: 'behind a proxy receive no message when the brokers check rights'
-  do: 'rights in the proxy'
+  cause: 'behind a proxy receive no messages when authorization is enabled on the brokers'
+  do: 'authorize clients in the proxy'
   never: [m4Wc8Rk1zN]
 88-folded-command: { at: ['compose.yaml:6'], cause: 'drops ";ns-b:9876', do: 'conf/broker\.conf"\]$' }
 89-unpublished-ha-port: { at: ['compose.yaml:6'], cause: 'master announces 10\.0\.0\.5:10912 to slave', do: '"10912:10912"' }
@@ -243,7 +243,7 @@
 90-compressed-registration:
   arguments: [--from, 4.9.7, --version, 5.3.3]
   at: ['broker-a-s.conf:9', 'broker-a.conf:9']
-  cause: '"boot success" and is in no route'
+  cause: '"boot success" but is missing from the routes'
   do: 'Remove compressedRegister'
 91-dash-in-a-peer:
   arguments: [--version, 4.7.1]
@@ -262,7 +262,7 @@
 # Values that other files supply.
 95-configmap-from-files:
   at: ['conf/broker-a.properties:5']
-  cause: 'no brokerIP2'
+  cause: 'brokerIP2 is not set'
   do: 'Set brokerIP2'
   never: ['^D13 ', '^D18 ']
   checked: '2 brokers as release 4\.9\.7'
@@ -275,4 +275,4 @@
 97-ansible-inventory:
   at: ['roles/broker/templates/broker.conf.j2:2']
   cause: 'SLAVE with brokerId 0'
-  do: 'brokerId from 1'
+  do: 'brokerId of 1 or higher'
