@@ -29,7 +29,7 @@ test('exit 1 for an error, with place, consequence, remedy, requirement and scen
   const places = [
     'broker-a-0.conf',
     'broker-a-0.conf:8',
-    'then',
+    'effect RocketMQ reads',
     'semicolons',
     'CTL-BRK-03',
     'features/replication/finding-controllers.feature:',
