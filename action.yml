@@ -2,10 +2,10 @@ name: Switchlab conformance
 description: Tests whether RocketMQ's controller mode works as documented, in one job or in several. Needs a Linux runner with Node 18 or newer, and for Apache releases java and mvn.
 inputs:
   target:
-    description: reference, or apache:<new>[,apache:<old>], as `npm run conformance -- --target` takes it. Give a file by its absolute path.
+    description: reference, or apache:<new>[,apache:<old>], as in `npm run conformance -- --target`. Give a file by its absolute path.
     default: reference
   features:
-    description: Folders or files of features, separated by blanks or lines.
+    description: Folders or files of features, separated by spaces or newlines.
     default: features
   tags:
     description: Cucumber tag expression; empty for all.
@@ -17,10 +17,10 @@ inputs:
     description: Seed of traffic and faults.
     default: '1'
   shard:
-    description: i/n, one of n parts; the merge action joins them.
+    description: i/n for shard i of n. The merge action combines the shards.
     default: 1/1
   name:
-    description: Of the artifact and the run, before the number of the shard; needed where one workflow judges a target twice.
+    description: Name of the artifact and the run (by default the target). Required if one workflow tests a target twice.
     default: ''
 runs:
   using: composite

@@ -1,5 +1,5 @@
-# Intervals that decide about liveness and roles at about a tenth of the documented ones. For the reference: it boots in
-# well under a second, so that nothing needs the slack.
+# Timeouts and intervals at about a tenth of RocketMQ's defaults. For Switchlab's own server, which starts in well
+# under a second.
 keys:
   namesrv:
     scanNotActiveBrokerInterval: 500 # documented: 5000

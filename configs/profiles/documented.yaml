@@ -1,4 +1,4 @@
-# Every interval as documented. Slow: a frozen master is replaced after 11 s, a controller quorum of 3 needs 10 s.
+# RocketMQ's default timeouts and intervals. Slow: a frozen master is replaced after 11 s, and three controllers need 10 s to form a quorum.
 keys: {}
 deadlines:
   ready: 60 s

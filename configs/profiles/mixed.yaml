@@ -1,5 +1,5 @@
-# Two implementations side by side. Periods as in the tuned profile, limits as documented: a Java process that boots
-# beside others may be silent for seconds, and what is lost here is lost by a kill, which every peer notices at once.
+# For clusters with two implementations. Intervals are as in tuned, and timeouts as in documented: a starting JVM can be
+# unresponsive for seconds, and these scenarios use only kills, which peers notice at once.
 keys:
   namesrv:
     scanNotActiveBrokerInterval: 500 # documented: 5000

@@ -1,4 +1,4 @@
-# Shorter detection for Apache releases: what observed runs bear on a small machine.
+# Faster failure detection for Apache releases, as short as observed runs on a small machine allow.
 keys:
   namesrv:
     scanNotActiveBrokerInterval: 500 # documented: 5000

@@ -1,4 +1,4 @@
-# A target file to start from: the reference, as if it were somebody else's. docs/targets.md has every key.
+# An example target file, which starts Switchlab's own server as if it were a third party's. docs/targets.md describes every key.
 name: wrapped-reference
 version: the reference behind command lines
 release: new

@@ -1,4 +1,4 @@
-# A pair whose brokers filter by SQL92 expressions and let messages be recalled. RocketMQ has both off.
+# A pair with SQL92 filters and message recall, both of which RocketMQ disables by default.
 namesrvs:
   - { release: new, controller: true }
 brokers:

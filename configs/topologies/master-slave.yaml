@@ -1,4 +1,4 @@
-# Before controller mode: an old NameServer, a master and a slave by configuration.
+# Without controller mode: an old NameServer, and a master and a slave with fixed roles.
 namesrvs:
   - { release: old }
 brokers:

@@ -1,4 +1,4 @@
-# A NameServer with its controller, and two brokers of which the controller elects the master.
+# A NameServer with an embedded controller, and two brokers in controller mode.
 namesrvs:
   - { release: new, controller: true }
 brokers:

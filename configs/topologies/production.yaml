@@ -1,4 +1,4 @@
-# Three controllers apart from the NameServer, and a group of three brokers: any one of each may be lost.
+# A NameServer, three standalone controllers and three brokers. Tolerates the loss of one controller and one broker.
 namesrvs:
   - { release: new }
 controllers:

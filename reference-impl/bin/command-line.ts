@@ -29,14 +29,14 @@ export interface CommandLine {
 /** The text of -h. */
 export function usage(program: string): string {
   return `usage: ${program} [-c <file>] [-n <host:port;...>] [-p] [-m] [-h]
-  -c,--configFile <file>      properties file of this role
-  -n,--namesrvAddr <list>     NameServers, wins over the file
+  -c,--configFile <file>      configuration file
+  -n,--namesrvAddr <list>     NameServers; overrides the file
   -p,--printConfigItem        print every configuration value, then exit
   -m,--printImportantConfig   print the important values (mqbroker), then exit
   -h,--help                   print this text
-  --release <${releases.join('|')}>         personality: 4.9.7 or 5.3.3 (default new)
-  --address-book <file>       JSON object from logical to dialled address
-  --lab-defect <name>         break one promise on purpose:
+  --release <${releases.join('|')}>         behave as 4.9.7 or 5.3.3 (default new)
+  --address-book <file>       JSON map of announced to actual addresses
+  --lab-defect <name>         inject a defect:
 ${' '.repeat(30)}${Object.keys(labDefects).join(`\n${' '.repeat(30)}`)}`;
 }
 

@@ -155,7 +155,7 @@ test('oddities of the file are logged with file, line and the nearest key', asyn
   const file = confFile('odd.conf', 'listenPort=0\n\nsupportActingMastr=true\nwaitSecondsForService=4x\n');
   const { err } = await run(['-p', '-c', file]);
   assert.match(err, /odd\.conf, line 3: supportActingMastr: unknown key; did you mean supportActingMaster\?/);
-  assert.match(err, /odd\.conf, line 4: waitSecondsForService: not of type int: the default stays/);
+  assert.match(err, /odd\.conf, line 4: waitSecondsForService: not of type int: the default is used/);
 });
 
 test('a port in use: exit 255, named', async () => {

@@ -34,10 +34,10 @@ test('a value that does not convert leaves the default and is remarked with its 
   assert.deepEqual(
     remarks.map(({ line, key, text }) => `${line} ${key} ${text}`),
     [
-      '1 listenPort not of type int: the default stays',
-      '2 brokerId not of type long: the default stays',
-      '3 brokerRole not one of ASYNC_MASTER, SYNC_MASTER, SLAVE: the default stays',
-      '4 brokerPermission not of type int: the default stays',
+      '1 listenPort not of type int: the default is used',
+      '2 brokerId not of type long: the default is used',
+      '3 brokerRole not one of ASYNC_MASTER, SYNC_MASTER, SLAVE: the default is used',
+      '4 brokerPermission not of type int: the default is used',
     ],
   );
 });
@@ -45,7 +45,7 @@ test('a value that does not convert leaves the default and is remarked with its 
 test('a boolean with a trailing blank is false, as in Java, and remarked', () => {
   const { values, remarks } = apply('new', 'enableControllerMode=true \n');
   assert.deepEqual(values, { enableControllerMode: false });
-  assert.equal(remarks[0]?.text, 'neither true nor false: counts as false');
+  assert.equal(remarks[0]?.text, 'neither true nor false: treated as false');
 });
 
 test('an unknown key is remarked with the nearest known one', () => {

@@ -36,10 +36,10 @@ export function applyProperties<Table extends KeyTable>(
       continue;
     }
     const value = convertValue(spec, pair.value, release);
-    if (value === undefined) remarks.push({ ...pair, text: `not ${wanted(spec)}: the default stays` });
+    if (value === undefined) remarks.push({ ...pair, text: `not ${wanted(spec)}: the default is used` });
     else values[pair.key] = value;
     if (spec.kind === 'boolean' && !/^(true|false)$/i.test(pair.value)) {
-      remarks.push({ ...pair, text: 'neither true nor false: counts as false' });
+      remarks.push({ ...pair, text: 'neither true nor false: treated as false' });
     }
   }
   return { values: values as Partial<ConfigOf<Table>>, remarks };

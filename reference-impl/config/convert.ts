@@ -15,7 +15,7 @@ const converts: Readonly<Record<KeySpec<unknown>['kind'], Convert>> = {
   enum: enumWord,
 };
 
-/** One value as a release converts it to the type of its key, undefined when Java fails to and the default stays. */
+/** One value as a release converts it to the type of its key, undefined when Java fails to and the default is used. */
 export function convertValue({ kind, words = [] }: KeySpec<unknown>, text: string, release: string): unknown {
   return converts[kind](text, release, words);
 }

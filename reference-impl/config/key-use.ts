@@ -114,7 +114,7 @@ const none = `
 /** Keys, what the broker does instead, and the value as which it behaves. */
 const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: string])[] = [
   ['storeType configManagerVersion', 'keeps its data in the files of storeType=default'],
-  ['messageStorePlugIn', 'has no plug-ins of the store'],
+  ['messageStorePlugIn', 'has no store plug-ins'],
   ['fetchNameSrvAddrByDnsLookup fetchNamesrvAddrByAddressServer', 'takes namesrvAddr as it is'],
   ['socksProxyConfig', 'connects to others directly'],
   [
@@ -122,7 +122,7 @@ const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: s
      metricLoggingExporterIntervalInMills`,
     'exports no metrics',
   ],
-  ['enableDetailStat autoDeleteUnusedStats maxStatsIdleTimeInMinutes', 'has its own choice of statistics'],
+  ['enableDetailStat autoDeleteUnusedStats maxStatsIdleTimeInMinutes', 'keeps a fixed set of statistics'],
   // Requests wait in the buffers of their sockets, where no one can tell since when.
   ['brokerFastFailureEnable', 'answers requests however long they waited', 'false'],
   [
@@ -130,8 +130,8 @@ const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: s
      waitTimeMillsInTransactionQueue waitTimeMillsInAckQueue waitTimeMillsInAdminBrokerQueue`,
     'answers requests however long they waited',
   ],
-  ['osPageCacheBusyTimeOutMills', 'refuses no message because its disk is slow'],
-  ['transientStorePoolEnable transientStorePoolSize fastFailIfNoBufferInStorePool', 'writes by way of the page cache'],
+  ['osPageCacheBusyTimeOutMills', 'does not refuse messages when its disk is slow'],
+  ['transientStorePoolEnable transientStorePoolSize fastFailIfNoBufferInStorePool', 'writes through the page cache'],
   ['duplicationEnable', 'keeps a log of its own'],
   [
     `coldDataFlowControlEnable coldDataScanEnable coldCtrStrategyEnable usePIDColdCtrStrategy cgColdReadThreshold
@@ -140,7 +140,7 @@ const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: s
   ],
   ['enableRemoteEscape', 'keeps delayed messages and transactions until a master is back'],
   ['skipPreOnline', 'registers without waiting for the others of its group'],
-  ['syncMasterFlushOffsetWhenStartup', 'does not cut its log to that of its master when it starts'],
+  ['syncMasterFlushOffsetWhenStartup', 'does not truncate its log to match its master at startup'],
   ['maxLmqConsumeQueueNum', 'serves light message queues however many there are'],
   ['enableCompaction', 'keeps all messages of topics with cleanup.policy=COMPACTION', 'false'],
   [
@@ -149,7 +149,7 @@ const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: s
   ],
   ['autoMessageVersionOnTopicLen', 'gives long topic names the records that they need'],
   ['enabledAppendPropCRC forceVerifyPropCRC', 'writes no checksum of properties'],
-  ['enableShutdownGracefully shutdownWaitTimeSeconds', 'stops without sending clients away first'],
+  ['enableShutdownGracefully shutdownWaitTimeSeconds', 'stops without draining its clients first'],
 ];
 
 /** Values that this broker lacks of keys that it has. */

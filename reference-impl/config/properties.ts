@@ -77,7 +77,7 @@ export function parseAllProperties(text: string): PropertyLine[] {
 
 const settingInComment = /^[#!\s]+([\w.]+)\s*[=:]\s*(.*)$/;
 
-const escapeRemedy = 'damaged \\u escape: four hexadecimal digits have to follow. In a path write / instead of \\';
+const escapeRemedy = 'damaged \\u escape: four hexadecimal digits must follow. In a path, write / instead of \\';
 /** An odd number of backslashes before a u that four hexadecimal digits do not follow. */
 const damagedEscape = /(?<!\\)(?:\\\\)*\\u(?![0-9a-fA-F]{4})/;
 

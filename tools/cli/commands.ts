@@ -197,7 +197,7 @@ const running: readonly SwitchlabCommand[] = [
     script: './cluster.ts',
     about: 'starts and stops local clusters',
     examples: [
-      ['up', 'a NameServer with its controller, and two brokers'],
+      ['up', 'a NameServer with an embedded controller, and two brokers'],
       ['up --name orders --json', 'a second cluster, on free ports, for a test in any language', 'for programs'],
       ['up production --target apache:5.3.3', 'three controllers and three brokers of Apache RocketMQ'],
       ['up nameservers/three-controllers brokers/controller-mode', 'a cluster made of parts'],

@@ -1,11 +1,11 @@
 name: Switchlab merge
-description: Joins the shards that the conformance action judged in this workflow into one report, with one verdict.
+description: Merges the shards that the conformance action ran in this workflow into one report, with one result.
 inputs:
   target:
-    description: As the shards were given it.
+    description: The same target as for the shards.
     default: reference
   name:
-    description: Likewise.
+    description: The same name as for the shards.
     default: ''
 runs:
   using: composite

@@ -1,3 +1,3 @@
-# The controller decides who is master among three (enableControllerMode). Slaves serve consumers, too.
+# Three brokers in controller mode. Slaves also serve consumers.
 brokers:
   - { group: broker-a, release: new, roles: elected, replicas: 3, config: { slaveReadEnable: true } }

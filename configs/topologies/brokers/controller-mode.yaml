@@ -1,3 +1,3 @@
-# The controller decides who is master (enableControllerMode). Slaves serve consumers, too.
+# Brokers in controller mode. Slaves also serve consumers.
 brokers:
   - { group: broker-a, release: new, roles: elected, replicas: 2, config: { slaveReadEnable: true } }

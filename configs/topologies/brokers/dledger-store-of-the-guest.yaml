@@ -1,4 +1,4 @@
-# Two DLedger groups of one broker each, the first of the guest: the second is started with its store.
+# Two single-broker DLedger groups. The first runs the guest, and the second is started on the first one's store.
 brokers:
   - { group: broker-a, release: old, roles: dledger, replicas: 1, guests: [0] }
   - { group: broker-b, release: old, roles: dledger, replicas: 1 }

@@ -1,3 +1,3 @@
-# Controller mode off: master and slave by configuration, although the files name the controllers that there are.
+# A master and a slave with fixed roles. Their files list the controllers, but controller mode is off.
 brokers:
   - { group: broker-a, release: new, roles: fixed, replicas: 2, toldControllers: true }

@@ -1,3 +1,3 @@
-# The first to start becomes master: the target. The guest follows it.
+# The target starts first and becomes master. The guest is its slave.
 brokers:
   - { group: broker-a, release: new, roles: elected, replicas: 2, guests: [1] }

@@ -1,3 +1,3 @@
-# Every broker is the guest's.
+# All brokers run the guest.
 brokers:
   - { group: broker-a, release: new, roles: elected, replicas: 2, guests: [0, 1] }

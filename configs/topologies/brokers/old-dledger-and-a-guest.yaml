@@ -1,3 +1,3 @@
-# Raft on the commit log; the last of the three brokers is the guest of the run, which must be old.
+# Three brokers in DLedger mode. The last one runs the guest, which must be an old release.
 brokers:
   - { group: broker-a, release: old, roles: dledger, replicas: 3, guests: [2] }

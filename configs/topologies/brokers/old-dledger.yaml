@@ -1,3 +1,3 @@
-# Raft on the commit log decides who is master among three (enableDLegerCommitLog).
+# Three old brokers in DLedger mode (enableDLegerCommitLog).
 brokers:
   - { group: broker-a, release: old, roles: dledger, replicas: 3 }

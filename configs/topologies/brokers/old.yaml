@@ -1,3 +1,3 @@
-# Master and slave by configuration (brokerRole, brokerId).
+# An old master and slave with fixed roles (brokerRole, brokerId).
 brokers:
   - { group: broker-a, release: old, roles: fixed, replicas: 2 }

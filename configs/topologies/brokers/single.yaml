@@ -1,3 +1,3 @@
-# Controller mode off, and nobody to replicate to.
+# A single broker, without controller mode.
 brokers:
   - { group: broker-a, release: new, roles: fixed, replicas: 1 }

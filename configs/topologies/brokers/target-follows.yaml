@@ -1,3 +1,3 @@
-# The first to start becomes master: the guest. The target follows it.
+# The guest starts first and becomes master. The target is its slave.
 brokers:
   - { group: broker-a, release: new, roles: elected, replicas: 2, guests: [0] }

@@ -1,3 +1,3 @@
-# The guest's NameServer, which carries its controller.
+# The guest's NameServer, with an embedded controller.
 namesrvs:
   - { release: new, controller: true, guest: true }

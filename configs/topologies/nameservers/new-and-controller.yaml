@@ -1,4 +1,4 @@
-# The controller is a process of its own.
+# A new NameServer and a standalone controller.
 namesrvs:
   - { release: new }
 controllers:

@@ -1,3 +1,4 @@
+# New NameServers, with and without an embedded controller.
 namesrvs:
   - { release: new, controller: true }
   - { release: new }

@@ -1,3 +1,3 @@
-# The NameServer carries the controller (enableControllerInNamesrv).
+# A new NameServer with an embedded controller (enableControllerInNamesrv).
 namesrvs:
   - { release: new, controller: true }

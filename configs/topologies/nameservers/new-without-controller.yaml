@@ -1,2 +1,3 @@
+# A new NameServer, and no controller.
 namesrvs:
   - { release: new }

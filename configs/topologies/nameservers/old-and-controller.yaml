@@ -1,4 +1,4 @@
-# The controller is a process of its own; the NameServer knows nothing of it.
+# An old NameServer and a standalone controller.
 namesrvs:
   - { release: old }
 controllers:

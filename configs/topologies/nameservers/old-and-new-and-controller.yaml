@@ -1,4 +1,4 @@
-# Both releases side by side: every broker registers with both.
+# An old and a new NameServer, and a controller. Every broker registers with both.
 namesrvs:
   - { release: old }
   - { release: new }

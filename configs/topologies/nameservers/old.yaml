@@ -1,3 +1,3 @@
-# No controller anywhere.
+# An old NameServer, and no controller.
 namesrvs:
   - { release: old }

@@ -1,4 +1,4 @@
-# A majority of two survives the loss of any one controller.
+# Three controllers, which tolerate the loss of one.
 namesrvs:
   - { release: new }
 controllers:

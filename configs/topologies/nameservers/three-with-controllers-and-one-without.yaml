@@ -1,4 +1,4 @@
-# Three NameServers carry a member of the controllers' group, the fourth is a NameServer alone.
+# Three NameServers with embedded controllers, and a fourth without.
 namesrvs:
   - { release: new, controller: true }
   - { release: new, controller: true }

@@ -1,4 +1,4 @@
-# Every NameServer carries a member of the controllers' group.
+# Three NameServers with embedded controllers.
 namesrvs:
   - { release: new, controller: true }
   - { release: new, controller: true }

@@ -1,4 +1,4 @@
-# One group of controllers from two implementations; either of them alone is a minority or a bare majority.
+# Two controllers of the target and one of the guest, in one Raft group.
 namesrvs:
   - { release: new }
 controllers:

@@ -6,15 +6,15 @@ import { runSchedule } from './simulation.ts';
 
 const usage = `usage: npm run simulate -- [--schedules <n>] [--seed <first>] [--defect <name>]
   Runs groups of controllers, with their brokers, under seeded faults and
-  stops at the first schedule that breaks a promise. Controllers are the real
-  ones; network, disks and time are simulated. A seed replays its schedule.
-  --schedules <n>      how many seeds, default 1000
+  stops at the first schedule that violates an invariant. The controller code is
+  real; network, disks and time are simulated. A seed reproduces its schedule.
+  --schedules <n>      number of seeds, default 1000
   --seed <first>       the first seed, default 1
-  --defect <name>      breaks the controllers on purpose, to be found:
+  --defect <name>      injects a defect that the simulation must find:
                        ${Object.keys(defects).join('\n                       ')}
   --help               prints this text
-Exit codes: 0 every promise held, or the planted defect was found, 1 otherwise,
-3 usage.`;
+Exit codes: 0 all invariants held, or the injected defect was found,
+1 otherwise, 3 usage error.`;
 
 await runProgram({
   command: 'npm run simulate',
@@ -24,7 +24,7 @@ await runProgram({
   print({ schedules, seed, done, counts, report, pace }) {
     for (const [name, text] of Object.entries(countNames)) console.log(`${String(counts[name]).padStart(12)}  ${text}`);
     if (report !== null) console.log(`\n${report}\n`);
-    const verdict = report === null ? 'every promise held' : 'a promise is broken';
+    const verdict = report === null ? 'all invariants held' : 'an invariant is violated';
     console.log(`${done} of ${schedules} schedules from seed ${seed}: ${verdict}; ${pace}`);
   },
 });

@@ -4,10 +4,10 @@ import { type DefectName, defects } from './defects.ts';
 import { runSchedule } from './simulation.ts';
 
 const usage = `usage: npm run simulate:replication -- [--schedules <count>] [--seed <first>] [--defect <name>]
-  Runs replica sets under seeded faults and stops at the first schedule that breaks a promise.
-  --schedules <count>  how many seeds, default 1000
+  Runs replica sets under seeded faults and stops at the first schedule that violates an invariant.
+  --schedules <count>  number of seeds, default 1000
   --seed <first>       the first seed, default 1
-  --defect <name>      breaks replication on purpose: ${Object.keys(defects).join(', ')}
+  --defect <name>      injects a defect: ${Object.keys(defects).join(', ')}
   --help               prints this text
 Exit codes: 0 all schedules passed, or the defect was found; 1 otherwise; 3 usage.`;
 
@@ -20,6 +20,6 @@ await runProgram({
     if (report !== null) return console.log(`${report}\nschedule ${done} of ${schedules}, ${pace}`);
     const spaced = (name: string) => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
     const texts = Object.entries(counts).map(([name, count]) => `${count} ${spaced(name)}`);
-    console.log(`${schedules} schedules from seed ${seed}: every promise held; ${pace}\n${texts.join(', ')}`);
+    console.log(`${schedules} schedules from seed ${seed}: all invariants held; ${pace}\n${texts.join(', ')}`);
   },
 });

@@ -5,9 +5,9 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-// Pages go out of date in silence: a file moves, a command gets another name. What they name has to be there.
+// Pages go out of date silently when a file moves or a command is renamed. Everything that they name must exist.
 
-const pages = globSync(['*.md', 'docs/*.md'], { cwd: projectRoot });
+const pages = globSync(['*.md', 'docs/**/*.md'], { cwd: projectRoot });
 const sources = globSync(
   ['{reference-impl,tools,steps}/**/*.{ts,mjs,java,go}', 'features/**/*.feature', '*.config.ts'],
   { cwd: projectRoot },
@@ -40,6 +40,18 @@ function pathIn(code: string): string | null {
   return /^[\w./*-]+$/.test(name) && folders.includes(name.split('/')[0]!) && name.includes('/') ? name : null;
 }
 
+/** The anchors of a page: GitHub's for its headings, and explicit ones. */
+function anchorsOf(file: string): string[] {
+  const text = readFileSync(file, 'utf8');
+  const headings = Array.from(text.matchAll(/^#+ (.+)$/gm), ([, title]) =>
+    title!
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N}_ -]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+  return [...headings, ...Array.from(text.matchAll(/<a id="([^"]+)"/g), ([, id]) => id!)];
+}
+
 const isThere = (name: string) =>
   name.includes('*') ? globSync(name, { cwd: projectRoot }).length > 0 : existsSync(path.join(projectRoot, name));
 const isSource = (name: string) => sources.some((file) => file === name || file.endsWith(`/${name}`));
@@ -51,6 +63,18 @@ for (const page of pages) {
     const targets = Array.from(text.matchAll(/\]\((?!https?:)([^)#\s]+)[^)]*\)/g), ([, target]) => target!);
     const missing = targets.filter((target) => !existsSync(path.join(projectRoot, path.dirname(page), target)));
     assert.deepEqual(missing, []);
+  });
+
+  test(`${page} links to sections that exist`, () => {
+    const links = [...text.matchAll(/\]\(((?!https?:)[^)#\s]*)#([^)]+)\)/g)];
+    const missing = links.filter(([, target, anchor]) => {
+      const file = path.join(projectRoot, target ? path.join(path.dirname(page), target) : page);
+      return !anchorsOf(file).includes(anchor!);
+    });
+    assert.deepEqual(
+      missing.map(([link]) => link),
+      [],
+    );
   });
 
   test(`${page} names files that exist`, () => {

@@ -11,7 +11,12 @@ const chinese = read('README.zh-CN.md');
 /** Code blocks without their comments, which are translated, and inline commands and options. */
 function commandsIn(text: string): string[] {
   const code = text.matchAll(/^```\w*\n([^]*?)^```$|`((?:npm |npx |--)[^`\n]+)`/gm);
-  return [...code].flatMap(([, block, inline]) => (block ?? inline!).replaceAll(/ +#.*/g, '').trim().split('\n'));
+  return [...code].flatMap(([, block, inline]) =>
+    (block ?? inline!)
+      .replaceAll(/(?:^| +)#.*/gm, '')
+      .trim()
+      .split('\n'),
+  );
 }
 
 const pagesIn = (text: string) => Array.from(text.matchAll(/\]\((?!README)([^)]+)\)/g), ([, target]) => target!);
@@ -28,12 +33,9 @@ test('both READMEs link to the same pages, and to each other', () => {
   assert.ok(chinese.includes('](README.md)'));
 });
 
-test('the Chinese upgrade guide has the shell commands of the English pages, and no option that they lack', () => {
-  const [guide, pages] = [read('docs/upgrade.zh-CN.md'), read('docs/upgrade.md') + read('docs/follow.md')];
-  const blocksIn = (text: string) => text.match(/^```sh\n[^]*?^```$/gm)!;
-  assert.deepEqual(blocksIn(guide), blocksIn(pages));
-  assert.deepEqual(
-    commandsIn(guide).filter((command) => !commandsIn(pages).includes(command)),
-    [],
-  );
+test('the Chinese upgrade guide has the commands and links of the English one, in the same order', () => {
+  const [guide, translation] = [read('docs/upgrade.md'), read('docs/upgrade.zh-CN.md')];
+  assert.ok(commandsIn(guide).includes('npm run rehearse -- configs/samples/production-4.9'));
+  assert.deepEqual(commandsIn(translation), commandsIn(guide));
+  assert.deepEqual(pagesIn(translation), pagesIn(guide.replaceAll('.zh-CN.md', '.md')));
 });

@@ -12,7 +12,7 @@ before(async () => {
 after(() => user[Symbol.asyncDispose]());
 
 for (const runner of ['vitest', 'jest'] as const)
-  test(`the test in the page for ${runner} passes as it is pasted`, async () => {
+  test(`the example for ${runner} passes as it is pasted`, async () => {
     assert.match(await runPasted(user, runner), /Tests:? +1 passed/);
   });
 

@@ -5,19 +5,24 @@ import { stripVTControlCharacters } from 'node:util';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { Installed } from './installed.fixture.ts';
 
-/** The file, the command and the text of each test in the page: its first line names the first two. */
-const pastedForm = /^```js\n(\/\/ (\S+), run it with: (.+)\n[^]*?)^```$/gm;
+const sources = {
+  node: 'docs/cluster.md',
+  vitest: 'examples/vitest/orders.test.mjs',
+  jest: 'examples/jest/orders.test.mjs',
+};
 
-/** Runs the test in `docs/cluster.md` for this runner in a new project, as the page says. @returns the output, without colours */
-export async function runPasted(user: Installed, runner: 'node' | 'vitest' | 'jest'): Promise<string> {
-  const page = readFileSync(path.join(projectRoot, 'docs/cluster.md'), 'utf8');
-  const found = [...page.matchAll(pastedForm)].find(([, , , command]) => command!.split(' ').includes(runner));
-  assert.ok(found, `docs/cluster.md has no test for ${runner}`);
-  const [, text, file, command] = found;
+/** A test whose first line names its file and its command. It ends with its code block or its file. */
+const pastedForm = /\/\/ (\S+), run it with: (.+)\n[^]*?(?=```|$)/;
+
+/** Runs the documented test for this runner in a new project, as its first line says. @returns the output, without colours */
+export async function runPasted(user: Installed, runner: keyof typeof sources): Promise<string> {
+  const found = pastedForm.exec(readFileSync(path.join(projectRoot, sources[runner]), 'utf8'));
+  assert.ok(found, `${sources[runner]} has no test`);
+  const [text, file, command] = found;
   const cwd = path.join(user.folder, runner);
   mkdirSync(cwd);
   const install = runner === 'node' ? 'true' : `npm install --no-audit --no-fund --save-dev ${runner}`;
-  writeFileSync(path.join(cwd, file!), text!);
+  writeFileSync(path.join(cwd, file!), text);
   const { code, all } = await user.run('sh', ['-c', `npm init -y && ${install} && ${command}`], { cwd });
   assert.equal(code, 0, all);
   return stripVTControlCharacters(all);

@@ -19,10 +19,14 @@ const evidence = z.string().nullable().describe('Folder with its files, relative
 const fields = z.record(z.string(), z.string()).describe('Values that distinguish failures of the same check.');
 
 const singleFailure = z.strictObject({
-  kind: z.enum(failureKinds),
+  kind: z
+    .enum(failureKinds)
+    .describe(
+      'timeout: a condition did not become true by its deadline. lapse: a condition that had to stay true became false. assertion: a single check failed. violation: a checker found the violated invariants in `violations`. process-exit: a process exited unexpectedly; for a server, `fields` has `process` and `exit`. failover: the master changed although no step asked for it. invalid-scenario: the steps of the feature do not fit together. error: anything else, such as a refused request or a fault of the lab.',
+    ),
   message: z.string().describe('Human-readable message. Its wording may change.'),
   id: z.string().optional().describe('Stable name of the wait or assertion, if it has one.'),
-  expected: z.string().optional(),
+  expected: z.string().optional().describe('Present where the condition in `wait` does not say it well.'),
   seen: z.string().optional(),
   fields: fields.optional(),
   wait: z
@@ -51,7 +55,8 @@ const failureDetails = singleFailure
   })
   .meta({
     id: 'failureDetails',
-    description: 'Structured details of a failure. Absent in reports from earlier versions.',
+    description:
+      'Structured details of a failure. Absent in reports from earlier versions, and for a step that never ran.',
   })
   .optional();
 

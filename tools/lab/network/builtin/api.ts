@@ -1,3 +1,10 @@
+// The HTTP API of Toxiproxy 2.12. The built-in server differs from Toxiproxy as follows:
+// - It has only the toxics latency, bandwidth, slicer, slow_close and timeout, and no metrics or configuration file.
+// - A proxy without `listen` listens on 127.0.0.1, not on all addresses.
+// - `slicer` picks each size at random instead of halving a chunk, and rounds `delay` up to whole milliseconds.
+// - `toxicity` is decided once per connection. Toxiproxy decides again when other toxics change.
+// - Adding a toxic returns at once even if the receiver is not reading. Toxiproxy waits until it reads.
+// - Removing `bandwidth` with `rate: 0` returns at once after the receiver has closed. Toxiproxy takes 5 seconds.
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { errorText } from '../../../../reference-impl/base/errors.ts';

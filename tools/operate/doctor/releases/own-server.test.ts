@@ -24,7 +24,7 @@ test("settings that Switchlab's own server lacks are named with their place, and
     authenticationEnabled: 'true',
   });
   assert.deepEqual(ownServerLacks([file, file]), [
-    'transientStorePoolEnable (b.conf:2): it writes by way of the page cache',
+    'transientStorePoolEnable (b.conf:2): it writes through the page cache',
     'metricsGrpcExporterHeader (b.conf:6): it exports no metrics',
   ]);
 });
@@ -38,12 +38,15 @@ test('keys that a release does not know are none of them', () => {
 
 test('each difference between the servers is a known issue, or by design', () => {
   const page = readFileSync(path.join(projectRoot, 'docs/differences.md'), 'utf8');
-  const rows = page.split('\n').filter((line) => line.startsWith('| ') && !line.endsWith('| Known issue |'));
-  const links = new Set(knownIssues().map(({ id }) => `[${id}](../matrix/known-issues/${id}.yaml)`));
-  const isAccounted = (cell: string) => cell === 'by design' || cell.split(', ').every((link) => links.has(link));
+  const rows = page.split('\n').filter((line) => line.startsWith('| ') && !line.endsWith('| Code |'));
+  const ids = new Set(knownIssues().map(({ id }) => id));
+  const isAccounted = (row: string) => {
+    const linked = Array.from(row.matchAll(/\(\.\.\/matrix\/known-issues\/(.+?)\.yaml\)/g), ([, id]) => id!);
+    return linked.length > 0 ? linked.every((id) => ids.has(id)) : row.includes('(by design)');
+  };
   assert.ok(rows.length > 50);
   assert.deepEqual(
-    rows.filter((row) => !isAccounted(row.split('|').at(-2)!.trim())),
+    rows.filter((row) => !isAccounted(row)),
     [],
   );
 });

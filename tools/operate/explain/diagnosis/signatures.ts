@@ -1,4 +1,6 @@
-// matrix/signatures/<area>.yaml: the log lines, exceptions and response remarks that show a fault. docs/explain.md describes how to add one.
+// matrix/signatures/<area>.yaml: the log lines, exceptions and response remarks that show a fault.
+// testing/signatures*.test.ts check their references, and each fragment against the cached jars of 4.9.3, 4.9.7, 5.1.4, 5.3.3 and 5.5.0.
+// A line that is an event of the timeline belongs in timeline/event-lines.ts instead.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { validRange } from 'semver';

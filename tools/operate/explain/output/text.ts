@@ -66,7 +66,7 @@ function diagnosisText(diagnosis: Diagnosis, rank: number): string {
           ),
         ]),
     ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoted(newPlaces(symptom, diagnosis))),
-    row('do', remedy),
+    row('fix', remedy),
     row('confirm', filledIn(signature.confirm, match.values) + doctor),
   ].join('\n');
 }

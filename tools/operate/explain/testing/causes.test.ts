@@ -54,7 +54,7 @@ test('a pasted line needs no time', async () => {
 test('a known issue comes with its workaround, and only for releases that have it', async () => {
   assert.match(
     await caseText('line-of-a-known-issue', '5.2.0'),
-    /reelected-master-loses-its-slaves, in 5\.1\.1 to 5\.3\.3.* do Restart the slaves/,
+    /reelected-master-loses-its-slaves, in 5\.1\.1 to 5\.3\.3.* fix Restart the slaves/,
   );
   assert.match(
     await caseText('line-of-a-known-issue', '5.5.0'),

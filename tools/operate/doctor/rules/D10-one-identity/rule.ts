@@ -104,7 +104,7 @@ export const rule: Rule = {
       consequence: 'The second broker finds the store locked and exits with code 255.',
       remedy:
         "Check which broker's messages are in the folder. That broker keeps the folder, and the other needs its own storePathRootDir. If they run on different machines, pass --host file=name.",
-      requirement: 'CTL-ID-14',
+      reason: 'A running broker holds an exclusive lock on its store.',
       proof: 'the second process exits immediately: STORE_LOCKED in docs/errors.md',
       leadsTo: ['D66'],
     },

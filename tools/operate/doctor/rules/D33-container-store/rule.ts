@@ -133,7 +133,7 @@ export const rule: Rule = {
       consequence: 'The second broker finds the store locked and exits: "Lock failed,MQ already started".',
       remedy:
         "Check which broker's messages are in the folder. That broker keeps the folder, and the other needs its own.",
-      requirement: 'CTL-ID-14',
+      reason: 'A running broker holds an exclusive lock on its store.',
       proof: 'the second process exits immediately: STORE_LOCKED in docs/errors.md',
     },
   },

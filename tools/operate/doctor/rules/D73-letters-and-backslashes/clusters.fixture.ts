@@ -11,6 +11,11 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: [savedText(String.raw`storePathRootDir=D\:/data/new`)],
   },
   {
+    finds: ['D73/eaten'],
+    bad: [savedText(String.raw`metricsLabel=zone:a\b`)],
+    nearMiss: [savedText(String.raw`metricsLabel=zone:\"a\"`)],
+  },
+  {
     finds: ['D73/backslashes'],
     bad: [savedText(String.raw`storePathRootDir=D:\\data\\new`)],
     nearMiss: [savedText('storePathRootDir=D:/data/new')],

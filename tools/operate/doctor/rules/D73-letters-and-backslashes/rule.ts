@@ -24,9 +24,9 @@ function typed(file: ConfFile): PlacedLine[] {
 
 const valueAsWritten = ({ written = '' }: PlacedLine) => written.replace(/^\s*\w+\s*[=:]?\s*/, '').trimEnd();
 
-/** A backslash before a letter that no escape needs: it is gone, or makes a line break or a tab. */
+/** A backslash that was not meant as an escape: it is dropped, or makes a line break or a tab. Escaped quotes are read as intended. */
 function isEaten(line: PlacedLine): boolean {
-  return /(?<!\\)(?:\\\\)*\\[^\\:=#!\su]/.test(valueAsWritten(line));
+  return /(?<!\\)(?:\\\\)*\\[^\\:=#!"'\su]/.test(valueAsWritten(line));
 }
 
 function eaten(file: ConfFile, line: PlacedLine): Diagnostic {
