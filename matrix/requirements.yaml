@@ -6,34 +6,34 @@
   about: where controllers run
   requirements:
     - { id: CTL-DEP-01, page: deploy, text: enableControllerInNamesrv puts a controller into the NameServer process }
-    - { id: CTL-DEP-02, page: deploy, text: each NameServer has an embedded controller only if its own file says so }
+    - { id: CTL-DEP-02, page: deploy, text: each NameServer has an embedded controller only if its own file enables it }
     - { id: CTL-DEP-03, page: deploy, text: mqcontroller starts a controller that needs no NameServer process }
     - { id: CTL-DEP-04, page: deploy, text: three controllers tolerate the loss of one; without a majority there is no election }
     - { id: CTL-DEP-05, page: deploy, text: failover works with a single controller }
-    - { id: CTL-DEP-06, page: deploy, text: 'while the single controller is down, traffic goes on and there is no failover' }
-    - { id: CTL-DEP-07, page: deploy, text: NameServers left without a majority of their controllers still answer routes }
+    - { id: CTL-DEP-06, page: deploy, text: 'while the single controller is down, traffic continues and there is no failover' }
+    - { id: CTL-DEP-07, page: deploy, text: NameServers left without a majority of their controllers still serve routes }
     - { id: CTL-DEP-08, page: deploy, text: 'a NameServer has no state to lose, with or without an embedded controller' }
-    - { id: CTL-DEP-09, page: site, text: 'standalone controllers answer no routes, so NameServers are needed too' }
-    - { id: CTL-DEP-10, page: deploy, text: a controller restarts with what its own log has }
+    - { id: CTL-DEP-09, page: site, text: 'standalone controllers do not serve routes, so NameServers are needed too' }
+    - { id: CTL-DEP-10, page: deploy, text: a controller recovers its state from its own log }
 
 - family: CTL-CFG
   about: settings of controllers
   requirements:
-    - { id: CTL-CFG-01, page: deploy, text: enableControllerInNamesrv is false unless set }
-    - { id: CTL-CFG-02, page: deploy, text: members of one Raft group share one controllerDLegerGroup }
-    - { id: CTL-CFG-03, page: deploy, text: members list the same controllerDLegerPeers }
-    - { id: CTL-CFG-04, page: deploy, text: controllerDLegerSelfId is one of the peers and belongs to one member }
+    - { id: CTL-CFG-01, page: deploy, text: enableControllerInNamesrv is false by default }
+    - { id: CTL-CFG-02, page: deploy, text: all members of a Raft group have the same controllerDLegerGroup }
+    - { id: CTL-CFG-03, page: deploy, text: all members have the same controllerDLegerPeers }
+    - { id: CTL-CFG-04, page: deploy, text: each controller needs a unique controllerDLegerSelfId that appears in the peer list }
     - { id: CTL-CFG-05, page: deploy, text: roles and epochs are stored only under controllerStorePath }
-    - { id: CTL-CFG-06, page: deploy, text: enableElectUncleanMaster is false unless set }
+    - { id: CTL-CFG-06, page: deploy, text: enableElectUncleanMaster is false by default }
     - { id: CTL-CFG-07, page: deploy, text: by default only members of the SyncStateSet can become master }
-    - { id: CTL-CFG-08, page: deploy, text: 'an unclean election can make a slave master that lacks messages, which are then lost' }
-    - { id: CTL-CFG-09, page: deploy, text: 'notifyBrokerRoleChanged, true unless set, makes controllers tell brokers of role changes' }
+    - { id: CTL-CFG-08, page: deploy, text: 'an unclean election can elect a slave that lacks messages, and those messages are lost' }
+    - { id: CTL-CFG-09, page: deploy, text: 'notifyBrokerRoleChanged, true by default, makes controllers notify brokers of role changes' }
     - { id: CTL-CFG-10, page: deploy (cn), text: controllers look for silent brokers every scanNotActiveBrokerInterval }
-    - { id: CTL-CFG-11, page: deploy (cn), text: controllerType names the Raft kernel and is DLedger unless set }
+    - { id: CTL-CFG-11, page: deploy (cn), text: controllerType selects the Raft implementation and is DLedger by default }
     - id: CTL-CFG-12
       page: deploy (cn)
-      text: a group cannot change its Raft kernel and keep its data
-      none: needs the jRaft kernel, which is not built
+      text: a group cannot change its Raft implementation and keep its data
+      none: needs jRaft, which is not implemented
     - id: CTL-CFG-13
       page: deploy (cn)
       text: jRaftGroupId is the same on every member
@@ -48,13 +48,13 @@
       none: jRaft only
     - id: CTL-CFG-16
       page: deploy (cn)
-      text: jRaftControllerRPCAddr lists the addresses for brokers in the order of jRaftInitConf
+      text: jRaftControllerRPCAddr and jRaftInitConf list the same controllers in the same order
       none: jRaft only
     - id: CTL-CFG-17
       page: deploy (cn)
-      text: jRaftSnapshotIntervalSecs is the pause between snapshots
+      text: jRaftSnapshotIntervalSecs is the interval between snapshots
       none: jRaft only
-    - { id: CTL-CFG-18, page: quick_start, text: the addresses of the peers are those by which brokers reach controllers }
+    - { id: CTL-CFG-18, page: quick_start, text: brokers connect to controllers at the addresses in the peer list }
 
 - family: CTL-BRK
   about: settings of brokers
@@ -62,41 +62,41 @@
     - { id: CTL-BRK-01, page: deploy, text: without enableControllerMode a broker does not use controllers }
     - { id: CTL-BRK-02, page: deploy, text: controller mode needs enableControllerMode and a controllerAddr }
     - { id: CTL-BRK-03, page: deploy, text: semicolons separate the addresses in controllerAddr }
-    - { id: CTL-BRK-04, page: deploy (cn), text: heartbeats go to every controller of the list }
-    - { id: CTL-BRK-05, page: deploy (cn), text: fetchControllerAddrByDnsLookup makes a broker use each address behind a name }
-    - { id: CTL-BRK-06, page: deploy (cn), text: fetchControllerAddrByDnsLookup is false unless set }
-    - { id: CTL-BRK-07, page: deploy (cn), text: a broker that is silent for controllerHeartBeatTimeoutMills counts as dead }
-    - { id: CTL-BRK-08, page: deploy, text: syncBrokerMetadataPeriod is 5000 ms unless set }
+    - { id: CTL-BRK-04, page: deploy (cn), text: heartbeats go to every controller in controllerAddr }
+    - { id: CTL-BRK-05, page: deploy (cn), text: fetchControllerAddrByDnsLookup makes a broker use every address that a host name resolves to }
+    - { id: CTL-BRK-06, page: deploy (cn), text: fetchControllerAddrByDnsLookup is false by default }
+    - { id: CTL-BRK-07, page: deploy (cn), text: a broker that is silent for controllerHeartBeatTimeoutMills is considered dead }
+    - { id: CTL-BRK-08, page: deploy, text: syncBrokerMetadataPeriod is 5000 ms by default }
     - { id: CTL-BRK-09, page: deploy, text: every checkSyncStateSetPeriod (5000 ms) the master checks which slaves must leave the SyncStateSet }
-    - { id: CTL-BRK-10, page: deploy, text: a broker looks for the leading controller every syncControllerMetadataPeriod (10000 ms) }
+    - { id: CTL-BRK-10, page: deploy, text: a broker looks up the controller leader every syncControllerMetadataPeriod (10000 ms) }
     - { id: CTL-BRK-11, page: deploy, text: a slave that is behind for haMaxTimeSlaveNotCatchup (15000 ms) leaves the SyncStateSet }
-    - { id: CTL-BRK-12, page: deploy, text: the epoch file is at storePathEpochFile and in the store folder unless set }
-    - { id: CTL-BRK-13, page: deploy, text: allAckInSyncStateSet is false unless set }
+    - { id: CTL-BRK-12, page: deploy, text: the epoch file is at storePathEpochFile and in the store folder by default }
+    - { id: CTL-BRK-13, page: deploy, text: allAckInSyncStateSet is false by default }
     - { id: CTL-BRK-14, page: deploy, text: with allAckInSyncStateSet every member of the SyncStateSet has each acknowledged message }
-    - { id: CTL-BRK-15, page: deploy, text: 'with syncFromLastFile an empty slave begins at the newest commit log file, else at the oldest' }
+    - { id: CTL-BRK-15, page: deploy, text: 'with syncFromLastFile an empty slave begins at the newest commit log file, otherwise at the oldest' }
     - { id: CTL-BRK-16, page: deploy, text: an asyncLearner is never in the SyncStateSet and never master }
     - { id: CTL-BRK-17, page: deploy, text: a learner gets every message although no send waits for it }
-    - { id: CTL-BRK-18, page: deploy, text: 'inSyncReplicas is 1 unless set, and without meaning under allAckInSyncStateSet' }
+    - { id: CTL-BRK-18, page: deploy, text: 'inSyncReplicas is 1 by default, and is ignored with allAckInSyncStateSet' }
     - { id: CTL-BRK-19, page: deploy, text: a group refuses messages when its SyncStateSet is smaller than minInSyncReplicas }
     - { id: CTL-BRK-20, page: best_practice, text: with SYNC_FLUSH a broker flushes each message before it acknowledges it }
 
 - family: CTL-PAR
   about: which setting has an effect in which mode
   requirements:
-    - { id: CTL-PAR-01, page: deploy, text: 'classic master/slave: inSyncReplicas counts acknowledgements of a SYNC_MASTER only' }
+    - { id: CTL-PAR-01, page: deploy, text: 'classic master/slave: a SYNC_MASTER waits until inSyncReplicas replicas have the message' }
     - { id: CTL-PAR-02, page: deploy, text: 'classic master/slave: no other of these parameters has an effect' }
-    - { id: CTL-PAR-03, page: deploy, text: 'acting master: enableAutoInSyncReplicas lets the count fall to minInSyncReplicas' }
-    - { id: CTL-PAR-04, page: deploy, text: 'acting master: haMaxGapNotInSync decides by bytes who keeps up' }
-    - { id: CTL-PAR-05, page: deploy, text: 'controller mode: inSyncReplicas counts unless allAckInSyncStateSet is on' }
-    - { id: CTL-PAR-06, page: deploy, text: 'controller mode: enableAutoInSyncReplicas changes nothing' }
-    - { id: CTL-PAR-07, page: deploy, text: 'controller mode: haMaxGapNotInSync changes nothing' }
-    - { id: CTL-PAR-08, page: deploy, text: 'controller mode: sends go on while the SyncStateSet has at least minInSyncReplicas members' }
-    - { id: CTL-PAR-09, page: deploy, text: 'a slave leaves the SyncStateSet for the time it is behind, not for the number of bytes' }
-    - { id: CTL-PAR-10, page: deploy, text: allAckInSyncStateSet without unclean election keeps every acknowledged message }
-    - { id: CTL-PAR-11, page: deploy (cn), text: 'sends stall after the silent loss of a slave, for the time limit and about half a check' }
+    - { id: CTL-PAR-03, page: deploy, text: 'acting master: enableAutoInSyncReplicas lets the required number of replicas fall to minInSyncReplicas' }
+    - { id: CTL-PAR-04, page: deploy, text: 'acting master: haMaxGapNotInSync is the maximum lag of an in-sync slave, in bytes' }
+    - { id: CTL-PAR-05, page: deploy, text: 'controller mode: inSyncReplicas applies unless allAckInSyncStateSet is on' }
+    - { id: CTL-PAR-06, page: deploy, text: 'controller mode: enableAutoInSyncReplicas has no effect' }
+    - { id: CTL-PAR-07, page: deploy, text: 'controller mode: haMaxGapNotInSync has no effect' }
+    - { id: CTL-PAR-08, page: deploy, text: 'controller mode: sends succeed while the SyncStateSet has at least minInSyncReplicas members' }
+    - { id: CTL-PAR-09, page: deploy, text: 'a slave leaves the SyncStateSet because of how long it has lagged, not by how many bytes' }
+    - { id: CTL-PAR-10, page: deploy, text: allAckInSyncStateSet prevents data loss only if unclean elections are disabled }
+    - { id: CTL-PAR-11, page: deploy (cn), text: 'sends stall after the silent loss of a slave, for haMaxTimeSlaveNotCatchup plus about half a check interval' }
     - { id: CTL-PAR-12, page: deploy (cn), text: 'a smaller haMaxTimeSlaveNotCatchup makes stalls shorter, and the SyncStateSet less stable' }
-    - { id: CTL-PAR-13, page: deploy (cn), text: a far replica costs sends no time when it is a learner }
-    - { id: CTL-PAR-14, page: SlaveActingMasterMode, text: 'acting master: with supportActingMaster a slave has the place of an absent master in routes' }
+    - { id: CTL-PAR-13, page: deploy (cn), text: a distant replica does not slow down sends if it is a learner }
+    - { id: CTL-PAR-14, page: SlaveActingMasterMode, text: 'acting master: with supportActingMaster a slave replaces an absent master in routes' }
 
 - family: CTL-CMP
   about: old and new releases together
@@ -105,15 +105,15 @@
     - { id: CTL-CMP-02, page: deploy, text: 'old broker with old NameServer and standalone controllers: works, without failover' }
     - { id: CTL-CMP-03, page: deploy, text: 'old broker with new NameServer and embedded controller: works, without failover' }
     - { id: CTL-CMP-04, page: deploy, text: 'old broker with new NameServer and no controller: works, without failover' }
-    - { id: CTL-CMP-05, page: deploy, text: 'controller-mode broker, old NameServer: stays offline' }
+    - { id: CTL-CMP-05, page: deploy, text: 'a broker in controller mode stays offline with an old NameServer and no controller' }
     - { id: CTL-CMP-06, page: deploy, text: 'controller-mode broker with old NameServer and standalone controllers: works, with failover' }
     - { id: CTL-CMP-07, page: deploy, text: 'controller-mode broker with new NameServer and embedded controller: works, with failover' }
-    - { id: CTL-CMP-08, page: deploy, text: 'controller-mode broker, new NameServer without controller: stays offline' }
+    - { id: CTL-CMP-08, page: deploy, text: 'a broker in controller mode stays offline with a new NameServer and no controller' }
     - { id: CTL-CMP-09, page: deploy, text: 'classic master/slave broker with old NameServer: works, without failover' }
     - { id: CTL-CMP-10, page: deploy, text: 'classic master/slave broker with old NameServer and standalone controllers: works, without failover' }
     - { id: CTL-CMP-11, page: deploy, text: 'classic master/slave broker with new NameServer and embedded controller: works, without failover' }
     - { id: CTL-CMP-12, page: deploy, text: 'classic master/slave broker with new NameServer and no controller: works, without failover' }
-    - { id: CTL-CMP-13, page: deploy, text: clients of any release go on after a failover }
+    - { id: CTL-CMP-13, page: deploy, text: clients of any release continue after a failover }
     - { id: CTL-CMP-14, page: deploy, text: routes look the same from NameServers with and without the mode }
     - { id: CTL-CMP-15, page: deploy, text: with controller mode disabled a new broker behaves as before }
     - { id: CTL-CMP-16, page: deploy, text: 'with controller mode enabled a broker waits for a controller, and needs no restart when it starts' }
@@ -122,7 +122,7 @@
       text: broker and controller up to 5.1.0 work together, with failover
     - id: CTL-CMP-18
       page: persistent_unique_broker_id
-      text: a broker up to 5.1.0 keeps its role beside a newer controller until it restarts
+      text: a broker up to 5.1.0 keeps its role under a newer controller until it restarts
     - id: CTL-CMP-19
       page: persistent_unique_broker_id
       text: a broker from 5.1.1 on stays offline under a controller up to 5.1.0
@@ -135,9 +135,9 @@
     - { id: CTL-UPG-02, page: deploy, text: standalone controllers give clusters with old NameServers failover }
     - { id: CTL-UPG-03, page: deploy, text: stopped replicas with equal logs can be restarted in controller mode with their data }
     - { id: CTL-UPG-04, page: deploy, text: 'with unequal logs the old master must start first, or messages are lost' }
-    - { id: CTL-UPG-05, page: deploy, text: data of DLedger brokers cannot be taken over }
+    - { id: CTL-UPG-05, page: deploy, text: controller mode cannot use the data of DLedger brokers }
     - { id: CTL-UPG-06, page: deploy (cn), text: drained DLedger brokers start empty with topics and groups kept }
-    - { id: CTL-UPG-07, page: deploy (en), text: new brokers are added beside drained DLedger brokers }
+    - { id: CTL-UPG-07, page: deploy (en), text: new brokers are added alongside drained DLedger brokers }
     - { id: CTL-UPG-08, page: deploy, text: clusters of 4.x upgrade like any other }
     - { id: CTL-UPG-09, page: deploy, text: 'controllers up to 5.1.0 are stopped, and new ones start without their data' }
     - { id: CTL-UPG-10, page: deploy, text: brokers serve while controllers are replaced }
@@ -151,42 +151,42 @@
   about: elections, epochs and replication
   requirements:
     - { id: CTL-DSN-01, page: design, text: controllers number masters with an epoch that only grows }
-    - { id: CTL-DSN-02, page: design, text: a new master writes down its epoch with the end of its log }
+    - { id: CTL-DSN-02, page: design, text: a new master records its epoch with the end of its log }
     - { id: CTL-DSN-03, page: design, text: a broker that changes its role first drops an incomplete last message }
     - { id: CTL-DSN-04, page: design, text: a slave truncates its log to the point up to which its epochs match those of the master }
     - { id: CTL-DSN-05, page: design, text: the epochs of a slave that has truncated its log match that log }
-    - { id: CTL-DSN-06, page: design, text: what is sent at a time belongs to one epoch }
-    - { id: CTL-DSN-07, page: design, text: slaves write down each epoch that replication brings }
+    - { id: CTL-DSN-06, page: design, text: each replication frame belongs to one epoch }
+    - { id: CTL-DSN-07, page: design, text: slaves record each epoch that they replicate }
     - { id: CTL-DSN-08, page: design, text: 'first frame of a slave: state, flags, broker id' }
-    - { id: CTL-DSN-09, page: design, text: 'answer of the master: its end, its epoch and its list of epochs' }
+    - { id: CTL-DSN-09, page: design, text: 'response of the master: its log end, its epoch and its list of epochs' }
     - { id: CTL-DSN-10, page: design, text: 'frame of data: size, offset, epoch, its start and the confirm offset before the bytes' }
     - { id: CTL-DSN-11, page: design, text: 'acknowledgement of a slave: state and the end of its log' }
     - { id: CTL-DSN-12, page: design, text: a message is confirmed only when every member of the SyncStateSet has it }
     - { id: CTL-DSN-13, page: design, text: the closed connection of a master starts an election and that of a slave does not }
     - { id: CTL-DSN-14, page: design, text: an operator's electMaster starts an election too }
     - { id: CTL-DSN-15, page: design, text: masters are elected from the SyncStateSet }
-    - { id: CTL-DSN-16, page: design, text: an election is agreed among controllers before brokers hear of it }
+    - { id: CTL-DSN-16, page: design, text: an election is agreed among controllers before brokers are notified }
     - { id: CTL-DSN-17, page: design, text: only the current master can change the SyncStateSet }
-    - { id: CTL-DSN-18, page: design, text: 'a slave is out of sync by the time since it last had all, so never in an idle group' }
+    - { id: CTL-DSN-18, page: design, text: 'lag is the time since a slave was last caught up, so slaves of an idle group stay in sync' }
     - { id: CTL-DSN-19, page: design, text: a slave out of sync is reported with the next check }
     - { id: CTL-DSN-20, page: design, text: a slave that has reached the confirm offset joins the SyncStateSet again }
-    - { id: CTL-DSN-21, page: design, text: 'brokers ask the controller regularly, and so learn of a new master without a notification' }
-    - { id: CTL-DSN-22, page: design, text: controllers that do not lead refuse changes }
+    - { id: CTL-DSN-21, page: design, text: 'brokers poll the controller, and so learn of a new master without a notification' }
+    - { id: CTL-DSN-22, page: design, text: controllers other than the leader refuse changes }
     - { id: CTL-DSN-23, page: design (cn), text: the master is in its SyncStateSet }
 
 - family: CTL-ID
   about: persistent broker identity
   requirements:
     - { id: CTL-ID-01, page: persistent_unique_broker_id, text: 'ids of a group count 1, 2, 3 …' }
-    - { id: CTL-ID-02, page: persistent_unique_broker_id, text: a broker is known by name and id wherever it listens }
-    - { id: CTL-ID-03, page: persistent_unique_broker_id, text: NameServers know the master as 0 and slaves by their ids }
-    - { id: CTL-ID-04, page: persistent_unique_broker_id, text: a new broker asks which id comes next }
-    - { id: CTL-ID-05, page: persistent_unique_broker_id, text: the id and its check code are on disk before it is applied for }
-    - { id: CTL-ID-06, page: persistent_unique_broker_id, text: an id that is taken is refused to anyone else }
-    - { id: CTL-ID-07, page: persistent_unique_broker_id, text: a refused broker begins anew }
+    - { id: CTL-ID-02, page: persistent_unique_broker_id, text: a broker is identified by its name and id regardless of its address }
+    - { id: CTL-ID-03, page: persistent_unique_broker_id, text: 'the controllers assign broker ids, and the master registers with id 0' }
+    - { id: CTL-ID-04, page: persistent_unique_broker_id, text: a new broker requests the next id }
+    - { id: CTL-ID-05, page: persistent_unique_broker_id, text: the id and its check code are on disk before the broker applies for it }
+    - { id: CTL-ID-06, page: persistent_unique_broker_id, text: an id that is taken is refused to other brokers }
+    - { id: CTL-ID-07, page: persistent_unique_broker_id, text: a refused broker starts the registration again }
     - { id: CTL-ID-08, page: persistent_unique_broker_id, text: an id that was granted is kept whenever the broker dies }
-    - { id: CTL-ID-09, page: persistent_unique_broker_id, text: registering brings the current address and returns the roles }
-    - { id: CTL-ID-10, page: persistent_unique_broker_id, text: a broker with an identity asks for none }
+    - { id: CTL-ID-09, page: persistent_unique_broker_id, text: registration reports the current address and returns the roles }
+    - { id: CTL-ID-10, page: persistent_unique_broker_id, text: a broker with an identity does not request a new one }
     - { id: CTL-ID-11, page: persistent_unique_broker_id, text: a broker that died before it wrote anything wastes no id }
     - { id: CTL-ID-12, page: persistent_unique_broker_id, text: the same id and check code are granted twice }
     - { id: CTL-ID-13, page: persistent_unique_broker_id, text: addresses only serve to reach a broker }
@@ -195,10 +195,10 @@
 - family: CTL-OPS
   about: what operators see
   requirements:
-    - { id: CTL-OPS-01, page: quick_start, text: 'any controller tells group, leader and peers (getControllerMetaData)' }
-    - { id: CTL-OPS-02, page: quick_start, text: any controller leads getSyncStateSet to its answer }
+    - { id: CTL-OPS-01, page: quick_start, text: 'any controller reports group, leader and peers (getControllerMetaData)' }
+    - { id: CTL-OPS-02, page: quick_start, text: getSyncStateSet works through any controller }
     - { id: CTL-OPS-03, page: quick_start, text: getBrokerEpoch lists the epochs of every replica }
-    - { id: CTL-OPS-04, page: quick_start, text: after kill -9 of a master getSyncStateSet names another }
+    - { id: CTL-OPS-04, page: quick_start, text: after kill -9 of a master getSyncStateSet shows a new master }
     - id: CTL-OPS-05
       page: quick_start
       text: the script of the distribution starts a controller and two brokers, with failover
@@ -210,19 +210,19 @@
     - { id: CTL-OPS-10, page: operation, text: queryMsgByKey finds messages by their keys }
 
 - family: CTL-PND
-  about: messages that wait in a broker
+  about: pending messages
   requirements:
     - { id: CTL-PND-01, page: 'site, transactions', text: 'a message of a transaction is delivered when it is committed, and only then' }
     - { id: CTL-PND-02, page: 'site, delayed messages', text: 'a timer message is delivered at its time, unless it was recalled' }
-    - { id: CTL-PND-03, page: 'site, consumption retry', text: 'a message that a consumer has taken comes again only when it is not acknowledged in time' }
+    - { id: CTL-PND-03, page: 'site, consumption retry', text: 'a POP message is redelivered only if it is not acknowledged in time' }
     - { id: CTL-PND-04, page: Example_Transaction, text: 'a producer is asked about its transaction after transactionTimeOut, not before' }
 
 - family: CTL-ACC
   about: access control
   requirements:
-    - { id: CTL-ACC-01, page: 'site, access control', text: 'slaves copy topics, groups and offsets from a master that checks who asks' }
+    - { id: CTL-ACC-01, page: 'site, access control', text: 'slaves copy topics, groups and offsets from a master with access control' }
     - { id: CTL-ACC-02, page: 'site, access control', text: 'each broker has its own users and rules, so that a new master has those that it was given' }
-    - { id: CTL-ACC-03, page: 'site, access control', text: 'brokers sign with innerClientAuthenticationCredentials, and copy only the log without it' }
+    - { id: CTL-ACC-03, page: 'site, access control', text: 'brokers sign with innerClientAuthenticationCredentials, and without it a slave copies only the commit log' }
 
 - family: CTL-RIP
   about: improvement proposals
@@ -237,22 +237,22 @@
       none: jRaft only
 
 - family: CTL-REG
-  about: regressions of former releases
+  about: bugs of earlier releases
   requirements:
     - { id: CTL-REG-01, page: 'issues 9403, 9404, 9499', text: slaves keep topics and groups when a topic has attributes }
     - { id: CTL-REG-02, page: 'issues 9984, 9777', text: slaves do not drop and create all topics with each copy }
     - { id: CTL-REG-03, page: issue 6926, text: a broker with controller mode enabled starts }
-    - { id: CTL-REG-04, page: issue 7689, text: a queue offset belongs to one message when master and leading controller die together }
-    - { id: CTL-REG-05, page: issue 5663, text: no message is lost when the SyncStateSet grew and the answer did not arrive }
+    - { id: CTL-REG-04, page: issue 7689, text: a queue offset belongs to one message when the master and the controller leader fail together }
+    - { id: CTL-REG-05, page: issue 5663, text: no message is lost when the SyncStateSet grew and the response was lost }
     - { id: CTL-REG-06, page: 'issues 6662, 6728, 6703, 6609', text: a disconnected old master acknowledges nothing }
     - { id: CTL-REG-07, page: issue 6508, text: a broker without a role does not serve }
     - { id: CTL-REG-08, page: issue 6316, text: NameServers keep the master of the larger epoch }
-    - { id: CTL-REG-09, page: 'issues 5712, 6382', text: a new leading controller notices a dead master }
+    - { id: CTL-REG-09, page: 'issues 5712, 6382', text: a new controller leader notices a dead master }
     - { id: CTL-REG-10, page: 'issues 7219, 7293', text: the SyncStateSet is still checked after a refused change }
     - { id: CTL-REG-11, page: issue 6873, text: after a failed name lookup a broker still knows its controllers }
     - { id: CTL-REG-12, page: issue 8875, text: unknown clients at the HA port leave no connections behind }
     - { id: CTL-REG-13, page: issue 9897, text: slaves that are lost together leave the SyncStateSet together }
-    - { id: CTL-REG-14, page: 'issues 9689, 9690', text: replication goes on when the same master gets a new epoch }
+    - { id: CTL-REG-14, page: 'issues 9689, 9690', text: replication continues when the same master gets a new epoch }
     - { id: CTL-REG-15, page: issue 9942, text: after failovers without traffic all brokers have the same epochs }
     - { id: CTL-REG-16, page: 'issues 9717, 10416', text: jRaft controllers look for silent brokers }
     - { id: CTL-REG-17, page: 'issues 8380, 10875', text: jRaft controllers elect as DLedger ones do }
@@ -270,7 +270,7 @@
     - { id: CTL-REG-26, page: issue 7437, text: recovery drops a message whose properties were not written }
     - { id: CTL-REG-27, page: issue 6881, text: a slow start does not deliver delayed messages again }
     - { id: CTL-REG-28, page: issue 6424, text: a slave has its topics at every moment of a copy }
-    - { id: CTL-REG-29, page: issue 7902, text: a broker goes on dispatching after an error }
+    - { id: CTL-REG-29, page: issue 7902, text: a broker keeps dispatching after an error }
     - { id: CTL-REG-30, page: 'issues 9845, 10812', text: a broker finds its controllers again after connection attempts have hung }
     - { id: CTL-REG-40, page: issue 6904, text: a broker starts although its last commit log file has length 0 }
     - { id: CTL-REG-41, page: issue 9728, text: a broker starts although the last file of a consume queue has no entry }

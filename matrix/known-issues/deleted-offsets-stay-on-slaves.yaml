@@ -1,4 +1,4 @@
-title: After a failover, the offsets of a consumer group that an operator deleted reappear, and a new group with that name skips messages.
+title: If you delete a consumer group, its offsets return after a failover. A new group with the same name then skips messages.
 harm: lost
 role: broker
 hits:

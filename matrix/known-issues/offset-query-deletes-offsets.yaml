@@ -1,4 +1,4 @@
-title: The admin request QUERY_CORRECTION_OFFSET deletes the consumer offsets of the groups that it is told to ignore.
+title: The admin request QUERY_CORRECTION_OFFSET deletes the offsets of any consumer group that the request excludes.
 harm: lost
 role: broker
 hits:

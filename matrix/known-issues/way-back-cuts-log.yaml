@@ -1,4 +1,4 @@
-title: A broker that is rolled back to a release before 5.1.0 truncates its log at the first retry message with a topic name over 127 characters.
+title: Releases before 5.1.0 cannot read a message whose retry topic has a name longer than 127 characters. A downgraded broker truncates its commit log at the first such message.
 harm: lost
 role: broker
 hits:
@@ -12,7 +12,7 @@ source:
   - org.apache.rocketmq.common.message.MessageVersion (the second magic code, since 5.1.0)
   - org.apache.rocketmq.broker.util.HookUtils#checkBeforePutMessage (since 5.1.0 only topics that begin with %RETRY% may be that long)
 avoid:
-  text: Before you roll back, check mqadmin topicList for names over 127 characters that begin with %RETRY%. If there are any, stay on 5.1.0 or later.
+  text: Before you roll back, run mqadmin topicList and look for %RETRY% topics with such long names. If there are any, stay on 5.1.0 or later.
 cause: >-
   The name of a POP consumer's retry topic contains both the group name and the topic name. From 5.1.0 on, messages with longer topic
   names use a different format. Older releases treat the first such message as the end of the log, and truncate everything after it.

@@ -1,4 +1,4 @@
-title: After a rollback to a release before 5.1.0, producers receive checks for transactions that have just ended, and a second commit delivers the message twice.
+title: A broker that is downgraded to a release before 5.1.0 asks producers again about transactions that ended just before the downgrade. If a producer commits again, the message is delivered twice.
 harm: doubled
 role: broker
 hits:

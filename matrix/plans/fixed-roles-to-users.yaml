@@ -103,7 +103,7 @@ stages:
         requirement: CTL-CMP-15
         hand:
           - { use: change }
-          - 'From 5.0.0 on, a slave serves consumers only with slaveReadEnable=true, even while its master is down.'
+          - 'From 5.0.0 on, consumers need slaveReadEnable=true to read from a slave while its master is down.'
         rollback:
           do: { restore: [slaveReadEnable] }
           hand: [{ use: undo }]

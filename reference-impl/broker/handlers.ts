@@ -19,7 +19,7 @@ import { staticTopicHandlers } from './static-topics/handlers.ts';
 import type { BrokerService } from './service.ts';
 import { topicHandlers } from './topics/handlers.ts';
 
-/** Everything a broker answers, but what may be held: the fast port does not serve that. Other codes are answered with 3. */
+/** Everything a broker answers, but what may be held: the VIP channel port does not serve that. Other codes are answered with 3. */
 export function fastPortHandlers(broker: Broker, sendPath: SendPath, services: readonly BrokerService[]): Handlers {
   const { release, role, store } = broker;
   return {

@@ -169,7 +169,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal((await lab.ask(RequestCode.SEND_MESSAGE_V2, sent('T1'))).code, release === 'old' ? 0 : 1);
   });
 
-  test(`${release}: the fast port serves everything but pulls`, async () => {
+  test(`${release}: the VIP channel port serves everything but pulls`, async () => {
     const lab = await sharedLab(release);
     const [host, port] = lab.address.split(':');
     const fast = `${host}:${Number(port) - 2}`;

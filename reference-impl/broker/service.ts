@@ -4,7 +4,7 @@ import type { Handlers } from './broker.ts';
 export interface BrokerService {
   /** Served by both ports. */
   readonly handlers: Handlers;
-  /** Requests that may be held: the fast port does not serve them. */
+  /** Requests that may be held: the VIP channel port does not serve them. */
   readonly mainPortHandlers?: Handlers;
   /** Comes once the broker serves. */
   start(): void;

@@ -41,7 +41,7 @@ test('the trial failover loses nothing after a plan that keeps the group synchro
   assert.equal(exitCode, 0, all);
   assert.ok(group.sent > 0, all);
   assert.deepEqual([group.wasSynchronous, group.acknowledged, group.lost], [true, 0, 0]);
-  assert.match(runbook, /Trial failover of broker-a .* acknowledged nothing without a slave/);
+  assert.match(runbook, /Trial failover of broker-a: .* No message was acknowledged while the slaves were frozen/);
 });
 
 test('the trial failover detects a plan that lacks the step for that', async (t) => {

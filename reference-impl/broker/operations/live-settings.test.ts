@@ -81,7 +81,7 @@ const refused: readonly (readonly [line: string, reason: RegExp])[] = [
   ['brokerName=other', /brokerName cannot change while the broker runs/],
   ['mappedFileSizeCommitLog=4096', /mappedFileSizeCommitLog cannot change/],
   ['messageDelayLevel=1s', /messageDelayLevel cannot change/],
-  ['transientStorePoolEnable=true', /transientStorePoolEnable is not built: this broker writes by way of/],
+  ['transientStorePoolEnable=true', /transientStorePoolEnable is not built: this broker writes through/],
   ['authenticationEnabled=true', /authenticationEnabled cannot change/],
 ];
 for (const [line, reason] of refused) {

@@ -11,7 +11,7 @@ test('no port is given twice, and none from the range of outgoing connections', 
   assert.ok(ports.every((port) => port >= 10_000 && port < 30_000));
 });
 
-test('a broker port brings its fast port and its HA port', async () => {
+test('a broker port brings its VIP channel port and its HA port', async () => {
   const ports = await Promise.all(Array.from({ length: 10 }, reserveBrokerPort));
   const all = ports.flatMap((port) => [port - 2, port, port + 1]);
   assert.equal(new Set(all).size, all.length);

@@ -17,7 +17,7 @@ export function evidenceOf({ id, seen }: Pick<KnownIssue, 'id' | 'seen'>, runs =
 
 /** `reproduced on 5.3.3`. */
 export function evidenceText({ level, releases }: Evidence): string {
-  return level === 'read' ? 'read in the source, not reproduced' : `${level} on ${releases.join(', ')}`;
+  return level === 'read' ? 'found in the source code, not reproduced' : `${level} on ${releases.join(', ')}`;
 }
 
 /** The issue's title, followed by how well it is established. */

@@ -34,16 +34,16 @@ export interface Basis {
   readonly url: string | null;
 }
 
-export function basisOf(about: Case, references: References): Basis {
-  if (about.requirement === undefined) return { requirement: null, text: about.reason ?? '', url: about.link ?? null };
-  const requirement = references.requirement(about.requirement);
-  return { requirement, text: `${requirement.id} ${requirement.text}`, url: requirement.url };
+export function basisOf({ requirement: id, reason, link }: Case, references: References): Basis {
+  const requirement = id === undefined ? null : references.requirement(id);
+  if (requirement === null || reason !== undefined) return { requirement, text: reason ?? '', url: link ?? null };
+  const introduction = requirement.id.startsWith('CTL-REG') ? 'In a correct release' : 'According to the documentation';
+  return { requirement, text: `${introduction}, ${requirement.text} (${requirement.id}).`, url: requirement.url };
 }
 
-/** `statement (address)`, without what is missing. */
-export function basisText({ requirement, text, url }: Basis): string {
-  const place = url ?? requirement?.page;
-  return place === undefined ? text : text === '' ? place : `${text} (${place})`;
+/** The text, followed by the address if there is one. */
+export function basisText({ text, url }: Basis): string {
+  return [text, url ?? ''].join(' ').trim();
 }
 
 /** Where the proof of a case is, or why there is none. */

@@ -42,7 +42,7 @@ export interface Case {
   /** What happens because of it. */
   readonly consequence: string;
   readonly remedy: string;
-  /** Documented statement that it breaks. Without one, `link` or `reason` tells why it is a mistake. */
+  /** The most closely related documented statement. People see it as the explanation, unless the case has a `reason`. */
   readonly requirement?: string;
   /** Address of a page or issue that says so. */
   readonly link?: string;

@@ -56,7 +56,7 @@ test('recorded runs accumulate, and decide the evidence of an issue', async (t) 
   t.after(() => folder.cleanup());
   const text = (...seen: string[]) => evidenceText(evidenceOf({ id: 'one', seen }, recordedRuns('one', folder.path)));
   recordRun('one', { release: '5.3.3', date: '2026-01-01', outcome: 'passed' }, folder.path);
-  assert.equal(text(), 'read in the source, not reproduced');
+  assert.equal(text(), 'found in the source code, not reproduced');
   assert.equal(text('5.5.0'), 'observed on 5.5.0');
   recordRun('one', { release: '5.1.4', date: '2026-01-01', outcome: 'reproduced' }, folder.path);
   assert.equal(text('5.5.0'), 'reproduced on 5.1.4');

@@ -64,9 +64,9 @@ test('the text names each server once, and has no placeholders', () => {
   assert.ok(findings.some((finding) => placesOf(finding).length > 1));
   const references = {
     requirement: () => ({ id: '', text: '', url: null }),
-    scenario: () => '',
+    scenario: () => 'a.feature:3',
   } as unknown as References;
   const text = renderText({ clusters: [], leftOut: [] }, findings, references, { colour: false, columns: 200 });
-  assert.match(text, /proof .* is killed/);
+  assert.match(text, /test +--prove demonstrates this with a\.feature:3$/m);
   assert.doesNotMatch(text, /^ +also |<role>/m);
 });

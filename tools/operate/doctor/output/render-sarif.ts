@@ -19,7 +19,7 @@ export function renderSarif(
   const descriptors = rules.flatMap((rule) =>
     Object.entries(rule.cases).map(([name, about]): ReportingDescriptor => {
       const basis = basisOf(about, references);
-      const help = `${about.remedy} ${basis.text}. Proof: ${proofText(about, references)}`;
+      const help = `${about.remedy} ${basis.text} Proof: ${proofText(about, references)}`;
       return {
         id: `${rule.id}/${name}`,
         name: pascal(`${rule.name}-${name}`),

@@ -9,7 +9,7 @@ import { abridged, incompleteText, notCheckedLines } from './not-checked.ts';
 import { ownServerLacks } from '../releases/own-server.ts';
 import { isServer, placeText } from '../place-text.ts';
 import type { Read } from '../../../model/deployment/read/read-deployment.ts';
-import { basisOf, basisText, proofText, type References } from '../references.ts';
+import { basisOf, basisText, type References } from '../references.ts';
 import { type Severity, severities } from '../rule.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 
@@ -63,9 +63,6 @@ function issuesOf(cluster: Deployment): string[] {
   return [oneLine(`${count.text}: ${first}${command} lists them.`)];
 }
 
-/** The title of a scenario outline has placeholders, such as `<role>`. */
-const withoutPlaceholders = (title: string) => title.replaceAll(/<[^<>]+>/g, '…');
-
 const indent = ' '.repeat(9);
 
 function renderFinding(
@@ -82,26 +79,28 @@ function renderFinding(
     `${indent}${paint(style, 'dim', name.padEnd(6))} ${wrap(value, style.columns - 16, ' '.repeat(16))}`;
   const head = [
     `${label} ${paint(style, 'bold', first!)}`,
-    `${indent}${wrap(`${rule.id} ${text}`, style.columns - indent.length, indent)}`,
+    `${indent}${wrap(`${rule.id}: ${text}`, style.columns - indent.length, indent)}`,
     ...(others.length === 0 ? [] : [row('also', abridged(others, placesShown))]),
   ];
   const below = consequences.slice(0, consequencesShown).map(({ rule: { id }, text: wording, file, line }) => {
     const isSamePlace = file === finding.file && line === finding.line;
-    return row('causes', `${isSamePlace ? '' : `${placeText({ path: file, line })} `}${id} ${wording}`);
+    return row('', `This also fixes ${id}${isSamePlace ? '' : ` at ${placeText({ path: file, line })}`} (${wording}).`);
   });
   const hidden = consequences.length - below.length;
   if (hidden > 0) below.push(row('', `and ${hidden} more: --format json lists them`));
   const kind = `${rule.id}/${caseName}: ${about.consequence} ${about.remedy}`;
   if (explained.has(kind)) return [...head, ...below];
   explained.add(kind);
-  const basis = basisText(basisOf(about, references));
+  const basis = basisOf(about, references);
   return [
     ...head,
     row('effect', about.consequence),
     row('fix', about.remedy),
     ...below,
-    ...(basis === '' ? [] : [row('see', basis)]),
-    ...(typeof about.proof === 'string' ? [] : [row('proof', withoutPlaceholders(proofText(about, references)))]),
+    row(basis.text === '' ? 'see' : 'why', basisText(basis)),
+    ...(typeof about.proof === 'string'
+      ? []
+      : [row('test', `--prove demonstrates this with ${references.scenario(about.proof)}`)]),
   ];
 }
 

@@ -38,9 +38,9 @@ const read = { clusters: [deployment], leftOut: [{ path: 'x.properties', line: 1
 const text = renderText(read, findings, references, plain);
 
 test('people read the cause, its places and what to do, each kind explained once', () => {
-  assert.match(text, /^error {4}broker-0\.conf:8\n {9}D4 commas in controllerAddr = [^]*?also +broker-1\.conf:8$/m);
+  assert.match(text, /^error {4}broker-0\.conf:8\n {9}D4: commas in controllerAddr = [^]*?also +broker-1\.conf:8$/m);
   assert.equal(text.split('Separate the controllers with semicolons.').length, 2);
-  assert.equal(text.split('D4 commas').length, 2);
+  assert.equal(text.split('D4: commas').length, 2);
   assert.match(text, /^Not checked: x\.properties \(cannot tell/m);
   assert.match(text, /4 files: \d+ errors, \d+ warnings\. The check is incomplete: 1 item was not checked\.$/m);
   assert.match(

@@ -7,7 +7,7 @@ export function renderRules(references: References): string {
   return rules
     .map(({ id, title, cases }) => {
       const rows = Object.entries(cases).map(([name, about]) => {
-        const basis = about.requirement ?? about.link ?? about.reason ?? '';
+        const basis = about.link ?? about.reason ?? about.requirement ?? '';
         return [name, about.severity, about.finds, basis, shownProof(proofText(about, references))];
       });
       const table = markdownTable(['Case', 'Severity', 'Finds', 'Reason', 'Proof'], rows);

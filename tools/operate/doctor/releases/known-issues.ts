@@ -32,7 +32,7 @@ export function issueCount(deployment: Deployment) {
   const [version] = versions;
   if (version === undefined) return null;
   const has = `${versions.join(' and ')} ${versions.length === 1 ? 'has' : 'have'}`;
-  const text = `${has} ${named.length} known ${named.length === 1 ? 'issue' : 'issues'} that can affect these files`;
+  const text = `${has} ${named.length} known ${named.length === 1 ? 'issue' : 'issues'} that can affect this configuration`;
   return { text, version, worst: costs[named[0]!.issue.harm] };
 }
 

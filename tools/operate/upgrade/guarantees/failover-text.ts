@@ -9,23 +9,26 @@ export function weakenedGroups(trial: FailoverTrial | null): string[] {
 /** One line for each result, with all groups that have it. */
 export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
   const results = [
-    ...groups.map((one) => ({ group: one.group, text: `(slaves frozen, master killed): ${resultText(one)}` })),
-    ...skipped.map(({ group, reason }) => ({ group, text: `was skipped: ${reason}.` })),
+    ...groups.map((one) => ({
+      group: one.group,
+      text: `the rehearsal froze the slaves, kept sending, and killed the master. ${resultText(one)}`,
+    })),
+    ...skipped.map(({ group, reason }) => ({ group, text: `skipped, because ${reason}.` })),
   ];
   return [...Map.groupBy(results, ({ text }) => text)].map(
-    ([text, same]) => `Trial failover of ${same.map(({ group }) => group).join(', ')} ${text}`,
+    ([text, same]) => `Trial failover of ${same.map(({ group }) => group).join(', ')}: ${text}`,
   );
 }
 
 function resultText({ wasSynchronous, sent, acknowledged, lost }: GroupFailover): string {
-  if (sent === 0) return 'inconclusive, because no send reached the master.';
+  if (sent === 0) return 'The result is inconclusive, because no send reached the master.';
   if (acknowledged === 0)
-    return 'the master acknowledged nothing without a slave, so no acknowledged message was lost.';
+    return 'No message was acknowledged while the slaves were frozen, so no acknowledged message was lost.';
   const messages = counted(acknowledged, 'message');
   if (lost === null)
-    return `the master acknowledged ${messages} alone, after its slaves had left the SyncStateSet. The group has no master until that broker is back.`;
+    return `The master acknowledged ${messages} alone, after its slaves had left the SyncStateSet. The group has no master until that broker is back.`;
   const allowed = wasSynchronous
     ? 'The old settings allowed no loss.'
     : 'The old settings allowed that too: replication was asynchronous.';
-  return `the master acknowledged ${messages} alone, and a slave that takes over is missing ${lost}. ${allowed}`;
+  return `The master acknowledged ${messages} alone, and a slave that takes over is missing ${lost}. ${allowed}`;
 }

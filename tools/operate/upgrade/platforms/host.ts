@@ -61,7 +61,8 @@ export function unknownPlatform(server: Server, context: PlatformContext): Platf
       ...(joins && server.hasFile ? [{ kind: 'add', parts: [copy] } as const] : []),
     ],
     questions: [
-      'How are the servers started? Some have no start script or systemd unit among your files, so their steps say "By hand". For exact commands, put those files next to the configuration files and rehearse again. Otherwise, run sh bin/mqadmin in the folder of the new release, and sh bin/mqshutdown in the folder of the running release. If systemd runs a server, use systemctl stop instead, or systemd may restart it.',
+      'How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say "By hand". To get exact commands, put those files next to the configuration files and rehearse again.',
+      'In which folders is RocketMQ installed? Run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown.',
     ],
     keepsWorkingFolder: false,
   };
@@ -177,10 +178,10 @@ const ignoresJavaHome = ({ rocketmq }: Target) => rocketmq !== null && gte(rocke
 export function install({ machine }: Server, home: string | null, { from, to }: PlatformContext): Task {
   const { rocketmq } = to;
   const changesJava = ignoresJavaHome(to) && !ignoresJavaHome(from);
-  const why = `From 5.1.0 on, the start scripts can ignore JAVA_HOME on Linux and use the JDK whose javac is in PATH, or fail if there is none.`;
+  const why = `From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.`;
   const release = rocketmq === null ? 'the new release' : `the ${rocketmq} binary release`;
   if (home === null) {
-    const java = `${why} To keep your Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
+    const java = `${why} To keep using your current Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
     const unpack = manual('install', `Unpack ${release} into a separate folder.`);
     return { kind: 'install', parts: [unpack, ...(changesJava ? [manual('edit', java)] : [])] };
   }
@@ -207,8 +208,8 @@ function carryOver(server: Server, homes: { readonly old: string; readonly new: 
   const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
   const samples = "The new release comes with Apache's published sample accounts";
   const rest =
-    'Reapply your changes to the logging configuration (5.x has conf/rmq.*.logback.xml), and copy jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.';
-  const heap = `Apply your changes to ${startScript}, such as the heap size, to the new script`;
+    'Also repeat any changes to the logging configuration, which 5.x keeps in conf/rmq.*.logback.xml. Copy any jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.';
+  const heap = `If you changed ${startScript}, for example its heap size, make the same changes in the new release`;
   if (homes === null) {
     const accounts = hasAccessControl(server)
       ? [manual('copy', `${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]

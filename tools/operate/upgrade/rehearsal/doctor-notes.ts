@@ -1,5 +1,6 @@
 import { laterReleases, leastHarmful, type ReleaseHits, verdictOn } from '../../doctor/releases/better-release.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
+import { rangeText } from '../../../model/known-issues/known-issue.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { hitsOf, issueCount } from '../../doctor/releases/known-issues.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
@@ -70,11 +71,11 @@ export function notShownByOurs(files: UserFiles): string[] {
   const count = issueCount(after);
   if (!(from.isReference || to.isReference) || count === null) return [];
   const worst = hitsOf(after).slice(0, 3);
-  const titles = worst.map(({ issue }) => titleWithEvidence(issue)).join(' ');
-  const hidden = to.isReference
-    ? " Switchlab's own server has none of them, so a rehearsal on it cannot show them."
-    : '';
-  return [`${count.text}.${hidden} The most serious: ${titles}`];
+  const hidden = to.isReference ? " A rehearsal on Switchlab's own server cannot show them." : '';
+  return [
+    `${count.text}.${hidden} The most serious ones follow.`,
+    ...worst.map(({ issue }) => `Known issue in ${rangeText(issue.affected)}: ${titleWithEvidence(issue)}`),
+  ];
 }
 
 /**

@@ -17,7 +17,7 @@ export function ownServerOf(from: Target, to: Target, argv: readonly string[]): 
     target.isReference ? `apache:${target.rocketmq}` : target.name,
   ];
   return {
-    said: `This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To use the real releases:`,
+    said: `This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ, run:`,
     command: rehearsalCommand([...withoutTargets(argv), ...real('--from', from), ...real('--to', to)]),
   };
 }

@@ -25,8 +25,8 @@ export function releaseAdviceFor(
   const as = (rocketmq: string) => ({ ...to, rocketmq });
   const best = recommendedRelease(files, (version) => fitOf(plan, { ...upgrade, to: as(version) }).reason === null);
   const ownServer = ownServerOf(from, best === null ? to : as(best.version), argv)!;
-  const advice =
-    best &&
-    `Recommended release: ${releaseText(best)}. It has the least serious known issues for your upgraded cluster.`;
+  if (best === null) return { advice: null, ownServer };
+  const instead = best.version === to.rocketmq ? '' : `, instead of ${to.rocketmq}`;
+  const advice = `Recommended release: ${releaseText(best)}${instead}. Its known issues are the least serious for your configuration.`;
   return { advice, ownServer };
 }

@@ -71,16 +71,16 @@ test('sends that were refused on purpose are counted apart', () => {
     { run: { ...executed, refusedOnPurpose: 1 } },
     0,
     'No',
-    /^Messages sent: 9; acknowledged: 6, refused during planned downtime: 1, refused at other times: 1, unknown outcome \(timed out\): 1, of which 1 were stored\.$/m,
-    /^Messages stored: 7; delivered: 8, duplicates: 1\.$/m,
+    /^Of 9 messages sent, 6 were acknowledged\. The other 3 ended as follows: 1 refused during planned downtime, 1 refused outside planned downtime, 1 timed out \(1 of those were stored\)\.$/m,
+    /^The brokers stored 7 messages, including some that were not acknowledged\. Consumers received 8, including 1 duplicate\.$/m,
   );
 });
 
 test('counts that look odd come with their reasons', () => {
   const linesOf = (more: Partial<typeof figures>) =>
     verdictOf({ ...good, messageCheck: { ...messageCheck, figures: { ...figures, ...more } } }).lines.join('\n');
-  assert.match(linesOf({ sent: 12 }), /SLAVE_NOT_AVAILABLE.*\nUnknown outcome: .*\nMore messages were delivered/);
-  assert.doesNotMatch(linesOf({ sent: 8, unknown: 0, delivered: 6 }), /SLAVE_NOT|Unknown outcome:|More messages were/);
+  assert.match(linesOf({ sent: 12 }), /SLAVE_NOT_AVAILABLE.*\n"Timed out" means/);
+  assert.doesNotMatch(linesOf({ sent: 8, unknown: 0, delivered: 6 }), /SLAVE_NOT|timed out/i);
 });
 
 test('a run that ended early is none, and says where and why', () => {
@@ -172,7 +172,7 @@ test('a loss in the trial failover fails the rehearsal only where the old settin
     /is missing 7\. The old settings allowed no/,
   );
   expect(trial({ wasSynchronous: false }), 0, 'No', /is missing 7\. The old settings allowed that too/);
-  expect(trial({ acknowledged: 0, lost: 0 }), 0, 'No', /acknowledged nothing without a slave/);
+  expect(trial({ acknowledged: 0, lost: 0 }), 0, 'No', /No message was acknowledged while the slaves were frozen/);
   expect(trial({ lost: null }), 0, 'No', /left the SyncStateSet/);
   expect(trial({ sent: 0, acknowledged: 0, lost: 0 }), 0, 'No', /inconclusive/);
 });

@@ -102,9 +102,7 @@ function byHand({ script, run: { downtimes }, masters }: RehearsalResult): strin
     .map(({ group }) => secondsByHand(script, group, (step) => stopsWrites(step, masters)));
   const longest = stops.toSorted(([, a], [, b]) => b - a)[0];
   if (longest === undefined || longest[1] === 0) return [];
-  return [
-    `When you run the steps by hand, expect writes to a group to stop for ${rangeOfTime(longest)}, including edits and waits. Prepare the edited files in advance to shorten this.`,
-  ];
+  return [`When you run the steps by hand, expect writes to a group to stop for ${rangeOfTime(longest)}.`];
 }
 
 function wayBackText({ ms, failure, messageCheck }: WayBack, steps: number): string {
@@ -120,25 +118,25 @@ function wayBackText({ ms, failure, messageCheck }: WayBack, steps: number): str
 function figuresOf({ figures, repeated }: MessageCheck, onPurpose: number): string[] {
   const { sent, acknowledged, refused, unknown, unknownStored, readable, delivered } = figures;
   const half = sent - acknowledged - refused - unknown;
-  const sends = [
-    `acknowledged: ${acknowledged}`,
-    ...(half === 0 ? [] : [`stored without enough replicas: ${half}`]),
-    `refused during planned downtime: ${onPurpose}`,
-    `refused at other times: ${refused - onPurpose}`,
-    `unknown outcome (timed out): ${unknown}${unknown === 0 ? '' : `, of which ${unknownStored} were stored`}`,
-  ];
+  const others = [
+    half > 0 && `${half} stored without enough replicas`,
+    onPurpose > 0 && `${onPurpose} refused during planned downtime`,
+    refused > onPurpose && `${refused - onPurpose} refused outside planned downtime`,
+    unknown > 0 && `${unknown} timed out (${unknownStored} of those were stored)`,
+  ].filter((text) => text !== false);
+  const rest = others.length === 0 ? '' : ` The other ${sent - acknowledged} ended as follows: ${others.join(', ')}.`;
+  const duplicates = repeated === 0 ? 'without duplicates' : `including ${counted(repeated, 'duplicate')}`;
   const reasons = [
     half > 0 &&
-      'Stored without enough replicas: the master stored the message, but answered SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, in production too.',
+      '"Stored without enough replicas" means that the master stored the message, but returned SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, so expect it in production too.',
     unknown > 0 &&
-      'Unknown outcome: the send got no response, for example because its broker stopped. A producer that retries it can cause a duplicate.',
-    delivered > acknowledged &&
-      'More messages were delivered than acknowledged: consumers also get duplicates, and messages that were stored without an acknowledgement.',
+      '"Timed out" means that the send got no response, for example because its broker stopped. A producer that retries such a send can create a duplicate.',
   ].filter((reason) => reason !== false);
+  const stored = readable > acknowledged ? ', including some that were not acknowledged' : '';
   return [
-    `Messages sent: ${sent}; ${sends.join(', ')}.`,
-    `Messages stored: ${readable}; delivered: ${delivered}, duplicates: ${repeated}.`,
+    `Of ${sent} messages sent, ${acknowledged} were acknowledged.${rest}`,
     ...reasons,
+    `The brokers stored ${readable} messages${stored}. Consumers received ${delivered}, ${duplicates}.`,
   ];
 }
 

@@ -1,14 +1,22 @@
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
+import { rolesBy } from '../../../lab/upgrade/site.ts';
 
-/** What applications need so that they go on during the upgrade. The clients are those of `features/client`. */
+const stoppedSlave =
+  'While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. Retrying those sends creates duplicates.';
+
+/** What applications need so that they keep working during the upgrade. The clients are those of `features/client`. */
 export function applicationsNeed({ members, script }: PlannedFiles): Instruction[] {
   const namesrvs = members[0]?.labels.namesrvs ?? '';
   const list = namesrvs.includes(';') ? [`Applications must list all NameServers: ${namesrvs}.`] : [];
   const isStopped = script.some(({ action, members: own }) => action.verb === 'stop' && own.some(isBroker));
+  const waitsForStoppedSlave =
+    members.some(({ prepared: { config } }) => rolesBy(config) === 'fixed' && config.brokerRole === 'SYNC_MASTER') &&
+    !script.some(({ action }) => action.verb === 'forbid writes');
   const again = [
-    'Applications can keep their client libraries. They must retry each send until it is acknowledged, since a client can take 30 s to find a new master.',
-    'Switchlab tests the Java 4.9.7, Java 5.3.3 and Go 2.1.2 clients during failovers, but not during a whole upgrade.',
+    'You do not need to upgrade client libraries. Applications must retry failed sends, because a client can take 30 s to refresh its routes after a master starts.',
+    ...(waitsForStoppedSlave ? [stoppedSlave] : []),
+    "The rehearsal uses Switchlab's own client. Apache's clients (Java 4.9.7, Java 5.3.3 and Go 2.1.2) are tested only in failovers, not in a whole upgrade.",
   ];
   const said = [...list, ...(isStopped ? again : [])].join(' ');
   return said === '' ? [] : [{ host: null, parts: [prose(said)] }];

@@ -35,14 +35,21 @@ test('applications need every NameServer, and have to send again where brokers s
   const [need] = applicationsNeed(upgrade);
   assert.match(
     instructionText(need!),
-    /must list all NameServers: 10\.0\.0\.1:9876;10\.0\.0\.2:9877\. Applications .* retry each send .* Java 4\.9\.7/,
+    /must list all NameServers: 10\.0\.0\.1:9876;10\.0\.0\.2:9877\. .* retry failed sends, .*Java 4\.9\.7/,
   );
   const script = upgrade.script.filter(({ members }) => members[0]!.role === 'namesrv');
   assert.doesNotMatch(instructionText(applicationsNeed({ ...upgrade, script })[0]!), /retry/);
   assert.match(
     instructionText(applicationsNeed(await planned(composeFiles, 'fixed-roles'))[0]!),
-    /^Applications can keep .* retry each send/,
+    /^You do not need to upgrade client libraries.* retry failed sends/,
   );
+});
+
+test('applications are warned of duplicates only where a synchronous master waits for a stopped slave', async () => {
+  const need = async (files: Files) => instructionText(applicationsNeed(await planned(files, 'fixed-roles'))[0]!);
+  const master = onTwoMachines['broker-0.conf']!.replace('ASYNC_MASTER', 'SYNC_MASTER');
+  assert.match(await need({ ...onTwoMachines, 'broker-0.conf': master }), /SLAVE_NOT_AVAILABLE .* duplicates/);
+  assert.doesNotMatch(await need(onTwoMachines), /duplicates/);
 });
 
 test('settings that a broker cannot write to its mounted file end with a restart', async () => {

@@ -6,6 +6,7 @@ import { operationsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { type Platform, platformIn } from '../platforms/platform.ts';
 import { changedStoreRemedy } from '../../../model/cluster/changed-store.ts';
+import { listText } from '../../../base/text/list.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 
 /** How an operator verifies a condition. */
@@ -15,6 +16,8 @@ export interface Check {
   readonly commands: readonly Command[];
   /** What to do if it does not come. */
   readonly remedy: string;
+  /** The remedy is a search for the cause, which can end in a rollback. */
+  readonly isCauseUnknown: boolean;
 }
 
 /** How long the lab waits for a condition, too. */
@@ -25,6 +28,8 @@ interface Subject {
   readonly names: string;
   readonly addresses: string;
   readonly groups: string;
+  /** The same with a noun: `group broker-a`. */
+  readonly named: string;
   /** What the brokers of the step run by then; null for other servers, and if the plan keeps their release. */
   readonly release: 'old' | 'new' | null;
   readonly isBroker: boolean;
@@ -45,19 +50,18 @@ interface Subject {
 type Row = readonly [expected: string, commands?: readonly Command[], remedy?: string];
 
 const replication =
-  "Keep waiting while the offsets converge. Otherwise read the slave's store.log, check that the slave can reach the master's HA port, and roll back if you cannot fix it.";
-const election =
-  'Check controllerAddr, and that the controllers have a leader. Read broker.log, and roll back if you cannot fix it.';
+  "If a slave is behind, keep waiting as long as its lag shrinks. If the lag does not shrink, read the slave's store.log, and check that the slave can reach the master's HA port.";
+const election = 'Check controllerAddr, and that the controllers have a leader. Read broker.log.';
 
 const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
   serves: ({ names, probes, release }) => [
-    `A response from ${names}, and a new "boot success" line in the log.${release === null ? '' : ` brokerVersionDesc shows the ${release} release.`}`,
+    `${names} responds, and its log has a new "boot success" line.${release === null ? '' : ` brokerVersionDesc shows the ${release} release.`}`,
     probes(),
   ],
   stopped: ({ names, stopLimit, isBroker }) => {
     const exited = `The process or container of ${names} has exited.`;
     if (stopLimit === undefined)
-      return [exited, [], 'A server flushes its data first: keep waiting while its log grows. Do not use kill -9.'];
+      return [exited, [], 'Keep waiting as long as the server still writes to its log file. Do not use kill -9.'];
     const clean = isBroker ? ' A clean shutdown logs "Shutdown hook over" in broker.log.' : '';
     return [
       `${exited} It is killed if it takes more than ${stopLimit.seconds} s (${stopLimit.setting}).${clean}`,
@@ -65,10 +69,10 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
       'Keep waiting until that limit. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.',
     ];
   },
-  online: ({ groups, clusterList, readLog }) => [
-    `Every running broker of ${groups} is listed, each master with BID 0.`,
+  online: ({ named, clusterList, readLog }) => [
+    `In ${named}, mqadmin clusterList shows every broker that should be running. Each master has BID 0.`,
     clusterList(),
-    `Brokers register every 30 s. Check namesrvAddr. ${readLog}`,
+    `${readLog} If a broker is missing from the list, check its namesrvAddr.`,
   ],
   'another serves': ({ names, clusterList }) => [
     `Another server of the same kind as ${names} is running.`,
@@ -84,8 +88,8 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     statusOfOwn(),
     'Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.',
   ],
-  acknowledged: ({ groups, clusterList }) => [
-    `InTPS of ${groups} is above 0 if producers are sending, and they log no errors.`,
+  acknowledged: ({ named, clusterList }) => [
+    `If producers are sending, InTPS is above 0 for ${named}. The producers' logs show no errors.`,
     clusterList(),
   ],
   drained: ({ backlog }) => [
@@ -100,8 +104,8 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     statusOfReplicas(),
     replication,
   ],
-  'caught up': ({ groups, statusOfReplicas }) => [
-    `commitLogMaxOffset of each running slave of ${groups} is close to that of its master.`,
+  'caught up': ({ named, statusOfReplicas }) => [
+    `In ${named}, the commitLogMaxOffset of each running slave is close to the master's.`,
     statusOfReplicas(),
     replication,
   ],
@@ -109,8 +113,8 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     'The slaves have copied the consumer offsets, which they do once a minute.',
     backlog(),
   ],
-  'read from slaves': ({ groups }) => [
-    `Each slave of ${groups} that runs 5.0.0 or later was started with slaveReadEnable=true.`,
+  'read from slaves': ({ named }) => [
+    `In ${named}, the configuration file of each slave on 5.x has slaveReadEnable=true.`,
   ],
   elected: ({ addresses, syncStateSets }) => [
     `MasterAddr is ${addresses}.`,
@@ -141,6 +145,8 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     `The store of ${names} has neither epochFileCheckpoint nor epochFileCheckpoint.bak.`,
   ],
 };
+
+const withKnownCause: ReadonlySet<Condition> = new Set(['stopped', 'not written', 'drained']);
 
 export const hasCheck = (condition: Condition) => condition in rows;
 
@@ -181,10 +187,12 @@ export function checkerFor({ members, script }: Pick<PlannedFiles, 'members' | '
       names: step.members.map(({ labels, name }) => labels.name ?? name).join(', '),
       addresses: step.members.map(addressOf).join(', '),
       groups: step.groups.length > groupsMax ? 'each group' : groups.join(', '),
+      named:
+        step.groups.length > groupsMax ? 'each group' : `group${groups.length === 1 ? '' : 's'} ${listText(groups)}`,
       release: isBroker && isUpgraded(script, first) ? releaseAt(step, first) : null,
       isBroker,
       stopLimit: platformIn(first)?.stopLimit,
-      readLog: `Read the server's log in ${[...logs].join(' or ')}, and roll back if you cannot fix the cause.`,
+      readLog: `Read the server's log in ${[...logs].join(' or ')}.`,
       clusterList: () => [
         ask(
           'clusterList',
@@ -212,7 +220,7 @@ export function checkerFor({ members, script }: Pick<PlannedFiles, 'members' | '
       const [expected, commands = [], remedy = subject.readLog] = rows[condition]?.(subject) ?? [
         `Check that ${conditionMeanings[condition]}.`,
       ];
-      return { expected, commands, remedy };
+      return { expected, commands, remedy, isCauseUnknown: !withKnownCause.has(condition) };
     });
   };
 }

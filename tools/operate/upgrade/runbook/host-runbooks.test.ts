@@ -7,7 +7,15 @@ import { prose } from '../../../lab/upgrade/instruction.ts';
 
 const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep => {
   const hand = hosts.map((host) => ({ host, parts: [prose(`Do ${number}.`)] }));
-  const nothing = { before: [], after: [], rollbackAfter: [], noReturn: null, harm: null, rehearsed: null };
+  const nothing = {
+    before: [],
+    after: [],
+    rollbackAfter: [],
+    rollbackTitle: '',
+    noReturn: null,
+    harm: null,
+    rehearsed: null,
+  };
   return { number, stage: '', title: '', hand, rollback: hand, ...nothing };
 };
 
@@ -22,7 +30,6 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   dangers: [],
   decisions: [],
   changes: [],
-  requirements: [],
   fixFirst: [],
   notes: [],
   result: [],

@@ -30,7 +30,8 @@ export function editCaption(part: FileEdit | SettingsEdit): string {
   if (part.kind === 'edit') return `${isNewFile(part) ? 'Create' : 'Edit'} ${displayed(part.file)}:`;
   const place = settingsPlace(part);
   if (part.changes.length === 0) return `Leave ${place} as it is.`;
-  return `Edit ${place}${part.changes.some(({ to }) => to !== null) ? ', and remove any other lines for these keys' : ''}:`;
+  if (part.changes.every(({ to }) => to === null)) return `Remove these lines from ${place}:`;
+  return `Edit ${place} as shown. If one of these keys is already set there, replace its line:`;
 }
 
 export const isNewFile = ({ lines }: FileEdit) => lines.every(({ before }) => before === null);

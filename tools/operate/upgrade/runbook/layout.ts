@@ -68,18 +68,22 @@ export function layoutOf(runbook: Runbook): Block[] {
   ];
 }
 
-function verdict({ dangers, advice, result, ownServer, from, to, about, requirements }: Runbook): Block[] {
+function verdict({ dangers, advice, result, ownServer, from, to, about }: Runbook): Block[] {
   const [answer, ...figures] = result;
+  const releases =
+    from === to ? `This runbook keeps the release, ${from}.` : `This runbook upgrades from ${from} to ${to}.`;
   return [
     ...dangers.map((text) => paragraph(text, { tone: 'warning' })),
-    ...[advice, answer].flatMap((text) => (text == null ? [] : [paragraph(text, { tone: 'verdict' })])),
-    ...(answer === undefined ? [paragraph('This is a dry run: no step was rehearsed.')] : list(figures)),
+    paragraph(`${releases} ${about}`),
+    ...(advice === null ? [] : [paragraph(advice, { tone: 'verdict' })]),
     ...(ownServer === null
       ? []
       : [paragraph(ownServer.said), { kind: 'code', language: 'sh', lines: [displayed(ownServer.command)] } as const]),
-    paragraph(`From ${from} to ${to}. ${about} (${requirements.join(', ')})`),
+    ...(answer === undefined
+      ? [paragraph('This is a dry run: no step was rehearsed.')]
+      : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
     paragraph(
-      'Commands use the paths on your hosts. Diffs, and lines that begin "In the folder of", use the paths that you passed to rehearse. If those files are copies, work on the installed ones.',
+      'Some steps name a file by the path that you gave to Switchlab. If that file is a copy, use the original on the server instead.',
       { tone: 'aside' },
     ),
   ];
@@ -126,7 +130,7 @@ function partBlocks(parts: readonly Part[]): Block[] {
 function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): Block[] {
   const others = hasOneGroup
     ? 'This is the only group, so the whole cluster refuses writes meanwhile.'
-    : 'The other groups take the writes meanwhile, but only for topics that they also host.';
+    : 'Meanwhile, producers send to the other groups, provided that those groups also have the topic.';
   const summary =
     outages.length === 0
       ? [paragraph('None of the steps below stops writes.')]
@@ -148,6 +152,7 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): Block[] {
           ),
         ]
       : [];
+  const firstIrreversible = steps.find(({ noReturn }) => noReturn !== null)?.number ?? Infinity;
   const blocks = steps.flatMap((own, i) => {
     const { number, stage, title, noReturn, harm, rehearsed } = own;
     const inner = [
@@ -157,7 +162,7 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): Block[] {
       ...(harm === null ? [] : [paragraph(harm, { label: 'Data loss', tone: 'warning' })]),
       ...precondition(own.waitsFor ?? [], own.before),
       ...tasks(`step-${number}`, own.hand),
-      ...expectation(own.after),
+      ...expectation(own.after, number < firstIrreversible),
       ...banner(resuming, number, (groups) => `Downtime ends: ${groups} accepts writes again after this step.`),
       ...(rehearsed === null ? [] : [paragraph(rehearsed, { label: 'Rehearsed', tone: 'aside' })]),
     ];
@@ -176,15 +181,17 @@ function precondition(waitsFor: readonly string[], checks: readonly Check[]): Bl
     ...(texts.length === 0 ? [] : [paragraph(texts.join(' '), { label: 'Only if' })]),
     ...(commands.length === 0
       ? []
-      : [{ kind: 'fold', summary: 'How to check that', isRollback: false, blocks: partBlocks(commands) } as const]),
+      : [{ kind: 'fold', summary: 'How to check this', isRollback: false, blocks: partBlocks(commands) } as const]),
   ];
 }
 
-function expectation(checks: readonly Check[]): Block[] {
+function expectation(checks: readonly Check[], canRollBack: boolean): Block[] {
   if (checks.length === 0) return [];
   const byCommands = Map.groupBy(checks, ({ commands }) => JSON.stringify(commands));
   const remedies = [...new Set(checks.map(({ remedy }) => remedy))];
   const specific = remedies.filter((remedy) => !remedies.some((other) => other !== remedy && other.includes(remedy)));
+  if (canRollBack && checks.some(({ isCauseUnknown }) => isCauseUnknown))
+    specific.push('Roll back if you cannot fix the cause.');
   return [
     ...[...byCommands.values()].flatMap((same) =>
       [paragraph(same.map(({ expected }) => expected).join(' '), { label: 'Expect' })].concat(
@@ -200,24 +207,22 @@ function rollback({ steps, backWarnings, beforeRollback }: Runbook): Block[] {
   if (reversible.length === 0) return [];
   const ends = steps.flatMap(({ number, noReturn }) => (noReturn === null ? [] : [number]));
   const end = ends.length === 0 ? '' : ` There is no rollback past step ${ends.join(', ')}.`;
+  const warnings = backWarnings.map(({ instruction }) => instruction);
   const blocks = [
-    paragraph(`Begin with the last step that you started, even if it is not finished, and work down this list.${end}`),
-    ...titled(
-      3,
-      'A rollback can lose data',
-      tasks(
-        'warning',
-        backWarnings.map(({ instruction }) => instruction),
-      ),
+    paragraph(
+      `The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others.${end}`,
     ),
     ...titled(3, taskTitles['before rollback'], tasks('before-rollback', beforeRollback)),
-    ...reversible.map(({ number, title, rollback: hand, rollbackAfter, rollbackWaitsFor = [] }) =>
-      step(`undo-${number}`, `Undo step ${number} (${title})`, [
+    ...reversible.map(({ number, rollbackTitle, rollback: hand, rollbackAfter, rollbackWaitsFor = [] }) =>
+      step(`undo-${number}`, `${rollbackTitle} (undoes step ${number})`, [
         ...precondition(rollbackWaitsFor, []),
         ...tasks(`undo-${number}`, hand),
-        ...expectation(rollbackAfter),
+        ...expectation(rollbackAfter, false),
       ]),
     ),
   ];
-  return [{ kind: 'fold', summary: 'Open this only to roll back', isRollback: true, blocks }];
+  return [
+    ...titled(3, 'A rollback can lose data', tasks('warning', warnings)),
+    { kind: 'fold', summary: 'Open this only to roll back', isRollback: true, blocks },
+  ];
 }

@@ -57,8 +57,8 @@ test('a runbook has its sections in order, with the hosts of the user and nothin
       'Verification',
       'Rollback',
       '<details',
-      'Undo step 2',
-      'Undo step 1 ',
+      'undoes step 2',
+      'undoes step 1)',
     ]);
     assert.doesNotMatch(page, /[^\\]<b>it|127\.0\.0\.1|\{[\w.]+\}|undefined|\[object/);
   }
@@ -73,7 +73,7 @@ test('a step has its downtime, precondition, host, commands, expectation, remedy
   );
   assertOrder(page.slice(page.indexOf('#### Step 1.'), page.indexOf('#### Step 2.')), [
     'Downtime begins: writes to broker-a stop',
-    '**Only if:** Every running broker of broker-a is listed',
+    '**Only if:** In group broker-a, mqadmin clusterList shows every broker',
     '- [ ] **On mq-a-0.example.com**',
     '```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4\n```',
     '**Expect:** The route of broker-a has "perm":4.',
@@ -81,6 +81,18 @@ test('a step has its downtime, precondition, host, commands, expectation, remedy
     '**Rehearsed:** done in 1.2 s',
   ]);
   assertOrder(page, ['**One step failed.**', 'failed after 1.2 s: it grows']);
+});
+
+test('a rollback is suggested only while it is possible, and its entries are named after what they do', async () => {
+  const { runbook } = await runbookFor(aligned);
+  const [forward, back] = renderMarkdown(runbook).split('Open this only to roll back') as [string, string];
+  assert.match(forward, /Roll back if you cannot fix the cause/);
+  assert.doesNotMatch(back, /Roll back if/);
+  const start = runbook.steps.find(({ title }) => title.startsWith('Start '))!;
+  assert.ok(back.includes(`${start.title.replace('Start', 'Stop')} (undoes step ${start.number})`));
+  const [first, ...others] = runbook.steps;
+  const irreversible = renderMarkdown({ ...runbook, steps: [{ ...first!, noReturn: 'It is gone.' }, ...others] });
+  assert.doesNotMatch(irreversible, /Roll back if/);
 });
 
 test('points of no return and data loss are marked, and the rollback ends there', async () => {

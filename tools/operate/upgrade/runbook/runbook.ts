@@ -6,6 +6,7 @@ import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { type Outage, outagesOf } from './outages.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
+import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { conditionMeanings } from '../../../lab/upgrade/condition.ts';
@@ -16,7 +17,7 @@ import { secondsText } from '../../../base/text/units.ts';
 export interface Runbook extends Assessment {
   readonly title: string;
   readonly about: string;
-  readonly requirements: readonly string[];
+  /** The releases, as the operator knows them. */
   readonly from: string;
   readonly to: string;
   /** What the rehearsal showed, line by line, the answer first; empty after a dry run. */
@@ -34,6 +35,8 @@ export interface RunbookStep {
   readonly before: readonly Check[];
   readonly hand: readonly Instruction[];
   readonly after: readonly Check[];
+  /** What the rollback of the step does. */
+  readonly rollbackTitle: string;
   readonly rollback: readonly Instruction[];
   readonly rollbackAfter: readonly Check[];
   /** In the runbook of one host: what other hosts must have done before the step, and before its rollback. */
@@ -55,21 +58,25 @@ export interface RunbookInput {
 }
 
 export function runbookOf({ plan, files, masters, assessment, rehearsed }: RunbookInput): Runbook {
-  const { title, about, requirements } = plan;
+  const { title, about } = plan;
   const checks = checkerFor(files);
   const results = new Map(rehearsed?.steps.map((result) => [result.step.number, result]));
   return {
     ...assessment,
     title,
     about,
-    requirements,
-    from: files.from.name,
-    to: files.to.name,
+    from: releaseOf(files.from),
+    to: releaseOf(files.to),
     result: rehearsed?.lines ?? [],
     outages: outagesOf(files, masters),
     hasOneGroup: new Set(files.members.flatMap(({ group }) => group ?? [])).size === 1,
     steps: files.script.map((step) => stepOf(step, checks, results.get(step.number))),
   };
+}
+
+/** Switchlab's own server stands in for a release, which is what the operator installs. */
+function releaseOf({ name, isReference, rocketmq }: Target): string {
+  return isReference ? rocketmq! : name.replace(/^apache:/, '');
 }
 
 /** The title of its stage, with the group when its brokers are of one. */
@@ -97,19 +104,27 @@ const outcomes = { held: 'done in', failed: 'failed after', refused: 'not done, 
 
 function stepOf(step: ScriptStep, checks: Checker, result: PlanResult['steps'][number] | undefined): RunbookStep {
   const { number, action, members, hand, rollback, noReturn, harm } = step;
-  const verb = verbTitles[action.verb] ?? action.verb.replace(/^./, (letter) => letter.toUpperCase());
+  const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
+  const titleOf = ({ verb }: Action) =>
+    `${verbTitles[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
   // The instruction of a wait has its commands already.
   const awaited = (own: Action) =>
     own.verb === 'wait'
-      ? checks(step, [own.of]).map(({ expected, remedy }) => ({ expected, remedy, commands: [] }))
+      ? checks(step, [own.of]).map(({ expected, remedy, isCauseUnknown }) => ({
+          expected,
+          remedy,
+          isCauseUnknown,
+          commands: [],
+        }))
       : [];
   return {
     number,
     stage: stageTitle(step),
-    title: `${verb} ${members.map(({ labels, name }) => labels.name ?? name).join(', ')}`,
+    title: titleOf(action),
     before: checks(step, step.before),
     hand,
     after: [...awaited(action), ...checks(step, step.after)],
+    rollbackTitle: rollback === null ? '' : titleOf(rollback.action),
     rollback: rollback?.hand ?? [],
     rollbackAfter:
       rollback === null

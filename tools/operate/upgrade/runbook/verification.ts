@@ -16,7 +16,7 @@ export function verificationOf(files: PlannedFiles): Chore[] {
     : 'From a host that has Switchlab and can reach the servers';
   const doctor = [
     prose(
-      `${where}, check the running cluster. Findings that this runbook lists about your files appear again unless you have fixed them. There must be no other error:`,
+      `${where}, check the running cluster. The upgrade must not have added any errors to the output of this command:`,
     ),
     command(null, [...ownProgramArguments('doctor'), '--live', namesrvs], { readOnly: true }),
   ];

@@ -19,7 +19,7 @@ test('the way back says what the old release cannot read, from the first step in
   );
   assert.match(
     warnings.map(({ instruction }) => instructionText(instruction)).join('\n'),
-    /cuts off its log .* mqadmin topicList/,
+    /truncates its commit log .* mqadmin topicList/,
   );
   assert.deepEqual(backWarningsOf({ ...upgrade, from: release('5.1.4') }), []);
 });

@@ -55,7 +55,10 @@ function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' |
   );
   const steps = script.flatMap(({ number }) => (number >= first ? [number] : []));
   return issues.map(({ title, avoid }) => ({
-    instruction: { host: null, parts: [prose(`From step ${first} on: ${title} ${avoid?.text ?? ''}`.trim())] },
+    instruction: {
+      host: null,
+      parts: [prose(`If you roll back after step ${first}: ${title} ${avoid?.text ?? ''}`.trim())],
+    },
     steps,
   }));
 }

@@ -24,7 +24,7 @@ export function renderSummary(report: RunReport): string {
     `${sentence(report)}${rest === '' ? '' : `\n${rest}`}`,
     ...listOf(report, 'fail', (scenario) => describe(report, scenario)),
     ...listOf(report, 'inconclusive', (scenario) => describe(report, scenario)),
-    ...listOf(report, 'deviates', (scenario) => `KNOWN ISSUE  ${titleOf(scenario)}\n  ${reasonOf(scenario)}`),
+    ...listOf(report, 'deviates', (scenario) => `KNOWN ISSUE  ${reasonOf(scenario)}\n  scenario: ${titleOf(scenario)}`),
     ...unsupported(report),
   ].join('\n\n');
 }

@@ -43,7 +43,7 @@ export const rule: Rule = {
       finds: 'a self id that is missing or not in the peer list',
       consequence: 'The controller exits at start with code 255.',
       remedy:
-        'Identify this process in the peer list: set controllerDLegerSelfId = n0, for example, or set jRaftServerId to its entry in jRaftInitConf.',
+        "Set controllerDLegerSelfId to this controller's id in the peer list. With jRaft, set jRaftServerId to its entry in jRaftInitConf.",
       requirement: 'CTL-CFG-04',
       proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
     },

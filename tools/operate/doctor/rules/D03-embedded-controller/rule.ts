@@ -22,7 +22,8 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'an embedded controller that is not in its own peer list',
       consequence: 'The whole process exits at start with code 255.',
-      remedy: 'Correct the peer list and the self id, or leave enableControllerInNamesrv off.',
+      remedy:
+        'Set controllerDLegerSelfId to one of the ids in a valid peer list. If this NameServer needs no controller, turn enableControllerInNamesrv off.',
       requirement: 'CTL-CFG-04',
       proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
     },
@@ -32,6 +33,7 @@ export const rule: Rule = {
       consequence: 'The port is used twice: the whole process, including the NameServer, exits with code 255.',
       remedy: 'Give the controller a separate port, such as 9878, in every peer list and in controllerAddr.',
       requirement: 'CTL-DEP-01',
+      reason: 'A NameServer and its embedded controller listen on separate ports.',
       proof: { tag: 'CTL-DEP-01', scenario: 'a NameServer with an embedded controller serves a group' },
     },
     off: {

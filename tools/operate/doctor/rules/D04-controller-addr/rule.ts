@@ -103,6 +103,7 @@ export const rule: Rule = {
         "A NameServer's port does not handle controller requests, even if a controller is embedded. A broker without another address never comes online.",
       remedy: "List the addresses from the controllers' controllerDLegerPeers or jRaftControllerRPCAddr.",
       requirement: 'CTL-BRK-04',
+      reason: 'controllerAddr must list the addresses that the controllers listen on.',
       proof: { tag: 'CTL-BRK-02', scenario: 'brokers with an empty controllerAddr stay offline' },
     },
     blank: {
@@ -132,6 +133,7 @@ export const rule: Rule = {
         'The doctor cannot tell whether every controller is listed. Brokers use both forms, so both must resolve on their machines.',
       remedy: 'Use the addresses from the peer list.',
       requirement: 'CTL-BRK-04',
+      reason: 'controllerAddr must list the addresses that the controllers listen on.',
       proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
     },
     stranger: {
@@ -140,6 +142,7 @@ export const rule: Rule = {
       consequence: 'The broker keeps trying to connect to that address.',
       remedy: "Remove the entry, or pass that controller's file to the doctor.",
       requirement: 'CTL-BRK-04',
+      reason: 'controllerAddr must list the addresses that the controllers listen on.',
       proof: {
         tag: 'CTL-BRK-04',
         scenario: 'the leading controller is killed and the next one knows every replica at once',

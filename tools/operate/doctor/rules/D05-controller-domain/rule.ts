@@ -40,7 +40,14 @@ export const rule: Rule = {
       const key = 'controllerAddr';
       if (!broker.flag('fetchControllerAddrByDnsLookup')) {
         if (!isDomain) return [];
-        return [at('no-switch', broker, key, `${key} = ${items[0]!} is a single name for ${wanted.join(' and ')}`)];
+        return [
+          at(
+            'no-switch',
+            broker,
+            key,
+            `${key} = ${items[0]!} is a single name for several controllers: ${wanted.join(', ')}`,
+          ),
+        ];
       }
       const [only] = items;
       if (

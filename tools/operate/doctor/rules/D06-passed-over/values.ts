@@ -91,7 +91,10 @@ function variables(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   if (first === undefined) return [];
   const diagnostic = about('variable', file, open, `${listed(open)}: RocketMQ does not expand variables or ~`);
   const shaping = open.find(({ key }) => shapesStore(key));
-  return [{ ...diagnostic, ...(shaping === undefined ? {} : remedyFor(file, shaping.key, '<literal path>')) }];
+  if (shaping === undefined) return [diagnostic];
+  if (!shaping.key.includes('Path')) return [{ ...diagnostic, ...remedyFor(file, shaping.key, '<value>') }];
+  const remedy = `Check the store first. If the server has already written data to that folder, set ${shaping.key} to the folder's absolute path, or stop the server and move the data. Otherwise, choose any absolute path.`;
+  return [{ ...diagnostic, remedy }];
 }
 
 /** These have rules of their own. */
@@ -150,7 +153,7 @@ export const valueCases = {
     invalidates: 'lines',
     harm: 'misled',
     finds: 'a value of the wrong type for its key',
-    consequence: 'RocketMQ silently uses the default, or false.',
+    consequence: 'RocketMQ silently ignores the value. It uses the default instead, or false for a boolean.',
     remedy:
       "Write a value of the key's type: digits only, true or false, or one of the allowed words, spelled exactly.",
     ...like,
@@ -159,7 +162,7 @@ export const valueCases = {
     severity: 'error',
     finds: '~, $NAME or ${name} in a value',
     consequence:
-      'The text is used literally: a path becomes a folder of that name in the working directory, and an address is unreachable.',
+      'RocketMQ uses the text as it is written. In a path, it becomes the name of a folder under the working directory.',
     remedy:
       'Write the literal value, or substitute the variables before the process starts, for example with envsubst.',
     reason: 'RocketMQ does not expand variables or placeholders.',
@@ -170,7 +173,7 @@ export const valueCases = {
     invalidates: 'lines',
     harm: 'misled',
     finds: 'a space at the end of a name, an address or a folder, up to 5.1.4',
-    consequence: 'The space becomes part of the value, so a name no longer matches and an address is unreachable.',
+    consequence: 'The space becomes part of the value, so the name or address is wrong.',
     remedy: 'Remove the space.',
     ...like,
   },
@@ -189,5 +192,6 @@ export const valueCases = {
     consequence: 'The last value takes effect.',
     remedy: 'Check which value you intend, and remove the other line. The last value is the one in effect.',
     ...like,
+    reason: 'In a properties file, a later line replaces an earlier one with the same key.',
   },
 } satisfies Record<string, Case>;

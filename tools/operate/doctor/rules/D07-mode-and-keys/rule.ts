@@ -85,6 +85,7 @@ export const rule: Rule = {
       remedy:
         'Check which mode the group has run in, and use that mode on every replica. To change it, stop the whole group with its slaves fully caught up.',
       requirement: 'CTL-UPG-03',
+      reason: 'All replicas of a group must use the same replication mode.',
       proof: { tag: 'CTL-CMP-15', scenario: 'classic master/slave brokers never contact the controller' },
       leadsTo: ['D7/mode-off', 'D7/mode-missing', 'D7/fixed-roles'],
     },
@@ -96,6 +97,7 @@ export const rule: Rule = {
       remedy:
         'Remove the setting while roles are fixed. Switching to controller mode is an upgrade of the whole group: the rehearse command tests it on copies.',
       requirement: 'CTL-PAR-02',
+      reason: 'With fixed roles, the settings of controller mode are ignored.',
       proof: { tag: 'CTL-PAR-02', scenario: '<key>=<value> has no effect on a SYNC_MASTER' },
     },
     'acting-master': {

@@ -84,9 +84,9 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'brokerRole in controller mode',
       consequence:
-        'It has no effect: the controller assigns the role and the id. Every master is shown as SYNC_MASTER, but that does not make replication synchronous.',
+        'Such settings have no effect, because the controller assigns the role and the id. Every master is shown as SYNC_MASTER, but that does not make replication synchronous.',
       remedy:
-        'Remove the line. Use allAckInSyncStateSet instead: with true, the master waits for its slaves; with false, it responds immediately, like ASYNC_MASTER.',
+        'Remove them, and use allAckInSyncStateSet instead. If it is true, the master waits for its slaves. If it is false, it responds immediately, like ASYNC_MASTER.',
       requirement: 'CTL-ID-03',
       proof: { tag: 'CTL-ID-03', scenario: 'NameServers list the right broker ids after a failover' },
     },
@@ -115,6 +115,7 @@ export const rule: Rule = {
       consequence: 'The broker exits at start with code 253.',
       remedy: 'Give the slave a brokerId of 1 or higher.',
       requirement: 'CTL-PAR-01',
+      reason: 'With fixed roles, a master has brokerId 0 and each slave has a higher id.',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },
     'master-id': {
@@ -126,6 +127,7 @@ export const rule: Rule = {
       remedy:
         "Check which broker has the group's messages: only that one is the master, with brokerId 0. Make the other its slave.",
       requirement: 'CTL-PAR-01',
+      reason: 'With fixed roles, a master has brokerId 0 and each slave has a higher id.',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },
     'second-master': {
@@ -136,6 +138,7 @@ export const rule: Rule = {
       remedy:
         'Check whether its store contains messages that the master does not have. If not, set brokerRole = SLAVE.',
       requirement: 'CTL-PAR-01',
+      reason: 'With fixed roles, a master has brokerId 0 and each slave has a higher id.',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },
     doubled: {
@@ -146,6 +149,7 @@ export const rule: Rule = {
       remedy:
         'Check both stores. If one has no messages of its own, make it the slave: brokerRole = SLAVE and brokerId = 1. If both have messages, they are two groups, and renaming one changes the route to its messages.',
       requirement: 'CTL-PAR-01',
+      reason: 'NameServers keep one address for each combination of brokerName and brokerId.',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },
     'doubled-slave': {
@@ -154,6 +158,7 @@ export const rule: Rule = {
       consequence: "The two slaves overwrite each other's registration, so clients see only one of them at a time.",
       remedy: 'Give each slave a unique brokerId.',
       requirement: 'CTL-PAR-01',
+      reason: 'NameServers keep one address for each combination of brokerName and brokerId.',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },
   },

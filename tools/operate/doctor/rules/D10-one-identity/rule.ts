@@ -95,6 +95,7 @@ export const rule: Rule = {
       remedy:
         'Check which of the two stores is the copy before you start either broker. Remove brokerIdentity from the copy, which then gets a new id. The original must keep its file.',
       requirement: 'CTL-ID-13',
+      reason: 'Controllers identify a broker by its brokerIdentity file, not by its address.',
       proof: { tag: 'CTL-ID-06', scenario: 'a new broker requests a broker id that is already assigned' },
     },
     folder: {
@@ -104,6 +105,7 @@ export const rule: Rule = {
       consequence: 'The second broker finds the store locked and exits with code 255.',
       remedy:
         "Check which broker's messages are in the folder. That broker keeps the folder, and the other needs its own storePathRootDir. If they run on different machines, pass --host file=name.",
+      requirement: 'CTL-ID-14',
       reason: 'A running broker holds an exclusive lock on its store.',
       proof: 'the second process exits immediately: STORE_LOCKED in docs/errors.md',
       leadsTo: ['D66'],
@@ -128,6 +130,7 @@ export const rule: Rule = {
       remedy:
         'Check which broker wrote the commit log before you start either. That broker keeps the path, and the other needs its own storePathCommitLog. A broker whose commit log does not match its consume queues deletes the queues.',
       requirement: 'CTL-ID-14',
+      reason: 'A broker locks its storePathRootDir, but not a commit log outside that folder.',
       proof: 'no scenario lets two brokers write one log',
     },
   },

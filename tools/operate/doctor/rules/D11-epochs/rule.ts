@@ -80,6 +80,7 @@ export const rule: Rule = {
       remedy:
         "Check for the old controllers' folders or a backup, from which the epochs can continue. Otherwise back up all stores and find out which broker was master last, before you start anything.",
       requirement: 'CTL-UPG-12',
+      reason: 'Controllers assign the epochs that brokers record in their epoch files.',
       proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
     },
     split: {

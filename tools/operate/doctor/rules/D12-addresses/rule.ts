@@ -32,7 +32,7 @@ function announced(broker: ConfFile, deployment: Deployment) {
         'loopback',
         broker,
         loopback.key,
-        `${loopback.key} = ${loopback.host}, but the cluster also has a server on ${other}`,
+        `${loopback.key} = ${loopback.host} cannot be reached from the cluster's other machines, such as ${other}`,
       ),
     ];
   }
@@ -83,15 +83,17 @@ export const rule: Rule = {
       consequence: 'The broker announces exactly this address, so clients and slaves connect to their own machines.',
       remedy: 'Announce the address of this machine; bindAddress controls where the broker listens.',
       requirement: 'CTL-DSN-20',
+      reason: 'Clients connect to the address in brokerIP1, and slaves replicate from the address in brokerIP2.',
       proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
     },
     loopback: {
       severity: 'error',
       finds: 'a loopback address as brokerIP1 or brokerIP2, while other servers are on other machines',
       consequence:
-        'Clients or slaves on other machines connect to themselves. Such a slave never gets in sync and is never elected.',
+        'Other machines connect to themselves instead of to this broker. A slave that does so never gets in sync and is never elected.',
       remedy: 'Announce an address that the other machines can reach.',
       requirement: 'CTL-DSN-20',
+      reason: 'Clients connect to the address in brokerIP1, and slaves replicate from the address in brokerIP2.',
       proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
     },
     empty: {
@@ -101,6 +103,7 @@ export const rule: Rule = {
         'The broker announces ":10911", without an address, so clients and slaves on other machines connect to themselves.',
       remedy: 'Set brokerIP1 to the address of this machine, or remove the line.',
       requirement: 'CTL-DSN-20',
+      reason: 'Clients connect to the address in brokerIP1, and slaves replicate from the address in brokerIP2.',
       proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
     },
     'ha-unset': {
@@ -111,6 +114,7 @@ export const rule: Rule = {
         'The broker announces the address of its first network interface for replication. That interface may be a bridge or belong to another network.',
       remedy: 'Set brokerIP2 too.',
       requirement: 'CTL-DSN-20',
+      reason: 'Clients connect to the address in brokerIP1, and slaves replicate from the address in brokerIP2.',
       proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
     },
     'ha-master': {
@@ -120,6 +124,7 @@ export const rule: Rule = {
         'The slave keeps connecting to that address, regardless of what the NameServers report, and replicates nothing.',
       remedy: "Use the master's brokerIP2 and HA port (listenPort + 1 unless haListenPort is set), or remove the line.",
       requirement: 'CTL-PAR-01',
+      reason: 'haMasterAddress overrides the address that the NameServers report.',
       proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
     },
   },

@@ -50,7 +50,7 @@ function diagnostic({ first, second }: Collision): Diagnostic {
     'between',
     file,
     key,
-    `${use} ${port} is the ${first.use} of ${first.file.path}, on the same machine`,
+    `port ${port} is used twice on one machine: as the ${use} here, and as the ${first.use} of ${first.file.path}`,
   );
   if (use !== 'NameServer port' || first.use !== use) return found;
   const remedy = 'Give each NameServer a listenPort of its own, and list all of them in namesrvAddr of the brokers.';
@@ -85,6 +85,8 @@ export const rule: Rule = {
       consequence: 'The process exits with code 255.',
       remedy: 'Change one of the two ports.',
       requirement: 'CTL-DEP-01',
+      reason:
+        'Two servers cannot listen on the same port. A broker uses three: listenPort, listenPort - 2 and, by default, listenPort + 1.',
       proof: 'the process exits immediately: PORT_IN_USE in docs/errors.md',
     },
     between: {
@@ -95,6 +97,8 @@ export const rule: Rule = {
       consequence: 'The second process to start exits with code 255.',
       remedy: 'Keep the listen ports of brokers on the same machine at least 10 apart.',
       requirement: 'CTL-DEP-01',
+      reason:
+        'Two servers cannot listen on the same port. A broker uses three: listenPort, listenPort - 2 and, by default, listenPort + 1.',
       proof: 'the second process exits immediately: PORT_IN_USE in docs/errors.md',
     },
     neighbours: {
@@ -105,6 +109,8 @@ export const rule: Rule = {
         'If they are on the same machine, the second broker to start exits with code 255: "Address already in use".',
       remedy: 'Keep the listen ports of brokers on the same machine at least 10 apart.',
       requirement: 'CTL-DEP-01',
+      reason:
+        'Two servers cannot listen on the same port. A broker uses three: listenPort, listenPort - 2 and, by default, listenPort + 1.',
       proof: 'the second process exits immediately: PORT_IN_USE in docs/errors.md',
     },
     raft: {

@@ -23,6 +23,7 @@ export const rule: Rule = {
       remedy:
         'Check whether these are replicas of one group. If so, one cluster name is a typo. Two groups that share a name must not run under the same controllers, and a group with a store cannot be renamed.',
       requirement: 'CTL-ID-02',
+      reason: 'brokerName identifies a group, regardless of its brokerClusterName.',
       proof: 'no scenario runs two clusters under one controller',
     },
     masters: {
@@ -33,6 +34,7 @@ export const rule: Rule = {
       remedy:
         'Check which of the two can be restarted first, and give it and its slaves a different brokerName. Its messages and consumer offsets are preserved.',
       requirement: 'CTL-ID-02',
+      reason: 'brokerName identifies a group, regardless of its brokerClusterName.',
       proof: 'no scenario runs two clusters under one NameServer',
     },
     namesrvs: {
@@ -43,6 +45,7 @@ export const rule: Rule = {
       remedy:
         'Check their ids and addresses to see whether these are the master and slave of one group. If so, one cluster name is a typo, and a new brokerName would disconnect the slave from its master.',
       requirement: 'CTL-ID-02',
+      reason: 'brokerName identifies a group, regardless of its brokerClusterName.',
       proof: 'no scenario runs two clusters under one NameServer',
     },
   },

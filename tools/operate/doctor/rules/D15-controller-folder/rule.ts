@@ -76,6 +76,7 @@ export const rule: Rule = {
       remedy:
         'Check whether the folder has data. If so, leave both unchanged, or stop the controller and rename the folder and the path together.',
       requirement: 'CTL-UPG-09',
+      reason: 'The default folder was renamed from DledgerController to DLedgerController in 5.2.0.',
       proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
     },
   },

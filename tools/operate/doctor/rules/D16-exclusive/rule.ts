@@ -1,4 +1,3 @@
-import { ownCommand } from '../../../../base/text/own-command.ts';
 import { isJRaft } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
@@ -42,7 +41,7 @@ function kernel(file: ConfFile) {
   return [at('kernel', file, idle.key, `${idle.key} is set, but controllerType is ${file.text('controllerType')}`)];
 }
 
-const conversion = `${ownCommand('convert')} has converted the stores of all members (see docs/leave-dledger.md).`;
+const conversion = 'you have converted the store of every broker in the group (see docs/leave-dledger.md).';
 
 export const rule: Rule = {
   title: 'Mutually exclusive options are not combined',
@@ -54,6 +53,7 @@ export const rule: Rule = {
       consequence: 'The broker exits at start with code 252.',
       remedy: `Check whether the store has a dledger- folder. If so, remove enableControllerMode until ${conversion} If not, remove enableDLegerCommitLog.`,
       requirement: 'CTL-UPG-05',
+      reason: 'Controller mode cannot read a DLedger store that has not been converted.',
       proof: 'the process exits immediately: MODES_EXCLUSIVE in docs/errors.md',
     },
     'acting-master': {
@@ -63,6 +63,7 @@ export const rule: Rule = {
         'Brokers send heartbeats twice, and a slave may act as master while the controllers elect another one.',
       remedy: 'Remove enableSlaveActingMaster.',
       requirement: 'CTL-PAR-06',
+      reason: 'Acting masters and controllers are alternative ways to handle the failure of a master.',
       proof: {
         tag: 'CTL-PAR-06',
         scenario: 'sends time out after a slave is killed, inSyncReplicas=2 and enableAutoInSyncReplicas=<auto>',
@@ -76,6 +77,7 @@ export const rule: Rule = {
         'The broker starts without an error, but its messages are missing: they remain in a folder that it does not read.',
       remedy: `Check the other members: the whole group must stay in DLedger mode until ${conversion}`,
       requirement: 'CTL-UPG-05',
+      reason: 'Controller mode cannot read a DLedger store that has not been converted.',
       proof: { tag: 'CTL-UPG-05', scenario: 'a DLedger store is opened in place although the plan forbids it' },
     },
     kernel: {

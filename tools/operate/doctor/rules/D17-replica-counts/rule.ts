@@ -45,7 +45,8 @@ export const rule: Rule = {
     'min-above': {
       severity: 'error',
       finds: 'minInSyncReplicas above the number of replicas, not counting learners',
-      consequence: 'The group refuses every message that waits to be stored: "in-sync replicas not enough".',
+      consequence:
+        'The group refuses every message that has WAIT=true, the default, with "in-sync replicas not enough".',
       remedy: 'Lower minInSyncReplicas, or add replicas (and pass the files of all replicas to the doctor).',
       requirement: 'CTL-BRK-19',
       proof: { tag: 'CTL-BRK-19', scenario: 'sends are refused until the second replica starts, minInSyncReplicas=2' },

@@ -96,6 +96,7 @@ export const rule: Rule = {
       remedy:
         "Check the whole upgrade before you start: all controllers must be upgraded at the same time, and the brokers' epochs depend on the old controllers' data. The rehearse command tests it on copies.",
       requirement: 'CTL-UPG-09',
+      reason: "The format of the controllers' log changed in 5.1.1.",
       proof: "the protocol of 5.0.0 and 5.1.0 is not implemented in Switchlab's own server",
     },
     'no-such-server': {

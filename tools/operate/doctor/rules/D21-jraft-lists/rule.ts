@@ -44,6 +44,7 @@ export const rule: Rule = {
         'The list cannot be parsed, so the controller does not start. Unlike controllerAddr, jRaft lists are separated by commas.',
       remedy: 'Separate the entries with commas.',
       requirement: 'CTL-CFG-15',
+      reason: 'jRaft splits its address lists at commas.',
       proof: "the jRaft kernel is not implemented in Switchlab's own server",
     },
     length: {

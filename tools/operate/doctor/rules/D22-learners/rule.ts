@@ -15,7 +15,12 @@ function group({ name, replicas }: BrokerGroup, { controllers }: Deployment) {
   if (full.length === 0) diagnostics.push(at('only', first, key, `every given replica of ${name} is a learner`));
   else if (full.length === 1) {
     diagnostics.push(
-      at('one-candidate', first, key, `${name} has only one replica that is not a learner: ${full[0]!.path}`),
+      at(
+        'one-candidate',
+        first,
+        key,
+        `only ${full[0]!.path} can be master of ${name}, because every other replica is a learner`,
+      ),
     );
   }
   if (unclean !== undefined) {

@@ -54,6 +54,7 @@ export const rule: Rule = {
         'Unless the broker is started with -n or with NAMESRV_ADDR in its environment, it registers with no NameServer, and clients do not find it.',
       remedy: 'Check whether the command has -n. If not, uncomment the line.',
       requirement: 'CTL-DEP-09',
+      reason: 'Clients find a broker only if it registers with a NameServer.',
       proof: 'no scenario starts a broker without a NameServer',
     },
     commas: {
@@ -63,6 +64,7 @@ export const rule: Rule = {
         'RocketMQ reads the whole value as one address. The broker either exits at start, or runs but is not visible to clients.',
       remedy: 'Separate the NameServers with semicolons.',
       requirement: 'CTL-DEP-09',
+      reason: 'Clients find a broker only if it registers with a NameServer.',
       proof: 'no scenario gives a broker an unreachable address',
     },
     scheme: {
@@ -72,6 +74,7 @@ export const rule: Rule = {
         'The broker starts, but looks for a host named http://…. It registers with no NameServer, and clients do not find it.',
       remedy: "Write host:port without a scheme. Clients use RocketMQ's own protocol, not HTTP.",
       requirement: 'CTL-DEP-09',
+      reason: 'Clients find a broker only if it registers with a NameServer.',
       proof: 'no scenario gives a broker an unreachable address',
     },
     port: {
@@ -80,6 +83,7 @@ export const rule: Rule = {
       consequence: 'The broker exits at start with code 253: "The Name Server Address[…] illegal".',
       remedy: 'Write each entry as host:port.',
       requirement: 'CTL-DEP-09',
+      reason: 'Clients find a broker only if it registers with a NameServer.',
       proof: 'no scenario gives a broker an unreachable address',
     },
     blank: {
@@ -89,6 +93,7 @@ export const rule: Rule = {
         'RocketMQ keeps the space. A host name with a space does not resolve, and a port with a space makes the broker exit at start with code 253.',
       remedy: 'Remove the spaces.',
       requirement: 'CTL-DEP-09',
+      reason: 'Clients find a broker only if it registers with a NameServer.',
       proof: 'no scenario gives a broker an unreachable address',
     },
   },

@@ -1,5 +1,4 @@
 import { gte } from 'semver';
-import { ownCommand } from '../../../../base/text/own-command.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { inDLedgerMode } from '../../../../model/deployment/dledger-groups.ts';
@@ -43,7 +42,7 @@ function forgotten(broker: ConfFile): Diagnostic[] {
 }
 
 const noScenario = 'no scenario starts a DLedger group with this error';
-const wayOut = `Plan the migration to controller mode. ${ownCommand('convert')} preserves all messages; see docs/leave-dledger.md for the steps.`;
+const wayOut = `Plan the migration to controller mode. Switchlab's convert command preserves all messages; see docs/leave-dledger.md for the steps.`;
 
 export const rule: Rule = {
   title: 'A broker in a DLedger group runs in DLedger mode and has no fixed role',

@@ -45,6 +45,7 @@ export const rule: Rule = {
       remedy:
         "Use this port in each member's entry in controllerDLegerPeers (jRaft: jRaftControllerRPCAddr), or use the ports of those entries in controllerAddr. Then remove the lines.",
       requirement: 'CTL-CFG-03',
+      reason: 'A controller takes its port from its own entry in the peer list.',
       proof: { tag: 'CTL-BRK-02', scenario: 'brokers with an empty controllerAddr stay offline' },
       leadsTo: ['D4/not-covered', 'D4/stranger', 'D4/other-names'],
     },
@@ -55,6 +56,7 @@ export const rule: Rule = {
       consequence: 'RocketMQ silently ignores the line. A controller listens on the port in its peer list entry.',
       remedy: "Set the port in this member's entry in controllerDLegerPeers, in every file that lists it.",
       requirement: 'CTL-CFG-03',
+      reason: 'A controller takes its port from its own entry in the peer list.',
       proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
     },
     idle: {
@@ -64,6 +66,7 @@ export const rule: Rule = {
       consequence: 'The line has no effect. A controller listens on the port in its peer list entry.',
       remedy: "Remove the line, or change the port in this member's entry, in every file that lists it.",
       requirement: 'CTL-CFG-03',
+      reason: 'A controller takes its port from its own entry in the peer list.',
       proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
     },
   },

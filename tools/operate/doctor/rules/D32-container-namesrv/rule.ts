@@ -42,7 +42,7 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
       seen(
         'none',
         workload,
-        `${workload.name} has no NameServer address`,
+        `container ${workload.name} has no NameServer address`,
         `Add NAMESRV_ADDR=${list} to its environment.`,
       ),
     ];
@@ -93,7 +93,7 @@ function untoldPods({ brokers, namesrvs }: Deployment): Diagnostic[] {
     const { workload } = broker.facts;
     if (workload?.kind !== 'kubernetes' || isReported(broker, workload)) return [];
     const remedy = `Add to its env: name: NAMESRV_ADDR, value: "${known.join(';')}"`;
-    return [seen('none', workload, `${workload.name} has no NameServer address`, remedy)];
+    return [seen('none', workload, `container ${workload.name} has no NameServer address`, remedy)];
   });
 }
 
@@ -125,6 +125,7 @@ export const rule: Rule = {
       consequence: unregistered,
       remedy: 'Specify the NameServers in NAMESRV_ADDR, with -n, or in namesrvAddr.',
       requirement: 'CTL-DEP-09',
+      reason: 'Clients find a broker only if it registers with a NameServer.',
       proof,
     },
     loopback: {

@@ -81,7 +81,7 @@ function shared(brokers: readonly DockerBroker[]): Diagnostic[] {
     const owner = owners.get(place);
     if (owner === undefined) owners.set(place, broker);
     if (owner === undefined || owner.workload === workload) return [];
-    const text = `${owner.workload.name} and ${workload.name} store their messages in the same folder, ${kept.source}`;
+    const text = `containers ${owner.workload.name} and ${workload.name} store their messages in the same folder, ${kept.source}`;
     return [seen('shared', kept.mount, text, undefined, [keptIn(owner)!.mount])];
   });
 }
@@ -133,6 +133,7 @@ export const rule: Rule = {
       consequence: 'The second broker finds the store locked and exits: "Lock failed,MQ already started".',
       remedy:
         "Check which broker's messages are in the folder. That broker keeps the folder, and the other needs its own.",
+      requirement: 'CTL-ID-14',
       reason: 'A running broker holds an exclusive lock on its store.',
       proof: 'the second process exits immediately: STORE_LOCKED in docs/errors.md',
     },

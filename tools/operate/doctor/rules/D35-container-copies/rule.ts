@@ -14,6 +14,7 @@ export const rule: Rule = {
         "All containers have the same brokerName and id. They overwrite each other's registration, so clients alternate between them and the messages are split across several commit logs.",
       remedy: 'Define a service for each broker, with its own configuration, volume and ports.',
       requirement: 'CTL-PAR-01',
+      reason: 'NameServers keep one address for each combination of brokerName and brokerId.',
       proof,
     },
     namesrv: {
@@ -23,6 +24,7 @@ export const rule: Rule = {
         'NameServers do not share data. A broker registers only with the one that the name resolves to, and clients of the others get "No route info of this topic".',
       remedy: 'Define a service for each NameServer, and list all of them in namesrvAddr.',
       requirement: 'CTL-DEP-09',
+      reason: 'A broker must register with each NameServer separately.',
       proof,
     },
   },
@@ -30,7 +32,7 @@ export const rule: Rule = {
     files.flatMap((file) => {
       const { workload = null } = file.facts;
       if (workload?.docker === undefined || workload.replicas < 2) return [];
-      const text = `${workload.name} has ${workload.replicas} replicas`;
+      const text = `service ${workload.name} has ${workload.replicas} replicas`;
       if (file.role === 'namesrv') return [seen('namesrv', workload, text)];
       return file.role === 'broker' && !inControllerMode(file) ? [seen('broker', workload, text)] : [];
     }),

@@ -37,7 +37,9 @@ function vacant({ broker, workload, docker }: DockerBroker, workloads: readonly 
     // Docker may give any free address to a container without a fixed one.
     if (servers.length === 0 || servers.some((server) => fixedAddresses(server).length === 0)) return [];
     const addresses = broker.given(key)?.value.match(/(?<![\w.])\d+(?:\.\d+){3}(?![\w.])/g) ?? [];
-    const known = servers.map((server) => `${server.name} is at ${fixedAddresses(server).join(' and ')}`).join(', ');
+    const known = servers
+      .map((server) => `container ${server.name} is at ${fixedAddresses(server).join(' and ')}`)
+      .join(', ');
     return addresses.flatMap((address) => {
       const subnet = subnets.find((one) => isForContainers(address, one));
       if (subnet === undefined || neighbours.includes(address)) return [];

@@ -48,7 +48,7 @@ export const rule: Rule = {
       consequence:
         'NameServers do not share data. The broker registers only with the one that it reaches, and clients of the others get "No route info of this topic".',
       remedy: 'List each NameServer.',
-      reason: 'the broker opens one connection for each entry of the list, and a Service routes it to one pod',
+      reason: 'The broker opens one connection for each entry of the list, and a Service routes it to one pod.',
       proof: 'Services exist only in Kubernetes',
     },
     controller: {
@@ -57,7 +57,7 @@ export const rule: Rule = {
       consequence:
         'The broker sends its heartbeats only to the controller that it reaches. The others consider it dead when they become leader, and elect another master.',
       remedy: 'List each controller.',
-      reason: 'the broker opens one connection for each entry of the list, and a Service routes it to one pod',
+      reason: 'The broker opens one connection for each entry of the list, and a Service routes it to one pod.',
       proof: 'Services exist only in Kubernetes',
       leadsTo: ['D5/no-switch', 'D4/stranger', 'D4/not-covered'],
     },

@@ -46,7 +46,7 @@ function findProblems(workload: Workload, file: ConfFile | undefined): Diagnosti
 
 const isScratchForData = ({ kind, target }: Mount) => kind === 'scratch' && /store|data/i.test(target);
 
-const reason = "Kubernetes deletes an emptyDir with its pod, and a container's file system with the container";
+const reason = "Kubernetes deletes an emptyDir with its pod, and a container's file system with the container.";
 const proof = 'volumes of pods exist only in Kubernetes';
 
 export const rule: Rule = {

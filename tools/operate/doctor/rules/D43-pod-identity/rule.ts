@@ -20,7 +20,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
   const { replicas, pods } = workload;
   const id = key === 'brokerName' ? ` with brokerId ${file.text('brokerId')}` : '';
   const name = key === 'brokerName' ? 'broker' : 'member';
-  const diagnostic = at(name, file, key, `${key} = ${given.value.trim()}${id} for ${replicas} pods`);
+  const diagnostic = at(name, file, key, `${replicas} pods share ${key} = ${given.value.trim()}${id}`);
   return [{ ...diagnostic, places: [pods.size] }];
 }
 
@@ -53,6 +53,7 @@ export const rule: Rule = {
       remedy:
         "Check what each pod has stored, because the data stays on that pod's volume. Then give each broker a StatefulSet with replicas: 1 and its own brokerName, or use controller mode, in which such pods become master and slaves.",
       requirement: 'CTL-PAR-01',
+      reason: 'NameServers keep one address for each combination of brokerName and brokerId.',
       proof: 'pods that share a configuration exist only in Kubernetes',
       leadsTo: ['D8/doubled'],
     },

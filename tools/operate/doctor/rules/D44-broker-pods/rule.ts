@@ -58,7 +58,7 @@ export const rule: Rule = {
       consequence: 'The first pod locks the store; every other pod exits with "Lock failed,MQ already started".',
       remedy:
         "Check which broker's messages are on the claim. Only that broker can keep it. Give the others their own volumes from the volumeClaimTemplates of a StatefulSet.",
-      reason: 'a broker locks the file `lock` in its store for as long as it runs',
+      reason: 'A broker locks the file `lock` in its store for as long as it runs.',
       proof: 'claims exist only in Kubernetes',
     },
     overlap: {
@@ -67,7 +67,7 @@ export const rule: Rule = {
       consequence:
         'At each update the new pod finds the store locked, and exits with "Lock failed,MQ already started". With a readiness probe, the old pod never stops, and the update hangs.',
       remedy: 'Set strategy: { type: Recreate }, or use a StatefulSet.',
-      reason: 'a broker locks the file `lock` in its store for as long as it runs',
+      reason: 'A broker locks the file `lock` in its store for as long as it runs.',
       proof: 'updates of a Deployment exist only in Kubernetes',
     },
     name: {
@@ -76,7 +76,7 @@ export const rule: Rule = {
       consequence:
         "After each restart clients see a different broker. Consumers in broadcast mode start over, and in controller mode the store no longer matches the broker's name.",
       remedy: 'Check the current name with mqadmin clusterList, and set brokerName to it.',
-      reason: 'without brokerName, a broker uses its host name, which is the pod name',
+      reason: 'Without brokerName, a broker uses its host name, which is the pod name.',
       proof: 'names of pods exist only in Kubernetes',
     },
   },

@@ -58,7 +58,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'a broker that is exposed on a different port than it announces',
       consequence:
-        'Clients connect to the announced port, but nothing listens on that port of the node, or another broker does.',
+        'Clients connect to the announced port, which on the node is either closed or belongs to another broker.',
       remedy: 'Set listenPort, targetPort and the external port to the same number. Node ports start at 30000.',
       reason,
       proof,

@@ -109,7 +109,7 @@ export const rule: Rule = {
     'no-pod': {
       severity: 'error',
       finds: 'the name of a pod beyond the replicas of its StatefulSet',
-      consequence: 'No pod has this name. In a list of controllers, it counts as a failed member.',
+      consequence: 'No pod has this name, so every connection to it fails.',
       remedy: 'Make the list match the number of replicas. Pods are numbered from 0.',
       link: `${docs}/workloads/controllers/statefulset/#ordinal-index`,
       proof,

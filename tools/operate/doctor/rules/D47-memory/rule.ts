@@ -38,8 +38,8 @@ export const rule: Rule = {
       consequence:
         'A broker allocates its whole heap at start and is killed with exit code 137 (OOMKilled in Kubernetes).',
       remedy:
-        'Set the limit to twice the heap, or -Xms and -Xmx to half of the limit, because the log files are also mapped into memory.',
-      reason: "the broker's start script sets -XX:+AlwaysPreTouch",
+        'Set the limit to twice the heap, or -Xms and -Xmx to half of the limit. The rest is needed for the memory-mapped commit log.',
+      reason: "The broker's start script sets -XX:+AlwaysPreTouch.",
       proof: 'no scenario limits the memory of a broker',
     },
   },

@@ -49,7 +49,9 @@ function images({ kind, role, name, pods, imageAt }: Workload): Diagnostic[] {
   const { path, line } = imageAt;
   const script = `./build-${role}-image.sh ${releaseOf(image) ?? '<release>'}`;
   const remedy = `Use an image that is built for the operator, or build one with ${script} in images/${role}/alpine of the operator's repository.`;
-  return [{ case: 'image', file: { path }, line, text: `${name} runs ${image}, which has no start command`, remedy }];
+  return [
+    { case: 'image', file: { path }, line, text: `resource ${name} runs ${image}, which has no start command`, remedy },
+  ];
 }
 
 const proof = 'the operator runs only in Kubernetes';

@@ -104,10 +104,10 @@ function incomplete(broker: ConfFile, on: readonly (typeof switches)[number][]):
 }
 
 const migration = [
-  ...switches.flatMap((key) => [`${key} = true`, providers[key].join(' = ')]),
-  'migrateAuthFromV1Enabled = true, which imports the accounts of plain_acl.yml but not its allow list',
-  'and, for a broker with replicas, innerClientAuthenticationCredentials',
-].join(', ');
+  `${switches.flatMap((key) => [`${key} = true`, providers[key].join(' = ')]).join(', ')}.`,
+  'Set migrateAuthFromV1Enabled = true to import the accounts of plain_acl.yml; its allow list is not imported.',
+  'If the broker has replicas, also set innerClientAuthenticationCredentials',
+].join(' ');
 const proof = 'no scenario has errors in these keys';
 
 export const rule: Rule = {

@@ -75,7 +75,7 @@ export const rule: Rule = {
       harm: 'open',
       finds: 'tls.server.mode or tls.enable in tls.properties',
       consequence:
-        'Unless the option is also passed to Java, the mode stays permissive: servers still accept unencrypted connections, and clients open them.',
+        'Unless the option is also passed to Java, the mode stays permissive: servers still accept unencrypted connections.',
       remedy: "Pass it to Java as a -D option, in every process's JAVA_OPT_EXT.",
       reason: 'The file configures certificates and keys. Only system properties set the mode.',
       proof,

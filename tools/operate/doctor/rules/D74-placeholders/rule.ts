@@ -32,7 +32,7 @@ export const rule: Rule = {
       invalidates: 'lines',
       finds: 'xxx.xxx.xxx.xxx, <ip>, {{ name }}, __NAME__, @NAME@, %NAME%, YOUR_HOST_IP and the like',
       consequence:
-        'RocketMQ uses the text literally: an address is unreachable, and a folder of that name is created in the working directory.',
+        'RocketMQ uses the placeholder as it is written. As an address, it is unreachable. As a path, it becomes a folder under the working directory.',
       remedy:
         'Write the real values, or run the tool that renders this template and pass the resulting file to the doctor.',
       reason: 'RocketMQ does not expand variables or placeholders.',

@@ -23,13 +23,13 @@ function findProblems(workload: Workload, deployment: Deployment): Diagnostic[] 
   const [moved] = published;
   if (moved === undefined || published.some((one) => one.published === port)) return [];
   const own = moved.published;
-  const text = `the gRPC port ${port} of the proxy in ${workload.name} is published as ${own}`;
+  const text = `the container "${workload.name}" publishes the proxy's gRPC port ${port} as host port ${own}`;
   const conf = deployment.files.find((file) => file.role === 'proxy' && file.facts.workload === workload);
   const isWritten = conf !== undefined && conf.facts.workload?.docker?.reads.from === 'file';
-  const where = isWritten
-    ? confName(conf)
-    : 'a file that you mount as rmq-proxy.json in RocketMQ\'s conf folder, next to "rocketMQClusterName"';
-  return [seen('moved', moved, text, `Set "${key}": ${own} in ${where}, and publish "${own}:${own}".`)];
+  const edit = isWritten
+    ? `Set "${key}": ${own} in ${confName(conf)}.`
+    : `Create rmq-proxy.json with your "rocketMQClusterName" and "${key}": ${own}. Mount it in RocketMQ's conf folder.`;
+  return [seen('moved', moved, text, `${edit} Publish "${own}:${own}".`)];
 }
 
 export const rule: Rule = {

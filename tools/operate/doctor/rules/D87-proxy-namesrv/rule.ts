@@ -18,7 +18,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     workload.environment.some(({ key, value }) => key === 'NAMESRV_ADDR' || value.includes('rocketmq.namesrv')) ||
     workload.mounts.some(({ target }) => /proxy[^/]*\.json$/.test(target) || /\/conf\/?$/.test(target));
   if (isReported) return [];
-  const text = `${workload.name} is started with --enable-proxy and without -n, but the proxy does not read the broker's namesrvAddr`;
+  const text = `${workload.name} is started with --enable-proxy but without -n; the proxy ignores namesrvAddr in the broker's file`;
   return [seen('untold', command, text, `Add -n "${own.value.trim()}" to the command.`, [broker.place('namesrvAddr')])];
 }
 

@@ -31,7 +31,7 @@ export const rule: Rule = {
       consequence:
         'Stopping or restarting one of them stops the others too, such as the master of another group. With SuccessExitStatus=143 and Restart=on-failure, systemd does not restart them.',
       remedy:
-        "Remove ExecStop from a unit: systemd then sends SIGTERM to its own processes only. In a script, run kill, without -9, on that server's PID.",
+        "In a systemd unit, remove ExecStop, so that systemd signals only that unit's processes. In a script, use kill <PID> (without -9) instead of mqshutdown.",
       reason: 'bin/mqshutdown finds processes by their main class, and signals all of them.',
       proof: 'the lab stops its servers by PID',
     },

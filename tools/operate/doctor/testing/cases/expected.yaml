@@ -214,7 +214,7 @@
   never: [is also announced by]
 84-nameservers-on-one-machine:
   at: ['namesrv-1.conf:1']
-  cause: 'NameServer port 9876 is the NameServer port of'
+  cause: 'port 9876 is used twice .* as the NameServer port of'
   do: 'each NameServer a listenPort.*namesrvAddr'
   never: [listen ports of brokers]
 85-operator-image:
