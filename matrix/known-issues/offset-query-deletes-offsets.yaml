@@ -1,4 +1,4 @@
-title: The admin request QUERY_CORRECTION_OFFSET deletes the offsets of any consumer group that the request excludes.
+title: The admin request QUERY_CORRECTION_OFFSET should only read offsets. But if it lists consumer groups to ignore, the broker deletes their offsets.
 harm: lost
 role: broker
 hits:

@@ -1,4 +1,4 @@
-title: A broker that is downgraded to a release before 5.1.0 asks producers again about transactions that ended just before the downgrade. If a producer commits again, the message is delivered twice.
+title: After a downgrade to a release before 5.1.0, the broker repeats the transaction check (checkLocalTransaction) for recently finished transactions. If a producer commits again, the message is delivered twice.
 harm: doubled
 role: broker
 hits:

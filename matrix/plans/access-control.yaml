@@ -54,7 +54,7 @@ stages:
       - &upgrade
         do: { upgrade: to }
         requirement: CTL-ACC-03
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - &set
         do:

@@ -92,7 +92,7 @@ stages:
         on: replicas
         requirement: CTL-UPG-11
         before: [stopped]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
       - do: keep synchronous
         on: replicas
         requirement: CTL-BRK-19

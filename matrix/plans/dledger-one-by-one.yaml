@@ -51,7 +51,7 @@ stages:
           hand: ['Start {name}:', { use: start }]
       - do: { upgrade: to }
         requirement: CTL-CMP-15
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: start
         requirement: CTL-CMP-15

@@ -31,7 +31,7 @@ stages:
       - &upgrade
         do: { upgrade: to }
         requirement: CTL-DSN-20
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - &synchronous
         do: keep synchronous

@@ -71,7 +71,7 @@ stages:
           hand: ['Start {name}:', { use: start }]
       - do: { upgrade: to }
         requirement: CTL-CMP-15
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - &set
         do:
@@ -114,7 +114,7 @@ stages:
           - { use: change }
           - >-
             This keeps replication synchronous: from 5.0.0 on, a SYNC_MASTER does not wait for a slave unless
-            inSyncReplicas=2 is set. The old release ignores these settings.
+            inSyncReplicas=2 is set. Set them on every broker of the group. The old release ignores them.
         rollback:
           do: { restore: [inSyncReplicas, totalReplicas] }
           hand: [{ use: undo }]
@@ -150,8 +150,8 @@ stages:
           - 'Stop {name}:'
           - { use: stop }
           - >-
-            Do not use kill -9. A killed master can lose messages that its slave already has, and the slave then stops
-            replicating. While the master is down, ordered consumers (MessageListenerOrderly) get nothing from {group},
+            Do not use kill -9. A killed master can restart with a shorter commit log than its slave's, and a slave that
+            is ahead of its master stops replicating. While the master is down, ordered consumers (MessageListenerOrderly) get nothing from {group},
             because only the master grants their queue locks.
         rollback:
           do: start
@@ -159,7 +159,7 @@ stages:
           hand: ['Start {name}:', { use: start }]
       - do: { upgrade: to }
         requirement: CTL-CMP-15
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - *set
       - do: start

@@ -49,7 +49,7 @@ stages:
         on: replicas
         requirement: CTL-UPG-04
         before: [stopped]
-        hand: ['Switch {name} to the new release:', { use: new release }, 'It must keep using the store {store}.']
+        hand: ['Switch {name} to the new release:', { use: new release }, 'Do not change the store folder of {name}, {store}.']
         rollback: { do: { upgrade: from }, hand: ['Switch {name} to the old release:', { use: old release }] }
       - do: { set: { enableControllerMode: true, controllerAddr: '{controllers}' } }
         on: replicas

@@ -43,7 +43,7 @@ test('explain reads lines from a pipe', async () => {
 test('explain says what it cannot read', async () => {
   const wrong: [args: string[], said: RegExp][] = [
     [['no-such-folder'], /no-such-folder: no such file or folder\./],
-    [['golden/config'], /^There is no log in .*golden\/config: /],
+    [['golden/config'], /^There is no log in .*golden\/config\. /],
     [[], /^Specify logs or folders, or - /],
     [[logs, '--version', 'new'], /^--version takes a release such as 5\.3\.3, not "new"\./],
   ];

@@ -82,7 +82,7 @@ test('a set-up that fails says what failed', async (t) => {
   writeFileSync(path.join(root, 'package-lock.json'), '{"lockfileVersion": 3, "packages": {"": {}}}');
   const { exitCode, stderr } = await start(root);
   assert.equal(exitCode, 3);
-  assert.match(stderr, /npm ci ended with 1; see its output above/);
+  assert.match(stderr, /npm ci exited with 1; see its output above/);
   const withoutNpm = await start(root, { PATH: path.join(root, 'nowhere') });
   assert.equal(withoutNpm.exitCode, 3);
   assert.match(withoutNpm.stderr, /npm could not be started \(.*ENOENT\)/);

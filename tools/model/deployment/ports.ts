@@ -43,7 +43,7 @@ function brokerPorts(broker: ConfFile): Port[] {
   const listen = listenPort(broker, 10911);
   return [
     { port: listen, use: 'listen port', key: 'listenPort' },
-    { port: listen - 2, use: 'VIP channel port (listenPort - 2)', key: 'listenPort' },
+    { port: listen - 2, use: 'VIP channel port (listenPort minus 2)', key: 'listenPort' },
     ...(broker.flag('enableDLegerCommitLog') ? raftPort(broker) : [replicationPort(broker, listen)]),
   ];
 }

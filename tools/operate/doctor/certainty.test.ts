@@ -52,7 +52,7 @@ test('what only 5.x does is an error once the release is named, or a key implies
   const files = { 'broker-a.conf': master, 'broker-s.conf': slave };
   const assumed = await check(files);
   assert.deepEqual(assumed.errors, []);
-  assert.match(assumed.of('D18').text, /assuming that the release is 5\.3\.3$/);
+  assert.match(assumed.of('D18').text, /assuming that the release is 5\.3\.3\)$/);
   assert.deepEqual((await check(files, { versions: ['5.3.3'] })).errors, ['D18/waits-for-nobody']);
   const implied = await check({ ...files, 'broker-a.conf': `${master}totalReplicas=2\n` });
   assert.deepEqual(implied.errors, ['D18/waits-for-nobody']);

@@ -48,7 +48,7 @@ export function assumptionFinder(
 export function qualified(about: Case, text: string, assumption: Assumption): { about: Case; text: string } {
   const severity = about.severity === 'error' ? 'warning' : about.severity;
   const remedy = `Check the assumption first: ${assumption.check}. If it is correct, do the following. ${about.remedy}`;
-  return { about: { ...about, severity, remedy }, text: `${text}, assuming that ${assumption.text}` };
+  return { about: { ...about, severity, remedy }, text: `${text} (assuming that ${assumption.text})` };
 }
 
 function worstByPlace(rule: Rule, deployment: Deployment): ReadonlyMap<string, number> {

@@ -67,6 +67,6 @@ test('the text names each server once, and has no placeholders', () => {
     scenario: () => 'a.feature:3',
   } as unknown as References;
   const text = renderText({ clusters: [], leftOut: [] }, findings, references, { colour: false, columns: 200 });
-  assert.match(text, /test +--prove demonstrates this with a\.feature:3$/m);
+  assert.match(text, /rerun the doctor with --prove \(a\.feature:3\)\.$/m);
   assert.doesNotMatch(text, /^ +also |<role>/m);
 });

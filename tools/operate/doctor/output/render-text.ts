@@ -100,7 +100,12 @@ function renderFinding(
     row(basis.text === '' ? 'see' : 'why', basisText(basis)),
     ...(typeof about.proof === 'string'
       ? []
-      : [row('test', `--prove demonstrates this with ${references.scenario(about.proof)}`)]),
+      : [
+          row(
+            'demo',
+            `To see the effect on a local test cluster, rerun the doctor with --prove (${references.scenario(about.proof)}).`,
+          ),
+        ]),
   ];
 }
 

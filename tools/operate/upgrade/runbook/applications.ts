@@ -16,7 +16,7 @@ export function applicationsNeed({ members, script }: PlannedFiles): Instruction
   const again = [
     'You do not need to upgrade client libraries. Applications must retry failed sends, because a client can take 30 s to refresh its routes after a master starts.',
     ...(waitsForStoppedSlave ? [stoppedSlave] : []),
-    "The rehearsal uses Switchlab's own client. Apache's clients (Java 4.9.7, Java 5.3.3 and Go 2.1.2) are tested only in failovers, not in a whole upgrade.",
+    "This rehearsal did not test Apache's clients. Switchlab has separate failover tests for the clients Java 4.9.7, Java 5.3.3 and Go 2.1.2.",
   ];
   const said = [...list, ...(isStopped ? again : [])].join(' ');
   return said === '' ? [] : [{ host: null, parts: [prose(said)] }];

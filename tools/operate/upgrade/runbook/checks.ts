@@ -89,7 +89,7 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     'Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.',
   ],
   acknowledged: ({ named, clusterList }) => [
-    `If producers are sending, InTPS is above 0 for ${named}. The producers' logs show no errors.`,
+    `If producers are sending, InTPS is above 0 for ${named}. The producers' logs show no new errors.`,
     clusterList(),
   ],
   drained: ({ backlog }) => [

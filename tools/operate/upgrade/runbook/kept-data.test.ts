@@ -44,7 +44,7 @@ test('a pod whose data is on an emptyDir is one, too', async () => {
 test('what a crash can empty is copied first, and all of what only one process has', async () => {
   const rows = async (files: Files) => copiesFirst(await planned(files, 'fixed-roles')).map(instructionText);
   assert.deepEqual(await rows(composeFiles), [
-    'Copy the topics and consumer offsets of broker-a: /home/rocketmq/store/config in the container, on the Docker volume broker-a, mounted at /home/rocketmq/store',
+    'As a precaution, back up the topics and consumer offsets of broker-a: /home/rocketmq/store/config in the container, on the Docker volume broker-a, mounted at /home/rocketmq/store',
   ]);
   const files = changed(composeFiles, 'compose.yaml', /"broker-a:\/home/, '"./data:/home');
   assert.match((await rows(files))[0]!, /: \.\/data\/config in the folder of compose\.yaml$/);

@@ -149,7 +149,7 @@ export function copiesFirst(files: PlannedFiles): Instruction[] {
     }
     if (group === null) return [];
     const config = path.posix.join(store, 'config');
-    const text = `Copy the topics and consumer offsets of ${group}:`;
+    const text = `As a precaution, back up the topics and consumer offsets of ${group}:`;
     const parts =
       server.container === null && store.startsWith('/')
         ? [prose(text), command(host, ['cp', '-aT', config, `${config}.before-upgrade`])]

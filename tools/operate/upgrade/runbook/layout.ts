@@ -83,7 +83,7 @@ function verdict({ dangers, advice, result, ownServer, from, to, about }: Runboo
       ? [paragraph('This is a dry run: no step was rehearsed.')]
       : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
     paragraph(
-      'Some steps name a file by the path that you gave to Switchlab. If that file is a copy, use the original on the server instead.',
+      'The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use.',
       { tone: 'aside' },
     ),
   ];

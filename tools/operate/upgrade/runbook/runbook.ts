@@ -90,6 +90,7 @@ const verbTitles: Readonly<Partial<Record<Verb, string>>> = {
   upgrade: 'Switch the release of',
   set: 'Configure',
   unset: 'Configure',
+  restore: 'Revert the configuration of',
   'forbid writes': 'Forbid writes to',
   'allow writes': 'Allow writes to',
   wait: 'Wait for',
@@ -98,6 +99,7 @@ const verbTitles: Readonly<Partial<Record<Verb, string>>> = {
   clear: 'Empty the store of',
   delete: 'Delete files of',
   convert: 'Convert the store of',
+  unconvert: 'Restore the old store of',
 };
 
 const outcomes = { held: 'done in', failed: 'failed after', refused: 'not done, stopped after' } as const;

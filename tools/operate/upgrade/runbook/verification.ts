@@ -15,9 +15,7 @@ export function verificationOf(files: PlannedFiles): Chore[] {
     ? 'These names resolve only in the network of the containers. From a container there that has Node.js and Switchlab'
     : 'From a host that has Switchlab and can reach the servers';
   const doctor = [
-    prose(
-      `${where}, check the running cluster. The upgrade must not have added any errors to the output of this command:`,
-    ),
+    prose(`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
     command(null, [...ownProgramArguments('doctor'), '--live', namesrvs], { readOnly: true }),
   ];
   return [

@@ -53,7 +53,10 @@ test('a start script is edited and run, so its options and its home folder survi
   assert.deepEqual(editsAmong(partsOf('upgrade', 'mq1-broker')), [
     'script-start/mq1/start.sh:2 export ROCKETMQ_HOME=/opt/rocketmq-5.3.3',
   ]);
-  assert.deepEqual(partsOf('upgrade', 'mq1-broker').at(-1), prose('It must keep using the store /data/home/store.'));
+  assert.deepEqual(
+    partsOf('upgrade', 'mq1-broker').at(-1),
+    prose('Do not change the store folder of mq1-broker, /data/home/store.'),
+  );
   assert.deepEqual(commandsAmong(partsOf('start', 'mq1-broker')), ['sh ./start.sh']);
 });
 

@@ -51,7 +51,13 @@ function half({ name, replicas }: BrokerGroup) {
   if (on === undefined) return [];
   const off = replicas.filter((broker) => !inControllerMode(broker));
   return off.map((broker) =>
-    lacking('half', broker, [mode, 'true'], mode, `${name} has fixed roles here, but controller mode in ${on.path}`),
+    lacking(
+      'half',
+      broker,
+      [mode, 'true'],
+      mode,
+      `group ${name} mixes modes: this file uses fixed roles, but ${on.path} uses controller mode`,
+    ),
   );
 }
 

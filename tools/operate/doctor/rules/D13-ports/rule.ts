@@ -86,7 +86,7 @@ export const rule: Rule = {
       remedy: 'Change one of the two ports.',
       requirement: 'CTL-DEP-01',
       reason:
-        'Two servers cannot listen on the same port. A broker uses three: listenPort, listenPort - 2 and, by default, listenPort + 1.',
+        'Two servers cannot listen on the same port. A broker uses three: listenPort, listenPort minus 2 and, by default, listenPort plus 1.',
       proof: 'the process exits immediately: PORT_IN_USE in docs/errors.md',
     },
     between: {

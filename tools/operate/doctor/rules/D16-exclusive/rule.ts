@@ -51,7 +51,7 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'controller mode and the DLedger commit log',
       consequence: 'The broker exits at start with code 252.',
-      remedy: `Check whether the store has a dledger- folder. If so, remove enableControllerMode until ${conversion} If not, remove enableDLegerCommitLog.`,
+      remedy: `Check whether the store has a DLedger folder, such as dledger-n0. If so, remove enableControllerMode until ${conversion} If not, remove enableDLegerCommitLog.`,
       requirement: 'CTL-UPG-05',
       reason: 'Controller mode cannot read a DLedger store that has not been converted.',
       proof: 'the process exits immediately: MODES_EXCLUSIVE in docs/errors.md',

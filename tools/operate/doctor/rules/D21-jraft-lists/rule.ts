@@ -52,7 +52,7 @@ export const rule: Rule = {
       finds: 'lists of different lengths',
       consequence:
         "The leader's address is looked up by its position in the list, so a leader without an entry is unreachable.",
-      remedy: 'Give each member of jRaftInitConf an entry in jRaftControllerRPCAddr.',
+      remedy: 'Give each member of jRaftInitConf an entry in jRaftControllerRPCAddr, in the same order.',
       requirement: 'CTL-CFG-16',
       proof: "the jRaft kernel is not implemented in Switchlab's own server",
     },

@@ -19,7 +19,7 @@ function group({ name, replicas }: BrokerGroup, { controllers }: Deployment) {
         'one-candidate',
         first,
         key,
-        `only ${full[0]!.path} can be master of ${name}, because every other replica is a learner`,
+        `only one broker in group ${name} can be master (see ${full[0]!.path}), because the others have asyncLearner = true`,
       ),
     );
   }

@@ -46,7 +46,9 @@ function findProblems(workload: Workload, file: ConfFile | undefined): Diagnosti
 
 const isScratchForData = ({ kind, target }: Mount) => kind === 'scratch' && /store|data/i.test(target);
 
-const reason = "Kubernetes deletes an emptyDir with its pod, and a container's file system with the container.";
+const saveFirst =
+  'Check first whether you need the current data, because changing the volumes recreates the pods and deletes it. Let consumers finish, and back up store/config.';
+const reason = 'Kubernetes keeps only the data on persistent volumes when it recreates a pod.';
 const proof = 'volumes of pods exist only in Kubernetes';
 
 export const rule: Rule = {
@@ -57,8 +59,7 @@ export const rule: Rule = {
       finds: 'the data of a broker or controller on an emptyDir',
       consequence:
         'Every update, eviction or node failure replaces the pod and deletes all of its data: messages and offsets, or roles and epochs.',
-      remedy:
-        'Check whether consumers have consumed all messages, because this change also replaces the pods. Then mount a volume from volumeClaimTemplates there, in a StatefulSet.',
+      remedy: `${saveFirst} Then mount a volume from volumeClaimTemplates there, in a StatefulSet.`,
       reason,
       proof,
     },
@@ -67,8 +68,7 @@ export const rule: Rule = {
       finds: 'storageMode: EmptyDir for a Broker or Controller resource of the operator',
       consequence:
         'Every update, eviction or node failure replaces the pod and deletes all of its data: messages and offsets, or roles and epochs.',
-      remedy:
-        'Check whether consumers have consumed all messages, because this change also replaces the pods. Then set storageMode: StorageClass, and a storageClassName in volumeClaimTemplates.',
+      remedy: `${saveFirst} Then set storageMode: StorageClass, and a storageClassName in volumeClaimTemplates.`,
       reason,
       proof,
     },
@@ -76,8 +76,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'the data of a broker or controller that is not on a volume',
       consequence: 'The data is stored in the container itself, and is lost whenever the container restarts.',
-      remedy:
-        'Check whether consumers have consumed all messages, because this change also replaces the pods. Then mount a volume from volumeClaimTemplates there, in a StatefulSet.',
+      remedy: `${saveFirst} Then mount a volume from volumeClaimTemplates there, in a StatefulSet.`,
       reason,
       proof,
     },
@@ -86,8 +85,7 @@ export const rule: Rule = {
       finds: 'a volume that is not mounted at the data folder',
       consequence:
         'The volume stays empty. The data is stored in the container itself, and is lost whenever the container restarts.',
-      remedy:
-        'Check whether consumers have consumed all messages, because this change also replaces the pods. Then mount the volume at that folder.',
+      remedy: `${saveFirst} Then mount the volume at the data folder.`,
       reason,
       proof,
     },

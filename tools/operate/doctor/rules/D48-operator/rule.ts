@@ -50,7 +50,13 @@ function images({ kind, role, name, pods, imageAt }: Workload): Diagnostic[] {
   const script = `./build-${role}-image.sh ${releaseOf(image) ?? '<release>'}`;
   const remedy = `Use an image that is built for the operator, or build one with ${script} in images/${role}/alpine of the operator's repository.`;
   return [
-    { case: 'image', file: { path }, line, text: `resource ${name} runs ${image}, which has no start command`, remedy },
+    {
+      case: 'image',
+      file: { path },
+      line,
+      text: `the operator resource "${name}" uses the image ${image}, which has no start command`,
+      remedy,
+    },
   ];
 }
 

@@ -45,7 +45,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     return [...early, ...ending(broker)];
   }
   if (gte(broker.version, oldUntil) && isWritten(broker, 'aclEnable') && on.length === 0)
-    return [at('gone', broker, 'aclEnable', `aclEnable = true no longer enables access control from ${oldUntil} on`)];
+    return [at('gone', broker, 'aclEnable', `aclEnable = true does not enable access control in ${broker.version}`)];
   return [...ending(broker), ...incomplete(broker, on), ...(on.length === 0 ? [] : knownSecrets(broker))];
 }
 

@@ -25,7 +25,7 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'quotes after the = of a variable in the environment list of a Compose file',
       consequence:
-        'Docker Compose passes the quotes on as part of the value. Quoted Java options then fail with "Could not find or load main class". A quoted address is unreachable.',
+        'Docker Compose passes the quotes on as part of the value, which makes the value invalid. For Java options, the error is "Could not find or load main class".',
       remedy: 'Remove the quotes, or put them around the whole entry.',
       reason: 'A list entry is a single string, and YAML removes quotes only if they surround the whole entry.',
       proof: 'no scenario runs containers',

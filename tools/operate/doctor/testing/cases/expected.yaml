@@ -219,7 +219,7 @@
   never: [listen ports of brokers]
 85-operator-image:
   at: ['mq.yaml:6']
-  cause: 'ns runs apache/rocketmq:5\.2\.0, which has no start command'
+  cause: '"ns" uses the image apache/rocketmq:5\.2\.0, which has no start command'
   do: 'build-namesrv-image\.sh 5\.2\.0'
   also: ['build-broker-image\.sh 5\.2\.0 in images/broker/alpine']
 
