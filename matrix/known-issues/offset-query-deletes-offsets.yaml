@@ -1,4 +1,4 @@
-title: The admin request QUERY_CORRECTION_OFFSET should only read offsets. But if it lists consumer groups to ignore, the broker deletes their offsets.
+title: The admin request QUERY_CORRECTION_OFFSET should only read offsets. But if the caller passes consumer groups to exclude, the broker deletes the offsets of those groups.
 harm: lost
 role: broker
 hits:

@@ -114,7 +114,7 @@ stages:
           - { use: change }
           - >-
             This keeps replication synchronous: from 5.0.0 on, a SYNC_MASTER does not wait for a slave unless
-            inSyncReplicas=2 is set. Set them on every broker of the group. The old release ignores them.
+            inSyncReplicas=2 is set. Every broker of the group gets the same two lines. The old release ignores them.
         rollback:
           do: { restore: [inSyncReplicas, totalReplicas] }
           hand: [{ use: undo }]

@@ -38,7 +38,7 @@ export function basisOf({ requirement: id, reason, link }: Case, references: Ref
   const requirement = id === undefined ? null : references.requirement(id);
   if (requirement === null || reason !== undefined) return { requirement, text: reason ?? '', url: link ?? null };
   const introduction = requirement.id.startsWith('CTL-REG') ? 'In a correct release' : 'According to the documentation';
-  return { requirement, text: `${introduction}, ${requirement.text} (${requirement.id}).`, url: requirement.url };
+  return { requirement, text: `${introduction}, ${requirement.text}.`, url: requirement.url };
 }
 
 /** The text, followed by the address if there is one. */

@@ -136,7 +136,7 @@ function figuresOf({ figures, repeated }: MessageCheck, onPurpose: number): stri
   return [
     `Of ${sent} messages sent, ${acknowledged} were acknowledged.${rest}`,
     ...reasons,
-    `The brokers stored ${readable} messages${stored}. Consumers received ${delivered}, ${duplicates}.`,
+    `The brokers stored ${readable} of the ${sent} messages${stored}. Consumers received ${delivered}, ${duplicates}.`,
   ];
 }
 

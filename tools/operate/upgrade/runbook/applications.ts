@@ -3,7 +3,7 @@ import { type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
 import { rolesBy } from '../../../lab/upgrade/site.ts';
 
 const stoppedSlave =
-  'While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. Retrying those sends creates duplicates.';
+  'While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.';
 
 /** What applications need so that they keep working during the upgrade. The clients are those of `features/client`. */
 export function applicationsNeed({ members, script }: PlannedFiles): Instruction[] {

@@ -31,7 +31,7 @@ export function editCaption(part: FileEdit | SettingsEdit): string {
   const place = settingsPlace(part);
   if (part.changes.length === 0) return `Leave ${place} as it is.`;
   if (part.changes.every(({ to }) => to === null)) return `Remove these lines from ${place}:`;
-  return `Edit ${place} as shown. If one of these keys is already set there, replace its line:`;
+  return `Edit ${place} as shown. If the file already has a line for the same key, replace it:`;
 }
 
 export const isNewFile = ({ lines }: FileEdit) => lines.every(({ before }) => before === null);

@@ -23,7 +23,7 @@ export const rule: Rule = {
       finds: 'an embedded controller that is not in its own peer list',
       consequence: 'The whole process exits at start with code 255.',
       remedy:
-        'Set controllerDLegerSelfId to one of the ids in a valid peer list. If this NameServer needs no controller, turn enableControllerInNamesrv off.',
+        'Make sure that controllerDLegerPeers lists this controller, and that controllerDLegerSelfId is its id in that list. If this NameServer needs no controller, turn enableControllerInNamesrv off.',
       requirement: 'CTL-CFG-04',
       proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
     },

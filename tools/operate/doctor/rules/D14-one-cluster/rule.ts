@@ -21,7 +21,7 @@ export const rule: Rule = {
       consequence:
         "Controllers identify groups only by brokerName, so the replicas of both clusters become one group with one master, and truncate each other's logs.",
       remedy:
-        'Check whether these are replicas of one group. If so, one cluster name is a typo. Two groups that share a name must not run under the same controllers, and a group with a store cannot be renamed.',
+        'Check whether these are replicas of one group. If so, one cluster name is a typo. If they are separate groups, give each its own controllers. Do not rename a group that already has data.',
       requirement: 'CTL-ID-02',
       reason: 'brokerName identifies a group, regardless of its brokerClusterName.',
       proof: 'no scenario runs two clusters under one controller',

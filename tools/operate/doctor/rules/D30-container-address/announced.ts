@@ -22,14 +22,14 @@ export function announced(broker: DockerBroker, all: readonly DockerBroker[]): D
   const direct = published.filter((port) => port.published === listen);
   const bound = direct.find(({ boundTo }) => boundTo !== undefined && isLoopback(boundTo));
   if (bound !== undefined) {
-    const text = `container ${workload.name} announces ${address}:${listen}, but port ${listen} is published only on ${bound.boundTo}`;
+    const text = `container "${workload.name}" announces ${address}:${listen}, but port ${listen} is published only on ${bound.boundTo}`;
     const remedy = `Publish "${listen}:${listen}" without an address, or announce 127.0.0.1 for clients on this machine.`;
     return [seen('unpublished', bound, text, remedy)];
   }
   // Clients of the proxy alone need no other port.
   if (direct.length > 0 || (published.length === 0 && ofProxy.length > 0)) return [];
   if (published.length > 0) return [moved(broker, published[0]!, all)];
-  const text = `container ${workload.name} announces ${address}:${listen}, but port ${listen} is not published`;
+  const text = `container "${workload.name}" announces ${address}:${listen}, but port ${listen} is not published`;
   return [seen('unpublished', workload.ports[0] ?? workload, text, `Publish ${unchanged(listen)}.`)];
 }
 
@@ -51,7 +51,7 @@ function withProxy(workload: Workload, diagnostic: Diagnostic): Diagnostic {
 /** The port of the samples is published, and the broker has moved to another one. */
 function unreached(broker: DockerBroker, port: PublishedPort): Diagnostic {
   const { workload, listen } = broker;
-  const text = `container ${workload.name} listens on ${listen}, but host port ${port.published} is mapped to ${port.target}, where nothing listens`;
+  const text = `container "${workload.name}" listens on ${listen}, but host port ${port.published} is mapped to ${port.target}, where nothing listens`;
   const remedy = `Publish ${unchanged(listen)}, and set brokerIP1 = <address of this machine> in ${confName(broker.broker)}.`;
   return seen('unpublished', port, text, remedy, [broker.broker.place('listenPort')]);
 }
@@ -66,7 +66,7 @@ function unannounced(
   if (!isWithProxy(workload) && docker.clients.some(({ isTool }) => !isTool))
     return seen('inside-only', port, "the broker's port is published, but brokerIP1 is not set");
   const what = address === null ? 'has no brokerIP1' : 'has an empty brokerIP1';
-  const text = `container ${workload.name} ${what}, but its port ${port.target} is published`;
+  const text = `container "${workload.name}" ${what}, but its port ${port.target} is published`;
   const announce = 'brokerIP1 = <address of this machine>';
   const file = confName(broker);
   if (port.published === port.target || port.target === grpcPort)
@@ -80,7 +80,7 @@ function unannounced(
 function loopback({ broker, workload, docker, address }: DockerBroker): Diagnostic[] {
   const [client] = docker.clients.toSorted((a, b) => Number(a.isTool) - Number(b.isTool));
   if (client === undefined) return [];
-  const text = `container ${workload.name} announces ${address}, but ${client.name} runs in another container`;
+  const text = `container "${workload.name}" announces ${address}, but ${client.name} runs in another container`;
   const remedy = `Set brokerIP1 to an address of this machine that ${client.name} and your clients can both reach, or give ${client.name} network_mode: "service:${workload.name}".`;
   return [seen(client.isTool ? 'loopback-tool' : 'loopback', broker.place('brokerIP1'), text, remedy, [client])];
 }
@@ -91,7 +91,7 @@ function moved({ broker, workload, listen, address }: DockerBroker, port: Publis
     (other) => other.workload !== workload && other.workload.ports.some((one) => one.published === listen),
   );
   const there = owner === undefined ? 'where nothing listens' : `which is mapped to ${owner.workload.name}`;
-  const text = `container ${workload.name} announces ${address}:${listen}, ${there}; this broker is published on port ${port.published}`;
+  const text = `container "${workload.name}" announces ${address}:${listen}, ${there}; this broker is published on port ${port.published}`;
   const own = freePort(workload.name, port.published, all);
   const remedy = `Set listenPort = ${own} in ${confName(broker)}, and publish ${unchanged(own)}.`;
   return seen('moved', port, text, remedy, [broker.place('brokerIP1')]);

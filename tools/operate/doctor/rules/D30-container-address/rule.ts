@@ -39,20 +39,20 @@ function replication({ groups }: Deployment, all: readonly DockerBroker[]): Diag
       // In their own network slaves reach the container, unless it sends them to the machine.
       const isOutside = address !== null && broker.given('brokerIP2')?.value.trim() === address && publishes(listen);
       if (!isOutside || isPublished || docker.hasUnresolvedPorts || broker.isUnresolved('brokerIP2')) return [];
-      const text = `container ${workload.name} announces ${address}:${port} to ${nameOf(others[0]!)}, but does not publish that port`;
+      const text = `container "${workload.name}" announces ${address}:${port} to ${nameOf(others[0]!)}, but does not publish that port`;
       return [seen('ha-port', workload.ports[0]!, text, `Publish "${port}:${port}" too.`, [broker.place('brokerIP2')])];
     }
     const isElsewhere = `${nameOf(slave)} is on another machine`;
     const unpublished = seen(
       'ha-port',
       workload.ports[0] ?? workload,
-      `container ${workload.name} does not publish its HA port ${port}, although ${isElsewhere}`,
+      `container "${workload.name}" does not publish its HA port ${port}, although ${isElsewhere}`,
       `Publish "${port}:${port}" too.`,
     );
     const unannounced = seen(
       'ha-address',
       broker.place('brokerIP1'),
-      `container ${workload.name} has no brokerIP2, although ${isElsewhere}`,
+      `container "${workload.name}" has no brokerIP2, although ${isElsewhere}`,
       `Set brokerIP2 = ${address ?? '<address of this machine>'}.`,
     );
     return [

@@ -34,14 +34,14 @@ function readingOf(workload: Workload): Diagnostic[] {
   const [mount] = mountedFor(workload);
   const place = command ?? workload;
   if (from === 'nothing' && mount !== undefined) {
-    const text = `container ${name} is started without -c, so ${mount.target} is not read`;
+    const text = `container "${name}" is started without -c, so ${mount.target} is not read`;
     return [seen('no-option', place, text, `Add -c ${mount.target} to the command.`, [mount])];
   }
   const orMount = path?.startsWith('/') ? `, or mount ${mount?.source} at ${path}` : '';
   const remedy = mount === undefined ? undefined : `Use -c ${mount.target}${orMount}.`;
   const places = mount === undefined ? [] : [mount];
   if (from === 'missing') {
-    const text = `container ${name} is started with -c ${path}, which is neither mounted nor included in the image ${docker.image}`;
+    const text = `container "${name}" is started with -c ${path}, which is neither mounted nor included in the image ${docker.image}`;
     return [seen('missing', place, text, remedy, places)];
   }
   if (from === 'image' && mount !== undefined) {
@@ -49,7 +49,7 @@ function readingOf(workload: Workload): Diagnostic[] {
       seen(
         'sample',
         place,
-        `container ${name} reads ${path} from its image instead of the mounted ${mount.target}`,
+        `container "${name}" reads ${path} from its image instead of the mounted ${mount.target}`,
         remedy,
         places,
       ),
@@ -57,7 +57,9 @@ function readingOf(workload: Workload): Diagnostic[] {
   }
   const release = /rocketmq-([\d.]+)\//.exec(path ?? '')?.[1];
   if (from !== 'image' || release === undefined || /:[^/]*\d+\.\d+/.test(docker.image)) return [];
-  return [seen('latest', place, `container ${name} reads a file of release ${release} from the image ${docker.image}`)];
+  return [
+    seen('latest', place, `container "${name}" reads a file of release ${release} from the image ${docker.image}`),
+  ];
 }
 
 /** A process on a machine that could read a file beside its start script. */

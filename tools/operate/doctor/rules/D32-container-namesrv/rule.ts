@@ -42,7 +42,7 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
       seen(
         'none',
         workload,
-        `container ${workload.name} has no NameServer address`,
+        `container "${workload.name}" has no NameServer address`,
         `Add NAMESRV_ADDR=${list} to its environment.`,
       ),
     ];
@@ -93,7 +93,7 @@ function untoldPods({ brokers, namesrvs }: Deployment): Diagnostic[] {
     const { workload } = broker.facts;
     if (workload?.kind !== 'kubernetes' || isReported(broker, workload)) return [];
     const remedy = `Add to its env: name: NAMESRV_ADDR, value: "${known.join(';')}"`;
-    return [seen('none', workload, `container ${workload.name} has no NameServer address`, remedy)];
+    return [seen('none', workload, `container "${workload.name}" has no NameServer address`, remedy)];
   });
 }
 

@@ -81,7 +81,7 @@ function shared(brokers: readonly DockerBroker[]): Diagnostic[] {
     const owner = owners.get(place);
     if (owner === undefined) owners.set(place, broker);
     if (owner === undefined || owner.workload === workload) return [];
-    const text = `containers ${owner.workload.name} and ${workload.name} store their messages in the same folder, ${kept.source}`;
+    const text = `containers "${owner.workload.name}" and "${workload.name}" store their messages in the same folder, ${kept.source}`;
     return [seen('shared', kept.mount, text, undefined, [keptIn(owner)!.mount])];
   });
 }

@@ -12,7 +12,7 @@ const proof = 'no scenario runs containers';
 function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
   const { docker, command, name, pods } = workload;
   if (isIdle(workload)) {
-    const text = `container ${name} has no command, and neither does its image`;
+    const text = `container "${name}" has no command, and neither does its image`;
     const added = programFor(workload);
     const remedy = /\.ya?ml$/.test(workload.path) ? `Add command: ${added}` : `Add after the image name: ${added}`;
     return [seen('none', workload, text, remedy)];
@@ -20,13 +20,13 @@ function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
   if (command === null) return [];
   const typo = isApaches(docker?.image ?? pods?.image ?? '') ? typoIn(command.words) : null;
   if (typo !== null) {
-    const text = `container ${name} is started with ${typo.written}, but its image has no such program`;
+    const text = `container "${name}" is started with ${typo.written}, but its image has no such program`;
     return [seen('misspelt', command, text, `Use ${typo.meant}.`)];
   }
   const { others } = docker ?? programOf(command.words) ?? { others: [] };
   const ofJava = others.find((word) => /^-(D\w|X|server$)/.test(word));
   if (ofJava !== undefined) {
-    const text = `container ${name} passes the Java option ${ofJava} to RocketMQ's program instead of to Java`;
+    const text = `container "${name}" has the JVM option ${ofJava} among the arguments of its RocketMQ command`;
     return [seen('option', command, text, `Move it to the environment: JAVA_OPT_EXT = ${ofJava}`)];
   }
   if (docker === undefined) return [];
@@ -52,7 +52,11 @@ function othersOf({ place, name, others }: Command, conf: ConfFile | undefined):
   const option = others.find((word) => /^--?[a-z]/i.test(word));
   if (option !== undefined)
     return [
-      seen('option', place, `container ${name} is started with ${option}, an option that its program does not support`),
+      seen(
+        'option',
+        place,
+        `container "${name}" is started with ${option}, an option that its program does not support`,
+      ),
     ];
   return others.flatMap((word): Diagnostic[] => {
     const [, key = '', value = ''] = /^(\w+)=(.*)$/.exec(word) ?? [];

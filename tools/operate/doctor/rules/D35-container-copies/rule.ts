@@ -32,7 +32,7 @@ export const rule: Rule = {
     files.flatMap((file) => {
       const { workload = null } = file.facts;
       if (workload?.docker === undefined || workload.replicas < 2) return [];
-      const text = `service ${workload.name} has ${workload.replicas} replicas`;
+      const text = `service "${workload.name}" has ${workload.replicas} replicas`;
       if (file.role === 'namesrv') return [seen('namesrv', workload, text)];
       return file.role === 'broker' && !inControllerMode(file) ? [seen('broker', workload, text)] : [];
     }),

@@ -38,12 +38,12 @@ function vacant({ broker, workload, docker }: DockerBroker, workloads: readonly 
     if (servers.length === 0 || servers.some((server) => fixedAddresses(server).length === 0)) return [];
     const addresses = broker.given(key)?.value.match(/(?<![\w.])\d+(?:\.\d+){3}(?![\w.])/g) ?? [];
     const known = servers
-      .map((server) => `container ${server.name} is at ${fixedAddresses(server).join(' and ')}`)
+      .map((server) => `container "${server.name}" has ${fixedAddresses(server).join(' and ')}`)
       .join(', ');
     return addresses.flatMap((address) => {
       const subnet = subnets.find((one) => isForContainers(address, one));
       if (subnet === undefined || neighbours.includes(address)) return [];
-      const text = `${key} contains ${address}, which is in the subnet ${subnet.cidr}, but is not assigned to any container; ${known}`;
+      const text = `${key} contains ${address}, but no container in the subnet ${subnet.cidr} has that address (${known})`;
       return [at('vacant', broker, key, text)];
     });
   });
@@ -55,8 +55,7 @@ export const rule: Rule = {
     vacant: {
       severity: 'error',
       finds: 'an address in the subnet of a Compose file that none of its containers has',
-      consequence:
-        'Nothing responds at that address. A broker that reaches no NameServer is missing from the routes, and a broker that announces the address gets no connections.',
+      consequence: 'Every connection to that address fails, so clients may not find or reach the broker.',
       remedy: 'Use the ipv4_address of the intended container.',
       reason: 'In the subnet of a bridge network, only the containers and the gateway have addresses.',
       proof: 'no scenario runs containers',

@@ -39,7 +39,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'a proxy in a container whose gRPC port is published under a different number',
       consequence:
-        'A client connects, and is redirected to the port that the proxy listens on. There it gets no response: "Expected the service ProducerImpl [FAILED] to be RUNNING", or DEADLINE_EXCEEDED.',
+        'A client connects to the host port, but the proxy redirects it to its port inside the container. The host does not forward that port, so the client fails with "Expected the service ProducerImpl [FAILED] to be RUNNING", or DEADLINE_EXCEEDED.',
       remedy: "Set the proxy's grpcServerPort to the published port, and publish it under the same number.",
       reason: 'The routes that a proxy returns contain its grpcServerPort.',
       proof: 'the lab does not start a proxy',

@@ -21,7 +21,7 @@ function findProblems(deployment: Deployment): Diagnostic[] {
     const own = addresses.find((address) => isLoopback(endpoint(address)?.host ?? ''));
     if (own === undefined) return [];
     const place = { path: namesrvAddr.path ?? path, line: namesrvAddr.line };
-    const text = `container ${name} looks for its NameServer at ${own}`;
+    const text = `container "${name}" looks for its NameServer at ${own}`;
     return [seen('loopback', place, text, `Use the NameServer's address instead: "${namesrvIn(path, deployment)}".`)];
   });
 }

@@ -105,7 +105,7 @@
   do: allAckInSyncStateSet
   never: ['4\.4\.0']
   checked: 'release 5\.3\.3 .*apache/rocketmq:latest does not specify a release'
-77-compose-reset: { at: ['compose.yaml:6'], cause: 'broker has no NameServer address', do: 'NAMESRV_ADDR=namesrv:9876' }
+77-compose-reset: { at: ['compose.yaml:6'], cause: '"broker" has no NameServer address', do: 'NAMESRV_ADDR=namesrv:9876' }
 79-compose-debug-file:
   at: ['compose.yaml:6']
   cause: 'not on a volume'
@@ -122,11 +122,11 @@
 65-pod-reads-file-of-its-node: { checked: '1 broker as release 4\.9\.7' }
 63-image-from-a-mirror:
   at: ['compose.yaml:10']
-  cause: 'a and b store their messages in the same folder'
+  cause: '"a" and "b" store their messages in the same folder'
   do: needs its own
   also: ['D84 ']
-74-service-without-command: { at: ['compose.yaml:3'], cause: 'broker has no command', do: 'sh mqbroker -c /home' }
-78-pod-without-nameserver: { at: ['mq.yaml:26'], cause: 'broker has no NameServer address', do: 'NAMESRV_ADDR, value: "ns:9876"' }
+74-service-without-command: { at: ['compose.yaml:3'], cause: '"broker" has no command', do: 'sh mqbroker -c /home' }
+78-pod-without-nameserver: { at: ['mq.yaml:26'], cause: '"broker" has no NameServer address', do: 'NAMESRV_ADDR, value: "ns:9876"' }
 
 # The cause before its consequences.
 62-slip-in-the-mode-line: { at: ['broker.conf:7'], cause: 'space at the end of enableControllerMode', do: 'Remove the space' }
@@ -187,7 +187,7 @@
 # What people ask about first clusters in controller mode.
 86-misspelt-program:
   at: ['compose.yaml:4']
-  cause: 'ns is started with mqnameserver, but its image has no such program'
+  cause: '"ns" is started with mqnameserver, but its image has no such program'
   do: 'Use mqnamesrv\.'
   also: ['started with mqborker', 'brokerIP1 = 0\.0\.0\.0']
 87-names-in-chinese:
@@ -237,7 +237,7 @@
   do: 'authorize clients in the proxy'
   never: [m4Wc8Rk1zN]
 88-folded-command: { at: ['compose.yaml:6'], cause: 'drops ";ns-b:9876', do: 'conf/broker\.conf"\]$' }
-89-unpublished-ha-port: { at: ['compose.yaml:6'], cause: 'master announces 10\.0\.0\.5:10912 to slave', do: '"10912:10912"' }
+89-unpublished-ha-port: { at: ['compose.yaml:6'], cause: '"master" announces 10\.0\.0\.5:10912 to slave', do: '"10912:10912"' }
 
 # Known issues that a setting triggers.
 90-compressed-registration:
