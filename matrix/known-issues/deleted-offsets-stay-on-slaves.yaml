@@ -1,4 +1,4 @@
-title: If you delete a consumer group, its offsets return after a failover. A new group with the same name then skips messages.
+title: The offsets of a deleted consumer group reappear after a failover. A new group with the same name then skips messages.
 harm: lost
 role: broker
 hits:

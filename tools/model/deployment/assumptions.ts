@@ -10,7 +10,7 @@ import type { Mount, Workload } from './platforms/workload.ts';
 export interface Assumption {
   /** A clause that follows "assuming that". */
   readonly text: string;
-  /** How the user finds out, as a clause that follows "Check the assumption first:". */
+  /** How the user finds out, as a clause that follows "First". */
   readonly check: string;
   /** The deployment with other plausible values in place of the assumed one. */
   readonly alternatives: readonly Deployment[];
@@ -112,7 +112,7 @@ function noCopy(deployment: Deployment): Assumption | null {
   if (copy === undefined) return null;
   return {
     text: `files such as ${path.basename(copy.path)} are in use in addition to the embedded configurations of the same name`,
-    check: 'if they are only copies, leave them out',
+    check: 'leave out the files that are only copies',
     alternatives: [deployment.with(deployment.files.filter((file) => !mayBeCopy(file)))],
   };
 }
@@ -134,7 +134,8 @@ function noContainer(deployment: Deployment): Assumption | null {
   });
   return {
     text: `the file is not the one that a container such as ${reader.name} reads`,
-    check: 'if it is, specify its release with --version and its container with --host',
+    check:
+      'find out whether a container reads it; if one does, specify its release with --version and its name with --host',
     alternatives: [alternative],
   };
 }
@@ -166,7 +167,11 @@ function defaultRelease(deployment: Deployment): Assumption | null {
     );
   const older = olderReleases.map((version) => changed(deployment, (file) => (isAssumed(file) ? { version } : null)));
   const alternatives = older.filter(hasAllKeys).slice(0, 1);
-  return { text: `the release is ${assumed.version}`, check: 'specify your release with --version', alternatives };
+  return {
+    text: `the release is ${assumed.version}`,
+    check: 'run the doctor again with your release as --version',
+    alternatives,
+  };
 }
 
 /** The keys whose assumed values `use` reads, the last one first. */

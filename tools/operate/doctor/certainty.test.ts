@@ -32,7 +32,7 @@ test('a volume beside the store is an error only for an image that is known', as
   const own = await check({ ...conf, 'compose.yaml': compose });
   assert.deepEqual(own.errors, []);
   assert.match(own.of('D33').text, /assuming that rocketmq:4\.9\.7 has/);
-  assert.match(own.of('D33').about.remedy, /^Check the assumption first: .* If it is correct, do the following\. /);
+  assert.match(own.of('D33').about.remedy, /^First .* If the assumption holds, do the following\. /);
   const known = await check({ ...conf, 'compose.yaml': compose.replaceAll('rocketmq:4', 'apache/rocketmq:4') });
   assert.deepEqual(known.errors, ['D33/missed']);
 });

@@ -47,7 +47,7 @@ export function assumptionFinder(
 /** The case and text of a diagnostic that depends on `assumption`: never an error, and with advice only for when it holds. */
 export function qualified(about: Case, text: string, assumption: Assumption): { about: Case; text: string } {
   const severity = about.severity === 'error' ? 'warning' : about.severity;
-  const remedy = `Check the assumption first: ${assumption.check}. If it is correct, do the following. ${about.remedy}`;
+  const remedy = `First ${assumption.check}. If the assumption holds, do the following. ${about.remedy}`;
   return { about: { ...about, severity, remedy }, text: `${text} (assuming that ${assumption.text})` };
 }
 

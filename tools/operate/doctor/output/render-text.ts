@@ -84,7 +84,10 @@ function renderFinding(
   ];
   const below = consequences.slice(0, consequencesShown).map(({ rule: { id }, text: wording, file, line }) => {
     const isSamePlace = file === finding.file && line === finding.line;
-    return row('', `This also fixes ${id}${isSamePlace ? '' : ` at ${placeText({ path: file, line })}`} (${wording}).`);
+    return row(
+      '',
+      `The same fix resolves finding ${id}${isSamePlace ? '' : ` at ${placeText({ path: file, line })}`}: ${wording}.`,
+    );
   });
   const hidden = consequences.length - below.length;
   if (hidden > 0) below.push(row('', `and ${hidden} more: --format json lists them`));

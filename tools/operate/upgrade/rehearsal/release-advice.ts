@@ -26,7 +26,7 @@ export function releaseAdviceFor(
   const best = recommendedRelease(files, (version) => fitOf(plan, { ...upgrade, to: as(version) }).reason === null);
   const ownServer = ownServerOf(from, best === null ? to : as(best.version), argv)!;
   if (best === null) return { advice: null, ownServer };
-  const instead = best.version === to.rocketmq ? '' : `, instead of ${to.rocketmq}`;
-  const advice = `Recommended release: ${releaseText(best)}${instead}. Its known issues are the least serious for your configuration.`;
+  const instead = best.version === to.rocketmq ? '' : ` You chose ${to.rocketmq}.`;
+  const advice = `Recommended release: ${releaseText(best)}. Of all releases, it has the least serious known issues for your configuration.${instead}`;
   return { advice, ownServer };
 }

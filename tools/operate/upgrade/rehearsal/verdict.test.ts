@@ -71,7 +71,7 @@ test('sends that were refused on purpose are counted apart', () => {
     { run: { ...executed, refusedOnPurpose: 1 } },
     0,
     'No',
-    /^Of 9 messages sent, 6 were acknowledged\. The other 3 ended as follows: 1 refused during planned downtime, 1 refused outside planned downtime, 1 timed out \(1 of those were stored\)\.$/m,
+    /^Of 9 messages sent, 6 were acknowledged\. The other 3 ended as follows: 1 refused during planned downtime, 1 refused outside planned downtime, 1 timed out \(the broker stored 1 of the timed-out messages anyway\)\.$/m,
     /^The brokers stored 7 of the 9 messages, including some that were not acknowledged\. Consumers received 8, including 1 duplicate\.$/m,
   );
 });

@@ -122,7 +122,7 @@ function figuresOf({ figures, repeated }: MessageCheck, onPurpose: number): stri
     half > 0 && `${half} stored without enough replicas`,
     onPurpose > 0 && `${onPurpose} refused during planned downtime`,
     refused > onPurpose && `${refused - onPurpose} refused outside planned downtime`,
-    unknown > 0 && `${unknown} timed out (${unknownStored} of those were stored)`,
+    unknown > 0 && `${unknown} timed out (the broker stored ${unknownStored} of the timed-out messages anyway)`,
   ].filter((text) => text !== false);
   const rest = others.length === 0 ? '' : ` The other ${sent - acknowledged} ended as follows: ${others.join(', ')}.`;
   const duplicates = repeated === 0 ? 'without duplicates' : `including ${counted(repeated, 'duplicate')}`;

@@ -57,7 +57,7 @@ function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' |
   return issues.map(({ title, avoid }) => ({
     instruction: {
       host: null,
-      parts: [prose(`Once you have started step ${first}: ${title} ${avoid?.text ?? ''}`.trim())],
+      parts: [prose(`This risk applies once step ${first} has started. ${title} ${avoid?.text ?? ''}`.trim())],
     },
     steps,
   }));

@@ -21,7 +21,7 @@ export const rule: Rule = {
       consequence:
         "Controllers identify groups only by brokerName, so the replicas of both clusters become one group with one master, and truncate each other's logs.",
       remedy:
-        'Check whether these are replicas of one group. If so, one cluster name is a typo. If they are separate groups, give each its own controllers. Do not rename a group that already has data.',
+        'Check whether these are replicas of one group. If so, one cluster name is a typo. If they are separate groups, give each cluster its own controllers and NameServers. Do not rename a group that already has data.',
       requirement: 'CTL-ID-02',
       reason: 'brokerName identifies a group, regardless of its brokerClusterName.',
       proof: 'no scenario runs two clusters under one controller',
@@ -54,7 +54,7 @@ export const rule: Rule = {
       const other = groups.slice(0, i).find(({ name, cluster }) => name === group.name && cluster !== group.cluster);
       if (other === undefined) return [];
       const broker = group.replicas[0]!;
-      const text = `${group.name} belongs to ${group.cluster} here, but to ${other.cluster} in ${other.replicas[0]!.path}`;
+      const text = `${group.name} has brokerClusterName = ${group.cluster} here, but ${other.cluster} in ${other.replicas[0]!.path}`;
       const isSwitching = [...group.replicas, ...other.replicas].some(inControllerMode);
       if (isSwitching && shares('controllerAddr', group, other)) return [at('controllers', broker, 'brokerName', text)];
       if (!shares('namesrvAddr', group, other)) return [];

@@ -1,3 +1,4 @@
+import { counted } from '../../../../base/text/units.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type BrokerGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule } from '../../rule.ts';
@@ -5,7 +6,7 @@ import { at, type Rule } from '../../rule.ts';
 function findProblems(broker: ConfFile, replicas: number) {
   const least = broker.number('minInSyncReplicas');
   const acks = broker.number('inSyncReplicas');
-  const beside = `but only ${replicas} of the given replicas can be in sync`;
+  const beside = `but the files define only ${counted(replicas, 'replica')} that can be in sync`;
   const diagnostics = [];
   if (least > replicas)
     diagnostics.push(at('min-above', broker, 'minInSyncReplicas', `minInSyncReplicas = ${least}, ${beside}`));

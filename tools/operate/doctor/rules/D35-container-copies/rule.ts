@@ -11,7 +11,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'a service with several containers that are all the same broker',
       consequence:
-        "All containers have the same brokerName and id. They overwrite each other's registration, so clients alternate between them and the messages are split across several commit logs.",
+        'All containers register under the same brokerName and brokerId, and the NameServers keep only the latest address. Each container therefore stores some of the messages, and consumers can read from only one container at a time.',
       remedy: 'Define a service for each broker, with its own configuration, volume and ports.',
       requirement: 'CTL-PAR-01',
       reason: 'NameServers keep one address for each combination of brokerName and brokerId.',

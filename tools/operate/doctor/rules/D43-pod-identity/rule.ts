@@ -51,7 +51,7 @@ export const rule: Rule = {
       consequence:
         'Each pod stores its own messages, but all register under the same name and id. Clients see only the one that registered last; the messages of the others cannot be consumed.',
       remedy:
-        "Check what each pod has stored, because the data stays on that pod's volume. Then give each broker a StatefulSet with replicas: 1 and its own brokerName, or use controller mode, in which such pods become master and slaves.",
+        'Check first which messages each pod has stored on its volume. Then give each broker its own brokerName and its own StatefulSet with replicas: 1. If the pods are meant to be one master and its slaves, use controller mode instead.',
       requirement: 'CTL-PAR-01',
       reason: 'NameServers keep one address for each combination of brokerName and brokerId.',
       proof: 'pods that share a configuration exist only in Kubernetes',

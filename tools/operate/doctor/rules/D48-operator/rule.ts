@@ -54,7 +54,7 @@ function images({ kind, role, name, pods, imageAt }: Workload): Diagnostic[] {
       case: 'image',
       file: { path },
       line,
-      text: `the operator resource "${name}" uses the image ${image}, which has no start command`,
+      text: `the operator resource "${name}" uses the image ${image}, which does not start a server by itself`,
       remedy,
     },
   ];

@@ -83,14 +83,14 @@ function incomplete(broker: ConfFile, on: readonly (typeof switches)[number][]):
   const [first] = open;
   if (first !== undefined) {
     const keys = open.map((key) => providers[key][0]);
-    const lines = open.map((key) => providers[key].join(' = ')).join(' and ');
+    const lines = open.map((key) => `"${providers[key].join(' = ')}"`).join(' and ');
     const text = `${first} = true without ${keys.join(' and ')}`;
     return [{ ...at('no-provider', broker, first, text), remedy: `Add ${lines} to the file${firstUser(broker)}.` }];
   }
   const maker = on.length === 0 ? makers.find((key) => broker.text(key).trim() !== '') : undefined;
   const [provider, local] = providers.authenticationEnabled;
   if (maker !== undefined && broker.text(provider) === '') {
-    const remedy = `Add ${provider} = ${local} and ${providers.authorizationEnabled.join(' = ')} to the file.`;
+    const remedy = `Add "${provider} = ${local}" and "${providers.authorizationEnabled.join(' = ')}" to the file.`;
     return [{ ...at('no-provider', broker, maker, `${maker} without ${provider}`), remedy }];
   }
   const user = on.length === 0 && broker.given('initAuthenticationUser') !== undefined;
@@ -104,7 +104,8 @@ function incomplete(broker: ConfFile, on: readonly (typeof switches)[number][]):
 }
 
 const migration = [
-  `${switches.flatMap((key) => [`${key} = true`, providers[key].join(' = ')]).join(', ')}.`,
+  `${switches.join(' and ')} to true.`,
+  ...switches.map((key) => `Set ${providers[key].join(' = ')}.`),
   'Set migrateAuthFromV1Enabled = true to import the accounts of plain_acl.yml; its allow list is not imported.',
   'If the broker has replicas, also set innerClientAuthenticationCredentials',
 ].join(' ');

@@ -29,7 +29,7 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'ExecStop or a stop script with mqshutdown, on a host with several servers of that role',
       consequence:
-        'Stopping or restarting one of them stops the others too, such as the master of another group. With SuccessExitStatus=143 and Restart=on-failure, systemd does not restart them.',
+        'Stopping or restarting one of them stops the others too, such as the master of another group. They may stay down: systemd does not restart them if their units have Restart=on-failure and count SIGTERM as a clean exit (SuccessExitStatus=143).',
       remedy:
         "In a systemd unit, remove ExecStop, so that systemd signals only that unit's processes. In a script, use kill <PID> (without -9) instead of mqshutdown.",
       reason: 'bin/mqshutdown finds processes by their main class, and signals all of them.',

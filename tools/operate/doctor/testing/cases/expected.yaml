@@ -192,7 +192,7 @@
   also: ['started with mqborker', 'brokerIP1 = 0\.0\.0\.0']
 87-names-in-chinese:
   at: ['stock-2.conf:2']
-  cause: 'belongs to 库存 here, but to 订单 in'
+  cause: 'has brokerClusterName = 库存 here, but 订单 in'
   do: 'typo'
 81-role-in-controller-mode:
   at: ['broker.conf:3']
@@ -219,7 +219,7 @@
   never: [listen ports of brokers]
 85-operator-image:
   at: ['mq.yaml:6']
-  cause: '"ns" uses the image apache/rocketmq:5\.2\.0, which has no start command'
+  cause: '"ns" uses the image apache/rocketmq:5\.2\.0, which does not start a server by itself'
   do: 'build-namesrv-image\.sh 5\.2\.0'
   also: ['build-broker-image\.sh 5\.2\.0 in images/broker/alpine']
 
