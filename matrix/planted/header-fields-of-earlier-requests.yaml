@@ -6,5 +6,5 @@ changes:
     to: |-
       for (let i = 0; i < Math.min(length, 8); i++) if (known
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - features/replication/sync-state-set.feature:53
 says: with a different born timestamp
