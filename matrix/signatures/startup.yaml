@@ -109,6 +109,15 @@
     Java 8 or 11.
   confirm: '`java -version` shows 16 or later.'
 
+- id: hessian-reflection-denied
+  impact: notice
+  fragments:
+    - { text: 'InaccessibleObjectException', origin: java, pattern: 'java\.lang\.StackTraceElement\.\w+ accessible' }
+    - { text: 'does not "opens', origin: java, pattern: 'java\.lang\.StackTraceElement\.\w+ accessible' }
+  cause: On Java 16 and later, the controller's serialization library (Hessian) prints this stack trace at startup and continues.
+  remedy: No action is needed.
+  confirm: The log has "boot success" shortly before or after the stack trace.
+
 - id: java-too-old
   impact: start
   fragments:
