@@ -26,9 +26,12 @@ interface Interruption {
   readonly at: string;
   /** The start script gets it, and not the rehearsal itself. */
   readonly toScript?: true;
+  /** The servers get it too, as they do when the user presses Ctrl-C. */
+  readonly toGroup?: true;
 }
 
-async function interrupt(t: TestContext, cluster: UsersCluster, { signal, at, toScript }: Interruption): Promise<void> {
+async function interrupt(t: TestContext, cluster: UsersCluster, interruption: Interruption): Promise<void> {
+  const { signal, at, toScript, toGroup } = interruption;
   await using folder = await temporaryFolder();
   await writeCluster(folder.path, cluster);
   const before = stateOf(folder.path);
@@ -42,7 +45,7 @@ async function interrupt(t: TestContext, cluster: UsersCluster, { signal, at, to
     (text) => text.includes(at),
     { deadlineMs: 120_000, pollMs: 2 },
   );
-  run.kill(signal);
+  process.kill(toGroup ? -run.pid! : run.pid!, signal);
   const { exitCode } = await run;
   const left = () => [
     ...processesThatName(path.join('test-results', name)),
@@ -62,12 +65,13 @@ async function interrupt(t: TestContext, cluster: UsersCluster, { signal, at, to
       again,
     ])
       assert.ok(printed.includes(text), printed);
+    assert.doesNotMatch(printed, /Failed: |exited unexpectedly/);
   }
   assert.deepEqual(stateOf(folder.path), before);
 }
 
 const few: Interruption[] = [
-  { signal: 'SIGINT', at: '[3/' },
+  { signal: 'SIGINT', at: '[3/', toGroup: true },
   { signal: 'SIGKILL', at: '[6/', toScript: true },
   { signal: 'SIGTERM', at: 'starting the cluster' },
   { signal: 'SIGKILL', at: 'copying the store' },

@@ -66,8 +66,13 @@ export async function rehearse(
   const total = (): number => rehearsal.script().length;
   await using rehearsal = await Rehearsal.prepare({
     ...settings,
-    onEvent: (event) => reportEvent(event, total(), dialogue),
-    onProgress: (text) => say(`… ${text}`),
+    // Ctrl-C stops the servers too, and the abandoned step must not report that as a failure.
+    onEvent(event) {
+      if (!interrupted.aborted) reportEvent(event, total(), dialogue);
+    },
+    onProgress(text) {
+      if (!interrupted.aborted) say(`… ${text}`);
+    },
     async mayGoOn(step) {
       if (confirm === undefined) return true;
       say(`\nNext: ${stepText(step, total())}`);
