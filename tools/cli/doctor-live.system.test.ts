@@ -87,7 +87,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     assert.match(stdout, /^warning .*broker-b-0\.conf:1\n +D36: no running server uses this file$/m);
     assert.match(
       stderr,
-      new RegExp(`^Asks NameServers: ${cluster.namesrvAddr}\\.\nAsks brokers: .*\nAsks controllers: `),
+      new RegExp(`^Querying NameServers: ${cluster.namesrvAddr}\\.\nQuerying brokers: .*\nQuerying controllers: `),
     );
     assert.equal(exitCode, 0);
     assert.deepEqual(foundIn(path.join(folder, 'saved')), []);

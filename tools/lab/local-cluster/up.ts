@@ -132,8 +132,8 @@ async function startWave(
       if (isStillAlive(process)) return await prepared.isReady();
       throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLines(process.logFile)}`);
     };
-    await until(`${process.name} serves`, poll, (ready) => ready, { deadlineMs: profile.deadlines.ready });
-    say(`${process.name} serves`);
+    await until(`${process.name} is ready`, poll, (ready) => ready, { deadlineMs: profile.deadlines.ready });
+    say(`${process.name} is ready`);
   });
   await within(Promise.all(serving), Number.POSITIVE_INFINITY, interrupted);
 }
@@ -144,9 +144,9 @@ async function proxyServes(process: LocalProcess, { interrupted, say }: UpOption
       throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLines(process.logFile)}`);
     return (await serversOf({ processes: [process] })).every(({ ready }) => ready);
   };
-  const serving = until(`${process.name} serves`, poll, (ready) => ready, { deadlineMs: proxyReadyMs });
+  const serving = until(`${process.name} is ready`, poll, (ready) => ready, { deadlineMs: proxyReadyMs });
   await within(serving, Number.POSITIVE_INFINITY, interrupted);
-  say(`${process.name} serves`);
+  say(`${process.name} is ready`);
 }
 
 function prepare(planned: PlannedProcess, folder: string, { profile, failpoints }: UpOptions): PreparedProcess {

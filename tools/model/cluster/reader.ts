@@ -195,7 +195,7 @@ export class ClusterReader {
 
   #admit(role: ServerRole, addresses: readonly string[]): void {
     const fresh = addresses.filter((address) => !this.#announced.has(`${role} ${address}`));
-    if (fresh.length > 0) this.#options.announce(`Asks ${plurals[role]}: ${fresh.join(', ')}.`);
+    if (fresh.length > 0) this.#options.announce(`Querying ${plurals[role]}: ${fresh.join(', ')}.`);
     for (const address of fresh) this.#announced.add(`${role} ${address}`);
     this.#options.client.admit(fresh);
   }
