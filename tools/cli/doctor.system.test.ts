@@ -23,7 +23,7 @@ test('exit 0 without problems, with what was assumed and what was not looked at'
   assert.equal(exitCode, 0);
 });
 
-test('exit 1 for an error, with place, consequence, remedy, requirement and scenario', async () => {
+test('exit 1 for an error, with place, consequence, remedy, source and scenario', async () => {
   const { exitCode, stdout } = await doctor(`${samples}/D04-controller-addr/bad`);
   assert.equal(exitCode, 1);
   const places = [
@@ -31,7 +31,7 @@ test('exit 1 for an error, with place, consequence, remedy, requirement and scen
     'broker-a-0.conf:8',
     'effect RocketMQ reads',
     'semicolons',
-    'CTL-BRK-03',
+    'docs/en/controller/deploy.md',
     'features/replication/finding-controllers.feature:',
   ];
   for (const part of places) assert.ok(stdout.includes(part), `${part} in ${stdout}`);

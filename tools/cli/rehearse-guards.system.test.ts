@@ -95,7 +95,7 @@ test('a learner that would come first is not started', repeated, async (t) => {
     plan: 'master-slave-aligned',
     more: ['--set', 'asyncLearner=true'],
     exitCode: 1,
-    says: [/^The rehearsal stopped before step 10 of 12, .*learner.*broker-a-0 is one/m],
+    says: [/^The rehearsal stopped before step 10 of 12, .*learner.*broker-a-0 is a learner/m],
   });
 });
 
