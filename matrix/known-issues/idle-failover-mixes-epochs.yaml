@@ -39,6 +39,9 @@ shows:
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
     sometimes: true
+  - log: 'startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\d+, startOffset=\1,'
+    failure:
+      - { kind: violation, check: [one-master-per-epoch] }
 note: >-
   The wrong epoch lists were observed; the possible message loss was derived from the source. From 5.4.0 on, lists can differ for a
   second reason: a slave that truncates its log no longer removes the epochs after that point, because it compares them with the end of
