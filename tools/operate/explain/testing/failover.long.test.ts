@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { globSync, rmSync } from 'node:fs';
+import { globSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
@@ -11,12 +11,16 @@ import { assertAsSeen } from './truth.fixture.ts';
 const missing = await missingTools('java', 'mvn');
 const skip = missing.length > 0 && `needs ${missing.join(', ')}`;
 
-/** Examples of one scenario: its master is killed, terminated, paused, disconnected. */
-const lines = [20, 21, 22, 23];
+const file = 'features/election/losing-a-master.feature';
+const rows = readFileSync(path.join(projectRoot, file), 'utf8').split('\n');
+/** The examples of the file's first scenario. */
+const lines = ['killed', 'terminated', 'paused', 'disconnected'].map(
+  (fault) => rows.findIndex((row) => row.includes(`| is ${fault} `)) + 1,
+);
 
 test('the logs of a failover that nobody has seen before show what the lab saw', { skip }, async (t) => {
   const seed = Math.floor(Math.random() * 10_000);
-  const feature = `features/election/losing-a-master.feature:${lines[seed % lines.length]}`;
+  const feature = `${file}:${lines[seed % lines.length]}`;
   const name = `test-explain-${process.pid}`;
   const runFolder = path.join(projectRoot, 'test-results', name);
   t.after(() => rmSync(runFolder, { recursive: true, force: true }));
