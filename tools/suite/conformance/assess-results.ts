@@ -25,15 +25,26 @@ export function targetReleases(targets: Targets): TargetRelease[] {
   });
 }
 
+/** A guest has only some of the processes of a scenario, so none of its issues has to show. */
+function guestReleases({ guest }: Targets): TargetRelease[] {
+  const version = guest === null ? null : inheritedRelease(guest);
+  return version === null
+    ? []
+    : roles.map((role) => ({ role, version, original: false, isBeside: !gte(version, '5.0.0') }));
+}
+
 /** The results with their evidence, which is in the folder of the run, and with what is known of its releases. */
 export type Assessor = (results: readonly ScenarioResult[], runFolder: string) => ScenarioResult[];
 
 /** By the known issues of the releases, which are read before anything is run. */
 export function assessorOf(targets: Targets): Assessor {
   const issues = issuesOf(knownIssues(), targetReleases(targets));
+  const withGuest = issuesOf(knownIssues(), [...targetReleases(targets), ...guestReleases(targets)]);
   return (results, runFolder) => {
     const found = results.map((result) => withEvidence(result, runFolder));
     const logsOf = (result: ScenarioResult) => readLogs(runFolder, result);
-    return applyKnownIssues(found, issues, logsOf);
+    return found.flatMap((result) =>
+      applyKnownIssues([result], result.tags.includes('@mixed') ? withGuest : issues, logsOf),
+    );
   };
 }

@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { parseTargets } from '../../lab/targets/targets.ts';
+import type { ScenarioResult } from '../report/types.ts';
+import { assessorOf } from './assess-results.ts';
+
+const failed = {
+  uri: 'features/example.feature',
+  line: 1,
+  rule: '',
+  name: 'the master changes 30 times without a message',
+  requirements: ['CTL-DSN-01'],
+  verdict: 'fail',
+  observations: [],
+  evidence: null,
+  steps: [
+    {
+      kind: 'Outcome',
+      text: 'at most one broker was master in each epoch',
+      status: 'FAILED',
+      message: 'two masters',
+      failureDetails: { kind: 'violation', message: 'two masters', violations: [{ check: 'one-master-per-epoch' }] },
+    },
+  ],
+};
+
+test("a guest's known issues apply only to the scenarios that it takes part in", async () => {
+  await using folder = await temporaryFolder();
+  const assess = assessorOf(parseTargets('reference', 'apache:5.3.3'));
+  const results = [['@mixed'], []].map((tags) => ({ ...failed, tags }) as unknown as ScenarioResult);
+  assert.deepEqual(
+    assess(results, folder.path).map(({ verdict, knownIssue }) => [verdict, knownIssue]),
+    [
+      ['deviates', 'idle-failover-mixes-epochs'],
+      ['fail', undefined],
+    ],
+  );
+});
