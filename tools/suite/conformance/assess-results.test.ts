@@ -28,7 +28,10 @@ const failed = {
 test("a guest's known issues apply only to the scenarios that it takes part in", async () => {
   await using folder = await temporaryFolder();
   const assess = assessorOf(parseTargets('reference', 'apache:5.3.3'));
-  const results = [['@mixed'], []].map((tags) => ({ ...failed, tags }) as unknown as ScenarioResult);
+  const results = [
+    { ...failed, tags: ['@mixed'] },
+    { ...failed, tags: [] },
+  ] as unknown as ScenarioResult[];
   assert.deepEqual(
     assess(results, folder.path).map(({ verdict, knownIssue }) => [verdict, knownIssue]),
     [
