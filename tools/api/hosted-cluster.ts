@@ -153,12 +153,12 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     const lost = place === 'master' ? (this.#lostMaster ?? place) : place;
     const servers = lost === null ? cluster.plan.servers : await this.#serversAt(lost);
     const { ready } = this.#parts.profile.deadlines;
-    const mended = onePerProcess(servers).map(async (server) => {
+    const cleared = onePerProcess(servers).map(async (server) => {
       await cluster.mend(server);
       await cluster.process(server.name).waitReady(ready);
     });
-    await Promise.all(mended);
-    this.#say(`${servers.map(({ name }) => name).join(', ')}: mended`);
+    await Promise.all(cleared);
+    this.#say(`${servers.map(({ name }) => name).join(', ')}: faults cleared`);
   }
 
   async resume(place: string): Promise<void> {

@@ -8,6 +8,9 @@ import { readLogs, withEvidence } from '../report/evidence.ts';
 import { applyKnownIssues, issuesOf, type TargetRelease } from '../report/known-issues.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
+/** Controllers came with 5.0.0, so an older release only runs beside the one under test. */
+const runsBeside = (version: string) => !gte(version, '5.0.0');
+
 /** Releases of Apache RocketMQ that a run tests, by role. A controller in a NameServer is of the NameServer's target. */
 export function targetReleases(targets: Targets): TargetRelease[] {
   const servers = roles.flatMap((role) => releases.map((release) => ({ role, target: targets.of(role, release) })));
@@ -19,18 +22,17 @@ export function targetReleases(targets: Targets): TargetRelease[] {
     const original = target.name.startsWith('apache:') && !(isApart && role === 'controller');
     const version = inheritedRelease(target);
     if (version === null) return [];
-    // Controllers, and what goes wrong with them, came with 5.0.0: an older release only runs beside.
-    const isBeside = !gte(version, '5.0.0');
+    const isBeside = runsBeside(version);
     return [{ role, version, original: original && !isBeside, isBeside }];
   });
 }
 
-/** A guest has only some of the processes of a scenario, so none of its issues has to show. */
+/** A guest runs only some of a scenario's processes, so a scenario may pass despite its known issues. */
 function guestReleases({ guest }: Targets): TargetRelease[] {
   const version = guest === null ? null : inheritedRelease(guest);
   return version === null
     ? []
-    : roles.map((role) => ({ role, version, original: false, isBeside: !gte(version, '5.0.0') }));
+    : roles.map((role) => ({ role, version, original: false, isBeside: runsBeside(version) }));
 }
 
 /** The results with their evidence, which is in the folder of the run, and with what is known of its releases. */

@@ -63,6 +63,9 @@ function issuesOf(cluster: Deployment): string[] {
   return [oneLine(`${count.text}: ${first}${command} lists them.`)];
 }
 
+const demoText = (scenario: string) =>
+  `To see the effect on a local test cluster, rerun the doctor with --prove (${scenario}).`;
+
 const indent = ' '.repeat(9);
 
 function renderFinding(
@@ -101,14 +104,7 @@ function renderFinding(
     row('fix', about.remedy),
     ...below,
     row(basis.text === '' ? 'see' : 'why', basisText(basis)),
-    ...(typeof about.proof === 'string'
-      ? []
-      : [
-          row(
-            'demo',
-            `To see the effect on a local test cluster, rerun the doctor with --prove (${references.scenario(about.proof)}).`,
-          ),
-        ]),
+    ...(typeof about.proof === 'string' ? [] : [row('demo', demoText(references.scenario(about.proof)))]),
   ];
 }
 
