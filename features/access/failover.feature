@@ -9,6 +9,7 @@ Feature: Failover with access control
   @CTL-ACC-01
   Rule: A new master has what brokers copy with their account
 
+    @id:acl-topics-survive
     Scenario: topics of a master with access control survive a failover
       Given a group under one controller, with traffic
       When topics are created and get a message each
@@ -18,6 +19,7 @@ Feature: Failover with access control
       And the new master returns the messages of these topics
       And no acknowledged message is lost
 
+    @id:acl-groups-survive
     Scenario: consumer groups of a master with access control survive a failover
       Given a group under one controller, with traffic
       And topics and consumer groups are created
@@ -27,6 +29,7 @@ Feature: Failover with access control
       And the new master has these topics and consumer groups
       And no acknowledged message is lost
 
+    @id:acl-offsets-survive
     Scenario: consumer offsets of a master with access control survive a failover
       Given a group under one controller, with traffic
       And a consumer group whose committed offsets the slaves had time to copy
@@ -35,6 +38,7 @@ Feature: Failover with access control
       And the new master has the committed offsets of the consumer group
       And no acknowledged message is lost
 
+    @id:acl-files-groups-survive
     Scenario: consumer groups of old brokers with accounts in files survive a failover
       Given three old brokers in a DLedger group, with traffic
       And topics and consumer groups are created
@@ -47,7 +51,7 @@ Feature: Failover with access control
   @CTL-ACC-02
   Rule: Users and rules that an operator gives to every broker count after a failover
 
-    @quick
+    @id:acl-user-survives @ending:killed @quick
     Scenario: a new master knows a user and its rules
       Given a group under one controller, with traffic
       And a user on every broker who can read the topic but not send to it
@@ -59,6 +63,7 @@ Feature: Failover with access control
   @CTL-ACC-03
   Rule: Brokers without an account copy the log alone
 
+    @id:acl-brokers-without-account
     Scenario: a new master lacks topics and consumer groups because brokers have no account
       Given brokers with the settings
         | innerClientAuthenticationCredentials | |

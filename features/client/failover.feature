@@ -5,6 +5,7 @@ Feature: Client failover
   @CTL-CMP-13
   Rule: Clients need no change for controller mode
 
+    @id:stock-client-failover
     Scenario Outline: the <client> client finds the new master when the old one <fault>
       Given the client <client>
       And brokers that wait for every in-sync replica
@@ -17,25 +18,25 @@ Feature: Client failover
 
       @go
       Examples:
-        | client | fault     | nameservers                                  |
-        | go     | is killed | a new NameServer with an embedded controller |
+        | client | fault     | nameservers                                  | id        |
+        | go     | is killed | a new NameServer with an embedded controller | go-killed |
 
       @java
       Examples:
-        | client     | fault     | nameservers                                   |
-        | java:4.9.7 | is killed | an old NameServer and a standalone controller |
-        | java:5.3.3 | is killed | a new NameServer with an embedded controller  |
+        | client     | fault     | nameservers                                   | id                |
+        | java:4.9.7 | is killed | an old NameServer and a standalone controller | java-4.9.7-killed |
+        | java:5.3.3 | is killed | a new NameServer with an embedded controller  | java-5.3.3-killed |
 
       @slow
       Examples:
-        | client     | fault     | nameservers                                   |
-        | go         | is paused | a new NameServer with an embedded controller  |
-        | java:4.9.7 | is paused | an old NameServer and a standalone controller |
-        | java:5.3.3 | is paused | a new NameServer with an embedded controller  |
+        | client     | fault     | nameservers                                   | id                |
+        | go         | is paused | a new NameServer with an embedded controller  | go-paused         |
+        | java:4.9.7 | is paused | an old NameServer and a standalone controller | java-4.9.7-paused |
+        | java:5.3.3 | is paused | a new NameServer with an embedded controller  | java-5.3.3-paused |
 
   Rule: Without a fault every send succeeds and every message is delivered once
 
-    @java
+    @id:java-client-old-brokers @java
     Scenario: the java:4.9.7 client works with old brokers
       Given the client java:4.9.7
       And a group of 2 old brokers with an old NameServer
@@ -45,7 +46,7 @@ Feature: Client failover
   @CTL-OPS-01 @CTL-OPS-02 @CTL-OPS-03
   Rule: mqadmin shows roles, epochs and the SyncStateSet
 
-    @java
+    @id:mqadmin-after-failover @java
     Scenario: mqadmin shows the new master after a failover
       Given the client java:5.3.3
       And brokers that wait for every in-sync replica

@@ -9,6 +9,7 @@ Feature: Brokers up to 5.1.0 and from 5.1.1 on
   @CTL-CMP-17
   Rule: Brokers and controllers up to 5.1.0 work together, with failover
 
+    @id:address-brokers-address-controllers
     Scenario: brokers up to 5.1.0 fail over under controllers up to 5.1.0
       Given brokers up to 5.1.0 under controllers up to 5.1.0
       And a group of 2 controller-mode brokers with a new NameServer and a standalone controller
@@ -21,6 +22,7 @@ Feature: Brokers up to 5.1.0 and from 5.1.1 on
   @CTL-CMP-18
   Rule: A broker up to 5.1.0 that starts under a newer controller stays offline
 
+    @id:address-brokers-id-controllers
     Scenario: brokers up to 5.1.0 stay offline under controllers from 5.1.1 on
       Given brokers up to 5.1.0 under controllers from 5.1.1 on
       And a group of 2 controller-mode brokers with a new NameServer and a standalone controller
@@ -30,6 +32,7 @@ Feature: Brokers up to 5.1.0 and from 5.1.1 on
   @CTL-CMP-19
   Rule: A broker from 5.1.1 on that starts under a controller up to 5.1.0 stays offline
 
+    @id:id-brokers-address-controllers
     Scenario: brokers from 5.1.1 on stay offline under controllers up to 5.1.0
       Given brokers from 5.1.1 on under controllers up to 5.1.0
       And a group of 2 controller-mode brokers with a new NameServer and a standalone controller

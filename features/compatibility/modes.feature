@@ -3,6 +3,7 @@ Feature: Controller mode disabled and enabled
   @CTL-CMP-15
   Rule: With controller mode disabled a broker ignores controllers
 
+    @id:classic-ignores-controller
     Scenario: classic master/slave brokers never contact the controller
       Given a group of 2 classic master/slave brokers with a new NameServer with an embedded controller
       When producers and consumers work
@@ -13,6 +14,7 @@ Feature: Controller mode disabled and enabled
   @CTL-CMP-16
   Rule: With controller mode enabled a broker needs a running controller
 
+    @id:controller-starts-last
     Scenario: brokers that started before the controller come online when it starts
       Given the first controller starts later
       And a group of 2 controller-mode brokers with an old NameServer and a standalone controller
@@ -24,6 +26,7 @@ Feature: Controller mode disabled and enabled
   @lost-as-documented
   Rule: The default settings may lose messages that no slave has yet
 
+    @id:default-settings-loss
     Scenario: messages lost in a failover with default settings are counted
       Given a group of 2 controller-mode brokers with a new NameServer with an embedded controller
       And producers and consumers work for longer than replication may lag

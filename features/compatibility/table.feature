@@ -7,6 +7,7 @@ Feature: Compatibility of old and new releases
 
   Rule: Old brokers work with every NameServer, without failover
 
+    @id:table-old-brokers
     Scenario Outline: old brokers with <nameservers> work without failover
       Given a group of 2 old brokers with <nameservers>
       Then the group is online
@@ -23,26 +24,27 @@ Feature: Compatibility of old and new releases
 
       @CTL-CMP-01
       Examples:
-        | nameservers       | peer       |
-        | an old NameServer | NameServer |
+        | nameservers       | peer       | id          |
+        | an old NameServer | NameServer | old-namesrv |
 
       @CTL-CMP-02
       Examples:
-        | nameservers                                   | peer       |
-        | an old NameServer and a standalone controller | NameServer |
+        | nameservers                                   | peer       | id                                |
+        | an old NameServer and a standalone controller | NameServer | old-namesrv-standalone-controller |
 
       @CTL-CMP-03
       Examples:
-        | nameservers                                  | peer       |
-        | a new NameServer with an embedded controller | NameServer |
+        | nameservers                                  | peer       | id                              |
+        | a new NameServer with an embedded controller | NameServer | new-namesrv-embedded-controller |
 
       @CTL-CMP-04
       Examples:
-        | nameservers                           | peer       |
-        | a new NameServer without a controller | NameServer |
+        | nameservers                           | peer       | id                             |
+        | a new NameServer without a controller | NameServer | new-namesrv-without-controller |
 
   Rule: New brokers in controller mode need a controller
 
+    @id:table-no-controller
     Scenario Outline: controller-mode brokers with <nameservers> stay offline
       Given a group of 2 controller-mode brokers with <nameservers>
       Then the group stays offline
@@ -53,16 +55,17 @@ Feature: Compatibility of old and new releases
 
       @CTL-CMP-05
       Examples:
-        | nameservers       | peer       |
-        | an old NameServer | NameServer |
+        | nameservers       | peer       | id          |
+        | an old NameServer | NameServer | old-namesrv |
 
       @CTL-CMP-08
       Examples:
-        | nameservers                           | peer       |
-        | a new NameServer without a controller | NameServer |
+        | nameservers                           | peer       | id                             |
+        | a new NameServer without a controller | NameServer | new-namesrv-without-controller |
 
   Rule: New brokers in controller mode fail over when there is a controller
 
+    @id:table-controller-mode
     Scenario Outline: controller-mode brokers with <nameservers> fail over
       Given a group of 2 controller-mode brokers with <nameservers>
       Then the group is online
@@ -78,16 +81,17 @@ Feature: Compatibility of old and new releases
 
       @CTL-CMP-06
       Examples:
-        | nameservers                                   | peer       |
-        | an old NameServer and a standalone controller | controller |
+        | nameservers                                   | peer       | id                                |
+        | an old NameServer and a standalone controller | controller | old-namesrv-standalone-controller |
 
       @CTL-CMP-07
       Examples:
-        | nameservers                                  | peer       |
-        | a new NameServer with an embedded controller | controller |
+        | nameservers                                  | peer       | id                              |
+        | a new NameServer with an embedded controller | controller | new-namesrv-embedded-controller |
 
   Rule: New classic master/slave brokers work with every NameServer, without failover
 
+    @id:table-classic
     Scenario Outline: classic master/slave brokers with <nameservers> work without failover
       Given a group of 2 classic master/slave brokers with <nameservers>
       Then the group is online
@@ -104,20 +108,20 @@ Feature: Compatibility of old and new releases
 
       @CTL-CMP-09
       Examples:
-        | nameservers       | peer       |
-        | an old NameServer | NameServer |
+        | nameservers       | peer       | id          |
+        | an old NameServer | NameServer | old-namesrv |
 
       @CTL-CMP-10
       Examples:
-        | nameservers                                   | peer       |
-        | an old NameServer and a standalone controller | NameServer |
+        | nameservers                                   | peer       | id                                |
+        | an old NameServer and a standalone controller | NameServer | old-namesrv-standalone-controller |
 
       @CTL-CMP-11
       Examples:
-        | nameservers                                  | peer       |
-        | a new NameServer with an embedded controller | NameServer |
+        | nameservers                                  | peer       | id                              |
+        | a new NameServer with an embedded controller | NameServer | new-namesrv-embedded-controller |
 
       @CTL-CMP-12
       Examples:
-        | nameservers                           | peer       |
-        | a new NameServer without a controller | NameServer |
+        | nameservers                           | peer       | id                             |
+        | a new NameServer without a controller | NameServer | new-namesrv-without-controller |

@@ -2,28 +2,30 @@ Feature: Controller configuration
 
   Rule: Default settings of a controller
 
+    @id:controller-default
     Scenario Outline: a controller has <key>=<value> by default
       When a group of 2 controller-mode brokers with a new NameServer with an embedded controller
       Then every controller has <key>=<value>
 
       @CTL-CFG-06
       Examples:
-        | key                      | value |
-        | enableElectUncleanMaster | false |
+        | key                      | value | id                       |
+        | enableElectUncleanMaster | false | enableElectUncleanMaster |
 
       @CTL-CFG-09
       Examples:
-        | key                     | value |
-        | notifyBrokerRoleChanged | true  |
+        | key                     | value | id                      |
+        | notifyBrokerRoleChanged | true  | notifyBrokerRoleChanged |
 
       @CTL-CFG-11
       Examples:
-        | key            | value   |
-        | controllerType | DLedger |
+        | key            | value   | id             |
+        | controllerType | DLedger | controllerType |
 
   @CTL-CFG-02
   Rule: A controller with a different controllerDLegerGroup never joins
 
+    @id:controller-other-group
     Scenario: a controller with a different controllerDLegerGroup stays alone
       Given the third controller with controllerDLegerGroup=strangers
       When a group of 2 controller-mode brokers with a new NameServer and three standalone controllers
@@ -35,6 +37,7 @@ Feature: Controller configuration
   @CTL-CFG-03
   Rule: Each controller reports the peers of its own file, so that a wrong file can be found
 
+    @id:controller-lacks-peer
     Scenario: one of three controllers lacks a peer in its file
       Given a group under three controllers, with traffic
       When a following controller restarts with a peer missing in its file
@@ -45,6 +48,7 @@ Feature: Controller configuration
   @CTL-CFG-04
   Rule: A controller whose controllerDLegerSelfId is not among the peers does not start
 
+    @id:controller-unknown-self-id
     Scenario: a controller with an unknown controllerDLegerSelfId refuses to start
       Given the third controller with controllerDLegerSelfId=n9
       And the third controller starts later
@@ -54,6 +58,7 @@ Feature: Controller configuration
   @CTL-CFG-09 @CTL-DSN-21
   Rule: Brokers find the new master themselves when controllers do not notify them
 
+    @id:notifications-off
     Scenario: brokers find the new master with notifyBrokerRoleChanged=false
       Given controllers with notifyBrokerRoleChanged=false
       And brokers that wait for every in-sync replica
@@ -62,6 +67,7 @@ Feature: Controller configuration
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
+    @id:notifications-lost
     Scenario: brokers find the new master when notifications are lost
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
@@ -73,6 +79,7 @@ Feature: Controller configuration
   @CTL-CFG-09
   Rule: Controllers notify brokers of a new master
 
+    @id:notifications-sent
     Scenario: brokers that ask once a minute are notified of the new master
       Given brokers that wait for every in-sync replica
       And brokers with the settings
@@ -85,6 +92,7 @@ Feature: Controller configuration
   @CTL-CFG-10
   Rule: A silent master is replaced at the first scan after controllerHeartBeatTimeoutMills
 
+    @id:scan-interval
     Scenario Outline: a paused master is replaced in time with scanNotActiveBrokerInterval=<interval>
       Given controllers with scanNotActiveBrokerInterval=<interval>
       And controllers with scanInactiveMasterInterval=<interval>
@@ -97,12 +105,13 @@ Feature: Controller configuration
       And no acknowledged message is lost
 
       Examples:
-        | interval |
-        | 300      |
-        | 3000     |
+        | interval | id   |
+        | 300      | 300  |
+        | 3000     | 3000 |
 
   Rule: An operator can change settings of running controllers
 
+    @id:controller-live-setting
     Scenario: an operator sets notifyBrokerRoleChanged=false on running controllers
       Given brokers that wait for every in-sync replica
       And a group under three controllers, with traffic

@@ -6,6 +6,7 @@ Feature: Elections, and who may change the SyncStateSet
   @CTL-DSN-13
   Rule: The loss of a master starts an election, the loss of a slave does not
 
+    @id:killed-master-detected
     Scenario: a killed master is replaced before its heartbeat time-out
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 60000 |
@@ -15,6 +16,7 @@ Feature: Elections, and who may change the SyncStateSet
       And another replica becomes master and accepts writes
       And no acknowledged message is lost
 
+    @id:killed-slave-no-election
     Scenario: a killed slave starts no election
       Given a group under one controller, with traffic
       When a slave is killed
@@ -25,6 +27,7 @@ Feature: Elections, and who may change the SyncStateSet
   @CTL-DSN-14
   Rule: An operator can elect another master
 
+    @id:operator-elects
     Scenario: an operator elects an in-sync slave with electMaster
       Given a group under one controller, with traffic
       When an operator elects a slave
@@ -35,6 +38,7 @@ Feature: Elections, and who may change the SyncStateSet
   @CTL-DSN-15
   Rule: The new master is elected from the SyncStateSet
 
+    @id:out-of-sync-not-elected
     Scenario: a replica outside the SyncStateSet is not elected when the master is killed
       Given 3 replicas under an embedded controller, with traffic
       And the network from the master to a slave is cut
@@ -48,6 +52,7 @@ Feature: Elections, and who may change the SyncStateSet
   @CTL-DSN-16
   Rule: Every controller knows the result of an election
 
+    @id:election-survives-leader
     Scenario: an elected master stays master when the leading controller is killed
       Given a group under three controllers, with traffic
       And an operator elects a slave
@@ -60,21 +65,23 @@ Feature: Elections, and who may change the SyncStateSet
   @CTL-DSN-17
   Rule: Only the current master can change the SyncStateSet
 
+    @id:set-shrink-sender
     Scenario Outline: <sender> requests a smaller SyncStateSet
       Given a group under one controller
       When <sender> requests a smaller SyncStateSet from the leading controller
       Then the request gets the documented response code
 
       Examples:
-        | sender                              |
-        | the master                          |
-        | a slave                             |
-        | a master of an older epoch          |
-        | a master with an older SyncStateSet |
+        | sender                              | id                 |
+        | the master                          | master             |
+        | a slave                             | slave              |
+        | a master of an older epoch          | master-older-epoch |
+        | a master with an older SyncStateSet | master-older-set   |
 
   @CTL-DSN-22
   Rule: Only the leading controller accepts changes
 
+    @id:follower-refuses-set-change
     Scenario: a following controller refuses to change the SyncStateSet
       Given a group under three controllers, with traffic
       When the master requests a smaller SyncStateSet from a following controller
@@ -84,7 +91,7 @@ Feature: Elections, and who may change the SyncStateSet
 
   Rule: A controller votes once in a term, so that no term has two leaders
 
-    @quick
+    @id:candidate-votes-once @quick
     Scenario: a controller that asks for votes gives its own to no other one
       Given a group under three controllers, with traffic
       When every following controller is killed

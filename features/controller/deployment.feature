@@ -7,6 +7,7 @@ Feature: Controller deployment
   @CTL-DEP-01 @CTL-REG-03
   Rule: A controller can run inside a NameServer
 
+    @id:embedded-controller
     Scenario: a NameServer with an embedded controller serves a group
       Given a group of 2 controller-mode brokers with a new NameServer with an embedded controller
       When producers and consumers work
@@ -16,6 +17,7 @@ Feature: Controller deployment
   @CTL-DEP-02
   Rule: NameServers with and without an embedded controller work together
 
+    @id:embedded-controllers-and-plain-namesrv
     Scenario: three NameServers have an embedded controller and a fourth has none
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers and one without
       When producers and consumers work
@@ -26,6 +28,7 @@ Feature: Controller deployment
   @CTL-DEP-03 @CTL-OPS-01 @CTL-OPS-02 @CTL-OPS-06 @CTL-CFG-18 @CTL-DSN-23
   Rule: Three controllers form one group with one leader, and each of them answers an operator
 
+    @id:controllers-form-group
     Scenario Outline: the controllers of <nameservers> form one group
       Given a group of 2 controller-mode brokers with <nameservers>
       When producers and consumers work
@@ -34,13 +37,14 @@ Feature: Controller deployment
       And no acknowledged message is lost
 
       Examples:
-        | nameservers                                       |
-        | a new NameServer and three standalone controllers |
-        | three new NameServers with embedded controllers   |
+        | nameservers                                       | id                           |
+        | a new NameServer and three standalone controllers | new-namesrv-three-standalone |
+        | three new NameServers with embedded controllers   | three-new-namesrvs-embedded  |
 
   @CTL-DEP-04
   Rule: Three controllers fail over without one of them, but not without two
 
+    @id:failover-after-controller-loss
     Scenario Outline: a killed master is replaced after <lost> was killed
       Given a group under three controllers, with traffic
       And <lost> is killed
@@ -51,14 +55,15 @@ Feature: Controller deployment
       And no acknowledged message is lost
 
       Examples:
-        | lost                   |
-        | a following controller |
+        | lost                   | id                   |
+        | a following controller | following-controller |
 
       @CTL-REG-09
       Examples:
-        | lost                   |
-        | the leading controller |
+        | lost                   | id                 |
+        | the leading controller | leading-controller |
 
+    @id:failover-after-majority-returns
     Scenario: a master killed while two of three controllers are down is replaced when they are back
       Given a group under three controllers, with traffic
       And 2 controllers are killed
@@ -68,7 +73,7 @@ Feature: Controller deployment
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-    @quick
+    @id:isolated-leader-steps-down @quick
     Scenario: a controller that loses both others leads no longer
       Given a group under three controllers, with traffic
       When every following controller is killed
@@ -80,6 +85,7 @@ Feature: Controller deployment
   @CTL-DEP-05 @CTL-RIP-02 @CTL-OPS-04
   Rule: One controller and two replicas are enough for a failover
 
+    @id:single-controller-failover
     Scenario: a killed master is replaced under a single controller
       Given a group under one controller, with traffic
       When the master is killed
@@ -90,6 +96,7 @@ Feature: Controller deployment
   @CTL-DEP-06 @CTL-RIP-01
   Rule: Without its only controller a group goes on, but does not fail over
 
+    @id:traffic-without-controller
     Scenario: producers and consumers go on without the only controller
       Given a group under one controller, with traffic
       When every controller is killed
@@ -97,7 +104,7 @@ Feature: Controller deployment
       Then producers and consumers work
       And no acknowledged message is lost
 
-    @quick
+    @id:failover-after-controller-returns @quick
     Scenario: a master killed while the only controller is down is replaced when it is back
       Given a group under one controller, with traffic
       And every controller is killed

@@ -7,6 +7,7 @@ Feature: Recovery of controller metadata
   @CTL-DEP-10
   Rule: Killed controllers recover from their own logs
 
+    @id:controllers-restart
     Scenario Outline: roles and epochs survive a restart of <controllers>
       Given a group under <controllers>, with traffic
       And the master is killed
@@ -18,13 +19,14 @@ Feature: Recovery of controller metadata
       And no acknowledged message is lost
 
       Examples:
-        | controllers       |
-        | one controller    |
-        | three controllers |
+        | controllers       | id                |
+        | one controller    | controller        |
+        | three controllers | three-controllers |
 
   @CTL-CFG-05
   Rule: A controller that lost its data gets it from the other controllers
 
+    @id:controller-loses-data
     Scenario: a controller that lost its data joins again and the leader is killed
       Given a group under three controllers, with traffic
       And a following controller is killed
@@ -40,6 +42,7 @@ Feature: Recovery of controller metadata
   @CTL-CFG-05
   Rule: Data that every controller lost is gone
 
+    @id:only-controller-loses-data
     Scenario: the only controller restarts without its data
       Given a group under one controller, with traffic
       When every controller is killed

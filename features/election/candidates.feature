@@ -3,6 +3,7 @@ Feature: Which replica becomes master
   @CTL-CFG-06 @CTL-CFG-07
   Rule: By default only in-sync replicas are elected
 
+    @id:lagging-slave-not-elected
     Scenario: a slave that missed messages is not elected, although no other replica is left
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
@@ -18,6 +19,7 @@ Feature: Which replica becomes master
   @CTL-CFG-08
   Rule: Unclean election promotes a replica that missed messages, which are then lost
 
+    @id:unclean-election
     Scenario: a slave that missed messages is elected with enableElectUncleanMaster=true
       Given brokers that wait for every in-sync replica
       And controllers with enableElectUncleanMaster=true
@@ -29,6 +31,7 @@ Feature: Which replica becomes master
       And only messages that the new master lacked are lost, and they are counted
       And the old master comes back and truncates its log to match the new master
 
+    @id:unclean-election-live
     Scenario: an operator sets enableElectUncleanMaster=true when no other replica is left
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
@@ -44,6 +47,7 @@ Feature: Which replica becomes master
   @CTL-DSN-15
   Rule: The in-sync replica with the longest log is elected; with equal logs brokerElectionPriority decides
 
+    @id:priority-election
     Scenario Outline: the <preferred> replica has the best brokerElectionPriority and is elected when all logs are equal
       Given brokers that wait for every in-sync replica
       And the <preferred> replica with brokerElectionPriority=1
@@ -55,13 +59,14 @@ Feature: Which replica becomes master
 
       @quick
       Examples:
-        | preferred |
-        | second    |
+        | preferred | id     |
+        | second    | second |
 
       Examples:
-        | preferred |
-        | third     |
+        | preferred | id    |
+        | third     | third |
 
+    @id:priority-election-live
     Scenario Outline: an operator gives the <preferred> replica the best brokerElectionPriority, and it is elected when all logs are equal
       Given brokers that wait for every in-sync replica
       And 3 replicas under an embedded controller, with traffic
@@ -72,15 +77,15 @@ Feature: Which replica becomes master
       And no acknowledged message is lost
 
       Examples:
-        | preferred |
-        | second    |
+        | preferred | id     |
+        | second    | second |
 
       @quick
       Examples:
-        | preferred |
-        | third     |
+        | preferred | id    |
+        | third     | third |
 
-    @quick
+    @id:longer-log-beats-priority @quick
     Scenario: a replica with a longer log is elected before one with a better brokerElectionPriority
       Given brokers with the settings
         | inSyncReplicas                  | 2     |

@@ -7,6 +7,7 @@ Feature: Loss of a master
   @CTL-PAR-10 @CTL-DSN-01
   Rule: A lost master is replaced, whatever happened to it
 
+    @id:master-replaced
     Scenario Outline: a master that <fault> is replaced
       Given a group under one controller, with traffic
       When the master <fault>
@@ -15,17 +16,18 @@ Feature: Loss of a master
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
-      @quick
+      @quick @ending:killed
       Examples:
-        | fault           |
-        | is killed       |
+        | fault           | id     |
+        | is killed       | killed |
 
       Examples:
-        | fault           |
-        | is terminated   |
-        | is paused       |
-        | is disconnected |
+        | fault           | id           |
+        | is terminated   | terminated   |
+        | is paused       | paused       |
+        | is disconnected | disconnected |
 
+    @id:hindered-master-replaced
     Scenario Outline: a master that <hindrance> is killed and replaced
       Given a group under one controller, with traffic
       When the master <hindrance>
@@ -35,13 +37,14 @@ Feature: Loss of a master
       And no acknowledged message is lost
 
       Examples:
-        | hindrance          |
-        | has a slow disk    |
-        | has a slow network |
+        | hindrance          | id           |
+        | has a slow disk    | slow-disk    |
+        | has a slow network | slow-network |
 
   @CTL-REG-04 @CTL-REG-09
   Rule: A group survives the loss of its master together with the leading controller
 
+    @id:master-and-leader-killed
     Scenario: the master and the leading controller are killed together
       Given a group under three controllers, with traffic
       When the master and the leading controller are killed together
@@ -52,6 +55,7 @@ Feature: Loss of a master
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
+    @id:leader-killed-in-election
     Scenario: the leading controller is killed as soon as an election begins
       Given a group under three controllers, with traffic
       When the master is paused
@@ -65,6 +69,7 @@ Feature: Loss of a master
   @CTL-PAR-10 @CTL-CFG-07
   Rule: A master whose last messages no slave has is not replaced
 
+    @id:master-killed-as-slave-joins
     Scenario: the master is killed as soon as a slave is nearly in sync
       Given a group under one controller, with traffic
       And a slave is killed
@@ -78,6 +83,7 @@ Feature: Loss of a master
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
+    @id:second-master-killed-early
     Scenario: the new master is killed before the old one is in sync again
       Given a group under one controller, with traffic
       And the master is killed
@@ -92,6 +98,7 @@ Feature: Loss of a master
   @CTL-PAR-10
   Rule: A replaced master accepts no more writes
 
+    @id:paused-master-resumes
     Scenario: a paused master resumes after its replacement was elected
       Given brokers with the settings
         | slaveTimeout | 500 |
@@ -104,7 +111,7 @@ Feature: Loss of a master
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
-    @CTL-REG-06 @quick
+    @id:disconnected-master-acknowledges-nothing @CTL-REG-06 @quick
     Scenario: a disconnected master acknowledges nothing to clients that still reach it
       Given brokers with the settings
         | slaveTimeout | 500 |
@@ -121,6 +128,7 @@ Feature: Loss of a master
   @CTL-DSN-01 @CTL-DSN-02 @CTL-REG-15
   Rule: Epochs only grow, even when nothing is sent
 
+    @id:idle-failovers
     Scenario: the master changes 30 times without a message
       Given a group under one controller, with traffic
       And producers stop

@@ -10,7 +10,7 @@ Feature: Network partitions
   @CTL-BRK-07 @CTL-REG-08
   Rule: A master that cannot reach the controllers is replaced
 
-    @quick
+    @id:master-cut-from-controllers @ending:succession @quick
     Scenario: the network from the master to the controllers is cut
       Given a group under three controllers, with traffic
       When the master cannot reach the controllers
@@ -23,6 +23,7 @@ Feature: Network partitions
   @CTL-REG-06
   Rule: Replicas that the controllers do not reach give out nothing that the others lack
 
+    @id:master-and-slave-cut-from-controllers
     Scenario: the master and a slave cannot reach the controllers, and the third replica takes over
       Given 3 replicas under three controllers, with traffic
       When a slave cannot reach the controllers
@@ -35,6 +36,7 @@ Feature: Network partitions
   @CTL-RIP-01
   Rule: A master that receives nothing from the controllers goes on working
 
+    @id:controllers-cut-from-master
     Scenario: the network from the controllers to the master is cut
       Given a group under three controllers, with traffic
       When the network from the controllers to the master is cut
@@ -48,6 +50,7 @@ Feature: Network partitions
   @CTL-BRK-11 @CTL-DSN-18 @CTL-DSN-20
   Rule: A slave leaves the SyncStateSet when its link to the master fails in one direction, and returns with it
 
+    @id:one-way-partition
     Scenario Outline: the network from the <sender> to the <receiver> is cut
       Given a group under one controller, with traffic
       When the network from the <sender> to the <receiver> is cut
@@ -62,14 +65,14 @@ Feature: Network partitions
       And no acknowledged message is lost
 
       Examples:
-        | sender | receiver |
-        | master | slave    |
-        | slave  | master   |
+        | sender | receiver | id     |
+        | master | slave    | master |
+        | slave  | master   | slave  |
 
   @CTL-DSN-20
   Rule: A slave goes over to the new master, also when the NameServers have named the former one meanwhile
 
-    @quick
+    @id:slave-returns-during-partition @ending:planned @quick
     Scenario: a slave comes back when only the controllers know the new master
       Given brokers with the settings
         | brokerNotActiveTimeoutMillis | 120000 |
@@ -89,6 +92,7 @@ Feature: Network partitions
   @CTL-DEP-04
   Rule: Controllers elect a master while one of them receives nothing from the leader
 
+    @id:leader-cut-from-follower
     Scenario: the network from the leading controller to another one is cut
       Given a group under three controllers, with traffic
       When the network from the leading controller to a following controller is cut
@@ -105,6 +109,7 @@ Feature: Network partitions
   @CTL-PAR-10
   Rule: Controllers and brokers that reach only some of the others lose no message
 
+    @id:ring-partition
     Scenario: controllers and brokers form a ring and reach only their neighbours
       Given a group under three controllers, with traffic
       When controllers and brokers form a ring and reach only their neighbours
@@ -115,6 +120,7 @@ Feature: Network partitions
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
+    @id:bridge-partition
     Scenario: one controller is the only link between two halves of the cluster
       Given a group under three controllers, with traffic
       When controllers and brokers form two halves with one controller between them

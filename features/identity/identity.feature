@@ -7,6 +7,7 @@ Feature: Broker identity
   @CTL-ID-10
   Rule: A restarted broker keeps its id
 
+    @id:id-after-restart
     Scenario: a restarted slave keeps its broker id
       Given a group under one controller, with traffic
       And the broker ids of all replicas are noted
@@ -17,7 +18,7 @@ Feature: Broker identity
   @CTL-ID-03
   Rule: NameServers list the master as 0 and slaves by their broker ids
 
-    @quick
+    @id:ids-after-failover @ending:planned @quick
     Scenario: NameServers list the right broker ids after a failover
       Given a group under one controller, with traffic
       And the master is killed
@@ -29,6 +30,7 @@ Feature: Broker identity
   @CTL-ID-02 @CTL-ID-09 @CTL-REG-20
   Rule: A broker that moves to another address keeps its id
 
+    @id:id-of-moved-slave
     Scenario: a slave keeps its broker id at another address
       Given a group under one controller, with traffic
       When a slave restarts at another address
@@ -37,7 +39,7 @@ Feature: Broker identity
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-    @quick
+    @id:id-of-moved-master @quick
     Scenario: an old master keeps its broker id at another address
       Given a group under one controller, with traffic
       And the master is killed
@@ -48,6 +50,7 @@ Feature: Broker identity
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
+    @id:master-moves-unnoticed
     Scenario: a master moves to another address before the controller notices its loss
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 10000 |
@@ -62,6 +65,7 @@ Feature: Broker identity
   @CTL-ID-14 @CTL-ID-13
   Rule: A broker that lost its identity files is a new replica, and its old id stays registered
 
+    @id:identity-files-lost
     Scenario: a slave without its identity files gets a new broker id
       Given a group under one controller, with traffic
       When a slave restarts without its identity files
@@ -72,6 +76,7 @@ Feature: Broker identity
 
   Rule: An operator can remove the ids of dead brokers, but not of running ones
 
+    @id:old-id-removed
     Scenario: an operator removes the old id of a slave that got a new one
       Given a group under one controller, with traffic
       And a slave restarts without its identity files
@@ -83,6 +88,7 @@ Feature: Broker identity
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
+    @id:running-id-not-removed
     Scenario: an operator cannot remove the broker id of a running slave
       Given a group under one controller, with traffic
       And the broker ids of all replicas are noted
@@ -91,7 +97,7 @@ Feature: Broker identity
       And every replica has the same broker id as before
       And no acknowledged message is lost
 
-    @CTL-ID-01 @quick
+    @id:removed-id-not-reused @CTL-ID-01 @quick
     Scenario: the broker id of a removed slave is not given to a new broker
       Given a group under one controller, with traffic
       And a slave is killed

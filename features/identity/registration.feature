@@ -7,6 +7,7 @@ Feature: Broker id registration
   @CTL-ID-01 @CTL-ID-04
   Rule: Broker ids of a group start at 1, and a new broker gets the next one
 
+    @id:next-broker-id
     Scenario: a second broker starts and gets the next broker id
       Given the second replica starts later
       And 2 replicas under an embedded controller, with traffic
@@ -17,6 +18,7 @@ Feature: Broker id registration
   @CTL-ID-06 @CTL-ID-07
   Rule: A broker id belongs to one broker; another broker that requests it gets a different one
 
+    @id:concurrent-registration
     Scenario: two new brokers start together and get different broker ids
       Given the second replica starts later
       And the third replica starts later
@@ -25,6 +27,7 @@ Feature: Broker id registration
       Then the broker ids start at 1 and have no gap
       And no acknowledged message is lost
 
+    @id:taken-id-requested
     Scenario: a new broker requests a broker id that is already assigned
       Given a group under one controller, with traffic
       When a broker id that is already assigned is requested with another check code
@@ -35,6 +38,7 @@ Feature: Broker id registration
   @CTL-ID-12
   Rule: A broker that repeats its request gets the same broker id
 
+    @id:id-requested-twice
     Scenario: a broker id is requested twice with the same check code
       Given a group under one controller, with traffic
       When a broker id is requested twice with the same check code
@@ -44,6 +48,7 @@ Feature: Broker id registration
 
   Rule: A broker that is killed during registration wastes no broker id
 
+    @id:killed-during-registration
     Scenario Outline: a new broker is killed before <moment>
       Given the second replica starts later
       And 2 replicas under an embedded controller, with traffic
@@ -54,17 +59,17 @@ Feature: Broker id registration
 
       @CTL-ID-11
       Examples:
-        | moment                  |
-        | it reaches a controller |
+        | moment                  | id                 |
+        | it reaches a controller | reaches-controller |
 
       @CTL-ID-05 @CTL-ID-12
       Examples:
-        | moment                            |
-        | its id is assigned                |
-        | it learns that its id is assigned |
+        | moment                            | id                 |
+        | its id is assigned                | id-assigned        |
+        | it learns that its id is assigned | learns-id-assigned |
 
       @CTL-ID-08
       Examples:
-        | moment                    |
-        | it has registered         |
-        | it is in the SyncStateSet |
+        | moment                    | id         |
+        | it has registered         | registered |
+        | it is in the SyncStateSet | in-set     |

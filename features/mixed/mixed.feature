@@ -9,6 +9,7 @@ Feature: Two implementations in one cluster
   @CTL-DEP-04
   Rule: Controllers of both implementations form one group, which survives the loss of any of them
 
+    @id:mixed-controllers
     Scenario Outline: a leading controller of the <leader> is killed
       Given a group under two controllers of the implementation under test and one of the second, with traffic
       And a controller of the <leader> leads the others
@@ -22,13 +23,14 @@ Feature: Two implementations in one cluster
       Then the controllers form one group with one leader
 
       Examples:
-        | leader                    |
-        | second implementation     |
-        | implementation under test |
+        | leader                    | id     |
+        | second implementation     | guest  |
+        | implementation under test | target |
 
   @CTL-DSN-04 @CTL-PAR-10
   Rule: A slave of one implementation replaces a master of the other
 
+    @id:mixed-failover
     Scenario Outline: a slave of the <slave> replaces a master of the <master>
       Given a slave of the <slave> and a master of the <master>, with traffic
       When the master is killed
@@ -39,13 +41,14 @@ Feature: Two implementations in one cluster
       And no acknowledged message is lost
 
       Examples:
-        | slave                     | master                    |
-        | second implementation     | implementation under test |
-        | implementation under test | second implementation     |
+        | slave                     | master                    | id     |
+        | second implementation     | implementation under test | guest  |
+        | implementation under test | second implementation     | target |
 
   @CTL-DSN-04
   Rule: Replicas of both implementations follow each other after failovers without a message
 
+    @id:mixed-idle-failover
     Scenario Outline: a slave of the <slave> and a master of the <master> change roles without a message
       Given a slave of the <slave> and a master of the <master>
       When each replica in turn is killed as master and comes back
@@ -53,13 +56,14 @@ Feature: Two implementations in one cluster
       And no acknowledged message is lost
 
       Examples:
-        | slave                     | master                    |
-        | second implementation     | implementation under test |
-        | implementation under test | second implementation     |
+        | slave                     | master                    | id     |
+        | second implementation     | implementation under test | guest  |
+        | implementation under test | second implementation     | target |
 
   @CTL-CMP-20
   Rule: Brokers of one implementation fail over under the NameServer and controller of the other
 
+    @id:mixed-brokers-and-controller
     Scenario Outline: brokers of the <brokers> fail over under a controller of the <nameserver>
       Given brokers of the <brokers> with NameServer and controller of the <nameserver>, with traffic
       When the master is killed
@@ -67,6 +71,6 @@ Feature: Two implementations in one cluster
       And no acknowledged message is lost
 
       Examples:
-        | brokers                   | nameserver                |
-        | implementation under test | second implementation     |
-        | second implementation     | implementation under test |
+        | brokers                   | nameserver                | id     |
+        | implementation under test | second implementation     | target |
+        | second implementation     | implementation under test | guest  |

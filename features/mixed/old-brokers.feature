@@ -4,6 +4,7 @@ Feature: Two implementations in one DLedger group
 
   Rule: Brokers of both implementations lead, follow and take over
 
+    @id:mixed-dledger-failover
     Scenario: the master of a DLedger group of two implementations is killed
       Given a DLedger group of two brokers of the implementation under test and one of the second, with traffic
       When the master is killed
@@ -14,12 +15,13 @@ Feature: Two implementations in one DLedger group
 
   Rule: Each implementation opens the store of the other
 
+    @id:mixed-dledger-store
     Scenario Outline: a broker of the <reader> opens the DLedger store of the <writer>
       Given a DLedger broker of the <writer>, with traffic
       When that broker stops, and a broker of the <reader> starts with its store
       Then the second broker returns the same messages
 
       Examples:
-        | writer                    | reader                    |
-        | implementation under test | second implementation     |
-        | second implementation     | implementation under test |
+        | writer                    | reader                    | id     |
+        | implementation under test | second implementation     | target |
+        | second implementation     | implementation under test | guest  |

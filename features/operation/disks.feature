@@ -3,6 +3,7 @@ Feature: Flushing, stalled disks and power loss
   @CTL-BRK-20
   Rule: With SYNC_FLUSH a message is on the disk before it is acknowledged
 
+    @id:power-loss-sync-flush
     Scenario: a master with SYNC_FLUSH keeps every acknowledged message through a power loss
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |
@@ -10,11 +11,13 @@ Feature: Flushing, stalled disks and power loss
       When the master loses power
       Then its commit log has every message that it acknowledged
 
+    @id:power-loss-async-flush
     Scenario: a master with ASYNC_FLUSH loses its last messages in a power loss
       Given a group under one controller, with traffic
       When the master loses power
       Then its commit log lacks messages that it acknowledged
 
+    @id:stalled-disk
     Scenario: a master with SYNC_FLUSH acknowledges nothing while its disk is stalled
       Given brokers with the settings
         | flushDiskType    | SYNC_FLUSH |

@@ -6,6 +6,7 @@ Feature: Trouble with disk, clock and network
 
   Rule: A broker takes no messages while its disk is full
 
+    @id:full-disk
     Scenario: a master with a full disk refuses messages until there is room
       Given a group under one controller, with traffic
       When the master has a full disk
@@ -21,6 +22,7 @@ Feature: Trouble with disk, clock and network
   @CTL-OPS-10
   Rule: Messages are found by their keys after a crash
 
+    @id:slave-with-many-files-elected @ending:succession
     Scenario: a slave with several files in its log is killed, and then elected
       Given brokers with the settings
         | mappedFileSizeCommitLog | 1048576 |
@@ -44,6 +46,7 @@ Feature: Trouble with disk, clock and network
 
   Rule: A slave is in sync by what it has, however unevenly that comes
 
+    @id:jittery-replication
     Scenario: a slave stays in sync while packets of the master come late and unevenly
       Given a group under one controller, with traffic
       When the master has network jitter
@@ -53,6 +56,7 @@ Feature: Trouble with disk, clock and network
 
   Rule: Nobody loses a role or a message because a clock is wrong
 
+    @id:master-clock-jumps
     Scenario: the clock of the master jumps ahead, and back
       Given a group under one controller, with traffic
       When the master has a clock that jumps
@@ -62,6 +66,7 @@ Feature: Trouble with disk, clock and network
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
+    @id:leader-clock-jumps
     Scenario: the clock of the leading controller jumps ahead, and back
       Given a group under three controllers, with traffic
       When the leading controller has a clock that jumps
@@ -72,7 +77,7 @@ Feature: Trouble with disk, clock and network
 
   Rule: Servers work whatever the pieces in which a connection delivers its data
 
-    @quick
+    @id:sliced-traffic @ending:killed @quick
     Scenario: replication, requests to controllers and sends arrive in small pieces
       Given brokers with the settings
         | haMaxTimeSlaveNotCatchup        | 15000 |
@@ -88,6 +93,7 @@ Feature: Trouble with disk, clock and network
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
+    @id:sliced-election
     Scenario: controllers elect a master while their messages arrive in small pieces
       Given a group under three controllers, with traffic
       When the leading controller has a network that splits packets

@@ -7,7 +7,7 @@ Feature: Changes to running brokers
   @CTL-OPS-07
   Rule: A changed setting counts after a restart
 
-    @quick
+    @id:live-setting-survives-restart @quick
     Scenario: a slave restarts with a setting that an operator has changed
       Given a group under one controller, with traffic
       When an operator sets fileReservedTime=96 on every broker
@@ -17,6 +17,7 @@ Feature: Changes to running brokers
 
   Rule: Writes stop and go on as an operator says, and consumers get what is there
 
+    @id:operator-stops-and-resumes
     Scenario Outline: an operator <stops> and <goes on>
       Given a group under one controller, with traffic
       When an operator <stops>
@@ -28,19 +29,19 @@ Feature: Changes to running brokers
 
       @CTL-OPS-07
       Examples:
-        | stops                                     | goes on                                   |
-        | sets brokerPermission=4 on every broker   | sets brokerPermission=6 on every broker   |
-        | sets minInSyncReplicas=3 on every broker  | sets minInSyncReplicas=2 on every broker  |
+        | stops                                     | goes on                                   | id                   |
+        | sets brokerPermission=4 on every broker   | sets brokerPermission=6 on every broker   | broker-permission    |
+        | sets minInSyncReplicas=3 on every broker  | sets minInSyncReplicas=2 on every broker  | min-in-sync-replicas |
 
       @CTL-OPS-09
       Examples:
-        | stops                     | goes on                        |
-        | makes the topic read-only | makes the topic writable again |
+        | stops                     | goes on                        | id                    |
+        | makes the topic read-only | makes the topic writable again | makes-topic-read-only |
 
   @CTL-OPS-07
   Rule: Producers hear that a broker takes no messages, and go to others
 
-    @quick
+    @id:writes-forbidden @ending:planned @quick
     Scenario: an operator forbids writes, and producers find no queue
       Given a group under one controller, with traffic
       When an operator sets brokerPermission=4 on every broker
@@ -49,7 +50,7 @@ Feature: Changes to running brokers
       Then sends are acknowledged
       And no acknowledged message is lost
 
-    @quick
+    @id:group-out-of-service @quick
     Scenario: an operator takes the group out of service, and its brokers register again
       Given brokers with the settings
         | registerNameServerPeriod | 10000 |
@@ -60,7 +61,7 @@ Feature: Changes to running brokers
 
   Rule: Of two lines with the same key in a configuration file the last one counts
 
-    @quick
+    @id:duplicate-key-in-file @ending:succession @quick
     Scenario: an operator adds a line to files that have its key already
       Given a group under one controller, with traffic
       When every replica restarts with diskMaxUsedSpaceRatio=90 added to its file

@@ -4,6 +4,7 @@ Feature: POP consumers in a failover
   @CTL-PND-03
   Rule: A new master knows which messages are invisible, and which are acknowledged
 
+    @id:pop-failover
     Scenario Outline: messages of a POP consumer are consumed once when the master <is lost>
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -13,11 +14,11 @@ Feature: POP consumers in a failover
       And every message is consumed once, and comes again only when it was not acknowledged
 
       Examples:
-        | is lost       |
-        | is killed     |
-        | is terminated |
+        | is lost       | id         |
+        | is killed     | killed     |
+        | is terminated | terminated |
 
-    @quick
+    @id:pop-unacknowledged-redelivered @quick
     Scenario: a message that was never acknowledged is given out again after a failover
       Given brokers with the settings
         | allAckInSyncStateSet | true |

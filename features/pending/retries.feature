@@ -3,6 +3,7 @@ Feature: Messages on which a consumer fails, in a failover
 
   Rule: A new master gives out again what a consumer has sent back
 
+    @id:retries-failover
     Scenario Outline: failed messages come again when the master <is lost>
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -12,10 +13,10 @@ Feature: Messages on which a consumer fails, in a failover
       And failed messages come again in time
 
       Examples:
-        | is lost       |
-        | is killed     |
+        | is lost       | id     |
+        | is killed     | killed |
 
       @quick
       Examples:
-        | is lost       |
-        | is terminated |
+        | is lost       | id         |
+        | is terminated | terminated |

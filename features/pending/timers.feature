@@ -4,6 +4,7 @@ Feature: Timer messages in a failover
   @CTL-PND-02
   Rule: A new master delivers each timer message once, and none that was recalled
 
+    @id:timers-failover
     Scenario Outline: timer messages come on time when the master <is lost>
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -15,14 +16,14 @@ Feature: Timer messages in a failover
       And every timer message is delivered once, not before its time
 
       Examples:
-        | is lost       |
-        | is killed     |
-        | is terminated |
+        | is lost       | id         |
+        | is killed     | killed     |
+        | is terminated | terminated |
 
   @CTL-PND-02
   Rule: A broker that restarts delivers what waited meanwhile
 
-    @quick
+    @id:first-delayed-message @quick
     Scenario: the first delayed message of a level is delivered after a restart
       Given brokers with the settings
         | flushDelayOffsetInterval | 600000 |
@@ -34,7 +35,7 @@ Feature: Timer messages in a failover
 
   Rule: A delay level beyond the last one counts as the last
 
-    @quick
+    @id:delay-level-out-of-range @ending:planned @quick
     Scenario: a message with delay level 2 waits as long as one with level 1 where there is no other
       Given brokers with the settings
         | messageDelayLevel | 5s |

@@ -15,7 +15,7 @@ Feature: Everything that a broker holds back, at once
   @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
   Rule: What waits comes to its end, also when replicas confirm it late
 
-    @quick
+    @id:pending-slave-hangs @quick
     Scenario: a slave hangs and leaves the SyncStateSet
       When a slave is paused
       Then the slave leaves the SyncStateSet
@@ -24,6 +24,7 @@ Feature: Everything that a broker holds back, at once
       And every message is consumed once, and comes again only when it was not acknowledged
       And failed messages come again in time
 
+    @id:pending-master-hangs
     Scenario: the master hangs and another replica takes over
       When the master is paused
       Then another replica becomes master and accepts writes
@@ -35,6 +36,7 @@ Feature: Everything that a broker holds back, at once
   @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
   Rule: A request that a client repeats after a failover does no harm
 
+    @id:pending-repeated-requests @ending:killed
     Scenario: clients repeat commits, rollbacks, recalls, acknowledgements and send-backs after each of two failovers
       When the master is killed
       And clients repeat their successful requests to the new master

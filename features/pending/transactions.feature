@@ -4,6 +4,7 @@ Feature: Transactions in a failover
   @CTL-PND-01 @CTL-PND-04
   Rule: A new master ends each transaction once, as its producer decided
 
+    @id:transactions-failover
     Scenario Outline: open transactions are still decided when the master <is lost>
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -14,16 +15,17 @@ Feature: Transactions in a failover
 
       @quick
       Examples:
-        | is lost       |
-        | is killed     |
+        | is lost       | id     |
+        | is killed     | killed |
 
       Examples:
-        | is lost       |
-        | is terminated |
+        | is lost       | id         |
+        | is terminated | terminated |
 
   @CTL-PND-01
   Rule: A broker of release 4 ends each transaction once, too
 
+    @id:transactions-restart
     Scenario: open transactions are still decided when a broker without failover restarts
       Given a group of 2 old brokers with an old NameServer
       And producers and consumers work

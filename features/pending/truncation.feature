@@ -5,6 +5,7 @@ Feature: Truncation of messages that a broker holds back
   @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
   Rule: A broker forgets the work whose records it has truncated
 
+    @id:pending-after-truncation @ending:succession
     Scenario Outline: a master that worked alone <returns> as a slave and is elected again
       Given brokers with the settings
         | recallMessageEnable | true |
@@ -26,6 +27,6 @@ Feature: Truncation of messages that a broker holds back
       And every delayed message is delivered once, not before its time
 
       Examples:
-        | returns    |
-        | comes back |
-        | restarts   |
+        | returns    | id         |
+        | comes back | comes-back |
+        | restarts   | restarts   |

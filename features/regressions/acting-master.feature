@@ -8,6 +8,7 @@ Feature: A slave that acts as master forwards timer messages to another group
   @CTL-REG-52
   Rule: An acting master forwards each due message once
 
+    @id:acting-master-timers
     Scenario: timer messages become due while their master is down
       When the master is killed
       And these timer messages become overdue
@@ -16,6 +17,7 @@ Feature: A slave that acts as master forwards timer messages to another group
   @CTL-REG-53
   Rule: An acting master keeps a due message until another group takes it
 
+    @id:acting-master-timers-no-target
     Scenario: timer messages become due while the masters of both groups are down
       When the master of the other group is killed
       And the master is killed

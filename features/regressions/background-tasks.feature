@@ -3,6 +3,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-12
   Rule: The master forgets a replication connection that closes before it is listed
 
+    @id:ha-port-probes
     Scenario: probes of the HA port close before the master has listed them
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 10000 |
@@ -17,6 +18,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-28
   Rule: A slave has its topics at every moment of a copy
 
+    @id:slave-topics-during-copy
     Scenario: a slave is asked for its topics in the middle of a copy
       Given a group under one controller
       And topics and consumer groups are created
@@ -31,6 +33,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-29
   Rule: A broker goes on dispatching after an error
 
+    @id:dispatcher-out-of-memory
     Scenario: the dispatcher of the master runs out of memory for a moment
       Given the second replica starts later
       And a group under one controller, with traffic
@@ -40,6 +43,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-30 @slow
   Rule: A broker finds its controllers again after connection attempts have hung
 
+    @id:controller-probes-hang
     Scenario: a master's probes of its controller hang for two minutes and then fail
       Given the second replica starts later
       And a group under one controller
@@ -56,6 +60,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-11 @slow
   Rule: A broker keeps its controllers when a lookup of their name fails
 
+    @id:controller-lookup-fails
     Scenario: the master's periodic lookup of controllerAddr fails
       Given brokers with the settings
         | fetchControllerAddrByDnsLookup | true |
@@ -67,6 +72,7 @@ Feature: Background tasks of a broker that are delayed or fail
   @CTL-REG-01
   Rule: One copy gives a slave every topic that has attributes
 
+    @id:typed-topics-copied
     Scenario: a slave copies topics with a message type once
       Given a group under one controller
       And topics with a message type and consumer groups are created

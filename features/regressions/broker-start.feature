@@ -3,6 +3,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-04
   Rule: A restarted master does not reuse the queue offsets of its unconfirmed messages
 
+    @id:unconfirmed-messages-at-restart
     Scenario: a master with unconfirmed messages restarts as master of the same epoch
       # An election would reduce the SyncStateSet to the master, which confirms its whole log.
       Given controllers with scanInactiveMasterInterval=600000
@@ -20,6 +21,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-26
   Rule: Recovery drops a message whose properties were not written
 
+    @id:half-written-message
     Scenario: a slave is killed before it has copied the properties of a message, and is elected later
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
@@ -36,6 +38,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-27 @slow
   Rule: A slow start does not deliver delayed messages again
 
+    @id:slow-store-load
     Scenario: a master needs more than 10 s to load its store
       Given the second replica starts later
       And a group of 2 classic master/slave brokers with a new NameServer without a controller
@@ -50,6 +53,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-19
   Rule: A broker that starts as a slave can use the transient store pool as master
 
+    @id:store-pool-slave-promoted
     Scenario: a broker with brokerRole=SLAVE and transientStorePoolEnable=true becomes master
       Given brokers with the settings
         | brokerRole               | SLAVE |
@@ -62,6 +66,7 @@ Feature: What a broker recovers and sets up when it starts
   @CTL-REG-20
   Rule: The only member of a SyncStateSet is master again at a new address
 
+    @id:lone-master-moves
     Scenario: a master without slaves restarts at another address
       # With a shorter timeout, the heartbeat of a broker without a role can expire between its requests for an election.
       Given brokers with the settings

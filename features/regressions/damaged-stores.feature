@@ -3,6 +3,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-40
   Rule: A broker starts although its last commit log file was created and not yet sized
 
+    @id:empty-log-file
     Scenario: a slave restarts with a commit log file of length 0
       Given a group under one controller, with traffic
       When a slave restarts with an empty file at the end of its commit log
@@ -11,6 +12,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-41
   Rule: A broker starts although the last file of a consume queue has no entry
 
+    @id:empty-queue-file
     Scenario: a slave restarts with a consume queue file without entries
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |
@@ -23,6 +25,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-42
   Rule: A broker reads version counters beyond 32 bits
 
+    @id:large-version-counter
     Scenario: a master restarts with a large version counter in its topic table
       Given a group under one controller, with traffic
       When the master restarts with a version counter of 3000000000 in its topic table
@@ -31,6 +34,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-43
   Rule: With SYNC_FLUSH consumers get only flushed messages
 
+    @id:power-loss-after-stall
     Scenario: a master loses power after its disk has stalled
       Given brokers with the settings
         | flushDiskType    | SYNC_FLUSH |
@@ -44,6 +48,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-44
   Rule: The transient store pool works with fixed roles
 
+    @id:store-pool-fixed-role
     Scenario: a master with a fixed role and transientStorePoolEnable=true delivers its messages
       Given brokers with the settings
         | transientStorePoolEnable | true |
@@ -53,6 +58,7 @@ Feature: Stores after a crash of the machine
   @CTL-REG-45
   Rule: A master that cannot flush is replaced
 
+    @id:flush-never-completes
     Scenario: the flushes of a master with SYNC_FLUSH never complete
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |

@@ -4,6 +4,7 @@ Feature: Controllers that use jRaft
   @CTL-REG-16
   Rule: jRaft controllers notice a broker that sends no heartbeats
 
+    @id:jraft-paused-master
     Scenario: a master under jRaft controllers is paused
       Given a group under three jRaft controllers
       When the master is paused
@@ -12,6 +13,7 @@ Feature: Controllers that use jRaft
   @CTL-REG-17
   Rule: jRaft controllers make up for an election that did not take place
 
+    @id:jraft-no-majority
     Scenario: a master is killed while jRaft controllers have no majority
       Given a group under three jRaft controllers
       When every following controller and the master are killed together

@@ -3,6 +3,7 @@ Feature: Messages that do not fit into a commit log file
   @CTL-REG-70
   Rule: A message that cannot be stored is not acknowledged
 
+    @id:oversized-message
     Scenario: a producer sends a message that is larger than a commit log file
       Given brokers with the settings
         | mappedFileSizeCommitLog | 262144 |

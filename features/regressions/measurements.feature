@@ -3,6 +3,7 @@ Feature: Metrics, threads and latency of a healthy group
   @CTL-REG-57
   Rule: The controller's metrics count every active broker
 
+    @id:active-broker-metric
     Scenario: the metrics of a controller with two replicas are read
       Given a single controller that exports metrics
       And a group under one controller
@@ -11,6 +12,7 @@ Feature: Metrics, threads and latency of a healthy group
   @CTL-REG-58
   Rule: A closed HA connection leaves no thread
 
+    @id:ha-connection-threads
     Scenario: many connections to the HA port are opened and closed
       Given 2 replicas under an embedded controller
       Then the master keeps no threads for closed HA connections
@@ -18,6 +20,7 @@ Feature: Metrics, threads and latency of a healthy group
   @CTL-REG-59
   Rule: A send is acknowledged as soon as the last slave has the message
 
+    @id:slow-third-replica
     Scenario: one of two slaves acknowledges later than the other
       Given brokers that wait for every in-sync replica
       And 3 replicas under an embedded controller

@@ -3,6 +3,7 @@ Feature: What a slave needs in order to take over
   @CTL-REG-54
   Rule: A slave that an operator promotes continues its queues
 
+    @id:fixed-slave-promoted
     Scenario: a running slave with fixed roles is made master by updateBrokerConfig
       Given a group of 2 classic master/slave brokers with a new NameServer without a controller
       And the group is online
@@ -15,6 +16,7 @@ Feature: What a slave needs in order to take over
   @CTL-REG-55
   Rule: Slaves copy the offsets of light message queues
 
+    @id:light-queue-offset
     Scenario: an offset of a light message queue is committed on the master
       Given brokers with the settings
         | enableLmq           | true |
@@ -26,6 +28,7 @@ Feature: What a slave needs in order to take over
   @CTL-REG-56
   Rule: A former master that unregisters removes only itself from the routes
 
+    @id:replaced-master-terminated
     Scenario: a replaced master that missed the election is terminated
       Given brokers with the settings
         | registerNameServerPeriod | 60000 |

@@ -3,6 +3,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   @CTL-REG-05
   Rule: A master waits for a slave from the moment it asks to add it to the SyncStateSet
 
+    @id:killed-before-set-grows
     Scenario: the master is killed before it applies a larger SyncStateSet
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -24,6 +25,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   @CTL-REG-13
   Rule: A master removes both slaves whose connections close during one change
 
+    @id:second-slave-lost-during-shrink
     Scenario: a second slave is lost before the master applies the removal of the first
       # The periodic check would remove the second slave, too.
       Given brokers with the settings
@@ -42,6 +44,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   @CTL-REG-10
   Rule: The periodic check removes a slave whose loss the controllers did not hear of
 
+    @id:slave-killed-without-controller
     Scenario: a slave is killed while the controller is down
       # An election would remove the slave, too.
       Given controllers with scanInactiveMasterInterval=600000
@@ -59,6 +62,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   @CTL-REG-06
   Rule: A master delivers nothing that a disconnected member of the SyncStateSet lacks
 
+    @id:member-killed-while-master-cut-off
     Scenario: a member of the SyncStateSet is killed while its master cannot reach the controllers
       Given brokers with the settings
         | allAckInSyncStateSet            | true   |

@@ -3,6 +3,7 @@ Feature: Crashes while a replica truncates its log
   @CTL-REG-18
   Rule: Truncated messages do not come back after a crash before the first copied bytes
 
+    @id:killed-between-truncation-and-copy
     Scenario: an old master is killed between truncating its log and copying, and is elected later
       Given brokers with the settings
         | allAckInSyncStateSet     | true  |
@@ -31,6 +32,7 @@ Feature: Crashes while a replica truncates its log
   @CTL-REG-25
   Rule: A master that is replaced while it runs truncates its unconfirmed messages without delay
 
+    @id:slow-master-replaced
     Scenario: a master with a slow network is replaced by an operator and catches up
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic

@@ -4,6 +4,7 @@ Feature: Acknowledgement of sends
   @CTL-BRK-19
   Rule: A send is refused while fewer than minInSyncReplicas are in sync
 
+    @id:min-in-sync-refuses
     Scenario: sends are refused after a slave is killed, minInSyncReplicas=2
       Given brokers with the settings
         | minInSyncReplicas | 2 |
@@ -16,6 +17,7 @@ Feature: Acknowledgement of sends
       And sends are acknowledged
       And no acknowledged message is lost
 
+    @id:min-in-sync-ignores-learner
     Scenario: a learner does not count for minInSyncReplicas=2
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
@@ -24,6 +26,7 @@ Feature: Acknowledgement of sends
       Then sends are refused with code 1 and "in-sync replicas not enough"
       And no refused message is stored
 
+    @id:min-in-sync-at-start
     Scenario: sends are refused until the second replica starts, minInSyncReplicas=2
       Given brokers with the settings
         | minInSyncReplicas | 2 |
@@ -39,6 +42,7 @@ Feature: Acknowledgement of sends
   @CTL-PAR-08
   Rule: Sends succeed as long as minInSyncReplicas are left
 
+    @id:min-in-sync-of-three
     Scenario Outline: <lost> of 3 replicas killed, minInSyncReplicas=2
       Given brokers with the settings
         | minInSyncReplicas    | 2    |
@@ -49,13 +53,14 @@ Feature: Acknowledgement of sends
       And no acknowledged message is lost
 
       Examples:
-        | lost | outcome                                                         |
-        | 1    | sends are acknowledged                                          |
-        | 2    | sends are refused with code 1 and "in-sync replicas not enough" |
+        | lost | outcome                                                         | id |
+        | 1    | sends are acknowledged                                          | 1  |
+        | 2    | sends are refused with code 1 and "in-sync replicas not enough" | 2  |
 
   @CTL-BRK-14
   Rule: With allAckInSyncStateSet a send waits for every in-sync replica
 
+    @id:all-ack-waits-for-slave
     Scenario: sends wait for a paused slave until it leaves the SyncStateSet
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -75,6 +80,7 @@ Feature: Acknowledgement of sends
   @CTL-DSN-12
   Rule: With allAckInSyncStateSet consumers get only what every in-sync replica has
 
+    @id:all-ack-withholds-delivery
     Scenario: consumers get no message that a paused slave lacks
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -87,6 +93,7 @@ Feature: Acknowledgement of sends
   @CTL-PAR-11 @CTL-PAR-12
   Rule: Sends stall for haMaxTimeSlaveNotCatchup and one check when a slave is silent
 
+    @id:all-ack-stall-time
     Scenario Outline: sends stall after a slave is paused, haMaxTimeSlaveNotCatchup=<limit>
       Given brokers with the settings
         | allAckInSyncStateSet     | true    |
@@ -98,13 +105,14 @@ Feature: Acknowledgement of sends
       And no acknowledged message is lost
 
       Examples:
-        | limit |
-        | 800   |
-        | 3000  |
+        | limit | id   |
+        | 800   | 800  |
+        | 3000  | 3000 |
 
   @CTL-BRK-18
   Rule: inSyncReplicas is ignored when allAckInSyncStateSet is true
 
+    @id:all-ack-ignores-in-sync-replicas
     Scenario: inSyncReplicas=3 has no effect on two replicas with allAckInSyncStateSet
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -117,7 +125,7 @@ Feature: Acknowledgement of sends
   @CTL-PAR-05
   Rule: inSyncReplicas applies while allAckInSyncStateSet is false
 
-    @CTL-PAR-06
+    @id:in-sync-replicas-time-out @CTL-PAR-06
     Scenario Outline: sends time out after a slave is killed, inSyncReplicas=2 and enableAutoInSyncReplicas=<auto>
       Given brokers with the settings
         | inSyncReplicas           | 2      |
@@ -131,10 +139,11 @@ Feature: Acknowledgement of sends
       And no acknowledged message is lost
 
       Examples:
-        | auto  |
-        | false |
-        | true  |
+        | auto  | id    |
+        | false | false |
+        | true  | true  |
 
+    @id:in-sync-replicas-majority
     Scenario: sends do not wait for a paused slave when two of three replicas are enough
       Given brokers with the settings
         | inSyncReplicas           | 2     |
@@ -147,6 +156,7 @@ Feature: Acknowledgement of sends
   @CTL-RIP-03
   Rule: An acknowledgement needs no majority of replicas
 
+    @id:last-replica-accepts
     Scenario Outline: sends succeed with one of 3 replicas left, allAckInSyncStateSet=<allAck>
       Given brokers with the settings
         | allAckInSyncStateSet | <allAck> |
@@ -156,13 +166,14 @@ Feature: Acknowledgement of sends
       And no acknowledged message is lost
 
       Examples:
-        | allAck |
-        | true   |
-        | false  |
+        | allAck | id    |
+        | true   | true  |
+        | false  | false |
 
   @CTL-BRK-20
   Rule: With flushDiskType=SYNC_FLUSH a message is on disk before it is acknowledged
 
+    @id:sync-flush-waits
     Scenario: sends wait for a slow disk with flushDiskType=SYNC_FLUSH
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |
@@ -173,6 +184,7 @@ Feature: Acknowledgement of sends
       Then it acknowledges only flushed messages
       And no acknowledged message is lost
 
+    @id:sync-flush-power-loss
     Scenario: a master that loses power has every acknowledged message with flushDiskType=SYNC_FLUSH
       Given brokers with the settings
         | flushDiskType               | SYNC_FLUSH |

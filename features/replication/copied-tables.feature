@@ -7,6 +7,7 @@ Feature: Replication of topic and consumer-group configuration
   @CTL-REG-01
   Rule: Topics with attributes and consumer groups survive a failover
 
+    @id:typed-topics-after-failover @ending:killed
     Scenario: a new master has the topics with a message type
       Given a group under one controller, with traffic
       When topics with a message type and consumer groups are created
@@ -19,6 +20,7 @@ Feature: Replication of topic and consumer-group configuration
   @CTL-PAR-10
   Rule: Acknowledged messages of a new topic have a route after a failover
 
+    @id:new-topics-after-failover
     Scenario: the master is killed right after topics were created
       Given a group under one controller, with traffic
       When topics are created and get a message each
@@ -30,7 +32,7 @@ Feature: Replication of topic and consumer-group configuration
   @CTL-REG-02
   Rule: A slave never drops a topic or consumer group that it has copied
 
-    @quick
+    @id:slaves-keep-topics @quick
     Scenario: slaves keep their topics while the master gets more
       Given a group under one controller, with traffic
       And topics and consumer groups are created

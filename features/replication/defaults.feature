@@ -3,66 +3,67 @@ Feature: Documented default settings
 
   Rule: Brokers and controllers report the documented defaults
 
+    @id:server-default
     Scenario Outline: a <role> has <key>=<value> by default
       When servers start with the default settings
       Then every <role> has <key>=<value>
 
       @CTL-BRK-01
       Examples:
-        | role   | key                  | value |
-        | broker | enableControllerMode | false |
+        | role   | key                  | value | id                          |
+        | broker | enableControllerMode | false | broker-enableControllerMode |
 
       @CTL-BRK-06
       Examples:
-        | role   | key                            | value |
-        | broker | fetchControllerAddrByDnsLookup | false |
+        | role   | key                            | value | id                                    |
+        | broker | fetchControllerAddrByDnsLookup | false | broker-fetchControllerAddrByDnsLookup |
 
       @CTL-BRK-07
       Examples:
-        | role   | key                             | value |
-        | broker | controllerHeartBeatTimeoutMills | 10000 |
+        | role   | key                             | value | id                                     |
+        | broker | controllerHeartBeatTimeoutMills | 10000 | broker-controllerHeartBeatTimeoutMills |
 
       @CTL-BRK-08
       Examples:
-        | role   | key                      | value |
-        | broker | syncBrokerMetadataPeriod | 5000  |
+        | role   | key                      | value | id                              |
+        | broker | syncBrokerMetadataPeriod | 5000  | broker-syncBrokerMetadataPeriod |
 
       @CTL-BRK-09
       Examples:
-        | role   | key                     | value |
-        | broker | checkSyncStateSetPeriod | 5000  |
+        | role   | key                     | value | id                             |
+        | broker | checkSyncStateSetPeriod | 5000  | broker-checkSyncStateSetPeriod |
 
       @CTL-BRK-10
       Examples:
-        | role   | key                          | value |
-        | broker | syncControllerMetadataPeriod | 10000 |
+        | role   | key                          | value | id                                  |
+        | broker | syncControllerMetadataPeriod | 10000 | broker-syncControllerMetadataPeriod |
 
       @CTL-BRK-11
       Examples:
-        | role   | key                      | value |
-        | broker | haMaxTimeSlaveNotCatchup | 15000 |
+        | role   | key                      | value | id                              |
+        | broker | haMaxTimeSlaveNotCatchup | 15000 | broker-haMaxTimeSlaveNotCatchup |
 
       @CTL-BRK-13
       Examples:
-        | role   | key                  | value |
-        | broker | allAckInSyncStateSet | false |
+        | role   | key                  | value | id                          |
+        | broker | allAckInSyncStateSet | false | broker-allAckInSyncStateSet |
 
       @CTL-BRK-15
       Examples:
-        | role   | key              | value |
-        | broker | syncFromLastFile | false |
+        | role   | key              | value | id                      |
+        | broker | syncFromLastFile | false | broker-syncFromLastFile |
 
       @CTL-BRK-16
       Examples:
-        | role   | key          | value |
-        | broker | asyncLearner | false |
+        | role   | key          | value | id                  |
+        | broker | asyncLearner | false | broker-asyncLearner |
 
       @CTL-BRK-18
       Examples:
-        | role   | key            | value |
-        | broker | inSyncReplicas | 1     |
+        | role   | key            | value | id                    |
+        | broker | inSyncReplicas | 1     | broker-inSyncReplicas |
 
       @CTL-BRK-19
       Examples:
-        | role   | key               | value |
-        | broker | minInSyncReplicas | 1     |
+        | role   | key               | value | id                       |
+        | broker | minInSyncReplicas | 1     | broker-minInSyncReplicas |

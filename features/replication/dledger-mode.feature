@@ -4,6 +4,7 @@ Feature: DLedger groups of old brokers
 
   Rule: A DLedger group of three brokers works with two of them
 
+    @id:dledger-failover
     Scenario: the master of a three-broker DLedger group is killed
       Given three old brokers in a DLedger group, with traffic
       When the master is killed
@@ -12,6 +13,7 @@ Feature: DLedger groups of old brokers
       And every replica returns the same messages
       And no acknowledged message is lost
 
+    @id:dledger-no-majority
     Scenario: two brokers of a three-broker DLedger group are killed
       Given three old brokers in a DLedger group, with traffic
       When 2 slaves are killed
@@ -20,6 +22,7 @@ Feature: DLedger groups of old brokers
       Then sends are acknowledged
       And no acknowledged message is lost
 
+    @id:dledger-lone-restart
     Scenario: a master that restarts alone keeps back what no other broker has
       Given three old brokers in a DLedger group, with traffic
       When 2 slaves are killed

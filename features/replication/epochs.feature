@@ -4,6 +4,7 @@ Feature: Master epochs and logs after a failover
   @CTL-DSN-01 @CTL-DSN-02 @CTL-DSN-05 @CTL-DSN-07 @CTL-OPS-03
   Rule: Each new master has a larger epoch that starts at its log end, and all replicas store the same list
 
+    @id:five-failovers
     Scenario: the master changes 5 times under traffic
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -12,6 +13,7 @@ Feature: Master epochs and logs after a failover
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
+    @id:two-idle-failovers
     Scenario: the master changes twice without a message
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -24,7 +26,7 @@ Feature: Master epochs and logs after a failover
   @CTL-DSN-04 @CTL-DSN-05
   Rule: A replaced master truncates its log to match the new master
 
-    @quick
+    @id:old-master-truncates @quick
     Scenario: an old master returns with a longer log than the new one
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -44,7 +46,7 @@ Feature: Master epochs and logs after a failover
   @CTL-DSN-03
   Rule: No half-written message is served after a failover
 
-    @quick
+    @id:killed-mid-write @quick
     Scenario: the master is killed while it writes a message
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -64,6 +66,7 @@ Feature: Master epochs and logs after a failover
   @CTL-BRK-12
   Rule: The epoch list survives a restart
 
+    @id:epochs-survive-restart
     Scenario: every broker restarts and keeps its epoch list
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -81,6 +84,7 @@ Feature: Master epochs and logs after a failover
   @CTL-PAR-10
   Rule: With allAckInSyncStateSet and without unclean election no acknowledged message is lost
 
+    @id:three-masters-killed @ending:planned
     Scenario: three masters are killed one after the other
       Given brokers that wait for every in-sync replica
       And 3 replicas under an embedded controller, with traffic
@@ -88,6 +92,7 @@ Feature: Master epochs and logs after a failover
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
+    @id:master-returns-while-sends-wait
     Scenario: a master is replaced while sends wait, and is master again before they time out
       Given brokers with the settings
         | allAckInSyncStateSet     | true  |
@@ -103,6 +108,7 @@ Feature: Master epochs and logs after a failover
   @CTL-RIP-04 @CTL-REG-19
   Rule: The transient store pool works in controller mode
 
+    @id:store-pool-failover
     Scenario: a master with transientStorePoolEnable=true is killed and replaced
       Given brokers with the settings
         | allAckInSyncStateSet     | true |
@@ -115,6 +121,7 @@ Feature: Master epochs and logs after a failover
   @CTL-REG-14
   Rule: Replication goes on when the same master gets a new epoch
 
+    @id:master-reelected
     Scenario: the controllers lose their connection to the master and elect it again
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
@@ -129,6 +136,7 @@ Feature: Master epochs and logs after a failover
   @CTL-REG-18
   Rule: Messages that a replaced master truncated do not come back
 
+    @id:killed-after-truncation
     Scenario: an old master is killed right after it truncated its log
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -154,7 +162,7 @@ Feature: Master epochs and logs after a failover
 
   Rule: Replicas have the same log again when a master goes on in its epoch without what it had not flushed
 
-    @quick
+    @id:master-and-controller-lose-power @quick
     Scenario: the master and the controller lose power together
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
@@ -171,6 +179,7 @@ Feature: Master epochs and logs after a failover
   @CTL-PAR-10 @CTL-BRK-20
   Rule: With allAckInSyncStateSet and SYNC_FLUSH a power loss takes no acknowledged message
 
+    @id:both-replicas-lose-power
     Scenario: the master and then its slave lose power, flushDiskType=SYNC_FLUSH
       Given brokers with the settings
         | allAckInSyncStateSet | true       |
@@ -193,6 +202,7 @@ Feature: Master epochs and logs after a failover
   @CTL-PAR-10
   Rule: A restarted master waits for members of the SyncStateSet that have not come back
 
+    @id:killed-twice-without-slave
     Scenario: all servers are killed, and the master is killed again before its slave is back
       Given brokers with the settings
         | allAckInSyncStateSet            | true  |
@@ -216,6 +226,7 @@ Feature: Master epochs and logs after a failover
   @CTL-DSN-04 @CTL-DSN-05
   Rule: A replica truncates every epoch that the master does not have
 
+    @id:truncate-into-common-epoch @ending:killed
     Scenario: a replica truncates two epochs of its own and the end of the last common one
       Given brokers that wait for every in-sync replica
       And controllers with enableElectUncleanMaster=true
@@ -240,6 +251,7 @@ Feature: Master epochs and logs after a failover
       And every replica returns the same messages
       And no message is lost that the settings protect
 
+    @id:truncate-overlapping-epochs
     Scenario: a replica truncates two epochs of its own that begin before the master's common epoch ends
       Given brokers that wait for every in-sync replica
       And controllers with enableElectUncleanMaster=true

@@ -3,6 +3,7 @@ Feature: How brokers find the controllers
   @CTL-BRK-02
   Rule: A broker in controller mode needs a controllerAddr
 
+    @id:empty-controller-address
     Scenario: brokers with an empty controllerAddr stay offline
       Given the first replica with controllerAddr=
       And the second replica with controllerAddr=
@@ -13,6 +14,7 @@ Feature: How brokers find the controllers
   @CTL-REG-07
   Rule: A broker without a role stores no message
 
+    @id:no-role-refuses-sends
     Scenario: brokers without a role refuse messages
       Given the first replica with controllerAddr=
       And the second replica with controllerAddr=
@@ -23,6 +25,7 @@ Feature: How brokers find the controllers
   @CTL-BRK-05
   Rule: With fetchControllerAddrByDnsLookup brokers look up the host name in controllerAddr
 
+    @id:controller-by-host-name
     Scenario: brokers find the controller by its host name
       Given brokers with the settings
         | allAckInSyncStateSet           | true |
@@ -35,6 +38,7 @@ Feature: How brokers find the controllers
   @CTL-BRK-04
   Rule: Every controller in controllerAddr gets the heartbeats, not only the leader
 
+    @id:next-leader-knows-replicas
     Scenario: the leading controller is killed and the next one knows every replica at once
       Given brokers that wait for every in-sync replica
       And brokers with the settings
@@ -47,7 +51,7 @@ Feature: How brokers find the controllers
   @CTL-BRK-03 @CTL-BRK-10
   Rule: Brokers know every controller in controllerAddr and follow a new leader
 
-    @quick
+    @id:leader-killed @quick
     Scenario: the leader of three controllers is killed
       Given brokers that wait for every in-sync replica
       And a group under three controllers, with traffic

@@ -4,6 +4,7 @@ Feature: Classic master/slave replication
   @CTL-PAR-01
   Rule: A slave has every message of the master and serves it when slaveReadEnable is set
 
+    @id:fixed-slave-serves
     Scenario Outline: the slave of <release> brokers with <role> serves every message
       Given brokers with the settings
         | slaveReadEnable | true |
@@ -15,16 +16,16 @@ Feature: Classic master/slave replication
       And no acknowledged message is lost
 
       Examples:
-        | release | role         |
-        | old     | ASYNC_MASTER |
-        | old     | SYNC_MASTER  |
-        | new     | ASYNC_MASTER |
-        | new     | SYNC_MASTER  |
+        | release | role         | id               |
+        | old     | ASYNC_MASTER | old-async-master |
+        | old     | SYNC_MASTER  | old-sync-master  |
+        | new     | ASYNC_MASTER | new-async-master |
+        | new     | SYNC_MASTER  | new-sync-master  |
 
   @CTL-PAR-01
   Rule: An old SYNC_MASTER reports that its slave is missing
 
-    @quick
+    @id:old-sync-master-loses-slave @ending:killed @quick
     Scenario: the slave of an old SYNC_MASTER is killed
       Given a SYNC_MASTER with a slave, old brokers, with traffic
       When a slave is killed
@@ -34,6 +35,7 @@ Feature: Classic master/slave replication
   @CTL-PAR-01
   Rule: A new SYNC_MASTER waits for inSyncReplicas, an ASYNC_MASTER for no slave
 
+    @id:fixed-master-loses-slave
     Scenario Outline: the slave of a new <role> is killed, inSyncReplicas=<count>
       Given brokers with the settings
         | inSyncReplicas | <count> |
@@ -44,14 +46,15 @@ Feature: Classic master/slave replication
       And no acknowledged message is lost
 
       Examples:
-        | role         | count | outcome             |
-        | SYNC_MASTER  | 1     | SEND_OK             |
-        | SYNC_MASTER  | 2     | FLUSH_SLAVE_TIMEOUT |
-        | ASYNC_MASTER | 2     | SEND_OK             |
+        | role         | count | outcome             | id            |
+        | SYNC_MASTER  | 1     | SEND_OK             | sync-master-1 |
+        | SYNC_MASTER  | 2     | FLUSH_SLAVE_TIMEOUT | sync-master-2 |
+        | ASYNC_MASTER | 2     | SEND_OK             | async-master  |
 
   @CTL-PAR-02
   Rule: Other replication settings have no effect on classic master/slave brokers
 
+    @id:sync-master-ignores-setting
     Scenario Outline: <key>=<value> has no effect on a SYNC_MASTER
       Given brokers with the settings
         | inSyncReplicas | 2       |
@@ -63,16 +66,17 @@ Feature: Classic master/slave replication
       And no acknowledged message is lost
 
       Examples:
-        | key                      | value |
-        | minInSyncReplicas        | 2     |
-        | enableAutoInSyncReplicas | true  |
-        | allAckInSyncStateSet     | true  |
-        | haMaxGapNotInSync        | 1     |
-        | haMaxTimeSlaveNotCatchup | 100   |
+        | key                      | value | id                       |
+        | minInSyncReplicas        | 2     | minInSyncReplicas        |
+        | enableAutoInSyncReplicas | true  | enableAutoInSyncReplicas |
+        | allAckInSyncStateSet     | true  | allAckInSyncStateSet     |
+        | haMaxGapNotInSync        | 1     | haMaxGapNotInSync        |
+        | haMaxTimeSlaveNotCatchup | 100   | haMaxTimeSlaveNotCatchup |
 
   @CTL-PAR-03
   Rule: With enableSlaveActingMaster, enableAutoInSyncReplicas lowers inSyncReplicas down to minInSyncReplicas
 
+    @id:fixed-auto-in-sync
     Scenario Outline: a slave is killed, enableAutoInSyncReplicas=<auto> and minInSyncReplicas=<least>
       Given brokers with the settings
         | enableSlaveActingMaster  | true    |
@@ -85,14 +89,15 @@ Feature: Classic master/slave replication
       And no acknowledged message is lost
 
       Examples:
-        | auto  | least | outcome                                                         |
-        | true  | 1     | sends are acknowledged                                          |
-        | true  | 2     | sends are refused with code 1 and "in-sync replicas not enough" |
-        | false | 1     | sends are refused with code 1 and "in-sync replicas not enough" |
+        | auto  | least | outcome                                                         | id     |
+        | true  | 1     | sends are acknowledged                                          | true-1 |
+        | true  | 2     | sends are refused with code 1 and "in-sync replicas not enough" | true-2 |
+        | false | 1     | sends are refused with code 1 and "in-sync replicas not enough" | false  |
 
   @CTL-PAR-04
   Rule: With enableSlaveActingMaster, haMaxGapNotInSync decides which slaves count
 
+    @id:fixed-max-gap
     Scenario Outline: a slave is paused, haMaxGapNotInSync=<gap>
       Given brokers with the settings
         | enableSlaveActingMaster  | true  |
@@ -107,14 +112,14 @@ Feature: Classic master/slave replication
       And no acknowledged message is lost
 
       Examples:
-        | gap       | outcome             |
-        | 4096      | SEND_OK             |
-        | 268435456 | FLUSH_SLAVE_TIMEOUT |
+        | gap       | outcome             | id        |
+        | 4096      | SEND_OK             | 4096      |
+        | 268435456 | FLUSH_SLAVE_TIMEOUT | 268435456 |
 
   @CTL-PAR-14
   Rule: With enableSlaveActingMaster and supportActingMaster a slave stands in for an absent master
 
-    @quick
+    @id:fixed-read-from-slave @quick
     Scenario: consumers find a slave in the place of a killed master
       Given brokers with the settings
         | enableSlaveActingMaster | true |
@@ -127,7 +132,7 @@ Feature: Classic master/slave replication
   @CTL-CMP-04
   Rule: A new NameServer tells old slaves who their master is
 
-    @quick
+    @id:old-slave-with-new-namesrv @ending:succession @quick
     Scenario: the slave of old brokers with a new NameServer serves every message
       Given brokers with the settings
         | slaveReadEnable | true |

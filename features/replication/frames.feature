@@ -7,6 +7,7 @@ Feature: The HA replication protocol
   @CTL-DSN-08 @CTL-DSN-09
   Rule: A slave introduces itself, and the master answers with its log end, its epoch and its epoch list
 
+    @id:learner-handshake
     Scenario: a learner introduces itself to the master
       Given 2 replicas under an embedded controller, with traffic
       And the master changes 2 times under traffic
@@ -18,6 +19,7 @@ Feature: The HA replication protocol
   @CTL-DSN-06 @CTL-DSN-10
   Rule: Each frame of the log belongs to one epoch and names its offset, epoch, epoch start and confirm offset
 
+    @id:learner-copies-epochs
     Scenario: a learner copies a log with several epochs
       Given 2 replicas under an embedded controller, with traffic
       And the master changes 3 times under traffic
@@ -31,6 +33,7 @@ Feature: The HA replication protocol
   @CTL-DSN-11
   Rule: A slave acknowledges the end of its log
 
+    @id:learner-acknowledges
     Scenario: a learner acknowledges the log that it copied
       Given 2 replicas under an embedded controller, with traffic
       When a learner copies the log in the documented frames

@@ -4,7 +4,7 @@ Feature: Replication of consumer offsets
 
   @CTL-REG-21
   Rule: A new master has the committed offsets of consumer groups
-    @quick
+    @id:offsets-survive-failover @ending:succession @quick
     Scenario: consumer offsets that slaves had time to copy survive a failover
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
@@ -17,6 +17,7 @@ Feature: Replication of consumer offsets
   @CTL-OPS-08
   Rule: A consumer group that an operator set back stays there after a failover
 
+    @id:offset-reset-survives-failover
     Scenario: a consumer group is set back before the master is killed
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic

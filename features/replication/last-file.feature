@@ -3,6 +3,7 @@ Feature: Replication to an empty slave
   @CTL-BRK-15
   Rule: With syncFromLastFile an empty slave starts at the last file of the master's log, otherwise at the first
 
+    @id:sync-from-last-file
     Scenario Outline: an empty slave joins, syncFromLastFile=<setting>
       Given brokers with the settings
         | syncFromLastFile        | <setting> |
@@ -19,9 +20,9 @@ Feature: Replication to an empty slave
 
       @quick
       Examples:
-        | setting | file  |
-        | true    | last  |
+        | setting | file  | id   |
+        | true    | last  | true |
 
       Examples:
-        | setting | file  |
-        | false   | first |
+        | setting | file  | id    |
+        | false   | first | false |

@@ -10,6 +10,7 @@ Feature: Learners (asyncLearner)
   @CTL-BRK-16
   Rule: A learner never enters the SyncStateSet and is never elected
 
+    @id:learner-outside-set
     Scenario: a learner with the whole log stays outside the SyncStateSet
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
@@ -17,6 +18,7 @@ Feature: Learners (asyncLearner)
       Then the learner stays outside the SyncStateSet
       And no acknowledged message is lost
 
+    @id:learner-not-elected
     Scenario: a learner does not replace the only master
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
@@ -25,6 +27,7 @@ Feature: Learners (asyncLearner)
       And the old master comes back as master
       And no acknowledged message is lost
 
+    @id:slave-elected-over-learner
     Scenario: a slave replaces the master, not the learner
       Given the third replica with asyncLearner=true
       And 3 replicas under an embedded controller, with traffic
@@ -33,6 +36,7 @@ Feature: Learners (asyncLearner)
       And the learner stays outside the SyncStateSet
       And no acknowledged message is lost
 
+    @id:learner-registers-first
     Scenario: a learner is the first broker to register in a new group
       Given the second replica with asyncLearner=true
       And the first replica starts later
@@ -44,6 +48,7 @@ Feature: Learners (asyncLearner)
       And the learner stays outside the SyncStateSet
       And no acknowledged message is lost
 
+    @id:learner-not-elected-unclean
     Scenario: a learner is not elected with enableElectUncleanMaster=true
       Given controllers with enableElectUncleanMaster=true
       And the second replica with asyncLearner=true
@@ -56,6 +61,7 @@ Feature: Learners (asyncLearner)
   @CTL-BRK-17 @CTL-PAR-13
   Rule: A learner replicates every message, and no send waits for it
 
+    @id:learner-has-same-log
     Scenario: a learner has the same log as the master
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
@@ -63,6 +69,7 @@ Feature: Learners (asyncLearner)
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
+    @id:sends-ignore-learner
     Scenario: sends do not wait for a paused learner
       Given the third replica with asyncLearner=true
       And 3 replicas under an embedded controller, with traffic

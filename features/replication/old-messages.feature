@@ -4,6 +4,7 @@ Feature: Deletion of old messages
   @CTL-DSN-20 @slow
   Rule: A master keeps what a connected slave still has to copy
 
+    @id:old-messages-deleted
     Scenario: the master deletes old messages while a slave is paused
       Given brokers with the settings
         | mappedFileSizeCommitLog | 1048576 |

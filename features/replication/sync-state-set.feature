@@ -4,6 +4,7 @@ Feature: Members of the SyncStateSet
   @CTL-DSN-23
   Rule: The SyncStateSet contains the master and the slaves that keep up
 
+    @id:three-in-sync
     Scenario: three replicas that keep up are in the SyncStateSet
       Given 3 replicas under an embedded controller, with traffic
       Then every replica is in the SyncStateSet
@@ -12,6 +13,7 @@ Feature: Members of the SyncStateSet
   @CTL-BRK-11 @CTL-BRK-09 @CTL-DSN-18 @CTL-DSN-19
   Rule: A slave that does not catch up within haMaxTimeSlaveNotCatchup is removed at the next check
 
+    @id:paused-slave-leaves-set
     Scenario: a paused slave leaves the SyncStateSet in time
       Given brokers with the settings
         | haHousekeepingInterval | 20000 |
@@ -24,6 +26,7 @@ Feature: Members of the SyncStateSet
   @CTL-DSN-18
   Rule: A slave with the whole log stays in sync, however long nothing is sent
 
+    @id:idle-set-stable
     Scenario: the SyncStateSet stays the same without traffic
       Given 2 replicas under an embedded controller, with traffic
       When producers stop
@@ -33,6 +36,7 @@ Feature: Members of the SyncStateSet
   @CTL-DSN-20
   Rule: A slave joins the SyncStateSet when it has caught up
 
+    @id:paused-slave-rejoins
     Scenario: a paused slave resumes and returns to the SyncStateSet
       Given 2 replicas under an embedded controller, with traffic
       And a slave is paused
@@ -41,7 +45,7 @@ Feature: Members of the SyncStateSet
       Then the slave is in the SyncStateSet
       And no acknowledged message is lost
 
-    @quick
+    @id:killed-slave-rejoins @ending:planned @quick
     Scenario: a killed slave restarts and returns to the SyncStateSet
       Given 2 replicas under an embedded controller, with traffic
       And a slave is killed
@@ -50,6 +54,7 @@ Feature: Members of the SyncStateSet
       Then the slave is in the SyncStateSet
       And no acknowledged message is lost
 
+    @id:slaves-catch-up-without-controller
     Scenario: two slaves catch up while no controller answers their master
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 60000 |
@@ -69,6 +74,7 @@ Feature: Members of the SyncStateSet
   @CTL-BRK-07
   Rule: A broker without a heartbeat for controllerHeartBeatTimeoutMills counts as dead
 
+    @id:paused-slave-counts-as-dead
     Scenario: a paused slave counts as dead after controllerHeartBeatTimeoutMills
       Given 2 replicas under an embedded controller, with traffic
       When a slave is paused
@@ -78,6 +84,7 @@ Feature: Members of the SyncStateSet
   @CTL-PAR-09 @CTL-PAR-07
   Rule: A slave is removed for the time it is behind, not for the distance in the log
 
+    @id:slave-gap
     Scenario Outline: a slave falls behind and catches up in time, haMaxGapNotInSync=<gap>
       Given brokers with the settings
         | haMaxGapNotInSync        | <gap> |
@@ -93,13 +100,14 @@ Feature: Members of the SyncStateSet
       And no acknowledged message is lost
 
       Examples:
-        | gap       |
-        | 1         |
-        | 268435456 |
+        | gap       | id        |
+        | 1         | 1         |
+        | 268435456 | 268435456 |
 
   @CTL-PAR-12
   Rule: A short pause removes a slave with a low haMaxTimeSlaveNotCatchup, but not with a high one
 
+    @id:slave-pause-limit
     Scenario Outline: a slave is paused for 1.5 s, haMaxTimeSlaveNotCatchup=<limit>
       Given brokers with the settings
         | haMaxTimeSlaveNotCatchup | <limit> |
@@ -111,13 +119,14 @@ Feature: Members of the SyncStateSet
       And no acknowledged message is lost
 
       Examples:
-        | limit | outcome                          |
-        | 300   | the slave left the SyncStateSet  |
-        | 10000 | no replica left the SyncStateSet |
+        | limit | outcome                          | id    |
+        | 300   | the slave left the SyncStateSet  | 300   |
+        | 10000 | no replica left the SyncStateSet | 10000 |
 
   @CTL-REG-13
   Rule: Slaves that are lost together leave the SyncStateSet together
 
+    @id:two-slaves-leave-set
     Scenario: two slaves are killed together and leave the SyncStateSet
       Given 3 replicas under an embedded controller, with traffic
       When 2 slaves are killed
@@ -128,6 +137,7 @@ Feature: Members of the SyncStateSet
   @CTL-REG-10
   Rule: The master goes on checking the SyncStateSet after the controller has changed it
 
+    @id:set-changed-behind-master
     Scenario: a slave is removed from the SyncStateSet without the master's knowledge
       Given a group under one controller, with traffic
       When the master requests a smaller SyncStateSet from the leading controller
@@ -141,6 +151,7 @@ Feature: Members of the SyncStateSet
   @CTL-REG-05
   Rule: No message is lost when the SyncStateSet grew and the master did not hear of it
 
+    @id:set-growth-response-lost @ending:succession
     Scenario: the answer to a larger SyncStateSet is lost and the master is killed
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
@@ -157,6 +168,7 @@ Feature: Members of the SyncStateSet
   @CTL-REG-12
   Rule: The master forgets clients that open its HA port and leave
 
+    @id:ha-connections-without-handshake
     Scenario: 50 connections to the HA port open and close without a handshake
       Given 2 replicas under an embedded controller, with traffic
       When 50 connections to the master's HA port open and close without a handshake

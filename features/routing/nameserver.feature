@@ -6,10 +6,12 @@ Feature: NameServers with and without controllers
   @CTL-CFG-01
   Rule: A NameServer runs a controller only with enableControllerInNamesrv=true
 
+    @id:namesrv-default
     Scenario: a NameServer has enableControllerInNamesrv=false by default
       When a group of 2 classic master/slave brokers with a new NameServer without a controller
       Then every NameServer has enableControllerInNamesrv=false
 
+    @id:namesrv-embeds-controller
     Scenario: a NameServer with an embedded controller has enableControllerInNamesrv=true
       When a group of 2 classic master/slave brokers with a new NameServer with an embedded controller
       Then every NameServer has enableControllerInNamesrv=true
@@ -17,6 +19,7 @@ Feature: NameServers with and without controllers
   @CTL-DEP-07
   Rule: NameServers return routes without a majority of their embedded controllers
 
+    @id:routes-from-last-namesrv
     Scenario: two of three NameServers with embedded controllers are killed and the third returns routes
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
       And producers and consumers work
@@ -26,6 +29,7 @@ Feature: NameServers with and without controllers
       And every NameServer returns the same routes
       And no acknowledged message is lost
 
+    @id:failover-after-namesrvs-return
     Scenario: a master killed while two of three NameServers are down is replaced when they are back
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
       And producers and consumers work
@@ -39,6 +43,7 @@ Feature: NameServers with and without controllers
   @CTL-DEP-08
   Rule: A NameServer stores no routes: brokers register again
 
+    @id:namesrvs-lose-data
     Scenario: NameServers with and without an embedded controller restart without their data
       Given a group of 2 controller-mode brokers with a new NameServer with an embedded controller and one without
       And producers and consumers work
@@ -50,12 +55,14 @@ Feature: NameServers with and without controllers
   @CTL-DEP-09
   Rule: Standalone controllers need a NameServer beside them
 
+    @id:controller-as-namesrv
     Scenario: a client that uses a controller as its NameServer finds no route
       Given a group of 2 controller-mode brokers with an old NameServer and a standalone controller
       When producers and consumers work
       Then a client that uses the controller as its NameServer finds no route
       And no acknowledged message is lost
 
+    @id:namesrv-starts-last
     Scenario: brokers come online when the NameServer starts last
       Given the first NameServer starts later
       And a group of 2 controller-mode brokers with an old NameServer and a standalone controller

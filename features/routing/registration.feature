@@ -4,6 +4,7 @@ Feature: Registration of brokers with NameServers
   @CTL-CMP-04
   Rule: A new NameServer keeps old brokers in its routes from one registration to the next
 
+    @id:old-brokers-register
     Scenario: old brokers register with a new NameServer every 30 seconds
       Given brokers with the settings
         | registerNameServerPeriod | 30000 |

@@ -5,6 +5,7 @@ Feature: Upgrade of controller mode from 5.0.0 or 5.1.0 to 5.1.1 or later
   @CTL-UPG-09 @CTL-UPG-10 @CTL-UPG-11 @CTL-UPG-12 @CTL-UPG-13 @CTL-UPG-14
   Rule: Controllers start without data while brokers work; then each group is upgraded, the old master first
 
+    @id:upgrade-5.1.0-slave-behind
     Scenario: upgrade from 5.1.0 with a slave that is behind
       Given brokers that wait for every in-sync replica
       And a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas on Apache 5.1.0, with traffic, before the upgrade plan "controller-mode-from-5.1.0"
@@ -12,6 +13,7 @@ Feature: Upgrade of controller mode from 5.0.0 or 5.1.0 to 5.1.1 or later
       Then every step of the plan succeeds
       And every acknowledged message is stored and was delivered
 
+    @id:upgrade-5.1.0
     Scenario: upgrade from 5.1.0 with slaves fully caught up
       Given brokers that wait for every in-sync replica
       And a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas on Apache 5.1.0, with traffic, before the upgrade plan "controller-mode-from-5.1.0-aligned"
@@ -23,6 +25,7 @@ Feature: Upgrade of controller mode from 5.0.0 or 5.1.0 to 5.1.1 or later
   @CTL-UPG-15
   Rule: Messages that only the old master has are lost when a slave is upgraded first
 
+    @id:upgrade-5.1.0-slave-first
     Scenario: upgrade from 5.1.0 with a slave first loses the messages it lacks
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas on Apache 5.1.0, with traffic, before the upgrade plan "controller-mode-from-5.1.0-roles-changed" with its harmful steps
       When the plan is run, with messages that only the old master has
@@ -32,6 +35,7 @@ Feature: Upgrade of controller mode from 5.0.0 or 5.1.0 to 5.1.1 or later
   @CTL-CFG-05
   Rule: A controller of 5.1.x keeps its data when 5.2 or later is given its old folder
 
+    @id:upgrade-5.1.4-controller
     Scenario: upgrade of a 5.1.4 controller with its old folder
       Given brokers that wait for every in-sync replica
       And a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas on Apache 5.1.4, with traffic, before the upgrade plan "controllers-past-5.2"

@@ -7,6 +7,7 @@ Feature: Moving and adding controllers
   @CTL-DEP-02 @CTL-DEP-03
   Rule: A controller moves out of a NameServer, or into one, with its address and its data
 
+    @id:upgrade-controllers
     Scenario Outline: upgrade plan <plan> keeps every message
       Given a cluster of 2 NameServers, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "<plan>"
       When the plan is run
@@ -15,13 +16,14 @@ Feature: Moving and adding controllers
       And every acknowledged message is stored and was delivered
 
       Examples:
-        | plan                           |
-        | controllers-out-of-nameservers |
-        | controllers-into-nameservers   |
+        | plan                           | id                             |
+        | controllers-out-of-nameservers | controllers-out-of-nameservers |
+        | controllers-into-nameservers   | controllers-into-nameservers   |
 
   @CTL-DEP-04 @CTL-CFG-03
   Rule: One controller becomes three that keep its data
 
+    @id:one-to-three-controllers
     Scenario: one controller is extended to three
       Given a cluster of 1 NameServer, 3 controllers, 1 group of 2 replicas, with traffic, before the upgrade plan "controllers-one-to-three"
       When the plan is run

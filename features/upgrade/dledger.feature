@@ -8,6 +8,7 @@ Feature: Upgrade from DLedger to controller mode
   @CTL-CMP-15
   Rule: DLedger groups can be upgraded and stay what they are
 
+    @id:dledger-rolling-upgrade
     Scenario: a DLedger group is upgraded replica by replica
       Given a cluster of 1 NameServer, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-one-by-one"
       When the plan is run
@@ -17,6 +18,7 @@ Feature: Upgrade from DLedger to controller mode
   @CTL-UPG-03
   Rule: DLedger stores can be converted into equal logs for controller mode
 
+    @id:dledger-with-its-data
     Scenario: a DLedger group moves to controller mode with its messages
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-with-its-data"
       When the plan is run
@@ -26,6 +28,7 @@ Feature: Upgrade from DLedger to controller mode
   @CTL-UPG-06
   Rule: A drained DLedger group starts empty and keeps its topics and consumer groups
 
+    @id:dledger-emptied
     Scenario: a DLedger group is emptied while another group takes the traffic
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
       When the plan is run
@@ -35,6 +38,7 @@ Feature: Upgrade from DLedger to controller mode
   @CTL-UPG-07
   Rule: A new group replaces a drained DLedger group
 
+    @id:dledger-beside
     Scenario: a new group is added beside a DLedger group, which is drained and removed
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-beside"
       When the plan is run
@@ -44,11 +48,13 @@ Feature: Upgrade from DLedger to controller mode
   @CTL-UPG-05
   Rule: A DLedger store cannot be reused: a broker in controller mode refuses to start on it
 
+    @id:dledger-in-place-refused
     Scenario: the rehearsal stops before a DLedger store is opened in place
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-in-place"
       When the plan is run
       Then the rehearsal stops before the step that would lose data
 
+    @id:dledger-in-place-forced
     Scenario: a DLedger store is opened in place although the plan forbids it
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-in-place" with its harmful steps
       When the plan is run

@@ -6,6 +6,7 @@ Feature: Upgrade of clusters that are in controller mode
   @CTL-UPG-01 @CTL-DEP-04 @CTL-OPS-04
   Rule: NameServers, controllers, slaves and masters are upgraded one after another, and another replica replaces each master
 
+    @id:upgrade-controller-mode
     Scenario: a group under three controllers is upgraded
       Given a cluster of 2 NameServers, 3 controllers, 1 group of 2 replicas, with traffic, before the upgrade plan "elected-roles"
       When the plan is run

@@ -7,7 +7,7 @@ Feature: Upgrade from classic master/slave to controller mode
   @CTL-UPG-03 @CTL-UPG-08
   Rule: Replicas that stopped with equal logs enter controller mode with all their messages
 
-    @quick
+    @id:upgrade-two-groups @quick
     Scenario: two master/slave groups are upgraded one after the other
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 2 replicas, with traffic, before the upgrade plan "master-slave-aligned"
       When the plan is run
@@ -15,6 +15,7 @@ Feature: Upgrade from classic master/slave to controller mode
       And every group can fail over
       And every acknowledged message is stored and was delivered
 
+    @id:upgrade-copies-log
     Scenario: a slave gets a copy of the stopped master's log
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-by-copy"
       When the plan is run
@@ -25,6 +26,7 @@ Feature: Upgrade from classic master/slave to controller mode
   @CTL-UPG-02
   Rule: Old NameServers are enough when standalone controllers are added
 
+    @id:upgrade-standalone-controller
     Scenario: a group with old NameServers gets failover from a standalone controller
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-beside-old-nameservers"
       When the plan is run
@@ -35,6 +37,7 @@ Feature: Upgrade from classic master/slave to controller mode
   @CTL-UPG-04
   Rule: With unequal logs the old master must start first, or messages that only it has are lost
 
+    @id:upgrade-master-first
     Scenario: the old master starts first and no message is lost
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-master-first"
       When the plan is run
@@ -42,11 +45,13 @@ Feature: Upgrade from classic master/slave to controller mode
       And every group can fail over
       And every acknowledged message is stored and was delivered
 
+    @id:upgrade-slave-first-refused
     Scenario: the rehearsal stops before a slave that lacks messages starts first
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-slave-first"
       When the plan is run
       Then the rehearsal stops before the step that would lose data
 
+    @id:upgrade-slave-first-forced
     Scenario: a slave that lacks messages starts first and they are lost
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-slave-first" with its harmful steps
       When the plan is run, with messages that only the old master has

@@ -6,6 +6,7 @@ Feature: Rolling restart of brokers
   @CTL-DSN-20
   Rule: A group in controller mode restarts replica by replica and loses no message
 
+    @id:rolling-restart
     Scenario: slaves restart first and the master last
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "rolling-restart"
       When the plan is run

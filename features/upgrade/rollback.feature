@@ -7,6 +7,7 @@ Feature: Rollback of upgrades
   @CTL-UPG-03
   Rule: A group in controller mode goes back to classic master/slave with all its messages
 
+    @id:rollback-after-step
     Scenario Outline: rollback after step <step>, when <state>
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-aligned"
       When the plan is run up to step <step>
@@ -15,15 +16,16 @@ Feature: Rollback of upgrades
       And every acknowledged message is stored and was delivered
 
       Examples:
-        | step | state                           |
-        | 3    | writes are forbidden            |
-        | 5    | both replicas are stopped       |
-        | 8    | the files are changed           |
-        | 10   | the master serves alone         |
-        | 11   | the group is in controller mode |
+        | step | state                           | id |
+        | 3    | writes are forbidden            | 3  |
+        | 5    | both replicas are stopped       | 5  |
+        | 8    | the files are changed           | 8  |
+        | 10   | the master serves alone         | 10 |
+        | 11   | the group is in controller mode | 11 |
 
   Rule: Other plans without a point of no return can be rolled back after their last step
 
+    @id:rollback-of-plan
     Scenario Outline: rollback of the plan <plan>
       Given a cluster of <site>, with traffic, before the upgrade plan "<plan>"
       When the plan is run
@@ -33,48 +35,48 @@ Feature: Rollback of upgrades
 
       @CTL-UPG-01
       Examples:
-        | plan                   | site                                 |
-        | nameservers-one-by-one | 2 NameServers, 1 group of 2 replicas |
+        | plan                   | site                                 | id                     |
+        | nameservers-one-by-one | 2 NameServers, 1 group of 2 replicas | nameservers-one-by-one |
 
       @CTL-CMP-15
       Examples:
-        | plan        | site                               |
-        | fixed-roles | 1 NameServer, 1 group of 1 replica |
+        | plan        | site                               | id          |
+        | fixed-roles | 1 NameServer, 1 group of 1 replica | fixed-roles |
 
       @CTL-UPG-02
       Examples:
-        | plan                                | site                                               |
-        | master-slave-beside-old-nameservers | 1 NameServer, 1 controller, 1 group of 2 replicas  |
-        | cluster-to-controller-mode          | 2 NameServers, 1 controller, 1 group of 2 replicas |
+        | plan                                | site                                               | id                                  |
+        | master-slave-beside-old-nameservers | 1 NameServer, 1 controller, 1 group of 2 replicas  | master-slave-beside-old-nameservers |
+        | cluster-to-controller-mode          | 2 NameServers, 1 controller, 1 group of 2 replicas | cluster-to-controller-mode          |
 
       @CTL-UPG-03
       Examples:
-        | plan                 | site                                              |
-        | master-slave-by-copy | 1 NameServer, 1 controller, 1 group of 2 replicas |
+        | plan                 | site                                              | id                   |
+        | master-slave-by-copy | 1 NameServer, 1 controller, 1 group of 2 replicas | master-slave-by-copy |
 
       @CTL-UPG-04
       Examples:
-        | plan                      | site                                              |
-        | master-slave-master-first | 1 NameServer, 1 controller, 1 group of 2 replicas |
+        | plan                      | site                                              | id                        |
+        | master-slave-master-first | 1 NameServer, 1 controller, 1 group of 2 replicas | master-slave-master-first |
 
       @CTL-DSN-20
       Examples:
-        | plan            | site                                              |
-        | rolling-restart | 1 NameServer, 1 controller, 1 group of 2 replicas |
-        | elected-roles   | 1 NameServer, 1 controller, 1 group of 2 replicas |
+        | plan            | site                                              | id              |
+        | rolling-restart | 1 NameServer, 1 controller, 1 group of 2 replicas | rolling-restart |
+        | elected-roles   | 1 NameServer, 1 controller, 1 group of 2 replicas | elected-roles   |
 
       @CTL-ACC-03
       Examples:
-        | plan           | site                                              |
-        | access-control | 1 NameServer, 1 controller, 1 group of 2 replicas |
+        | plan           | site                                              | id             |
+        | access-control | 1 NameServer, 1 controller, 1 group of 2 replicas | access-control |
 
       @CTL-DEP-02
       Examples:
-        | plan                           | site                                               |
-        | controllers-out-of-nameservers | 2 NameServers, 1 controller, 1 group of 2 replicas |
-        | controllers-into-nameservers   | 2 NameServers, 1 controller, 1 group of 2 replicas |
+        | plan                           | site                                               | id                             |
+        | controllers-out-of-nameservers | 2 NameServers, 1 controller, 1 group of 2 replicas | controllers-out-of-nameservers |
+        | controllers-into-nameservers   | 2 NameServers, 1 controller, 1 group of 2 replicas | controllers-into-nameservers   |
 
       @CTL-CFG-03
       Examples:
-        | plan                     | site                                               |
-        | controllers-one-to-three | 1 NameServer, 3 controllers, 1 group of 2 replicas |
+        | plan                     | site                                               | id                   |
+        | controllers-one-to-three | 1 NameServer, 3 controllers, 1 group of 2 replicas | controllers-to-three |

@@ -19,11 +19,9 @@ upstream: 7927
 references: [https://github.com/apache/rocketmq/issues/7927]
 requirement: CTL-REG-53
 proof:
-  tag: CTL-REG-53
-  scenario: timer messages become due while the masters of both groups are down
+  scenario: acting-master-timers-no-target
 shows:
-  - requirement: CTL-REG-53
-    scenario: timer messages become due while the masters of both groups are down
+  - scenarios: [acting-master-timers-no-target]
     steps: [the other group gets each of these timer messages once]
     failure:
       - { kind: timeout, id: [timers-forwarded], fields: { arrived: '[0-7]' } }

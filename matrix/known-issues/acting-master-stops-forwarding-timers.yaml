@@ -21,11 +21,9 @@ upstream: 7577
 references: [https://github.com/apache/rocketmq/issues/7577, https://github.com/apache/rocketmq/issues/7601]
 requirement: CTL-REG-52
 proof:
-  tag: CTL-REG-52
-  scenario: timer messages become due while their master is down
+  scenario: acting-master-timers
 shows:
-  - requirement: CTL-REG-52
-    scenario: timer messages become due while their master is down
+  - scenarios: [acting-master-timers]
     steps: [the other group gets each of these timer messages once]
     failure:
       - { kind: timeout, id: [timers-forwarded], fields: { arrived: '[1-7]' } }

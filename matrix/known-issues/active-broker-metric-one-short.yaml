@@ -17,11 +17,9 @@ upstream: 8454
 references: [https://github.com/apache/rocketmq/issues/8454]
 requirement: CTL-REG-57
 proof:
-  tag: CTL-REG-57
-  scenario: the metrics of a controller with two replicas are read
+  scenario: active-broker-metric
 shows:
-  - requirement: CTL-REG-57
-    scenario: the metrics of a controller with two replicas are read
+  - scenarios: [active-broker-metric]
     steps: [counts every running replica in its metrics]
     failure:
       - { kind: timeout, id: [active-broker-metric], fields: { uncounted: '1' } }

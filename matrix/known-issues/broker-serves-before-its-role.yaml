@@ -18,12 +18,10 @@ cause: >-
 upstream: 6508
 references: [https://github.com/apache/rocketmq/issues/6508, https://github.com/apache/rocketmq/pull/6509]
 proof:
-  tag: CTL-REG-07
-  scenario: brokers without a role refuse messages
+  scenario: no-role-refuses-sends
 requirement: CTL-REG-07
 shows:
-  - requirement: CTL-REG-07
-    scenario: brokers without a role refuse messages
+  - scenarios: [no-role-refuses-sends]
     steps: [every replica refuses messages]
     failure:
       - { kind: assertion, id: [send-refused], fields: { outcome: SEND_OK } }

@@ -17,11 +17,9 @@ upstream: 6226
 references: [https://github.com/apache/rocketmq/issues/6226]
 requirement: CTL-REG-58
 proof:
-  tag: CTL-REG-58
-  scenario: many connections to the HA port are opened and closed
+  scenario: ha-connection-threads
 shows:
-  - requirement: CTL-REG-58
-    scenario: many connections to the HA port are opened and closed
+  - scenarios: [ha-connection-threads]
     steps: [keeps no threads]
     failure:
       - { kind: timeout, id: [ha-threads-end] }

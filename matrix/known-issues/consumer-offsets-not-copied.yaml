@@ -17,13 +17,12 @@ cause: >-
 upstream: 10284
 references: [https://github.com/apache/rocketmq/issues/10284, https://github.com/apache/rocketmq/pull/10287]
 proof:
-  tag: CTL-REG-21
-  scenario: consumer offsets that slaves had time to copy survive a failover
+  scenario: offsets-survive-failover
 requirement: CTL-REG-21
 shows:
   - log: 'SyncConsumerOffset Exception'
     failure:
-      - { kind: violation, check: [group-progress], position: only }
+      - { kind: violation, check: [group-progress], undisturbed: true }
       - { kind: timeout, id: [slaves-have-offsets] }
       - { kind: assertion, id: [offset-reset-kept] }
 audit:

@@ -14,8 +14,7 @@ cause: Startup uses the component that communicates with the controllers before 
 upstream: 6926
 references: [https://github.com/apache/rocketmq/issues/6926, https://github.com/apache/rocketmq/pull/6927]
 proof:
-  tag: CTL-REG-03
-  scenario: a NameServer with an embedded controller serves a group
+  scenario: embedded-controller
 requirement: CTL-REG-03
 shows:
   - log: 'NullPointerException.*\s+at \S+BrokerController\.initialize\('

@@ -17,12 +17,10 @@ cause: >-
 upstream: 9845
 references: [https://github.com/apache/rocketmq/pull/9845, https://github.com/apache/rocketmq/issues/10812]
 proof:
-  tag: CTL-REG-30
-  scenario: a master's probes of its controller hang for two minutes and then fail
+  scenario: controller-probes-hang
 requirement: CTL-REG-30
 shows:
-  - requirement: CTL-REG-30
-    scenario: a master's probes of its controller hang for two minutes and then fail
+  - scenarios: [controller-probes-hang]
     steps: [that master counts as alive]
     failure:
       - { kind: timeout, id: [counts-as-alive] }

@@ -16,17 +16,14 @@ cause: >-
 upstream: 6662
 references: [https://github.com/apache/rocketmq/issues/6662, https://github.com/apache/rocketmq/issues/6728, https://github.com/apache/rocketmq/issues/6703, https://github.com/apache/rocketmq/issues/6609]
 proof:
-  tag: CTL-REG-06
-  scenario: a member of the SyncStateSet is killed while its master cannot reach the controllers
+  scenario: member-killed-while-master-cut-off
 requirement: CTL-REG-06
 shows:
-  - requirement: CTL-REG-06
-    scenario: a member of the SyncStateSet is killed while its master cannot reach the controllers
+  - scenarios: [member-killed-while-master-cut-off]
     steps: [consumers get no message that the slave lacks]
     failure:
       - { kind: assertion, id: [delivered-only-when-confirmed] }
-  - requirement: CTL-REG-06
-    scenario: the master and a slave cannot reach the controllers, and the third replica takes over
+  - scenarios: [master-and-slave-cut-from-controllers]
     steps: [no acknowledged message is lost]
     failure:
       - { kind: violation, check: [given-out-stays] }

@@ -16,12 +16,10 @@ cause: >-
 upstream: 6881
 references: [https://github.com/apache/rocketmq/issues/6881]
 proof:
-  tag: CTL-REG-27
-  scenario: a master needs more than 10 s to load its store
+  scenario: slow-store-load
 requirement: CTL-REG-27
 shows:
-  - requirement: CTL-REG-27
-    scenario: a master needs more than 10 s to load its store
+  - scenarios: [slow-store-load]
     steps: [every timer message is delivered once]
     failure:
       - { kind: violation, check: [timer-once] }

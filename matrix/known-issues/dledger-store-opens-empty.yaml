@@ -16,11 +16,9 @@ cause: >-
   removes the consume queues and begins at offset 0.
 references: [https://github.com/apache/rocketmq/issues/5469]
 proof:
-  tag: CTL-UPG-05
-  scenario: a DLedger store is opened in place although the plan forbids it
+  scenario: dledger-in-place-forced
 shows:
-  - requirement: CTL-UPG-05
-    scenario: a DLedger store is opened in place although the plan forbids it
+  - scenarios: [dledger-in-place-forced]
     steps: [every step of the plan succeeds]
     failure:
       - { kind: timeout }

@@ -16,18 +16,15 @@ cause: >-
   the broker dead. With a timeout below 5 s, that heartbeat has expired by the next attempt, and the race repeats.
 references: [https://github.com/apache/rocketmq/issues/5045]
 proof:
-  tag: CTL-CFG-08
-  scenario: a slave that missed messages is elected with enableElectUncleanMaster=true
+  scenario: unclean-election
 shows:
-  - requirement: CTL-CFG-08
-    scenario: a slave that missed messages is elected with enableElectUncleanMaster=true
+  - scenarios: [unclean-election]
     steps: [another replica becomes master]
     failure:
       - { kind: timeout }
       - { kind: assertion }
     sometimes: true
-  - requirement: CTL-CFG-08
-    scenario: an operator sets enableElectUncleanMaster=true when no other replica is left
+  - scenarios: [unclean-election-live]
     steps: [another replica becomes master]
     failure:
       - { kind: timeout }

@@ -16,8 +16,7 @@ upstream: 6904
 references: [https://github.com/apache/rocketmq/issues/6904]
 requirement: CTL-REG-40
 proof:
-  tag: CTL-REG-40
-  scenario: a slave restarts with a commit log file of length 0
+  scenario: empty-log-file
 shows:
   - log: 'commitlog/\d+\s0 length not matched'
     failure:

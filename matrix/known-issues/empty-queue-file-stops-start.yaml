@@ -14,8 +14,7 @@ upstream: 9728
 references: [https://github.com/apache/rocketmq/issues/9728, https://github.com/apache/rocketmq/issues/10108]
 requirement: CTL-REG-41
 proof:
-  tag: CTL-REG-41
-  scenario: a slave restarts with a consume queue file without entries
+  scenario: empty-queue-file
 shows:
   - log: 'IllegalArgumentException[^]{0,1000}ConsumeQueue\.correctMinOffset'
     failure:

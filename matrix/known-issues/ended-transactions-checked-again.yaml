@@ -16,32 +16,27 @@ cause: >-
   not yet recorded as open, and also starts checking from an older offset.
 references: [https://github.com/apache/rocketmq/issues/5574]
 proof:
-  tag: CTL-PND-01
-  scenario: "open transactions are still decided when the master <is lost>"
+  scenario: transactions-failover
 shows:
   - log: 'Begin to change to master, .* new Epoch:([2-9]|\d\d)'
     failure:
-      - { kind: violation, check: [committed-once], position: only }
-  - requirement: CTL-PND-01
-    scenario: open transactions are still decided when the master is
+      - { kind: violation, check: [committed-once], undisturbed: true }
+  - scenarios: [transactions-failover]
     steps: [every transaction ends once]
     failure:
       - { kind: violation, check: [committed-once] }
     sometimes: true
-  - requirement: CTL-PND-01
-    scenario: the master hangs and another replica takes over
+  - scenarios: [pending-master-hangs]
     steps: [every transaction ends once]
     failure:
       - { kind: violation, check: [committed-once] }
     sometimes: true
-  - requirement: CTL-PND-01
-    scenario: clients repeat commits
+  - scenarios: [pending-repeated-requests]
     steps: [every transaction ends once]
     failure:
       - { kind: violation, check: [committed-once] }
     sometimes: true
-  - requirement: CTL-PND-01
-    scenario: a master that worked alone
+  - scenarios: [pending-after-truncation]
     steps: [every transaction ends once]
     failure:
       - { kind: violation, check: [committed-once] }

@@ -16,12 +16,10 @@ cause: >-
 upstream: 7902
 references: [https://github.com/apache/rocketmq/issues/7902]
 proof:
-  tag: CTL-REG-29
-  scenario: the dispatcher of the master runs out of memory for a moment
+  scenario: dispatcher-out-of-memory
 requirement: CTL-REG-29
 shows:
-  - requirement: CTL-REG-29
-    scenario: the dispatcher of the master runs out of memory for a moment
+  - scenarios: [dispatcher-out-of-memory]
     steps: [producers and consumers work]
     failure:
       - { kind: timeout, id: [acknowledged-delivered] }

@@ -20,11 +20,9 @@ upstream: 6873
 references: [https://github.com/apache/rocketmq/issues/6873, https://github.com/apache/rocketmq/pull/8180]
 requirement: CTL-REG-11
 proof:
-  tag: CTL-REG-11
-  scenario: the master's periodic lookup of controllerAddr fails
+  scenario: controller-lookup-fails
 shows:
-  - requirement: CTL-REG-11
-    scenario: the master's periodic lookup of controllerAddr fails
+  - scenarios: [controller-lookup-fails]
     steps: [it stays master]
     failure:
       - { kind: lapse }

@@ -15,11 +15,9 @@ upstream: 5374
 references: [https://github.com/apache/rocketmq/issues/5374]
 requirement: CTL-REG-56
 proof:
-  tag: CTL-REG-56
-  scenario: a replaced master that missed the election is terminated
+  scenario: replaced-master-terminated
 shows:
-  - requirement: CTL-REG-56
-    scenario: a replaced master that missed the election is terminated
+  - scenarios: [replaced-master-terminated]
     steps: [stays listed as master]
     failure:
       - { kind: lapse, id: [master-still-listed] }

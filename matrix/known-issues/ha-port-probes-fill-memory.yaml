@@ -19,11 +19,9 @@ upstream: 8875
 references: [https://github.com/apache/rocketmq/issues/8875, https://github.com/apache/rocketmq/pull/8876]
 requirement: CTL-REG-12
 proof:
-  tag: CTL-REG-12
-  scenario: probes of the HA port close before the master has listed them
+  scenario: ha-port-probes
 shows:
-  - requirement: CTL-REG-12
-    scenario: probes of the HA port close before the master has listed them
+  - scenarios: [ha-port-probes]
     steps: [the master counts only the connections of its slaves]
     failure:
       - { kind: timeout, id: [replication-connections], fields: { surplus: '[1-9]\d*' } }

@@ -15,19 +15,16 @@ cause: >-
 upstream: 7437
 references: [https://github.com/apache/rocketmq/issues/7437]
 proof:
-  tag: CTL-REG-26
-  scenario: a slave is killed before it has copied the properties of a message, and is elected later
+  scenario: half-written-message
 shows:
-  - requirement: CTL-REG-26
-    scenario: a slave is killed before it has copied the properties of a message, and is elected later
+  - scenarios: [half-written-message]
     steps: [no acknowledged message is lost]
     failure:
       - { kind: violation, check: [contents] }
-  - requirement: CTL-DSN-20
-    scenario: slaves restart first and the master last
+  - scenarios: [rolling-restart]
     steps: [every acknowledged message is stored and was delivered]
     failure:
-      - { kind: violation, check: [contents, nothing-invented], position: any }
+      - { kind: violation, check: [contents, nothing-invented] }
     sometimes: true
   - log: 'recoverAbnormally'
     failure:

@@ -17,24 +17,20 @@ cause: >-
 upstream: 9942
 references: [https://github.com/apache/rocketmq/pull/9942]
 proof:
-  tag: CTL-DSN-02
-  scenario: the master changes twice without a message
+  scenario: two-idle-failovers
 requirement: CTL-REG-15
 shows:
-  - requirement: CTL-DSN-02
-    scenario: the master changes twice without a message
+  - scenarios: [two-idle-failovers]
     steps: [has an epoch list that ends with the epoch of the master]
     failure:
       - { kind: violation, check: [one-master-per-epoch] }
       - { kind: timeout }
-  - requirement: CTL-DSN-01
-    scenario: the master changes 30 times without a message
+  - scenarios: [idle-failovers]
     steps: [at most one broker was master in each epoch]
     failure:
       - { kind: violation, check: [one-master-per-epoch] }
     sometimes: true
-  - requirement: CTL-DSN-04
-    scenario: a replica truncates two epochs of its own
+  - scenarios: [truncate-into-common-epoch, truncate-overlapping-epochs]
     steps: [all replicas have the same epochs and the same log]
     failure:
       - { kind: timeout, id: [replica-logs-equal] }

@@ -20,11 +20,9 @@ upstream: 8380
 references: [https://github.com/apache/rocketmq/issues/8380, https://github.com/apache/rocketmq/issues/10875, https://github.com/apache/rocketmq/pull/10885]
 requirement: CTL-REG-17
 proof:
-  tag: CTL-REG-17
-  scenario: a master is killed while jRaft controllers have no majority
+  scenario: jraft-no-majority
 shows:
-  - requirement: CTL-REG-17
-    scenario: a master is killed while jRaft controllers have no majority
+  - scenarios: [jraft-no-majority]
     steps: [the second replica is elected]
     failure:
       - { kind: timeout, id: [master-elected] }

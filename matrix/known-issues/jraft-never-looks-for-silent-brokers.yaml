@@ -20,11 +20,9 @@ upstream: 9717
 references: [https://github.com/apache/rocketmq/issues/9717, https://github.com/apache/rocketmq/pull/9718, https://github.com/apache/rocketmq/issues/10416]
 requirement: CTL-REG-16
 proof:
-  tag: CTL-REG-16
-  scenario: a master under jRaft controllers is paused
+  scenario: jraft-paused-master
 shows:
-  - requirement: CTL-REG-16
-    scenario: a master under jRaft controllers is paused
+  - scenarios: [jraft-paused-master]
     steps: [the second replica is elected]
     failure:
       - { kind: timeout, id: [master-elected] }

@@ -17,12 +17,10 @@ cause: >-
 upstream: 8007
 references: [https://github.com/apache/rocketmq/issues/8007, https://github.com/apache/rocketmq/issues/3868]
 proof:
-  tag: CTL-OPS-10
-  scenario: a slave with several files in its log is killed, and then elected
+  scenario: slave-with-many-files-elected
   on: 5.3.3
 shows:
-  - requirement: CTL-OPS-10
-    scenario: a slave with several files in its log is killed, and then elected
+  - scenarios: [slave-with-many-files-elected]
     steps: [finds messages by key]
     failure:
       - { kind: violation, check: [index], id: [key-lookup] }

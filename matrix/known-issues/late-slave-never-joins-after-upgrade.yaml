@@ -17,18 +17,15 @@ cause: >-
   to no epoch, and the master sends it nothing but heartbeats.
 references: [https://github.com/apache/rocketmq/pull/6100]
 proof:
-  tag: CTL-UPG-14
-  scenario: upgrade from 5.1.0 with a slave that is behind
+  scenario: upgrade-5.1.0-slave-behind
 shows:
-  - requirement: CTL-UPG-14
-    scenario: upgrade from 5.1.0 with a slave that is behind
+  - scenarios: [upgrade-5.1.0-slave-behind]
     steps: [every step of the plan succeeds]
     failure:
       - { kind: timeout }
       - { kind: assertion }
     sometimes: true
-  - requirement: CTL-UPG-04
-    scenario: the old master starts first and no message is lost
+  - scenarios: [upgrade-master-first]
     steps: [every step of the plan succeeds]
     failure:
       - { kind: timeout }

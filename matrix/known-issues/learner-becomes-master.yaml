@@ -22,16 +22,14 @@ cause: >-
 upstream: 10013
 references: [https://github.com/apache/rocketmq/issues/10013]
 proof:
-  tag: CTL-BRK-16
-  scenario: a learner is the first broker to register in a new group
+  scenario: learner-registers-first
 shows:
-  - requirement: CTL-BRK-16
-    scenario: a learner is the first broker to register in a new group
+  - scenarios: [learner-registers-first]
+    settings: {}
     steps: [the group stays offline]
     failure:
       - { kind: lapse }
-  - requirement: CTL-BRK-16
-    scenario: a learner is not elected with enableElectUncleanMaster=true
+  - scenarios: [learner-not-elected-unclean]
     steps: [no other replica becomes master]
     failure:
       - { kind: lapse }

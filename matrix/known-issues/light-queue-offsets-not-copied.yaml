@@ -17,12 +17,10 @@ upstream: 8509
 references: [https://github.com/apache/rocketmq/issues/8509, https://github.com/apache/rocketmq/issues/8523, https://github.com/apache/rocketmq/issues/9711]
 requirement: CTL-REG-55
 proof:
-  tag: CTL-REG-55
-  scenario: an offset of a light message queue is committed on the master
+  scenario: light-queue-offset
   on: 5.3.3
 shows:
-  - requirement: CTL-REG-55
-    scenario: an offset of a light message queue is committed on the master
+  - scenarios: [light-queue-offset]
     steps: [has that offset]
     failure:
       - { kind: timeout, id: [light-offset-copied], fields: { offset: none|0 } }

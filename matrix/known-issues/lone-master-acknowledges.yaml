@@ -19,21 +19,19 @@ cause: >-
   controllers' response. With a set of one, it needs no acknowledgement from a slave, but the controllers may still elect that slave.
 references: [https://github.com/apache/rocketmq/pull/9897]
 proof:
-  tag: CTL-REG-06
-  scenario: a disconnected master acknowledges nothing to clients that still reach it
+  scenario: disconnected-master-acknowledges-nothing
 shows:
-  - requirement: CTL-REG-06
-    scenario: a disconnected master acknowledges nothing to clients that still reach it
+  - scenarios: [disconnected-master-acknowledges-nothing]
     steps: [that producer gets no acknowledgement, sends of that producer are refused in the end]
     failure:
       - { kind: timeout, id: [old-master-withholds-acknowledgement] }
       - { kind: assertion, id: [old-master-acknowledges-nothing] }
-  - requirement: CTL-REG-06
-    scenario: a member of the SyncStateSet is killed while its master cannot reach the controllers
+  - scenarios: [member-killed-while-master-cut-off]
     steps: [consumers get no message that the slave lacks]
     failure:
       - { kind: timeout, id: [sends-wait-for-member] }
     sometimes: true
+  # The master logs this when its request has failed, up to 3 s after the first lost message.
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+, .*newSyncStateSet:\[\d+\]'
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }

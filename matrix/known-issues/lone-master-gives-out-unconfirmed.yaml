@@ -18,13 +18,12 @@ cause: >-
   can already be eligible for election while consumers read messages that it does not have.
 references: [https://github.com/apache/rocketmq/pull/6618]
 shows:
-  - requirement: CTL-REG-05
-    scenario: the master is killed before it applies a larger SyncStateSet
+  - scenarios: [killed-before-set-grows]
     steps: [no acknowledged message is lost]
     failure:
       - { kind: violation, check: [given-out-stays] }
     sometimes: true
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+\], newSyncStateSet:\[\d+, '
     failure:
-      - { kind: violation, check: [given-out-stays, one-value-per-place], position: only }
+      - { kind: violation, check: [given-out-stays, one-value-per-place], undisturbed: true }
 note: None of these messages was acknowledged. In 5.0.0 and 5.1.0 they could be, which is CTL-REG-05.

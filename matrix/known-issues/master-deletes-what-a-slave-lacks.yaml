@@ -17,11 +17,9 @@ cause: >-
 upstream: 3388
 references: [https://github.com/apache/rocketmq/issues/3388]
 proof:
-  tag: CTL-DSN-20
-  scenario: the master deletes old messages while a slave is paused
+  scenario: old-messages-deleted
 shows:
-  - requirement: CTL-DSN-20
-    scenario: the master deletes old messages while a slave is paused
+  - scenarios: [old-messages-deleted]
     steps: [the master still has the messages that the slave lacks]
     failure:
       - { kind: assertion }

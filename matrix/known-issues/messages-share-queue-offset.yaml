@@ -16,12 +16,10 @@ cause: >-
 upstream: 7689
 references: [https://github.com/apache/rocketmq/issues/7689, https://github.com/apache/rocketmq/pull/7690]
 proof:
-  tag: CTL-REG-04
-  scenario: a master with unconfirmed messages restarts as master of the same epoch
+  scenario: unconfirmed-messages-at-restart
 requirement: CTL-REG-04
 shows:
-  - requirement: CTL-REG-04
-    scenario: a master with unconfirmed messages restarts as master of the same epoch
+  - scenarios: [unconfirmed-messages-at-restart]
     steps: [no acknowledged message is lost]
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }

@@ -20,11 +20,9 @@ upstream: 8239
 references: [https://github.com/apache/rocketmq/issues/8239]
 requirement: CTL-REG-43
 proof:
-  tag: CTL-REG-43
-  scenario: a master loses power after its disk has stalled
+  scenario: power-loss-after-stall
 shows:
-  - requirement: CTL-REG-43
-    scenario: a master loses power after its disk has stalled
+  - scenarios: [power-loss-after-stall]
     steps: [its commit log has every message that it gave to a consumer]
     failure:
       - { kind: assertion, id: [delivered-were-flushed] }

@@ -17,12 +17,10 @@ cause: >-
 upstream: 5745
 references: [https://github.com/apache/rocketmq/issues/5745, https://github.com/apache/rocketmq/issues/4808, https://github.com/apache/rocketmq/issues/5989, https://github.com/apache/rocketmq/pull/6100]
 proof:
-  tag: CTL-REG-20
-  scenario: a master without slaves restarts at another address
+  scenario: lone-master-moves
 requirement: CTL-REG-20
 shows:
-  - requirement: CTL-REG-20
-    scenario: a master without slaves restarts at another address
+  - scenarios: [lone-master-moves]
     steps: [it is the master]
     failure:
       - { kind: timeout, id: [listed-as-master] }

@@ -16,13 +16,11 @@ cause: >-
 upstream: 5712
 references: [https://github.com/apache/rocketmq/issues/5712, https://github.com/apache/rocketmq/pull/5711, https://github.com/apache/rocketmq/issues/6382, https://github.com/apache/rocketmq/pull/6383]
 proof:
-  tag: CTL-REG-09
-  scenario: the master and the leading controller are killed together
+  scenario: master-and-leader-killed
 requirement: CTL-REG-09
 sometimes: true
 shows:
-  - requirement: CTL-REG-09
-    scenario: ''
+  - scenarios: [failover-after-controller-loss/leading-controller, master-and-leader-killed, leader-killed-in-election]
     steps: [another replica becomes master and accepts writes]
     failure:
       - { kind: timeout, id: [another-master] }

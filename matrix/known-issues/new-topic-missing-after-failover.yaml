@@ -17,11 +17,9 @@ cause: >-
 upstream: 9864
 references: [https://github.com/apache/rocketmq/issues/9864, https://github.com/apache/rocketmq/issues/9804]
 proof:
-  tag: CTL-PAR-10
-  scenario: the master is killed right after topics were created
+  scenario: new-topics-after-failover
 shows:
-  - requirement: CTL-PAR-10
-    scenario: the master is killed right after topics were created
+  - scenarios: [new-topics-after-failover]
     steps: [the new master returns the messages of these topics]
     failure:
       - { kind: timeout }

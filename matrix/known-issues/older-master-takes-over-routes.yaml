@@ -17,12 +17,10 @@ cause: >-
 upstream: 6316
 references: [https://github.com/apache/rocketmq/issues/6316, https://github.com/apache/rocketmq/pull/6317]
 proof:
-  tag: CTL-REG-08
-  scenario: the network from the master to the controllers is cut
+  scenario: master-cut-from-controllers
 requirement: CTL-REG-08
 shows:
-  - requirement: CTL-REG-08
-    scenario: the network from the master to the controllers is cut
+  - scenarios: [master-cut-from-controllers]
     steps: [the NameServers keep the new master]
     failure:
       - { kind: lapse, id: [new-master-stays-listed] }

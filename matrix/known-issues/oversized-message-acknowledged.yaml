@@ -17,11 +17,9 @@ cause: >-
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 requirement: CTL-REG-70
 proof:
-  tag: CTL-REG-70
-  scenario: a producer sends a message that is larger than a commit log file
+  scenario: oversized-message
 shows:
-  - requirement: CTL-REG-70
-    scenario: a producer sends a message that is larger than a commit log file
+  - scenarios: [oversized-message]
     steps: [refuses a message that is larger than a commit log file]
     failure:
       - { kind: assertion, id: [oversized-message-refused], fields: { outcome: SEND_OK } }

@@ -16,38 +16,32 @@ cause: >-
   last offset that it fetched, even if later messages are invisible or acknowledged.
 references: [https://github.com/apache/rocketmq/issues/7790]
 proof:
-  tag: CTL-PND-03
-  scenario: "messages of a POP consumer are consumed once when the master <is lost>"
+  scenario: pop-failover
 shows:
   - log: 'Begin to change to master, .* new Epoch:([2-9]|\d\d)'
     failure:
-      - { kind: violation, check: [pop-invisible, pop-acknowledged], position: only }
-  - requirement: CTL-PND-03
-    scenario: messages of a POP consumer are consumed once when the master is
+      - { kind: violation, check: [pop-invisible, pop-acknowledged], undisturbed: true }
+  - scenarios: [pop-failover]
     steps: [every message is consumed once]
     failure:
       - { kind: violation, check: [pop-invisible, pop-acknowledged] }
     sometimes: true
-  - requirement: CTL-PND-03
-    scenario: a message that was never acknowledged is given out again after a failover
+  - scenarios: [pop-unacknowledged-redelivered]
     steps: [every message is consumed once]
     failure:
       - { kind: violation, check: [pop-invisible, pop-acknowledged] }
     sometimes: true
-  - requirement: CTL-PND-03
-    scenario: the master hangs and another replica takes over
+  - scenarios: [pending-master-hangs]
     steps: [every message is consumed once]
     failure:
       - { kind: violation, check: [pop-invisible, pop-acknowledged] }
     sometimes: true
-  - requirement: CTL-PND-03
-    scenario: clients repeat commits
+  - scenarios: [pending-repeated-requests]
     steps: [every message is consumed once]
     failure:
       - { kind: violation, check: [pop-invisible, pop-acknowledged] }
     sometimes: true
-  - requirement: CTL-PND-03
-    scenario: a master that worked alone
+  - scenarios: [pending-after-truncation]
     steps: [every message is consumed once]
     failure:
       - { kind: violation, check: [pop-invisible, pop-acknowledged] }

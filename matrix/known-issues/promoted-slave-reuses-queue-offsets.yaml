@@ -17,11 +17,9 @@ upstream: 8539
 references: [https://github.com/apache/rocketmq/issues/8539]
 requirement: CTL-REG-54
 proof:
-  tag: CTL-REG-54
-  scenario: a running slave with fixed roles is made master by updateBrokerConfig
+  scenario: fixed-slave-promoted
 shows:
-  - requirement: CTL-REG-54
-    scenario: a running slave with fixed roles is made master by updateBrokerConfig
+  - scenarios: [fixed-slave-promoted]
     steps: [appends to that queue]
     failure:
       - { kind: assertion, id: [next-queue-offset], fields: { offset: '0' } }

@@ -16,10 +16,9 @@ cause: >-
   that is outside the set at that moment cannot take over.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 proof:
-  tag: CTL-DSN-20
-  scenario: two slaves catch up while no controller answers their master
+  scenario: slaves-catch-up-without-controller
 sometimes: true
 shows:
   - log: 'DESC: The newSyncStateSet is equal with oldSyncStateSet'
     failure:
-      - { kind: violation, check: [sync-state-set], id: [sync-state-set-flapping], position: any }
+      - { kind: violation, check: [sync-state-set], id: [sync-state-set-flapping] }

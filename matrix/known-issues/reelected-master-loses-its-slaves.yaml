@@ -18,18 +18,15 @@ cause: >-
 upstream: 9689
 references: [https://github.com/apache/rocketmq/issues/9689, https://github.com/apache/rocketmq/pull/9690]
 proof:
-  tag: CTL-REG-14
-  scenario: the controllers lose their connection to the master and elect it again
+  scenario: master-reelected
 requirement: CTL-REG-14
 shows:
-  - requirement: CTL-REG-14
-    scenario: the controllers lose their connection to the master and elect it again
+  - scenarios: [master-reelected]
     steps: [all replicas have the same epochs and the same log]
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
     sometimes: true
-  - requirement: CTL-BRK-12
-    scenario: every broker restarts and keeps its epoch list
+  - scenarios: [epochs-survive-restart]
     steps: [all replicas have the same epochs and the same log]
     failure:
       - { kind: timeout, id: [replica-logs-equal] }

@@ -18,11 +18,9 @@ cause: >-
   concludes that no slave has to confirm it.
 references: [https://github.com/apache/rocketmq/issues/7017]
 proof:
-  tag: CTL-DSN-16
-  scenario: an elected master stays master when the leading controller is killed
+  scenario: election-survives-leader
 shows:
-  - requirement: CTL-DSN-16
-    scenario: an elected master stays master when the leading controller is killed
+  - scenarios: [election-survives-leader]
     steps: [producers and consumers work]
     failure:
       - { kind: timeout }

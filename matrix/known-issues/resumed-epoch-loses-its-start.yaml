@@ -15,8 +15,7 @@ cause: >-
   common with the master, logs "Failed to find a consistent point" and stays out of the SyncStateSet.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 shows:
-  - requirement: CTL-PAR-10
-    scenario: the master is killed again before its slave is back
+  - scenarios: [killed-twice-without-slave]
     steps: [everything can be mended]
     failure:
       - { kind: timeout, id: [group-online] }

@@ -18,11 +18,9 @@ upstream: 10195
 references: [https://github.com/apache/rocketmq/issues/10195]
 requirement: CTL-REG-51
 proof:
-  tag: CTL-REG-51
-  scenario: a master with RocksDB gets more than 2,000 topics
+  scenario: rocksdb-many-topics
 shows:
-  - requirement: CTL-REG-51
-    scenario: a master with RocksDB gets more than 2,000 topics
+  - scenarios: [rocksdb-many-topics]
     steps: [has all of those topics]
     failure:
       - { kind: timeout, id: [many-topics-copied], fields: { copied: '19\d\d|2000' } }

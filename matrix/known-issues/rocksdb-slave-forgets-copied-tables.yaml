@@ -20,11 +20,9 @@ upstream: 9206
 references: [https://github.com/apache/rocketmq/issues/9206]
 requirement: CTL-REG-50
 proof:
-  tag: CTL-REG-50
-  scenario: a slave with RocksDB becomes master and restarts
+  scenario: rocksdb-slave-restarts
 shows:
-  - requirement: CTL-REG-50
-    scenario: a slave with RocksDB becomes master and restarts
+  - scenarios: [rocksdb-slave-restarts]
     steps: [the master has these topics and consumer groups]
     failure:
       - { kind: assertion }

@@ -19,12 +19,10 @@ cause: >-
 upstream: 10578
 references: [https://github.com/apache/rocketmq/issues/10578, https://github.com/apache/rocketmq/pull/10579]
 proof:
-  tag: CTL-REG-23
-  scenario: the slave with the longest log is elected when the other is 3 GiB behind it
+  scenario: longest-log-elected
 requirement: CTL-REG-23
 shows:
-  - requirement: CTL-REG-23
-    scenario: the slave with the longest log is elected
+  - scenarios: [longest-log-elected]
     steps: [the slave with 4 GiB is elected]
     failure:
       - { kind: assertion, id: [longest-log-elected] }

@@ -17,21 +17,19 @@ cause: >-
   the slave leaves the SyncStateSet only when haHousekeepingInterval closes the silent connection.
 references: [https://github.com/apache/rocketmq/pull/9897]
 proof:
-  tag: CTL-PAR-11
-  scenario: "sends stall after a slave is paused, haMaxTimeSlaveNotCatchup=<limit>"
+  scenario: all-ack-stall-time
 shows:
-  - requirement: CTL-PAR-11
-    scenario: sends stall after a slave is paused
+  - scenarios: [all-ack-stall-time]
     steps: [sends stall for haMaxTimeSlaveNotCatchup and one check]
     failure:
       - { kind: timeout }
-  - requirement: CTL-BRK-11
-    scenario: a paused slave leaves the SyncStateSet in time
+  - scenarios: [paused-slave-leaves-set]
+    settings: {}
     steps: [the slave leaves the SyncStateSet after haMaxTimeSlaveNotCatchup]
     failure:
       - { kind: timeout }
-  - requirement: CTL-PAR-12
-    scenario: a slave is paused for 1.5 s, haMaxTimeSlaveNotCatchup=300
+  - scenarios: [slave-pause-limit/300]
+    settings: {}
     steps: [the slave left the SyncStateSet]
     failure:
       - { kind: timeout }

@@ -17,13 +17,11 @@ cause: >-
 upstream: 7219
 references: [https://github.com/apache/rocketmq/issues/7219, https://github.com/apache/rocketmq/pull/7220, https://github.com/apache/rocketmq/issues/7293]
 proof:
-  tag: CTL-REG-10
-  scenario: a slave is killed while the controller is down
+  scenario: slave-killed-without-controller
 requirement: CTL-REG-10
 sometimes: true
 shows:
-  - requirement: CTL-REG-10
-    scenario: a slave is killed while the controller is down
+  - scenarios: [slave-killed-without-controller]
     steps: [sends are acknowledged]
     failure:
       - { kind: timeout, id: [send-outcome], fields: { outcome: FLUSH_SLAVE_TIMEOUT } }

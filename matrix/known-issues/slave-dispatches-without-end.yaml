@@ -20,8 +20,6 @@ shows:
     failure:
       - kind: timeout
         id: [group-online, replica-logs-equal, in-sync-state-set, upgraded-in-sync-state-set, about-to-join-sync-state-set]
-        position: any
 proof:
-  tag: CTL-REG-25
-  scenario: a master with a slow network is replaced by an operator and catches up
+  scenario: slow-master-replaced
 requirement: CTL-REG-25

@@ -15,12 +15,10 @@ cause: >-
 upstream: 6424
 references: [https://github.com/apache/rocketmq/issues/6424, https://github.com/apache/rocketmq/issues/6426]
 proof:
-  tag: CTL-REG-28
-  scenario: a slave is asked for its topics in the middle of a copy
+  scenario: slave-topics-during-copy
 requirement: CTL-REG-28
 shows:
-  - requirement: CTL-REG-28
-    scenario: a slave is asked for its topics in the middle of a copy
+  - scenarios: [slave-topics-during-copy]
     steps: [the slave keeps these topics and consumer groups]
     failure:
       - { kind: assertion, id: [tables-kept] }

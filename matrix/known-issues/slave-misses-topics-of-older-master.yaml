@@ -15,6 +15,5 @@ upstream: 10168
 references: [https://github.com/apache/rocketmq/issues/10168]
 requirement: CTL-REG-46
 proof:
-  tag: CTL-REG-46
-  scenario: topics are created while only the slave is upgraded
+  scenario: topics-on-upgraded-slave
 notReproduced: The report says that the slave copies no topics. A 5.4.0 slave of a 5.3.3 master logged the error, but still copied them.

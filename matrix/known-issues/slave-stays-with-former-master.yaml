@@ -19,14 +19,12 @@ cause: >-
   and keeps the connection until it has received 4 MiB.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 proof:
-  tag: CTL-DSN-20
-  scenario: a slave comes back when only the controllers know the new master
+  scenario: slave-returns-during-partition
 shows:
-  - requirement: CTL-DSN-20
-    scenario: a slave comes back when only the controllers know the new master
+  - scenarios: [slave-returns-during-partition]
     steps: [every replica is in the SyncStateSet]
     failure:
       - { kind: timeout }
   - log: 'Change ha to slave success(?:(?!Change ha to master success)[^])*HAService receive new connection'
     failure:
-      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set }, position: any }
+      - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }

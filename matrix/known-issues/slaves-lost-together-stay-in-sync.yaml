@@ -15,13 +15,11 @@ cause: >-
 upstream: 9897
 references: [https://github.com/apache/rocketmq/pull/9897]
 proof:
-  tag: CTL-REG-13
-  scenario: a second slave is lost before the master applies the removal of the first
+  scenario: second-slave-lost-during-shrink
 requirement: CTL-REG-13
 sometimes: true
 shows:
-  - requirement: CTL-REG-13
-    scenario: a second slave is lost before the master applies the removal of the first
+  - scenarios: [second-slave-lost-during-shrink]
     steps: [sends are acknowledged]
     failure:
       - { kind: timeout, id: [send-outcome], fields: { outcome: FLUSH_SLAVE_TIMEOUT } }

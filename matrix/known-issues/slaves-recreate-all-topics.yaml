@@ -16,19 +16,16 @@ cause: >-
 upstream: 9984
 references: [https://github.com/apache/rocketmq/issues/9984, https://github.com/apache/rocketmq/issues/9777, https://github.com/apache/rocketmq/pull/9778]
 proof:
-  tag: CTL-REG-02
-  scenario: slaves keep their topics while the master gets more
+  scenario: slaves-keep-topics
   on: 5.3.3
 requirement: CTL-REG-02
 shows:
-  - requirement: CTL-REG-02
-    scenario: slaves keep their topics while the master gets more
+  - scenarios: [slaves-keep-topics]
     steps: [no replica dropped a topic or consumer group]
     failure:
       - { kind: assertion, id: [tables-kept] }
     sometimes: true
-  - requirement: CTL-REG-28
-    scenario: a slave is asked for its topics in the middle of a copy
+  - scenarios: [slave-topics-during-copy]
     steps: [the slave keeps these topics and consumer groups]
     failure:
       - { kind: assertion, id: [tables-kept] }

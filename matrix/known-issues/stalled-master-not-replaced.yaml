@@ -18,11 +18,9 @@ upstream: 6468
 references: [https://github.com/apache/rocketmq/issues/6468]
 requirement: CTL-REG-45
 proof:
-  tag: CTL-REG-45
-  scenario: the flushes of a master with SYNC_FLUSH never complete
+  scenario: flush-never-completes
 shows:
-  - requirement: CTL-REG-45
-    scenario: the flushes of a master with SYNC_FLUSH never complete
+  - scenarios: [flush-never-completes]
     steps: [another replica becomes master]
     failure:
       - { kind: timeout }

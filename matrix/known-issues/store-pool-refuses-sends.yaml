@@ -20,12 +20,10 @@ cause: >-
 upstream: 5714
 references: [https://github.com/apache/rocketmq/issues/5714, https://github.com/apache/rocketmq/issues/5751, https://github.com/apache/rocketmq/pull/5722]
 proof:
-  tag: CTL-REG-19
-  scenario: a broker with brokerRole=SLAVE and transientStorePoolEnable=true becomes master
+  scenario: store-pool-slave-promoted
 requirement: CTL-REG-19
 shows:
-  - requirement: CTL-REG-19
-    scenario: a broker with brokerRole=SLAVE and transientStorePoolEnable=true becomes master
+  - scenarios: [store-pool-slave-promoted]
     steps: [sends are acknowledged]
     failure:
       - { kind: timeout, id: [send-outcome], fields: { remark: '.*REJECTREQUEST.*' } }

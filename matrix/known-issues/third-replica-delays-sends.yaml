@@ -16,11 +16,9 @@ upstream: 6849
 references: [https://github.com/apache/rocketmq/issues/6849]
 requirement: CTL-REG-59
 proof:
-  tag: CTL-REG-59
-  scenario: one of two slaves acknowledges later than the other
+  scenario: slow-third-replica
 shows:
-  - requirement: CTL-REG-59
-    scenario: one of two slaves acknowledges later than the other
+  - scenarios: [slow-third-replica]
     steps: [acknowledges single sends within a second]
     failure:
       - { kind: timeout, id: [single-sends-quick], fields: { ms: '1\d{3}' } }

@@ -18,32 +18,27 @@ cause: >-
   is shutting down keeps delivering after it has closed its ports.
 references: [https://github.com/apache/rocketmq/pull/4733]
 proof:
-  tag: CTL-PND-02
-  scenario: "timer messages come on time when the master <is lost>"
+  scenario: timers-failover
 shows:
   - log: 'Begin to change to master, .* new Epoch:([2-9]|\d\d)'
     failure:
-      - { kind: violation, check: [timer-once], position: only }
-  - requirement: CTL-PND-02
-    scenario: timer messages come on time when the master is
+      - { kind: violation, check: [timer-once], undisturbed: true }
+  - scenarios: [timers-failover]
     steps: [every timer message is delivered once]
     failure:
       - { kind: violation, check: [timer-once] }
     sometimes: true
-  - requirement: CTL-PND-02
-    scenario: the master hangs and another replica takes over
+  - scenarios: [pending-master-hangs]
     steps: [every timer message is delivered once]
     failure:
       - { kind: violation, check: [timer-once] }
     sometimes: true
-  - requirement: CTL-PND-02
-    scenario: clients repeat commits
+  - scenarios: [pending-repeated-requests]
     steps: [every timer message is delivered once]
     failure:
       - { kind: violation, check: [timer-once] }
     sometimes: true
-  - requirement: CTL-PND-02
-    scenario: a master that worked alone
+  - scenarios: [pending-after-truncation]
     steps: [every timer message is delivered once]
     failure:
       - { kind: violation, check: [timer-once] }

@@ -18,17 +18,14 @@ cause: >-
 upstream: 9403
 references: [https://github.com/apache/rocketmq/issues/9403, https://github.com/apache/rocketmq/pull/9404, https://github.com/apache/rocketmq/issues/9499, https://github.com/apache/rocketmq/issues/9925, https://github.com/apache/rocketmq/issues/9804, https://github.com/apache/rocketmq/issues/9864]
 proof:
-  tag: CTL-REG-01
-  scenario: a slave copies topics with a message type once
+  scenario: typed-topics-copied
 requirement: CTL-REG-01
 shows:
-  - requirement: CTL-REG-01
-    scenario: a slave copies topics with a message type once
+  - scenarios: [typed-topics-copied]
     steps: [the slave keeps these topics and consumer groups]
     failure:
       - { kind: assertion, id: [tables-kept] }
-  - requirement: CTL-REG-01
-    scenario: a new master has the topics with a message type
+  - scenarios: [typed-topics-after-failover]
     steps: [every replica has these topics and consumer groups]
     failure:
       - { kind: timeout, id: [tables-copied] }

@@ -17,19 +17,16 @@ cause: >-
 upstream: 10666
 references: [https://github.com/apache/rocketmq/issues/10666, https://github.com/apache/rocketmq/pull/10816]
 proof:
-  tag: CTL-REG-18
-  scenario: an old master is killed between truncating its log and copying, and is elected later
+  scenario: killed-between-truncation-and-copy
   on: 5.3.3
 requirement: CTL-REG-18
 shows:
-  - requirement: CTL-REG-18
-    scenario: an old master is killed between truncating its log and copying
+  - scenarios: [killed-between-truncation-and-copy]
     steps: [no acknowledged message is lost]
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
     sometimes: true
-  - requirement: CTL-REG-18
-    scenario: an old master is killed right after it truncated its log
+  - scenarios: [killed-after-truncation]
     steps: [all replicas have the same epochs and the same log]
     failure:
       - { kind: timeout, id: [replica-logs-equal] }

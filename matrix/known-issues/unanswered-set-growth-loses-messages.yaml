@@ -17,12 +17,10 @@ cause: >-
 upstream: 5663
 references: [https://github.com/apache/rocketmq/issues/5663, https://github.com/apache/rocketmq/pull/5798]
 proof:
-  tag: CTL-REG-05
-  scenario: the master is killed before it applies a larger SyncStateSet
+  scenario: killed-before-set-grows
 requirement: CTL-REG-05
 shows:
-  - requirement: CTL-REG-05
-    scenario: the master is killed before it applies a larger SyncStateSet
+  - scenarios: [killed-before-set-grows]
     steps: [no acknowledged message is lost]
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }

@@ -18,8 +18,7 @@ upstream: 10107
 references: [https://github.com/apache/rocketmq/issues/10107]
 requirement: CTL-REG-42
 proof:
-  tag: CTL-REG-42
-  scenario: a master restarts with a large version counter in its topic table
+  scenario: large-version-counter
 shows:
   - log: 'JSONException[^\n]*(overflow|3000000000)'
     failure:

@@ -17,36 +17,12 @@ cause: >-
   within slaveTimeout, slaves reach that offset with different messages, and the send is treated as replicated.
 references: [https://github.com/apache/rocketmq/issues/7017]
 proof:
-  tag: CTL-PAR-10
-  scenario: "a master is replaced while sends wait, and is master again before they time out"
+  scenario: master-returns-while-sends-wait
 shows:
-  - requirement: CTL-PAR-10
-    scenario: a master is replaced while sends wait
+  - scenarios: [master-returns-while-sends-wait, learner-handshake, five-failovers, learner-copies-epochs, epochs-survive-restart]
     steps: [no acknowledged message is lost]
-    failure:
-      - { kind: violation, check: [no-acknowledged-loss] }
-    sometimes: true
-  - requirement: CTL-DSN-08
-    scenario: a learner introduces itself to the master
-    steps: [no acknowledged message is lost]
-    failure:
-      - { kind: violation, check: [no-acknowledged-loss] }
-    sometimes: true
-  - requirement: CTL-DSN-01
-    scenario: the master changes 5 times under traffic
-    steps: [no acknowledged message is lost]
-    failure:
-      - { kind: violation, check: [no-acknowledged-loss] }
-    sometimes: true
-  - requirement: CTL-DSN-06
-    scenario: a learner copies a log with several epochs
-    steps: [no acknowledged message is lost]
-    failure:
-      - { kind: violation, check: [no-acknowledged-loss] }
-    sometimes: true
-  - requirement: CTL-BRK-12
-    scenario: every broker restarts and keeps its epoch list
-    steps: [no acknowledged message is lost]
+    log: Begin to change to (slave|master)
+    logged: { secondsBefore: 5, secondsAfter: 0 }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
     sometimes: true

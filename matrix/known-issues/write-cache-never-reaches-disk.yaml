@@ -22,11 +22,9 @@ upstream: 6283
 references: [https://github.com/apache/rocketmq/issues/6283]
 requirement: CTL-REG-44
 proof:
-  tag: CTL-REG-44
-  scenario: a master with a fixed role and transientStorePoolEnable=true delivers its messages
+  scenario: store-pool-fixed-role
 shows:
-  - requirement: CTL-REG-44
-    scenario: a master with a fixed role and transientStorePoolEnable=true delivers its messages
+  - scenarios: [store-pool-fixed-role]
     steps: [with traffic]
     failure:
       - { kind: timeout, id: [acknowledged-delivered] }

@@ -7,5 +7,5 @@ changes:
     to: |-
       if (version
 noticedBy:
-  - features/replication/copied-tables.feature:10
+  - typed-topics-after-failover
 says: readable=false

@@ -7,5 +7,5 @@ changes:
     to: |-
       return own + batch;
 noticedBy:
-  - features/compatibility/clients.feature:6
+  - old-client-failover
   - features/client/filters.feature

@@ -6,5 +6,5 @@ changes:
     to: |-
       properties: joinProperties(properties.replace(/(^|\u0002)TAGS\u0001[^\u0002]*/, ''), shared.properties) });
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed
 says: batched messages arrived without their tags

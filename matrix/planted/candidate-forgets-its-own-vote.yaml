@@ -6,5 +6,5 @@ changes:
     to: |-
       if (voteResult === 'ACCEPT' && !fromSelf) member
 noticedBy:
-  - features/controller/decisions.feature:88
+  - candidate-votes-once
 says: it voted twice

@@ -6,4 +6,4 @@ changes:
     to: |-
       const known = null;
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed

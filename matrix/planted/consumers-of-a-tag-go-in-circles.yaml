@@ -6,5 +6,5 @@ changes:
     to: |-
       nextBeginOffset: offset + records.length,
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed
 says: back to messages that they have passed

@@ -11,6 +11,6 @@ changes:
     to: |-
       if ((stored?.index ?? -1) < committedIndex) {
 noticedBy:
-  - features/replication/epochs.feature:28
-  - features/controller/recovery.feature:28
+  - old-master-truncates
+  - controller-loses-data
 proves: [CTL-CFG-05, CTL-DSN-04, CTL-DSN-05]

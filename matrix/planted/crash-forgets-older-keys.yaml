@@ -6,4 +6,4 @@ changes:
     to: |-
       index.deleteAll();
 noticedBy:
-  - features/operation/machines.feature:24
+  - slave-with-many-files-elected

@@ -6,5 +6,5 @@ changes:
     to: |-
       if (addr === brokerAddr && brokerId === MASTER_ID) return { clusterName, brokerName, brokerAddr, brokerId };
 noticedBy:
-  - features/replication/sync-state-set.feature:45
+  - killed-slave-rejoins
 says: whose process has exited

@@ -6,4 +6,4 @@ changes:
     to: |-
       queueId: delayLevel - 1,
 noticedBy:
-  - features/pending/timers.feature:38
+  - delay-level-out-of-range

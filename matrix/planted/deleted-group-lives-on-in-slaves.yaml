@@ -7,4 +7,4 @@ changes:
     to: |-
       if (this.#deleted.size
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed

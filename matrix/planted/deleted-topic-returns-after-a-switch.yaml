@@ -9,4 +9,4 @@ changes:
             topics.map(({ topicName }) => topicName),
           );
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed

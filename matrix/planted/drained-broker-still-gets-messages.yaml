@@ -6,6 +6,6 @@ changes:
     to: |-
       (brokerPermission & ReadWrite) !== 0;
 noticedBy:
-  - features/operation/running-brokers.feature:44
+  - writes-forbidden
 says: queue for producers
 proves: [CTL-OPS-07]

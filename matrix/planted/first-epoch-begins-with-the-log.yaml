@@ -6,6 +6,6 @@ changes:
     to: |-
       if (last === undefined) endOffset = 0; if (last?.epoch === epoch && last.startOffset <= endOffset) return last.startOffset;
 noticedBy:
-  - features/upgrade/master-slave.feature:11
+  - upgrade-two-groups
 says: copied the whole log again
 proves: [CTL-UPG-03, CTL-UPG-08]

@@ -6,5 +6,5 @@ changes:
     to: |-
       if (event.nextQueueOffset - 1 <= pull.queueOffset) return false;
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed
 says: did not reach a long-polling consumer

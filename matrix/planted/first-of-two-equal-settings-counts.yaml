@@ -6,5 +6,5 @@ changes:
     to: |-
       else values[pair.key] ??= value;
 noticedBy:
-  - features/operation/running-brokers.feature:64
+  - duplicate-key-in-file
 says: not 90

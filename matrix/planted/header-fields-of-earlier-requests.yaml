@@ -6,5 +6,5 @@ changes:
     to: |-
       for (let i = 0; i < Math.min(length, 8); i++) if (known
 noticedBy:
-  - features/replication/sync-state-set.feature:53
+  - slaves-catch-up-without-controller
 says: with a different born timestamp

@@ -6,5 +6,5 @@ changes:
     to: |-
       if (response.endIndex <= this.#log.endIndex) this.#appendAfter(this.#index, nowMs);
 noticedBy:
-  - features/controller/recovery.feature:28
+  - controller-loses-data
 missed: A controller that is cut off leads no more before anybody can ask it for a decision.

@@ -6,4 +6,4 @@ changes:
     to: |-
       for (let at = from; at < to; at++) {
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed

@@ -6,5 +6,5 @@ changes:
     to: |-
       if (living.length > 1 && !living
 noticedBy:
-  - features/controller/deployment.feature:101
+  - failover-after-controller-returns
 proves: [CTL-DEP-06, CTL-RIP-01]

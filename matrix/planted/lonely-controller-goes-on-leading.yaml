@@ -6,6 +6,6 @@ changes:
     to: |-
       this.#quorumSeenMs = nowMs;
 noticedBy:
-  - features/controller/deployment.feature:72
+  - isolated-leader-steps-down
 says: lost their leader
 proves: [CTL-DEP-04]

@@ -6,4 +6,4 @@ changes:
     to: |-
       syncStateSet: state.syncStateSet,
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed

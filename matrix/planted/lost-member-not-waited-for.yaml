@@ -6,6 +6,6 @@ changes:
     to: |-
       all = Math.min(all, this.#replicas.get(brokerId)?.ackOffset ?? all);
 noticedBy:
-  - features/replication/epochs.feature:28
+  - old-master-truncates
 says: acknowledged the first of them
 proves: [CTL-DSN-04, CTL-DSN-05]

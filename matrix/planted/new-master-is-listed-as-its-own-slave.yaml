@@ -6,5 +6,5 @@ changes:
     to: |-
       if (addr === brokerAddr && id < brokerId) set
 noticedBy:
-  - features/identity/identity.feature:21
+  - ids-after-failover
 proves: [CTL-ID-03]

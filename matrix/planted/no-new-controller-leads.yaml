@@ -7,6 +7,6 @@ changes:
     to: |-
       this.role = 'CANDIDATE';
 noticedBy:
-  - features/controller/deployment.feature:44
-  - features/replication/finding-controllers.feature:51
+  - failover-after-controller-loss
+  - leader-killed
 proves: [CTL-BRK-03, CTL-BRK-10]

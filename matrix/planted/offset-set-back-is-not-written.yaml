@@ -8,4 +8,5 @@ changes:
       if (offset > (queues.get(id) ?? -1)) this.#changed = true;
           queues.set(id, offset);
 noticedBy:
-  - features/replication/fixed-roles.feature:28:131
+  - old-sync-master-loses-slave
+  - old-slave-with-new-namesrv

@@ -8,4 +8,4 @@ changes:
       () => undefined,
               firstOffsetFlushMs,
 noticedBy:
-  - features/replication/fixed-roles.feature:28
+  - old-sync-master-loses-slave

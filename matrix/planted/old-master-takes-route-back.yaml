@@ -6,5 +6,5 @@ changes:
     to: |-
       const live = table.brokerLiveTable.get(liveKey(table, clusterName, brokerAddr));
 noticedBy:
-  - features/election/partitions.feature:14
+  - master-cut-from-controllers
 proves: [CTL-BRK-07, CTL-REG-08]

@@ -6,6 +6,6 @@ changes:
     to: |-
       if (release === 'new' && readDataVersion(stored.dataVersion, 'new') === null) return; this.merge(stored.offsetTable, stored.lmqOffsetTable);
 noticedBy:
-  - features/upgrade/master-slave.feature:11
+  - upgrade-two-groups
 says: offset of the consumer group
 proves: [CTL-UPG-03, CTL-UPG-08]

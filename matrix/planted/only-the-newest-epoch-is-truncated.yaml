@@ -7,6 +7,6 @@ changes:
       if (same !== undefined)
             return own.epoch === slave.epochs.at(-1)!.epoch ? Math.min(own.endOffset, same.endOffset) : own.endOffset;
 noticedBy:
-  - features/replication/epochs.feature:219
+  - truncate-into-common-epoch
 proves: [CTL-DSN-04]
 says: broker-a-0

@@ -6,4 +6,4 @@ changes:
     to: |-
       order: booleanField(fields, 'ordered'),
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed

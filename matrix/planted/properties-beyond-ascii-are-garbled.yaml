@@ -6,5 +6,5 @@ changes:
     to: |-
       bytes.write(message.properties, next + 2, 'latin1');
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed
 says: with different properties

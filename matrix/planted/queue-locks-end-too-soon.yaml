@@ -6,5 +6,5 @@ changes:
     to: |-
       const lockMaxLiveMs = 6_000;
 noticedBy:
-  - features/replication/group-progress.feature:8
+  - offsets-survive-failover
 says: while an orderly consumer held their lock

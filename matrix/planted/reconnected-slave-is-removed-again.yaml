@@ -6,4 +6,4 @@ changes:
     to: |-
       else this.#missing.has(brokerId);
 noticedBy:
-  - features/replication/sync-state-set.feature:45
+  - killed-slave-rejoins

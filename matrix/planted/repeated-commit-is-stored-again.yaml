@@ -6,6 +6,6 @@ changes:
     to: |-
       return halves.wasCommitted(key);
 noticedBy:
-  - features/pending/together.feature:38
+  - pending-repeated-requests
 proves: [CTL-PND-01]
 says: committed messages are stored more than once

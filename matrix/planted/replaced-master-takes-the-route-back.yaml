@@ -7,5 +7,5 @@ changes:
       const live = table.brokerLiveTable.get(liveKey(table, clusterName, brokerAddr));
 noticedBy:
   - features/election/losing-a-master.feature
-  - features/election/partitions.feature:14
+  - master-cut-from-controllers
 proves: [CTL-BRK-07, CTL-REG-08]

@@ -6,5 +6,5 @@ changes:
     to: |-
       if (!isElsewhere) this.#connections.delete(clientId);
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed
 says: replies did not reach

@@ -6,6 +6,6 @@ changes:
     to: |-
       state = new SyncState(settings, isResumed ? { ...set, members: new Set([selfBrokerId]) } : set, store.safeOffset);
 noticedBy:
-  - features/replication/epochs.feature:196
+  - killed-twice-without-slave
 proves: [CTL-PAR-10]
 says: acknowledged messages

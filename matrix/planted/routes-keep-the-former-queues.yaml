@@ -6,5 +6,5 @@ changes:
     to: |-
       else if (!queues.has(data.brokerName)) queues.set(data.brokerName, data);
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed
 says: queues that differ from the master

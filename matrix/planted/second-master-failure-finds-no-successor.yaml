@@ -6,5 +6,5 @@ changes:
     to: |-
       if (code !== ResponseCode.CONTROLLER_MASTER_NOT_AVAILABLE && code !== ResponseCode.SYSTEM_ERROR) return;
 noticedBy:
-  - features/replication/epochs.feature:84
+  - three-masters-killed
 proves: [CTL-PAR-10]

@@ -6,4 +6,4 @@ changes:
     to: |-
       const isResumed = masterEpoch < epochs.lastEpoch;
 noticedBy:
-  - features/replication/epochs.feature:158
+  - master-and-controller-lose-power

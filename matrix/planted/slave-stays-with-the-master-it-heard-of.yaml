@@ -4,5 +4,5 @@ changes:
     from: if (masterAddress !== this.#masterAddress) return;
     to: if (this.ha.slave.masterHaAddress !== null) return;
 noticedBy:
-  - features/election/partitions.feature:73
+  - slave-returns-during-partition
 proves: [CTL-DSN-20]

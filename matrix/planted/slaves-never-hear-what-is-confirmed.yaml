@@ -8,5 +8,5 @@ changes:
       if (frame.epoch === this.#epochs.lastEpoch) return;
           this.#confirmOffset = frame.confirmOffset;
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed
 says: lack messages that their master serves

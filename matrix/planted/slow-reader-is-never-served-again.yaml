@@ -7,4 +7,4 @@ changes:
     to: |-
       this.#out.sent();
 noticedBy:
-  - features/election/losing-a-master.feature:21
+  - master-replaced/killed

@@ -8,5 +8,5 @@ changes:
       this.#held += end - at;
           if (this.#held < Math.min(this.#wanted, 20)) return end;
 noticedBy:
-  - features/operation/machines.feature:76
+  - sliced-traffic
 says: SyncStateSet

@@ -6,5 +6,5 @@ changes:
     to: |-
       this.#lengthFieldBytes += this.#take(this.#lengthField, 0);
 noticedBy:
-  - features/operation/machines.feature:76
+  - sliced-traffic
 says: small pieces

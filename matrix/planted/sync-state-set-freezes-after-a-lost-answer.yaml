@@ -10,4 +10,4 @@ changes:
           if (answer === 'UNKNOWN') return;
           this.#inFlight = null;
 noticedBy:
-  - features/replication/sync-state-set.feature:53
+  - slaves-catch-up-without-controller

@@ -7,6 +7,6 @@ changes:
     to: |-
       this.#options.files.cut(physicalOffset);
 noticedBy:
-  - features/pending/truncation.feature:30
+  - pending-after-truncation/comes-back
 proves: [CTL-PND-02]
 says: timer messages were not delivered

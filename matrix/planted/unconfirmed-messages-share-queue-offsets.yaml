@@ -6,5 +6,5 @@ changes:
     to: |-
       void [queue, queueOffset, count];
 noticedBy:
-  - features/replication/epochs.feature:158
+  - master-and-controller-lose-power
 says: acknowledged messages

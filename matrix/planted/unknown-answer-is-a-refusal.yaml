@@ -7,6 +7,6 @@ changes:
     to: |-
       if (typeof answer === 'string' ||
 noticedBy:
-  - features/replication/sync-state-set.feature:144
+  - set-growth-response-lost
 proves: [CTL-REG-05]
 says: acknowledged messages

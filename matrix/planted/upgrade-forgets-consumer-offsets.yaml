@@ -6,5 +6,5 @@ changes:
     to: |-
       if (stored === null || stored.dataVersion === undefined) return;
 noticedBy:
-  - features/upgrade/master-slave.feature:11
+  - upgrade-two-groups
 says: offset of the consumer group

@@ -6,6 +6,6 @@ changes:
     to: |-
       return refusal;
 noticedBy:
-  - features/access/failover.feature:51
+  - acl-user-survives
 says: another user's consumer group
 proves: [CTL-ACC-02]

@@ -45,16 +45,22 @@ setDefinitionFunctionWrapper(
     },
 );
 
-After(async function (this: SwitchlabWorld, { result, pickle }) {
+// Cucumber runs these hooks from the last to the first, each even if another one fails, and reports each failure separately.
+
+After(async function (this: SwitchlabWorld) {
   try {
-    // A process that went by itself fails a scenario that did not notice, and one that took it for a fault of the lab.
-    this.assertNoUnexpectedExit();
-    if (result?.status === Status.PASSED) await this.audit(isGenerated(pickle));
+    await this.end();
   } finally {
-    try {
-      await this.end();
-    } finally {
-      this.observeStarvation();
-    }
+    this.observeStarvation();
   }
+});
+
+After(async function (this: SwitchlabWorld) {
+  await this.auditSafety();
+});
+
+After(async function (this: SwitchlabWorld, { result, pickle }) {
+  // An unexpected exit fails a scenario that did not notice it, and one that took it for a fault of the lab.
+  this.assertNoUnexpectedExit();
+  if (result?.status === Status.PASSED) await this.audit(isGenerated(pickle));
 });

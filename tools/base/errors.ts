@@ -1,4 +1,5 @@
 // The errors that end a scenario or a command. `tools/suite/report/verdict-of-error.ts` maps their class names to verdicts.
+import { AssertionFailure } from '../../reference-impl/base/assert.ts';
 import type { FailureDetails } from './failure.ts';
 
 export type FailureOptions = ErrorOptions & Partial<FailureDetails>;
@@ -27,6 +28,22 @@ export function failureDetails(thrown: unknown): FailureDetails {
   return { kind: 'error', message: thrown instanceof Error ? thrown.message : String(thrown) };
 }
 
+/**
+ * Whether an exception comes from a mistake in the lab's own code, which says nothing about the target. Node gives a `code` to the
+ * errors of the system, and `fetch` reports them as the cause of a `TypeError`.
+ */
+export function isLabDefect(thrown: unknown): boolean {
+  if (thrown instanceof AssertionFailure || !(thrown instanceof Error)) return true;
+  const isBuiltIn = [TypeError, RangeError, ReferenceError, SyntaxError].some((kind) => thrown instanceof kind);
+  return isBuiltIn && !(thrown.cause instanceof Error && 'code' in thrown.cause);
+}
+
+/** For `catch` where a failed request is expected. */
+export function ignoreUnlessLabDefect(thrown: unknown): null {
+  if (isLabDefect(thrown)) throw thrown;
+  return null;
+}
+
 abstract class FailedAssertion extends LabError {
   protected override get defaultKind() {
     return 'assertion' as const;
@@ -38,8 +55,12 @@ export class ConditionFailure extends FailedAssertion {
   override name = 'ConditionFailure';
 }
 
-/** A failure that neither a failover nor a busy machine can cause. It keeps the name of its base class. */
-export class BrokenPromise extends ConditionFailure {}
+/** A safety assertion failed: neither a failover nor a busy machine can cause this. It keeps the name of its base class. */
+export class BrokenPromise extends ConditionFailure {
+  constructor(message?: string, options: FailureOptions = {}) {
+    super(message, { ...options, safety: true });
+  }
+}
 
 /** A process of the cluster exited unexpectedly. The message ends with the last lines of its log. */
 export class ProcessExit extends LabError {

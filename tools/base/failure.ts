@@ -37,6 +37,17 @@ export interface ViolatedInvariant {
   /** Distinguishes the violations of one check, where known issues need that. */
   readonly id?: string;
   readonly fields?: Fields;
+  /** The check is a safety check, but this violation is not certain, or the settings allow it under unusual timing. */
+  readonly dependsOnTiming?: true;
+  /** Where and when the affected messages were stored, if the violation is about messages of the ledger. */
+  readonly origins?: readonly Origin[];
+}
+
+/** Messages that one broker stored during one term as master. Times are those of its responses, in ms since the epoch. */
+export interface Origin {
+  readonly broker: string;
+  readonly fromMs: number;
+  readonly untilMs: number;
 }
 
 export interface Failover {
@@ -58,6 +69,8 @@ export interface SingleFailure {
   readonly fields?: Fields;
   readonly wait?: FailedWait;
   readonly violations?: readonly ViolatedInvariant[];
+  /** A safety assertion failed: no timing can cause this. A violation has the class of its check instead. */
+  readonly safety?: true;
   /** What was measured, if the machine was busy: `the machine was busy: …`. */
   readonly busy?: string;
   /** What the final audit was doing: `all servers restart`. */

@@ -19,7 +19,7 @@ import { readProfile } from '../lab/settings/profile.ts';
 import { releasesKnownHere } from '../lab/targets/known-here.ts';
 import { settleTargets } from '../lab/targets/settle-targets.ts';
 import { CellCache, lasting } from '../suite/matrix/cache.ts';
-import type { NamedScenario } from '../suite/report/scenario-names.ts';
+import { byPlace, type NamedScenario } from '../suite/report/scenario-names.ts';
 import { stockClientNames } from '../lab/stock-clients/stock-client.ts';
 import { positiveInteger } from './arguments.ts';
 import { ownCommandForPrograms, ownProgram, printError } from './program.ts';
@@ -43,7 +43,7 @@ const program = ownProgram('bisect')
   .description(
     'Finds the first release of Apache RocketMQ on which a scenario fails, and the first on which it passes again.',
   )
-  .argument('<scenario>', 'feature file and line, such as my.feature:8')
+  .argument('<scenario>', 'scenario id, or feature file and line, such as my.feature:8')
   .option('--from <release>', 'oldest release', firstRelease)
   .option('--to <release>', 'newest release (default: the newest known release)')
   .option(
@@ -69,8 +69,8 @@ async function scenarioAt(typed: string): Promise<NamedScenario> {
   await assertSelects({ features, typed: null, tags: null, leftOut: [] });
   const [scenario, ...others] = await selectScenarios(features, null);
   if (others.length === 0) return scenario!;
-  const lines = [scenario!, ...others].map(({ line }) => line).sort((a, b) => a - b);
-  throw new SetupError(`${typed} has several scenarios. Select one by its line: ${lines.join(', ')}.`);
+  const names = [scenario!, ...others].sort(byPlace).map(({ id, uri, line }) => id ?? `${uri}:${line}`);
+  throw new SetupError(`${typed} has several scenarios. Select one: ${names.join(', ')}.`);
 }
 
 async function releaseOf(option: string, typed: string): Promise<string> {

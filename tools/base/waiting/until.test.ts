@@ -208,3 +208,22 @@ test('a runner that stood still past the deadline polls once more', async () => 
     'well',
   );
 });
+
+test('a defect of the lab ends a wait at once, and is neither a pass nor a failure of the target', async () => {
+  const deadline = { deadlineMs: 200, pollMs: 5 };
+  const defect = () => (undefined as unknown as { readonly master: boolean }).master;
+  const plainError = (): boolean => {
+    throw new Error('no such column');
+  };
+  for (const wait of [until, throughout]) {
+    await assert.rejects(wait('it holds', defect, Boolean, deadline), TypeError);
+    await assert.rejects(
+      wait('it holds', () => 1, defect, deadline),
+      TypeError,
+    );
+    await assert.rejects(
+      wait('it holds', () => 1, plainError, deadline),
+      { name: 'Inconclusive' },
+    );
+  }
+});

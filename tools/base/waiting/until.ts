@@ -1,8 +1,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { secondsText } from '../text/units.ts';
-import { AssertionFailure } from '../../../reference-impl/base/assert.ts';
 import { errorText } from '../../../reference-impl/base/errors.ts';
-import { ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported } from '../errors.ts';
+import {
+  ConditionFailure,
+  Inconclusive,
+  isLabDefect,
+  NotYet,
+  ProcessExit,
+  ScenarioError,
+  SetupError,
+  Unsupported,
+} from '../errors.ts';
 import type { FailedWait, Fields } from '../failure.ts';
 import { FairDeadline, type Machine } from './fair-deadline.ts';
 import { Late, within } from './within.ts';
@@ -31,8 +39,24 @@ interface Description {
   readonly fields?: Fields;
 }
 
-/** Errors that another poll cannot fix. */
-const final = [AssertionFailure, ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported];
+const final = [ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported];
+
+/** Whether another poll cannot fix this error. */
+function isFinal(thrown: unknown): boolean {
+  return isLabDefect(thrown) || final.some((kind) => thrown instanceof kind);
+}
+
+/** A predicate only looks at a value, so its exception is the lab's, unless it reports a verdict or an incomplete answer. */
+function evaluate<T>(what: string, accept: (seen: T) => boolean, seen: T): boolean {
+  try {
+    return accept(seen);
+  } catch (thrown) {
+    if (isFinal(thrown) || thrown instanceof NotYet) throw thrown;
+    throw new Inconclusive(`${what}: the lab could not evaluate this condition: ${errorText(thrown)}`, {
+      cause: thrown,
+    });
+  }
+}
 
 /** What a poll gets at least, also when the runner stood still until the deadline had passed. */
 const pollMinMs = 200;
@@ -58,10 +82,10 @@ export async function until<T>(
   for (;;) {
     try {
       const seen = await within(begun(poll), Math.max(pollMinMs, deadline.leftMs()));
-      if (accept(seen)) return seen;
+      if (evaluate(what, accept, seen)) return seen;
       [last, rejected, isCutOff] = [rawText(seen), { seen }, false];
     } catch (thrown) {
-      if (final.some((kind) => thrown instanceof kind)) throw thrown;
+      if (isFinal(thrown)) throw thrown;
       isCutOff = thrown instanceof Late;
       if (!isCutOff) [last, rejected] = [errorText(thrown), null];
     }
@@ -110,8 +134,9 @@ export async function throughout<T>(
   while (performance.now() < endMs) {
     try {
       const seen = await within(begun(poll), endMs - performance.now() + pollMs);
+      const holds = evaluate(what, accept, seen);
       polledMs = performance.now();
-      if (!accept(seen)) {
+      if (!holds) {
         const lastPoll = { last: rawText(seen), lastIsJson: typeof seen !== 'string' };
         const wait: FailedWait = { condition: what, deadlineMs, waitedMs: window.waitedMs, ...lastPoll };
         const details = { kind: 'lapse', id, expected, ...described(seen, describe), wait, busy: window.busy } as const;
@@ -119,7 +144,7 @@ export async function throughout<T>(
         throw needsHeartbeats ? window.failure(text, details) : new ConditionFailure(text, details);
       }
     } catch (thrown) {
-      if (final.some((kind) => thrown instanceof kind)) throw thrown;
+      if (isFinal(thrown)) throw thrown;
       last = errorText(thrown);
     }
     await delay(pollMs);

@@ -3,7 +3,7 @@ import { electMaster } from '../assertions/elect-master.ts';
 import { anotherTakesOver, isMaster } from '../assertions/masters.ts';
 import { areInSync } from '../assertions/sync-state-set.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
-import { ConditionFailure } from '../../base/errors.ts';
+import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { hit } from './faults.ts';
@@ -51,7 +51,7 @@ export class MasterChanges {
     let before = -1;
     for (const { server, masterEpoch, endBefore, endAfter } of this.#changes) {
       if (masterEpoch <= before)
-        throw new ConditionFailure(
+        throw new BrokenPromise(
           `A new master should have a higher epoch, but ${server.name} got ${masterEpoch} after ${before}.`,
         );
       const entry = epochList.find(({ epoch }) => epoch === masterEpoch);

@@ -24,6 +24,7 @@ export async function setOn(trial: Trial, servers: readonly PlannedServer[], set
     for (const server of servers.filter(({ process }) => trial.cluster.process(process).state === 'running')) {
       const { code, remark } = await trial.ask(server, { code: updateConfig[server.role], body });
       if (code !== 0) throw new ConditionFailure(`${server.name} refuses ${key}=${value}: ${code} ${remark}`);
+      trial.cluster.noteLiveChange(server, { [key]: value });
     }
   }
 }

@@ -6,7 +6,7 @@ import { RevocableAnswers } from '../assertions/revocable-answers.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
-import { ConditionFailure, NotYet, ScenarioError, Unsupported } from '../../base/errors.ts';
+import { ConditionFailure, Inconclusive, NotYet, ScenarioError, Unsupported } from '../../base/errors.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 import { assertNone } from '../run/violations.ts';
 import { isOn } from '../../base/input/settings-file.ts';
@@ -258,6 +258,7 @@ export class PendingMessages implements AsyncDisposable {
       await throughout(text, look, ({ broken }) => broken.length === 0, { deadlineMs: quietMs, pollMs: 250 });
     } catch (thrown) {
       if (thrown instanceof ConditionFailure) assertNone(seen.violations, options.evidenceFolder);
+      if (thrown instanceof Inconclusive) assertNone(seen.violations, options.evidenceFolder, thrown);
       throw thrown;
     }
     observe(kind.topic, begun.count().ended, summary());

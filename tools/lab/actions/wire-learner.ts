@@ -13,7 +13,7 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { segmentsUpTo } from '../traffic/commit-log.ts';
 import { assertBrokerIds } from '../targets/support.ts';
 import type { Trial } from '../trial/trial.ts';
-import { ConditionFailure } from '../../base/errors.ts';
+import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertNone } from '../run/violations.ts';
 
@@ -110,14 +110,14 @@ export class WireLearner implements AsyncDisposable {
   isTheLogOfTheMaster(): void {
     const gap = this.#frames.find((frame, i) => i > 0 && frame.offset !== endOf(this.#frames[i - 1]!));
     if (gap !== undefined)
-      throw new ConditionFailure(`A frame begins at ${gap.offset}, not at the end of the previous frame.`);
+      throw new BrokenPromise(`A frame begins at ${gap.offset}, not at the end of the previous frame.`);
     const copied = createHash('sha256');
     for (const bytes of this.#log) copied.update(bytes);
     const digest = copied.digest('hex');
     const text = `${this.#frames.length} frames from ${this.#frames[0]!.offset} to ${this.#end}`;
     this.#trial.observe('copied', this.#end, text);
     const wanted = this.#digestOfMaster();
-    if (digest !== wanted) throw new ConditionFailure(`${text}: they differ from the master's log.`);
+    if (digest !== wanted) throw new BrokenPromise(`${text}: they differ from the master's log.`);
   }
 
   /** Every frame lies within one epoch of the master and names an epoch with its start as the master lists it. */
@@ -128,7 +128,7 @@ export class WireLearner implements AsyncDisposable {
     for (const frame of this.#frames) {
       const cut = starts.find((start) => start > frame.offset && start < endOf(frame));
       if (cut !== undefined)
-        throw new ConditionFailure(`${describe(frame)} extends beyond ${cut}, where an epoch begins.`);
+        throw new BrokenPromise(`${describe(frame)} extends beyond ${cut}, where an epoch begins.`);
       if (!listed.has(`${frame.epoch} from ${frame.epochStartOffset}`))
         throw new ConditionFailure(`${describe(frame)} names an epoch that the master does not list.`);
     }
@@ -141,7 +141,7 @@ export class WireLearner implements AsyncDisposable {
   confirmsNothingUnwritten(): void {
     const beyond = this.#confirmed.find((confirmOffset) => confirmOffset < 0 || confirmOffset > this.#end);
     if (beyond !== undefined)
-      throw new ConditionFailure(`A frame has confirm offset ${beyond}, but the log ends at ${this.#end}.`);
+      throw new BrokenPromise(`A frame has confirm offset ${beyond}, but the log ends at ${this.#end}.`);
     const { epoch: masterEpoch } = this.#introduction!;
     const address = addressOf(this.#master!);
     const samples = this.#confirmed.map((confirmOffset) => ({ address, masterEpoch, confirmOffset }));

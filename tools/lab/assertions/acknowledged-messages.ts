@@ -1,20 +1,10 @@
-import {
-  checkHistory,
-  type CheckResult,
-  type LossWindow,
-  replicationLagMs,
-  tailBefore,
-  whileAway,
-} from '../check/checker.ts';
-import type { Attempt } from '../check/ledger.ts';
+import { type LossWindow, replicationLagMs, tailBefore, whileAway } from '../check/checker.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
-import { storedAt } from './masters.ts';
-import { messageEvidence } from './message-evidence.ts';
+import { LedgerCheck } from './ledger-check.ts';
+import { unprotectedTimes } from './loss-windows.ts';
 import { reportLostMasters } from './lost-masters.ts';
-import { unprotectedTimes } from './unprotected-times.ts';
-import { withLossContext } from './when-lost.ts';
 
 /**
  * Every acknowledged message was delivered and is on every replica in sync, once, in its place and in order.
@@ -27,11 +17,11 @@ export async function areKept(trial: Trial, mayLose: readonly LossWindow[] = [])
   const undelivered = mayMiss
     ? undefined
     : await traffic.delivers({ unlessLost: true }).catch((thrown: unknown) => thrown);
-  const { lost, text, violations } = await checkAll(trial, mayLose);
+  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(mayLose);
   trial.observe('ledger', traffic.acknowledged, text);
   reportLostMasters(trial, lost);
   // What is lost is not delivered either, and that it is lost is the worse news.
-  assertNone(violations, trial.options.evidenceFolder);
+  assertNone(violations, trial.options.evidenceFolder, overload);
   if (undelivered !== undefined) throw undelivered;
 }
 
@@ -62,21 +52,8 @@ export async function areLostWhileAway(trial: Trial): Promise<void> {
 }
 
 async function countLost(trial: Trial, mayLose: LossWindow): Promise<number> {
-  const { lost, text, violations } = await checkAll(trial, [mayLose]);
+  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll([mayLose]);
   trial.observe('lost', lost.length, `${lost.length} acknowledged messages lost as documented. ${text}`);
-  assertNone(violations, trial.options.evidenceFolder);
+  assertNone(violations, trial.options.evidenceFolder, overload);
   return lost.length;
-}
-
-/** Stops the traffic and compares what was acknowledged with what is there. */
-async function checkAll(
-  trial: Trial,
-  mayLose: readonly LossWindow[],
-): Promise<CheckResult & { readonly text: string }> {
-  const evidence = await messageEvidence(trial, mayLose);
-  const { lost, violations } = checkHistory(evidence);
-  const storedBy = (attempt: Attempt) =>
-    trial.replicas.find(({ ports }) => ports[0].listens === storedAt(attempt))?.name;
-  const explained = withLossContext(violations, lost, trial.cluster.observer.history, storedBy);
-  return { lost, violations: explained, text: trial.traffic.summary(evidence.readable) };
 }

@@ -1,4 +1,4 @@
-import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
+import { BrokenPromise, ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { counted } from '../../base/text/units.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../traffic/commit-log.ts';
@@ -16,7 +16,8 @@ export function assertUnflushed(trial: Trial, isExpected: boolean): void {
   const missing = acknowledged.filter(({ key }) => !kept.has(key)).length;
   const seen = `the commit log of ${server.name} lacks ${missing} of ${counted(acknowledged.length, 'acknowledged message')}`;
   trial.observe('unflushed', missing, seen);
-  if (missing > 0 !== isExpected) throw new ConditionFailure(`${seen}.`, { id: 'flushed-messages', seen });
+  const Failure = isExpected ? ConditionFailure : BrokenPromise;
+  if (missing > 0 !== isExpected) throw new Failure(`${seen}.`, { id: 'flushed-messages', seen });
 }
 
 /** Throws `ConditionFailure` if the lost master gave a consumer a message that its commit log lacks now. */
@@ -27,5 +28,5 @@ export function assertDeliveredWereFlushed(trial: Trial): void {
   if (given.length === 0) throw new Inconclusive(`No consumer read from ${server.name}.`);
   const missing = given.filter(({ key }) => !kept.has(key)).length;
   const seen = `the commit log of ${server.name} lacks ${counted(missing, 'message')} that consumers got`;
-  if (missing > 0) throw new ConditionFailure(`${seen}.`, { id: 'delivered-were-flushed', seen });
+  if (missing > 0) throw new BrokenPromise(`${seen}.`, { id: 'delivered-were-flushed', seen });
 }

@@ -1,74 +1,102 @@
+import { refusalCode } from '../../../reference-impl/client/refused.ts';
+import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
-import { confirmed, type Evidence, checkHistory, type LossWindow } from '../check/checker.ts';
-import type { Attempt, Delivery } from '../check/ledger.ts';
-import { overwrittenKeys } from '../check/overwritten.ts';
+import { confirmed, type Evidence, type LossWindow, missingMessages } from '../check/checker.ts';
+import type { Delivery } from '../check/ledger.ts';
 import { ConditionFailure, Inconclusive, NotYet } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 import { calmTimesOf } from './calm-times.ts';
+import { certainlyMissing } from './certain-loss.ts';
 import { memberLogs } from './member-logs.ts';
-import { haveCaughtUp } from './replica-logs.ts';
+
+/** One complete read of the traffic's topic from the master. */
+export interface MasterRead {
+  readonly master: string;
+  readonly address: string;
+  readonly readable: readonly Delivery[];
+}
+
+export interface Reading extends MasterRead {
+  /** Keys of protected messages that are not readable and never will be. */
+  readonly gone: ReadonlySet<string>;
+  /** Present if the wait for missing messages ended because the machine was overloaded. */
+  readonly overload?: Inconclusive;
+}
+
+/** The ledger of a trial whose traffic has stopped, without anything that servers must be asked for. */
+export function ledgerEvidence(trial: Trial, mayLose: readonly LossWindow[]): Evidence {
+  const { cluster, isElected, replicas, traffic } = trial;
+  const { attempts } = traffic.ledger;
+  const givesOutSafely = isElected && replicas.every((one) => isOn(cluster.configOf(one).allAckInSyncStateSet));
+  const sources = { attempts, deliveries: traffic.given, mayLose, givesOutSafely, brokerAt: brokerNames(trial) };
+  return { ...sources, readable: [], replicas: [], filtered: [], progress: [], calm: [] };
+}
+
+/** Adds the logs of in-sync replicas, consumers with filters, and the offsets of consumer groups. */
+export async function fullEvidence(
+  trial: Trial,
+  ledger: Evidence,
+  { address, readable }: MasterRead,
+): Promise<Evidence> {
+  const { traffic, operator, group } = trial;
+  return {
+    ...ledger,
+    readable,
+    progress: traffic.ledger.progress,
+    calm: calmTimesOf(trial),
+    filtered: traffic.filtered,
+    filteredNow: await traffic.filteredBy({ operator, brokerName: group, brokerId: MASTER_ID, address }),
+    replicas: await memberLogs(trial, confirmed(ledger.attempts, readable)),
+  };
+}
 
 /**
- * Stops the traffic of a trial and collects what became of its messages, once the master gives out and the replicas in sync
- * have what they must, or as it is at the deadline.
+ * Reads the master until it returns every protected message, a loss is certain, or the deadline has passed. Throws if the master could
+ * never be read.
  */
-export async function messageEvidence(trial: Trial, mayLose: readonly LossWindow[]): Promise<Evidence> {
-  await trial.traffic.stop();
-  const { attempts, progress } = trial.traffic.ledger;
-  const { given: deliveries, filtered } = trial.traffic;
-  const { cluster, isElected, replicas } = trial;
-  const givesOutSafely = isElected && replicas.every((one) => isOn(cluster.configOf(one).allAckInSyncStateSet));
-  const ledger = { attempts, deliveries, progress, calm: calmTimesOf(trial), mayLose, givesOutSafely, filtered };
-  const masterAlone = (readable: readonly Delivery[]) => ({ ...ledger, readable, replicas: [] });
-  const seen: { readable: readonly Delivery[] | null } = { readable: null };
-  let pollsAfterLoss = 10;
-  // Consumers see what is confirmed by every replica: the last messages may become visible a moment later.
-  const poll = async () => {
-    seen.readable = await readableNow(trial);
-    const late = checkHistory(masterAlone(seen.readable)).violations.filter(({ check }) => comeLate.has(check));
-    const lost = (late.find(({ check }) => check === 'no-acknowledged-loss')?.rows ?? []) as readonly Attempt[];
-    // One overwritten message decides the verdict. The remaining polls only make the count exact.
-    if (overwrittenKeys(lost, seen.readable).size > 0 && pollsAfterLoss-- <= 0) return [];
-    return late.map(({ text }) => text);
+export async function readUntilComplete(trial: Trial, ledger: Evidence): Promise<Reading> {
+  const seen: { last: Reading | null } = { last: null };
+  // A master serves only what is confirmed, so the last messages may become readable a moment later.
+  const countPending = async () => {
+    const read = await readMaster(trial);
+    const missing = missingMessages({ ...ledger, readable: read.readable });
+    seen.last = { ...read, gone: await certainlyMissing(trial, read, missing) };
+    return new Set(missing.map(({ key }) => key)).size - seen.last.gone.size;
   };
-  const none = (lost: readonly string[]) => lost.length === 0;
   try {
-    await until('every acknowledged message is readable', poll, none, { ...trial.within('switch'), pollMs: 200 });
+    const deadline = { ...trial.within('switch'), pollMs: 200 };
+    await until('every acknowledged message is readable', countPending, (count) => count === 0, deadline);
   } catch (thrown) {
-    // What is lost is for the checker to report, unless nobody could read anything.
-    if (seen.readable === null || !(thrown instanceof ConditionFailure || (await isAtRest(trial, thrown))))
-      throw thrown;
+    if (seen.last === null) throw thrown;
+    if (thrown instanceof Inconclusive) return { ...seen.last, overload: thrown };
+    if (!(thrown instanceof ConditionFailure)) throw thrown;
   }
-  const readable = seen.readable!;
-  const master = await trial.listedMaster();
-  const visited = { operator: trial.operator, brokerName: trial.group, brokerId: MASTER_ID, address: master.address };
-  return {
-    ...masterAlone(readable),
-    filteredNow: await trial.traffic.filteredBy(visited),
-    replicas: await memberLogs(trial, confirmed(attempts, readable)),
-  };
+  return seen.last!;
 }
 
-/** Whether only the machine was too busy for a verdict, and every replica has the same log by now: nothing more will become visible. */
-async function isAtRest(trial: Trial, thrown: unknown): Promise<boolean> {
-  if (!(thrown instanceof Inconclusive)) return false;
-  return await haveCaughtUp(trial).then(
-    () => true,
-    () => false,
+/** Throws `NotYet` while no running master is listed. A master that lacks the topic returns nothing. */
+export async function readMaster(trial: Trial): Promise<MasterRead> {
+  const { cluster, operator, traffic, group } = trial;
+  const { name: master, address } = await cluster.observer.master(group);
+  if (cluster.process(master).state !== 'running') throw new NotYet(`The listed master, ${master}, is not running.`);
+  const from = { topic: traffic.topic, brokerName: group, address, consumer: 'verdict' };
+  const readable = await drainBroker(operator, from).catch((thrown: unknown) => {
+    if (refusalCode(thrown) === ResponseCode.TOPIC_NOT_EXIST) return [];
+    throw thrown;
+  });
+  return { master, address, readable };
+}
+
+/** Names a replica by any address that it has announced, listened on or moved to. */
+export function brokerNames({ cluster, replicas }: Trial): (address: string) => string | undefined {
+  const names = new Map(
+    replicas.flatMap((server) => {
+      const [{ announced, listens }] = server.ports;
+      return [announced, listens, cluster.addressOf(server)].map((address) => [address, server.name] as const);
+    }),
   );
-}
-
-/** What such a check misses may become visible yet. */
-const comeLate: ReadonlySet<string> = new Set(['no-acknowledged-loss', 'given-out-stays']);
-
-/** Everything that the master in the route gives out. */
-async function readableNow(trial: Trial): Promise<readonly Delivery[]> {
-  const { operator, traffic, group } = trial;
-  const [view] = await trial.routes();
-  if (!view?.master) throw new NotYet('The NameServer lists no master to read from.');
-  const from = { topic: traffic.topic, brokerName: group, address: view.master, consumer: 'verdict' };
-  return await drainBroker(operator, from);
+  return (address) => names.get(address);
 }

@@ -1,4 +1,4 @@
-import { ConditionFailure } from '../../base/errors.ts';
+import { BrokenPromise } from '../../base/errors.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
@@ -14,7 +14,7 @@ export async function refusesOversizedMessage(
     { body },
   );
   if (outcome.kind !== 'refused')
-    throw new ConditionFailure(`${server.name} answered a message of ${body.length} bytes with ${outcome.kind}.`, {
+    throw new BrokenPromise(`${server.name} answered a message of ${body.length} bytes with ${outcome.kind}.`, {
       id: 'oversized-message-refused',
       fields: { outcome: outcome.kind },
     });

@@ -3,7 +3,7 @@ import type { BrokerEpochs, EpochEntry } from '../../../reference-impl/client/br
 import type { Violation } from '../check/ledger.ts';
 import { epochsEqual } from '../check/replicas.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
-import { ConditionFailure } from '../../base/errors.ts';
+import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 import { segmentsUpTo, wholeRecordsEnd } from '../traffic/commit-log.ts';
 import { drainBroker } from '../traffic/drain.ts';
@@ -77,7 +77,7 @@ export async function becomeEqual(
     // A broker counts a message a moment before it is in its file.
     const at = poll() === null ? null : await delay(writtenMs).then(poll);
     if (at !== null)
-      throw new ConditionFailure(
+      throw new BrokenPromise(
         `The logs of ${first.name} and ${server.name} differ from ${at} on, although both end at ${maxOffset}.`,
       );
   }

@@ -1,5 +1,6 @@
+import { isSafetyFailure } from '../check/checks.ts';
 import { type MasterSwitch, unaskedSwitches } from '../cluster/master-switches.ts';
-import { BrokenPromise, ConditionFailure, Inconclusive, NotYet } from '../../base/errors.ts';
+import { ConditionFailure, Inconclusive, NotYet } from '../../base/errors.ts';
 import { starvation } from '../../base/waiting/starvation.ts';
 import type { Trial } from '../trial/trial.ts';
 import { failoverText } from '../../base/failure.ts';
@@ -8,12 +9,12 @@ import { failoverText } from '../../base/failure.ts';
 const causeMs = 20_000;
 
 /**
- * What a step threw, by its cause: after a switch that no step asked for, lost messages and missed deadlines are its consequence.
- * On a starved machine they say nothing of the target; otherwise the switch itself is what failed.
+ * Attributes a liveness failure to a failover that no step asked for, if one came before. On a starved machine the result is then
+ * inconclusive; otherwise the failover itself is the failure. A safety violation stands on its own.
  */
 export function explained(thrown: unknown, trial: Trial): unknown {
-  if (thrown instanceof BrokenPromise) return thrown;
   if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
+  if (isSafetyFailure(thrown.details)) return thrown;
   const [first] = unaskedSwitches(trial.cluster.observer.history, trial.group);
   return first === undefined ? thrown : failoverFailure(first, thrown);
 }

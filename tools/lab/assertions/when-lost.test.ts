@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Attempt } from '../check/ledger.ts';
+import type { Attempt, Violation } from '../check/ledger.ts';
 import type { Timed } from '../run/timeline.ts';
-import { withLossContext } from './when-lost.ts';
+import { withLossContext, withOrigins } from './when-lost.ts';
 
-const attempt = (answeredMs: number) => ({ brokerName: 'broker-a', answeredMs }) as Attempt;
+const attempt = (answeredMs: number, port = 1) => {
+  const offsetMsgId = `7F000001${port.toString(16).padStart(8, '0')}${'0'.repeat(16)}`;
+  return { key: `k${answeredMs}`, outcome: 'SEND_OK', brokerName: 'broker-a', answeredMs, offsetMsgId } as Attempt;
+};
+const brokerAt = (address: string) => `broker-a-${Number(address.split(':')[1]) - 1}`;
 const record = (atMs: number, master: string, ...inSync: string[]): Timed => {
   return {
     kind: 'record',
@@ -12,7 +16,7 @@ const record = (atMs: number, master: string, ...inSync: string[]): Timed => {
     controller: 'controller-0',
     group: 'broker-a',
     master,
-    masterEpoch: 1,
+    masterEpoch: atMs,
     syncStateSetEpoch: 1,
     inSync,
   };
@@ -26,11 +30,11 @@ test('a loss names who acknowledged the messages, and what was going on then', (
     { kind: 'fault', atMs: 4, server: 'broker-a-1', fault: 'killed', what: 'begins' },
     record(9, 'broker-a-1', 'broker-a-1'),
   ];
-  const violations = [
-    { check: 'no-acknowledged-loss', text: '2 acknowledged messages are not readable', rows: [] },
+  const violations: Violation[] = [
+    { check: 'no-acknowledged-loss', text: '2 acknowledged messages are not readable', rows: [], keys: ['k5', 'k7'] },
     { check: 'exactly-once', text: 'stored twice', rows: [] },
   ];
-  const told = withLossContext(violations, [attempt(7), attempt(5)], history, () => undefined);
+  const told = withLossContext(violations, { attempts: [attempt(7), attempt(5), attempt(3)] }, history);
   assert.deepEqual(
     told.map(({ text }) => text),
     [
@@ -38,10 +42,18 @@ test('a loss names who acknowledged the messages, and what was going on then', (
       'stored twice',
     ],
   );
-  assert.equal(
-    withLossContext(violations, [], history, () => undefined),
-    violations,
-  );
-  const [byAnother] = withLossContext(violations, [attempt(5)], history, () => 'broker-a-2');
+  assert.equal(withLossContext(violations, { attempts: [] }, history), violations);
+  const [byAnother] = withLossContext(violations, { attempts: [attempt(5, 3)], brokerAt }, history);
   assert.match(byAnother!.text, /^1 acknowledged messages are lost\. broker-a-2 acknowledged the first/);
+});
+
+test('lost messages have one origin for each broker and term', () => {
+  const history = [record(1, 'broker-a-0'), record(10, 'broker-a-1'), record(20, 'broker-a-0')];
+  const attempts = [attempt(8), attempt(12), attempt(15, 2), attempt(25), attempt(30)];
+  const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k8', 'k12', 'k15', 'k25'] };
+  assert.deepEqual(withOrigins([loss], { attempts, brokerAt }, history)[0]!.origins, [
+    { broker: 'broker-a-0', fromMs: 8, untilMs: 12 },
+    { broker: 'broker-a-1', fromMs: 15, untilMs: 15 },
+    { broker: 'broker-a-0', fromMs: 25, untilMs: 25 },
+  ]);
 });

@@ -1,4 +1,4 @@
-import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
+import { ConditionFailure } from '../../base/errors.ts';
 
 /**
  * Runs a phase of the audit. A failure names the phase, so that it is not attributed to the scenario's last step.
@@ -9,8 +9,7 @@ export async function afterwards<T>(phase: string, run: () => Promise<T>): Promi
     return await run();
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure) || thrown.details.phase !== undefined) throw thrown;
-    const Failure = thrown instanceof BrokenPromise ? BrokenPromise : ConditionFailure;
-    throw new Failure(`${thrown.message}\nThis happened after the last step, when ${phase}.`, {
+    throw new ConditionFailure(`${thrown.message}\nThis happened after the last step, when ${phase}.`, {
       ...thrown.details,
       phase,
     });

@@ -8,7 +8,6 @@ import { idsGivenTwice } from './broker-ids.ts';
 import { endedInSync, flappingMaster, flappingSet } from './elected-sets.ts';
 import { KeptLogs } from './kept-logs.ts';
 import { type Change, valuesOf } from './operator-changes.ts';
-import { endingsOf } from './endings.ts';
 import { lastIndexIn } from './raft-logs.ts';
 import { routeGaps } from './route-gaps.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -161,13 +160,6 @@ test('a lost broker is no member after an election, and nobody joins over and ov
   assert.equal(endedInSync([before, ended, set(9_000, 2, 4, first, second)], group).length, 1);
   assert.equal(flappingSet([set(0, 1, 3), set(600, 1, 104)], group).length, 1);
   assert.equal(flappingSet([set(0, 1, 3), set(9_000, 1, 104), set(9_100, 2, 300)], group).length, 0);
-});
-
-test('scenarios end in all ways, and a schedule of a campaign alike under whatever title it is played', () => {
-  const titles = Array.from({ length: 100 }, (_, i) => ({ evidenceFolder: `run/schedule-${i}`, seed: 1 }));
-  const endings = (isGenerated: boolean) => new Set(titles.map((one) => endingsOf(one, isGenerated).join()));
-  assert.equal(endings(false).size, 3);
-  assert.equal(endings(true).size, 1);
 });
 
 test('the last entry of a DLedger log is known by its index', async () => {

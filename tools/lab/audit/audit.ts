@@ -1,16 +1,17 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isLoss, isSafetyViolation } from '../check/checks.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import { calmTimesOf } from '../assertions/calm-times.ts';
 import { refusedCopy } from '../assertions/copying-right.ts';
 import { isOnline } from '../assertions/group.ts';
 import { intervalMs } from '../assertions/intervals.ts';
 import { brokenEpochs } from '../assertions/masters.ts';
-import { logFolder } from '../assertions/replica-logs.ts';
-import { ConditionFailure, NotYet } from '../../base/errors.ts';
+import { haveCaughtUp, logFolder } from '../assertions/replica-logs.ts';
+import { ConditionFailure, ignoreUnlessLabDefect, NotYet } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertNone, causedBy } from '../run/violations.ts';
-import type { RunSettings } from '../settings/run-settings.ts';
+import { type AssignedEnding, type Ending, endings } from '../settings/endings.ts';
 import type { Trial } from '../trial/trial.ts';
 import { afterwards } from './afterwards.ts';
 import { idsGivenTwice } from './broker-ids.ts';
@@ -18,6 +19,7 @@ import { KeptLogs, type LogOwner } from './kept-logs.ts';
 import { KnownFindings } from './known-findings.ts';
 import { auditNotes } from './notes.ts';
 import { flushedByMs } from './offset-flush.ts';
+import { OwnMessages } from './own-messages.ts';
 import { OperatorChanges } from './operator-changes.ts';
 import { endedInSync, flappingMaster, flappingSet } from './elected-sets.ts';
 import { unfoundIds } from './found-by-id.ts';
@@ -27,8 +29,6 @@ import { givenByFormerFilter } from './changed-filter.ts';
 import { ChangedSettings } from './changed-settings.ts';
 import { uncopiedChanges } from './copied-changes.ts';
 import { canCheck, targetsOf } from './declared-capabilities.ts';
-import { claimEnding, traitsOf } from './ending-coverage.ts';
-import { type Ending, endings, endingsOf } from './endings.ts';
 import { answersWithheld } from './late-reader.ts';
 import { laggingControllers } from './raft-logs.ts';
 import { lostReplies } from './replies.ts';
@@ -44,18 +44,14 @@ const copyingMs = 1_000;
 /** A slave that does not answer in that time is not waited for. */
 const slaveAnswerMs = 900;
 
-/** What decides the endings of a scenario. */
-interface EndingOptions extends Pick<RunSettings, 'endingsFolder' | 'skipsEndings'> {
-  /** A campaign generated the scenario. */
-  readonly isGenerated: boolean;
-}
-
-/** What is true of a group whatever a scenario is about. It begins with the traffic, and is checked when the last step has passed. */
+/** What is true of a group whatever a scenario is about. It begins with the traffic, and is checked after the last step. */
 export class Audit {
   readonly #trial: Trial;
   readonly #changes: OperatorChanges;
   readonly #known: KnownFindings;
   readonly #logs = new KeptLogs();
+  /** Texts of the violations that were thrown already. */
+  readonly #reported = new Set<string>();
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -64,6 +60,7 @@ export class Audit {
       brokers,
       evidenceFolder: trial.options.evidenceFolder,
       onIssue: ({ id, title }) => trial.observe(auditNotes.knownIssue, id, `known issue of this release: ${title}`),
+      onLoss: ({ id }, { text }) => trial.observe(auditNotes.knownLoss, id, `lost through a known issue: ${text}`),
     });
     this.#changes = new OperatorChanges({
       observer: trial.cluster.observer,
@@ -81,11 +78,17 @@ export class Audit {
     await this.#changes.begin();
   }
 
-  /** Throws `ConditionFailure` that names every broken promise. */
-  async check(ending: EndingOptions): Promise<void> {
+  /**
+   * The full audit, after the last step has passed. Throws `ConditionFailure` that names every violation.
+   * @param assigned the endings of the scenario. Null: the cluster is not healed either.
+   */
+  async check(assigned: readonly AssignedEnding[] | null): Promise<void> {
     const { hasTraffic, controllers } = this.#trial;
     const lasting = [...this.#inHistory, ...this.#logs.replaced(this.#logOwners), ...this.#stolenQueues];
-    if (!hasTraffic || !(await this.#isServed())) return this.#assertNone(lasting);
+    if (!hasTraffic || !(await this.#isServed())) {
+      if (hasTraffic) this.#skips(assigned, 'no master is running');
+      return this.#assertNone(lasting);
+    }
     const { unmade } = this.#changes;
     if (unmade !== null) this.#leavesOut(`an operator could not change topics and groups: ${unmade}`);
     const { operator, group } = this.#trial;
@@ -106,27 +109,46 @@ export class Audit {
         : []),
     ]);
     this.#assertNone([...lasting, ...now.flat()]);
-    await this.#end(ending);
+    await this.#end(assigned);
     this.#assertNone(await this.#changes.changeMessageTypes());
   }
 
+  /**
+   * Runs last, however the scenario ended: checks its acknowledged messages, and the safety of its history. Throws only for a safety
+   * violation or missing messages, because after a failed step anything else may be its consequence.
+   */
+  async checkSafety(): Promise<void> {
+    const found = this.#trial.hasTraffic ? await this.#trial.with(OwnMessages).stored() : { violations: [] };
+    if (found === null) this.#leavesOut(auditNotes.unreadMessages);
+    const all = [...(found?.violations ?? []), ...this.#inHistory, ...this.#stolenQueues];
+    this.#assertNone(all.filter((one) => (isSafetyViolation(one) || isLoss(one)) && !this.#reported.has(one.text)));
+  }
+
   #assertNone(violations: readonly Violation[], after?: Ending): void {
+    for (const { text } of violations) this.#reported.add(text);
     assertNone(this.#known.sift(violations, after), this.#trial.options.evidenceFolder);
   }
 
-  /** Heals the cluster, runs the endings that fall to this scenario, and checks again. */
-  async #end({ isGenerated, endingsFolder, skipsEndings }: EndingOptions): Promise<void> {
-    const { options, cluster, epochsSinceMs } = this.#trial;
-    // Controllers that lost all of their data never elect a master of this group again, and who was removed from it does not come back.
-    if (skipsEndings || epochsSinceMs > 0 || this.#isRemoved)
-      return this.#leavesOut('a restart of all servers, and further failovers');
-    const traits = traitsOf(this.#trial);
-    const own = endingsOf(options, isGenerated, cluster.faults.hasHitControllers).filter(
-      (ending) => isGenerated || endingsFolder === undefined || claimEnding(endingsFolder, ending, traits),
-    );
+  /** Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations. */
+  async #assertMessagesKept(others: readonly Violation[] = [], after?: Ending): Promise<void> {
+    const { address } = await this.#trial.listedMaster();
+    if (await this.#hasTopic(address)) {
+      const { violations, overload } = await this.#trial.with(OwnMessages).served();
+      if (overload !== undefined) assertNone(violations, this.#trial.options.evidenceFolder, overload);
+      this.#assertNone([...violations, ...others], after);
+    } else this.#assertNone(others, after);
+  }
+
+  /** Heals the cluster, runs the endings of this scenario, and checks again. */
+  async #end(assigned: readonly AssignedEnding[] | null): Promise<void> {
+    if (assigned === null) return;
+    // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not come back.
+    if (this.#trial.epochsSinceMs > 0) return this.#skips(assigned, 'the controllers lost all of their data');
+    if (this.#isRemoved) return this.#skips(assigned, 'a replica was removed from the group');
     await afterwards('all servers are running again', async () => {
       await this.#heal();
-      if (own.length === 0) return;
+      await this.#assertMessagesKept();
+      if (assigned.length === 0) return;
       await this.#changes.restore();
       this.#assertNone(await this.#forgotten());
       const found = await Promise.all([
@@ -135,22 +157,34 @@ export class Audit {
         uncopiedChanges(this.#trial, this.#changes, this.#known),
       ]);
       this.#assertNone(found.flat());
+      if (this.#trial.isElected) await haveCaughtUp(this.#trial);
+      this.#trial.with(OwnMessages).noteReplicated();
     });
-    for (const ending of own) await this.#endBy(ending, { isGenerated, endingsFolder });
+    for (const one of assigned) await this.#endBy(one);
   }
 
-  async #endBy(wanted: Ending, options: EndingOptions): Promise<void> {
-    const ending = wanted === 'succession' && !(await this.#hasSuccessor()) ? 'killed' : wanted;
+  async #endBy(assigned: AssignedEnding): Promise<void> {
+    const isReplaced = assigned.ending === 'succession' && !(await this.#hasSuccessor());
+    if (isReplaced) this.#skips([assigned], 'no replica can take over');
+    const ending = isReplaced ? 'killed' : assigned.ending;
     this.#trial.observe('ending', ending, `after the last step ${endings[ending]}`);
     await afterwards(endings[ending], async () => {
-      const found = ending === 'succession' ? await replaceTwice(this.#trial) : await this.#restart(ending, options);
-      this.#assertNone([...this.#inHistory, ...found, ...(await this.#forgotten())], ending);
+      const found =
+        ending === 'succession'
+          ? await replaceTwice(this.#trial)
+          : await this.#restart(ending, assigned.awaitsOffsetFlush);
+      await this.#assertMessagesKept([...this.#inHistory, ...found, ...(await this.#forgotten())], ending);
     });
     if (ending === 'succession') return;
     await afterwards('the master is lost after a restart of all servers', async () => {
       const found = await loseRestartedMaster(this.#trial);
-      this.#assertNone([...this.#inHistory, ...found], ending);
+      await this.#assertMessagesKept([...this.#inHistory, ...found], ending);
     });
+  }
+
+  #skips(assigned: readonly AssignedEnding[] | null, reason: string): void {
+    for (const { ending } of assigned ?? [])
+      this.#trial.observe(auditNotes.skippedEnding, ending, `the ending "${ending}" was skipped, because ${reason}`);
   }
 
   async #hasSuccessor(): Promise<boolean> {
@@ -160,24 +194,15 @@ export class Audit {
     return await until('the controllers report the SyncStateSet', look, () => true, deadline);
   }
 
-  async #restart(ending: 'planned' | 'killed', options: EndingOptions): Promise<Violation[]> {
+  async #restart(ending: 'planned' | 'killed', awaitsFlush: boolean): Promise<Violation[]> {
     const settings = new ChangedSettings(this.#trial);
     const undone = await settings.change();
-    const awaitsFlush = await this.#claimsOffsetFlush(ending, options);
     // Otherwise the offsets of the traffic are still to be written, and take the last change along whether the broker noticed it or not.
     if (awaitsFlush) await this.#awaitOffsetFlush();
     await this.#changes.beginRestart();
     if (awaitsFlush && ending === 'killed') await this.#awaitOffsetFlush();
     const found = await restartAll(this.#trial, ending === 'planned' ? 'terminated' : 'killed');
     return [...undone, ...found, ...(await settings.forgotten())];
-  }
-
-  /** The wait takes up to 17 s, so a run does it once for each kind of group and each master. */
-  async #claimsOffsetFlush(ending: Ending, { isGenerated, endingsFolder }: EndingOptions): Promise<boolean> {
-    if (isGenerated) return false;
-    const { name, target } = await this.#trial.master();
-    const trait = `offset flush ${this.#trial.options.topology.brokers[0]!.roles} ${target.release} ${name}`;
-    return endingsFolder === undefined || claimEnding(endingsFolder, ending, { setup: [trait] });
   }
 
   /** Waits until the brokers must have flushed the consumer offsets that they have now. No request tells whether they did. */
@@ -209,7 +234,7 @@ export class Audit {
   /** Whether the scenario ends with a master that can be asked. */
   async #isServed(): Promise<boolean> {
     const { observer } = this.#trial.cluster;
-    const master = await observer.master(this.#trial.group).catch(() => null);
+    const master = await observer.master(this.#trial.group).catch(ignoreUnlessLabDefect);
     const isServed = observer.running('broker').some(({ name }) => name === master?.name);
     if (!isServed) this.#leavesOut('tables and routes, because no master is running');
     return isServed;
@@ -219,19 +244,21 @@ export class Audit {
   async #hasTopic(address: string): Promise<boolean> {
     const { operator, traffic } = this.#trial;
     const isThere = (await operator.topicConfigs(address))[traffic.topic] !== undefined;
-    if (!isThere) this.#leavesOut('messages, because the master lacks their topic');
+    if (!isThere) this.#leavesOut('message lookups, because the master lacks their topic');
     return isThere;
   }
 
   #leavesOut(what: string): void {
-    this.#trial.observe('not checked', what, `not checked in the final audit: ${what}`);
+    this.#trial.observe(auditNotes.notChecked, what, `not checked in the final audit: ${what}`);
   }
 
   /** What a step threw. When a promise was broken before that, the failure is its consequence, and the message begins with it. */
   explained(thrown: unknown): unknown {
     if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
     try {
-      assertNone(this.#inHistory, this.#trial.options.evidenceFolder);
+      const earlier = this.#inHistory;
+      for (const { text } of earlier) this.#reported.add(text);
+      assertNone(earlier, this.#trial.options.evidenceFolder);
       return thrown;
     } catch (broken) {
       return causedBy(broken, thrown);
@@ -245,7 +272,7 @@ export class Audit {
     const look = async () => (found = await this.#changes.forgotten());
     const isNone = (forgotten: readonly Violation[]) => this.#known.unexplained(forgotten).length === 0;
     // What is still forgotten then is for the audit to say.
-    await until('metadata tables are complete', look, isNone, { deadlineMs: copyingMs }).catch(() => undefined);
+    await until('metadata tables are complete', look, isNone, { deadlineMs: copyingMs }).catch(ignoreUnlessLabDefect);
     return found;
   }
 

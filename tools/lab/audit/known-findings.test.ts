@@ -10,7 +10,7 @@ import type { Target } from '../targets/target.ts';
 import { KnownFindings } from './known-findings.ts';
 
 const staleOffset = (role: string) => ({
-  check: 'operator-changes',
+  check: 'operator-changes' as const,
   fields: { role, entry: 'offset', seen: '0' },
   text: '',
   rows: [],
@@ -18,6 +18,7 @@ const staleOffset = (role: string) => ({
 
 test('a violation is a known issue only with the release, the fields and the log line of that issue', async () => {
   await using scratch = await temporaryFolder();
+  writeFileSync(path.join(scratch.path, 'broker-a-1.conf'), 'enableControllerMode=true');
   const reported: string[] = [];
   const findingsOf = (target: Target) =>
     new KnownFindings({ brokers: [target], evidenceFolder: scratch.path, onIssue: ({ id }) => reported.push(id) });

@@ -1,10 +1,9 @@
-import { globSync, readFileSync } from 'node:fs';
-import path from 'node:path';
-import { satisfies } from 'semver';
+import { isLoss } from '../check/checks.ts';
+import { isLogged, readProcesses, settingsApply } from './issue-evidence.ts';
 import type { Violation } from '../check/ledger.ts';
-import { type AuditFinding, type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
+import { type AuditFinding, type KnownIssue, knownIssues, mayHave } from '../../model/known-issues/known-issue.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
-import type { Ending } from './endings.ts';
+import type { Ending } from '../settings/endings.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
 
 export interface KnownFindingsOptions {
@@ -14,6 +13,8 @@ export interface KnownFindingsOptions {
   readonly evidenceFolder: string;
   /** Called once for each issue that is recognized. */
   readonly onIssue?: (issue: KnownIssue) => void;
+  /** Called for each loss of messages that an issue explains. */
+  readonly onLoss?: (issue: KnownIssue, violation: Violation) => void;
   readonly issues?: readonly KnownIssue[];
 }
 
@@ -32,7 +33,7 @@ export class KnownFindings {
     const { issues = releases.length === 0 ? [] : knownIssues() } = options;
     this.#options = options;
     this.#issues = issues.filter(
-      ({ role, affected }) => role === 'broker' && releases.some((release) => satisfies(release, affected)),
+      (issue) => issue.role === 'broker' && releases.some((release) => mayHave(release, issue)),
     );
   }
 
@@ -52,21 +53,22 @@ export class KnownFindings {
       const issue = this.#issueOf(violation, after);
       if (issue === undefined) return true;
       if (!this.#reported.has(issue)) this.#options.onIssue?.(issue);
+      if (isLoss(violation)) this.#options.onLoss?.(issue, violation);
       this.#reported.add(issue);
       return false;
     });
   }
 
   #issueOf(violation: Violation, after: Ending | undefined): KnownIssue | undefined {
-    const matches = (finding: AuditFinding) =>
-      matchesViolation(finding, violation) &&
-      (finding.after === undefined || finding.after.some((ending) => ending === after)) &&
-      (finding.log === undefined || this.#isLogged(new RegExp(finding.log)));
-    return this.#issues.find(({ audit }) => audit?.findings?.some(matches));
-  }
-
-  #isLogged(pattern: RegExp): boolean {
-    const cwd = this.#options.evidenceFolder;
-    return globSync('**/*.log', { cwd }).some((log) => pattern.test(readFileSync(path.join(cwd, log), 'utf8')));
+    const matches = (issue: KnownIssue, finding: AuditFinding) => {
+      const { log, logged } = finding;
+      if (!matchesViolation(finding, violation) || finding.after?.every((ending) => ending !== after)) return false;
+      const processes = readProcesses(this.#options.evidenceFolder);
+      return (
+        settingsApply(issue, violation, processes) &&
+        (log === undefined || isLogged({ log, logged }, violation, processes))
+      );
+    };
+    return this.#issues.find((issue) => issue.audit?.findings?.some((finding) => matches(issue, finding)));
   }
 }

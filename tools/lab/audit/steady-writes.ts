@@ -1,8 +1,11 @@
-import type { Violation } from '../check/ledger.ts';
-import { unprotectedTimes } from '../assertions/unprotected-times.ts';
+import { mayBeLost, storedBy } from '../check/checker.ts';
+import type { Attempt, Violation } from '../check/ledger.ts';
+import { isCurrentMaster } from '../assertions/certain-loss.ts';
+import { unprotectedTimes, unprotectedUnderAnyTiming } from '../assertions/loss-windows.ts';
+import { brokerNames } from '../assertions/message-evidence.ts';
+import { withOrigins } from '../assertions/when-lost.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { isOn } from '../../base/input/settings-file.ts';
 import { type Steady, steadily } from '../traffic/steady.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changed-entries.ts';
@@ -11,20 +14,14 @@ import { changedTopic } from './changed-entries.ts';
 const queueId = 2;
 const perSecond = 20;
 
-interface Write {
-  readonly body: string;
-  readonly broker: string;
-  readonly queueOffset: number;
-  readonly sentMs: number;
-}
-
 /**
  * Traffic during an ending, when the producers of the scenario have stopped. It goes to the master that was listed last, so that a
  * master that is cut off or has just restarted gets sends, too.
  */
 export class SteadyWrites implements Disposable {
   readonly #trial: Trial;
-  readonly #acknowledged: Write[] = [];
+  /** The key of a message is also its body. */
+  readonly #acknowledged: Attempt[] = [];
   readonly #sending: Steady;
   #count = 0;
   #master: string | null = null;
@@ -37,28 +34,45 @@ export class SteadyWrites implements Disposable {
   /** Stops sending. Returns a violation for acknowledged messages that the settings protect and the master does not have. */
   async lost(): Promise<Violation[]> {
     this[Symbol.dispose]();
-    const promised = this.#promised();
+    const trial = this.#trial;
+    const brokerAt = brokerNames(trial);
+    const mayLose = unprotectedTimes(trial);
+    const promised = this.#acknowledged.filter((attempt) => !mayBeLost(attempt, { mayLose, brokerAt }));
     if (promised.length === 0) return [];
-    let lost: readonly Write[] = [];
+    const seen: { lost: Attempt[]; gone: Attempt[] } = { lost: [], gone: [] };
     const countPending = async () => {
-      const stored = await this.#storedBodies(promised);
-      lost = promised.filter(({ queueOffset, body }) => stored.get(queueOffset) !== body);
-      // An offset that holds another message will never hold this one.
-      return lost.some(({ queueOffset }) => stored.has(queueOffset)) ? 0 : lost.length;
+      const { name, address } = await trial.listedMaster();
+      const stored = await this.#storedBodies(address, promised);
+      seen.lost = promised.filter(({ queueOffset, key }) => stored.get(queueOffset!) !== key);
+      if (seen.lost.length === 0) return 0;
+      // The queue has passed these offsets, so waiting is pointless. Later writes make it pass those of a truncated tail.
+      const lastOffset = Math.max(...stored.keys());
+      const passed = seen.lost.filter(({ queueOffset }) => queueOffset! <= lastOffset);
+      seen.gone = passed.length > 0 && (await isCurrentMaster(trial, name)) ? passed : [];
+      if (passed.length === 0) await this.#send();
+      return seen.gone.length > 0 ? 0 : seen.lost.length;
     };
     try {
       await until(
         'every acknowledged message is readable',
         countPending,
         (count) => count === 0,
-        this.#trial.within('switch'),
+        trial.within('switch'),
       );
     } catch (thrown) {
-      if (!(thrown instanceof ConditionFailure) || lost.length === 0) throw thrown;
+      if (!(thrown instanceof ConditionFailure) || seen.lost.length === 0) throw thrown;
     }
+    const { lost, gone } = seen;
     if (lost.length === 0) return [];
-    const text = `the master lacks ${lost.length} of ${promised.length} acknowledged messages, the first acknowledged by ${lost[0]!.broker}`;
-    return [{ check: 'no-acknowledged-loss', text, rows: lost }];
+    const anyTiming = { mayLose: unprotectedUnderAnyTiming(trial), brokerAt };
+    const violation: Violation = {
+      check: 'no-acknowledged-loss',
+      text: `the master lacks ${lost.length} of ${promised.length} acknowledged messages, the first acknowledged by ${storedBy(lost[0]!, anyTiming)}`,
+      rows: lost,
+      keys: lost.map(({ key }) => key),
+      ...(gone.every((attempt) => mayBeLost(attempt, anyTiming)) ? { dependsOnTiming: true } : {}),
+    };
+    return withOrigins([violation], { attempts: lost, brokerAt }, trial.cluster.observer.history);
   }
 
   /** Does not wait for sends in flight: those to a lost master end only with their time-out. */
@@ -78,27 +92,15 @@ export class SteadyWrites implements Disposable {
     const sent = await operator
       .send(cluster.addressOf(master), 'PG_ending', target, { body: Buffer.from(body) })
       .catch(() => null);
-    if (sent?.outcome.kind === 'SEND_OK')
-      this.#acknowledged.push({ body, broker: master.name, queueOffset: sent.outcome.queueOffset!, sentMs });
+    if (sent?.outcome.kind !== 'SEND_OK') return;
+    const { kind: outcome, code, remark, queueOffset, offsetMsgId } = sent.outcome;
+    const answer = { answeredMs: Date.now(), outcome, code, remark, queueOffset, offsetMsgId };
+    this.#acknowledged.push({ producer: 'ending', key: body, attemptNo: 1, ...target, sentMs, ...answer });
   }
 
-  /** With the transient store pool a killed broker loses what it has acknowledged from memory. */
-  #promised(): Write[] {
-    const { cluster, replicas } = this.#trial;
-    const has = (key: string) => replicas.map((server) => isOn(cluster.configOf(server)[key]));
-    if (has('transientStorePoolEnable').includes(true) || new Set(has('allAckInSyncStateSet')).size > 1) return [];
-    if (!this.#trial.isElected)
-      return this.#acknowledged.filter(({ sentMs }) => sentMs > this.#trial.faults.all.at(-1)!.doneMs);
-    const windows = unprotectedTimes(this.#trial);
-    return this.#acknowledged.filter(({ sentMs }) =>
-      windows.every(({ afterMs, untilMs }) => sentMs <= afterMs || sentMs > untilMs),
-    );
-  }
-
-  async #storedBodies(writes: readonly Write[]): Promise<Map<number, string>> {
+  async #storedBodies(address: string, writes: readonly Attempt[]): Promise<Map<number, string>> {
     const { operator } = this.#trial;
-    const { address } = await this.#trial.listedMaster();
-    const fromOffset = Math.min(...writes.map(({ queueOffset }) => queueOffset));
+    const fromOffset = Math.min(...writes.map(({ queueOffset }) => queueOffset!));
     const toOffset = await operator.maxOffset(address, changedTopic, queueId);
     const bodies = new Map<number, string>();
     for await (const messages of operator.readQueue(address, { topic: changedTopic, queueId, fromOffset, toOffset }))

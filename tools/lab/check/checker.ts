@@ -1,3 +1,5 @@
+import { hostText } from '../../../reference-impl/message/host.ts';
+import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
 import { contentsKept } from './contents.ts';
 import { type Filtered, filteredRight } from './filtered.ts';
 import { givenOutStays } from './given-out.ts';
@@ -31,6 +33,8 @@ export interface Evidence {
   readonly replicas: readonly ReplicaLog[];
   /** When something acknowledged may be lost; empty: never. */
   readonly mayLose: readonly LossWindow[];
+  /** Names the broker at an address. Needed for windows that cover only one broker. */
+  readonly brokerAt?: (address: string) => string | undefined;
   /** Where consumer groups were. */
   readonly progress: readonly Progress[];
   /** When slaves could copy that from their master. */
@@ -39,6 +43,8 @@ export interface Evidence {
 
 /** What was acknowledged in it may be lost, as the settings of the group allow. */
 export interface LossWindow {
+  /** Only the messages of this broker. Absent: those of any. */
+  readonly broker?: string;
   readonly afterMs: number;
   readonly untilMs: number;
 }
@@ -78,15 +84,11 @@ export function checkHistory(evidence: Evidence): CheckResult {
   const lostKeys = new Set(lost.map(({ key }) => key));
   const kept = attempts.filter(({ key }) => !lostKeys.has(key));
   const read = [...deliveries, ...readable, ...replicas.flatMap(({ given = [] }) => given)];
-  // A lost master answers nothing that was sent to it later.
-  const mayBeLost = ({ sentMs, answeredMs }: Attempt) =>
-    mayLose.some((window) => isIn(window, answeredMs, sentMs <= window.untilMs ? arrivalMs : 0));
-  const forbidden = lost.filter((attempt) => !mayBeLost(attempt));
-  const mayGo = ({ key, readMs }: Delivery) =>
-    lostKeys.has(key) || mayLose.some((window) => isIn(window, readMs, arrivalMs));
+  const forbidden = lost.filter((attempt) => !mayBeLost(attempt, evidence));
+  const mayGo = ({ key, readMs }: Delivery) => lostKeys.has(key) || wasReadUnprotected(readMs, mayLose);
   const early = givesOutSafely ? givenOutStays(deliveries, readable, mayGo) : [];
-  // Where messages went away, others have their places, and whoever consumed them misses those.
-  const staysInPlace = givesOutSafely && mayLose.length === 0 && early.length === 0;
+  // A truncated message's offset is reused, and a consumer that had passed it misses the new message.
+  const staysInPlace = givesOutSafely && mayLose.length === 0 && early.length === 0 && lost.length === 0;
   const violations = [
     ...noAcknowledgedLoss(forbidden, readable),
     ...early,
@@ -102,6 +104,38 @@ export function checkHistory(evidence: Evidence): CheckResult {
     ...progressKept(progress, calm),
   ];
   return { lost, violations };
+}
+
+/** The acknowledged and the delivered messages that must be readable, and are not. */
+export function missingMessages(evidence: Evidence): (Attempt | Delivery)[] {
+  const { attempts, deliveries, readable, mayLose, givesOutSafely } = evidence;
+  const lost = unreadable(attempts, readable);
+  const known = new Set([...readable, ...lost].map(({ key }) => key));
+  const delivered = givesOutSafely
+    ? deliveries.filter(({ key, readMs }) => !known.has(key) && !wasReadUnprotected(readMs, mayLose))
+    : [];
+  return [...lost.filter((attempt) => !mayBeLost(attempt, evidence)), ...delivered];
+}
+
+/** Whether a loss window covers an acknowledged message. */
+export function mayBeLost(attempt: Attempt, evidence: Pick<Evidence, 'mayLose' | 'brokerAt'>): boolean {
+  const { sentMs, answeredMs } = attempt;
+  // A lost master answers nothing that was sent to it later.
+  return evidence.mayLose.some(
+    (window) =>
+      isIn(window, answeredMs, sentMs <= window.untilMs ? arrivalMs : 0) &&
+      (window.broker === undefined || window.broker === storedBy(attempt, evidence)),
+  );
+}
+
+/** The broker that named itself in its response to a send. */
+export function storedBy({ offsetMsgId }: Attempt, { brokerAt }: Pick<Evidence, 'brokerAt'>): string | undefined {
+  const id = parseOffsetMsgId(offsetMsgId ?? '');
+  return id === null ? undefined : brokerAt?.(hostText(id.storeHost));
+}
+
+function wasReadUnprotected(readMs: number, mayLose: readonly LossWindow[]): boolean {
+  return mayLose.some((window) => isIn(window, readMs, arrivalMs));
 }
 
 /** Acknowledged, and not among these messages. */

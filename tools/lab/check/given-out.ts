@@ -19,7 +19,7 @@ export function givenOutStays(
     const [first, last] = [rows[0]!, rows.at(-1)!].map(({ readMs }) => new Date(readMs).toISOString().slice(11));
     const when = first === last ? `at ${first}` : `from ${first} to ${last}`;
     const what = `${giver} delivered ${count} messages to consumers too early, ${when}, and no master has them now`;
-    return violation('given-out-stays', what, rows);
+    return violation('given-out-stays', what, rows, { keys: rows.map(({ key }) => key) });
   });
 }
 

@@ -1,4 +1,5 @@
 import type { ViolatedInvariant } from '../../base/failure.ts';
+import type { Check } from './checks.ts';
 
 /**
  * The ledger of one run: what a producer tried, what a consumer was given, what each replica's log holds and what was
@@ -118,6 +119,9 @@ export interface ReplicaEpochs {
 
 /** One violated invariant: `text` shows the first offending rows, `rows` holds them. */
 export interface Violation extends ViolatedInvariant {
+  readonly check: Check;
+  /** Keys of all affected messages, for violations that get `origins`. */
+  readonly keys?: readonly string[];
   readonly text: string;
   /** `text` without the rows. Absent if it shows none. */
   readonly summary?: string;
@@ -148,7 +152,7 @@ export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<st
 }
 
 /** What known issues distinguish a violation by. */
-type Marks = Omit<ViolatedInvariant, 'check'>;
+type Marks = Pick<Violation, 'id' | 'fields' | 'keys'>;
 
 /** The rows that the text of a violation shows, as JSON. */
 export function exampleRows(rows: readonly object[]): string[] {
@@ -156,7 +160,7 @@ export function exampleRows(rows: readonly object[]): string[] {
 }
 
 /** A violation over many rows: the text shows the first three, the rows keep the first twenty. */
-export function violation(check: string, what: string, rows: readonly object[], marks: Marks = {}): Violation {
+export function violation(check: Check, what: string, rows: readonly object[], marks: Marks = {}): Violation {
   const shown = exampleRows(rows);
   const more = rows.length > 3 ? ` … and ${rows.length - 3} more` : '';
   return { check, ...marks, text: `${what}: ${shown.join('; ')}${more}`, summary: what, rows: rows.slice(0, 20) };
@@ -164,7 +168,7 @@ export function violation(check: string, what: string, rows: readonly object[], 
 
 /** A violation that begins with a count. @param what follows the count: `messages are missing` */
 export function countedViolation(
-  check: string,
+  check: Check,
   count: number,
   what: string,
   rows: readonly object[],
@@ -174,12 +178,12 @@ export function countedViolation(
 }
 
 /** One violation that counts its rows, or none if there are no rows. */
-export function violationsOf(check: string, rows: readonly object[], what: string, marks?: Marks): Violation[] {
+export function violationsOf(check: Check, rows: readonly object[], what: string, marks?: Marks): Violation[] {
   return rows.length === 0 ? [] : [countedViolation(check, rows.length, what, rows, marks)];
 }
 
 /** The same for something that happened `count` times. @param event a clause: `a NameServer left out a broker` */
-export function occurrencesOf(check: string, rows: readonly object[], event: string, count = rows.length): Violation[] {
+export function occurrencesOf(check: Check, rows: readonly object[], event: string, count = rows.length): Violation[] {
   if (count === 0) return [];
   return [
     { ...violation(check, `${count} times ${event}`, rows), ...(count === 1 ? { singular: `once ${event}` } : {}) },

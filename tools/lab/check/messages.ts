@@ -15,7 +15,9 @@ import {
 export function noAcknowledgedLoss(attempts: readonly Attempt[], log: readonly Delivery[]): Violation[] {
   const readable = new Set(log.map((row) => row.key));
   const lost = attempts.filter((attempt) => attempt.outcome === 'SEND_OK' && !readable.has(attempt.key));
-  return violationsOf('no-acknowledged-loss', lost, 'acknowledged messages are not readable');
+  return violationsOf('no-acknowledged-loss', lost, 'acknowledged messages are not readable', {
+    keys: lost.map(({ key }) => key),
+  });
 }
 
 /**
@@ -58,7 +60,7 @@ export function nothingInvented(attempts: readonly Attempt[], log: readonly Deli
  */
 export function oneValuePerPlace(attempts: readonly Attempt[], deliveries: readonly Delivery[]): Violation[] {
   const seen = new Map<string, Attempt | Delivery>();
-  const conflicts: object[] = [];
+  const conflicts: { place: string; firstKey: string; laterKey: string }[] = [];
   const acknowledged = attempts.filter((attempt) => attempt.outcome === 'SEND_OK');
   for (const row of [...acknowledged, ...deliveries]) {
     const place = placeName(row);
@@ -66,7 +68,9 @@ export function oneValuePerPlace(attempts: readonly Attempt[], deliveries: reado
     if (first === undefined) seen.set(place, row);
     else if (first.key !== row.key) conflicts.push({ place, firstKey: first.key, laterKey: row.key });
   }
-  return violationsOf('one-value-per-place', conflicts, 'queue offsets returned different messages');
+  return violationsOf('one-value-per-place', conflicts, 'queue offsets returned different messages', {
+    keys: conflicts.map(({ firstKey }) => firstKey),
+  });
 }
 
 /**

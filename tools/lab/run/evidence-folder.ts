@@ -16,3 +16,8 @@ export function evidenceFolder({ uri, line, name }: ScenarioPlace): string {
   const own = uri.startsWith('features/') ? '' : `-${createHash('sha256').update(uri).digest('hex').slice(0, 6)}`;
   return path.posix.join('scenarios', `${feature}-${line}-${title}${own}`);
 }
+
+/** File of an evidence folder with the keys that an operator changed in a running process. */
+export function liveChangesFile(process: string): string {
+  return `${process}.live.conf`;
+}

@@ -1,3 +1,4 @@
+import type { AssignedEnding } from './endings.ts';
 import type { RoleTexts } from './role.ts';
 
 /** What one conformance run was asked for; the runner hands it to the step workers through the environment. */
@@ -21,8 +22,8 @@ export interface RunSettings {
   readonly labDefect: string | null;
   /** Scenarios that may compute at a time; places beyond are for those that mostly wait. */
   readonly computing: number;
-  /** Folder in which scenarios record the endings that they run, so that others need not repeat them. Absent: each runs its own. */
-  readonly endingsFolder?: string;
+  /** The scenarios that get an ending, by `placeKey`. */
+  readonly endings?: Readonly<Record<string, AssignedEnding>>;
   /** The final audit restarts no server and causes no failover. */
   readonly skipsEndings?: boolean;
 }

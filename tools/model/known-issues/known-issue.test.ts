@@ -2,27 +2,15 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { AstBuilder, compile, GherkinClassicTokenMatcher, Parser } from '@cucumber/gherkin';
-import { IdGenerator } from '@cucumber/messages';
 import { satisfies, validRange } from 'semver';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { namesScenario, namesStep, regressions } from '../../suite/report/known-issues.ts';
+import { namesStep } from '../../suite/report/credit.ts';
+import { regressions } from '../../suite/report/known-issues.ts';
+import { scenariosWithId } from '../../suite/report/scenario-ids.ts';
 import { readRequirements } from '../../suite/report/requirements.ts';
 import { knownIssues } from './known-issue.ts';
 
 const families = readRequirements();
-
-function scenariosOf(uri: string) {
-  const newId = IdGenerator.incrementing();
-  const parser = new Parser(new AstBuilder(newId), new GherkinClassicTokenMatcher());
-  const feature = parser.parse(readFileSync(path.join(projectRoot, uri), 'utf8')).feature!;
-  return feature.children.flatMap((child) =>
-    compile({ feature: { ...feature, children: [child] }, comments: [] }, uri, newId).map(({ name, tags, steps }) => {
-      const requirements = tags.map((tag) => tag.name.slice(1));
-      return { uri, rule: child.rule?.name ?? '', name, requirements, steps: steps.map(({ text }) => text) };
-    }),
-  );
-}
 
 test('an issue is on each release on which it was seen, and not on the one that is without it', () => {
   for (const { id, affected, seen, fixed } of knownIssues()) {
@@ -40,22 +28,28 @@ test('every regression of the requirements is one issue', () => {
   );
 });
 
-test('what shows an issue is a scenario and steps of the features, or a log', () => {
-  const scenarios = globSync('features/**/*.feature', { cwd: projectRoot }).flatMap(scenariosOf);
-  for (const { id, shows = [] } of knownIssues()) {
-    for (const shown of shows) {
-      if ('log' in shown) {
-        assert.ok(!new RegExp(shown.log).test(''), `${id}: ${shown.log}`);
-        continue;
-      }
-      const own = scenarios.filter((scenario) => namesScenario(shown, scenario));
-      assert.ok(own.length > 0, `${id}: no scenario of ${shown.requirement} has "${shown.scenario}"`);
-      for (const words of shown.steps) {
-        const isThere = own.some(({ steps }) => steps.some((text) => namesStep(words, text)));
-        assert.ok(isThere, `${id}: no step of "${shown.scenario}" has "${words}"`);
+test('signatures name scenarios and steps that exist, and log patterns that can fail', () => {
+  for (const { id, shows = [], proof } of knownIssues()) {
+    if (proof !== undefined) assert.notDeepEqual(scenariosWithId(proof.scenario), [], `${id}: ${proof.scenario}`);
+    for (const { log, scenarios = [], steps = [] } of shows) {
+      if (log !== undefined) assert.ok(!new RegExp(log).test(''), `${id}: ${log}`);
+      for (const reference of scenarios) {
+        const texts = scenariosWithId(reference).flatMap((one) => one.steps.map(({ text }) => text));
+        for (const words of steps)
+          assert.ok(
+            texts.some((text) => namesStep(words, text)),
+            `${id}: no step of ${reference} has "${words}"`,
+          );
       }
     }
   }
+});
+
+test('a signature for lost messages has a log line, except in the scenario that proves its issue', () => {
+  for (const { id, shows = [], proof } of knownIssues())
+    for (const { log, scenarios, failure } of shows)
+      if (log === undefined && failure.some(({ check }) => check?.includes('no-acknowledged-loss')))
+        assert.deepEqual(scenarios, [proof?.scenario], id);
 });
 
 test('every id, check and field that an issue refers to is in the source of the lab', () => {

@@ -2,6 +2,7 @@
 // of one, by the doctor, a rehearsal, a report or a page, comes from here.
 import path from 'node:path';
 import { globSync } from 'node:fs';
+import { gtr, satisfies } from 'semver';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { must } from '../../base/input/mistakes.ts';
@@ -31,28 +32,37 @@ const releaseRange = z
   .string()
   .regex(/^((>=|<=)?\d+\.\d+\.\d+( \|\| | |$))+$/, { error: must('a range of releases such as ">=5.0.0 <=5.5.1"') });
 
-/** The step failed in one of these ways. */
-const failure = z.array(signature).min(1);
-
-const shownByScenario = z.strictObject({
-  requirement,
-  /** Words that the scenario's name or rule contains; empty: every scenario of the requirement. */
-  scenario: z.string(),
-  /** Words of the steps that it makes fail. */
-  steps: z.array(text).min(1),
-  failure,
-  /** It takes a race: a scenario that passes does not show that the entry is wrong. */
-  sometimes: z.boolean().optional(),
-});
-const shownByLog = z.strictObject({
-  /** Regular expression that the log of one of the servers matches. */
+const logSignature = z.strictObject({
+  /**
+   * Regular expression that a log must match. If the failure is about messages, it is the log of each broker that stored them. If it is
+   * the exit of a process, it is the log of that process. Otherwise any server's log counts.
+   */
   log: text,
-  failure,
+  /** How long before or after the response to the first affected message the line may be logged. Default: 1 and 5. */
+  logged: z.strictObject({ secondsBefore: z.number().min(0), secondsAfter: z.number().min(0) }).optional(),
 });
+
+/** One way in which an issue shows. Everything that is given must match. */
+const shown = logSignature
+  .partial()
+  .extend({
+    /** Ids of scenarios, or of outlines for all of their rows. */
+    scenarios: z.array(text).min(1).optional(),
+    /** Words of the steps that it makes fail. */
+    steps: z.array(text).min(1).optional(),
+    /** The step failed in one of these ways. */
+    failure: z.array(signature).min(1),
+    /** Replaces `hits.settings`, where a scenario observes the defect with settings under which it does less harm. */
+    settings: z.record(z.string(), scalar).optional(),
+    /** It takes a race: a scenario that passes does not show that the entry is wrong. */
+    sometimes: z.boolean().optional(),
+  })
+  .refine(({ log, scenarios, steps }) => log !== undefined || (scenarios !== undefined && steps !== undefined), {
+    error: 'needs "log", or "scenarios" and "steps"',
+  });
 
 const auditFinding = violationSignature.required({ check: true }).extend({
-  /** Regular expression that the log of one of the servers must match. */
-  log: text.optional(),
+  ...logSignature.partial().shape,
   /** Only after one of these endings. */
   after: z.array(z.enum(['planned', 'killed', 'succession'])).optional(),
 });
@@ -100,7 +110,7 @@ const issueFile = z.strictObject({
   /** The scenario that shows it. */
   proof: z
     .strictObject({
-      tag: text,
+      /** Its id. */
       scenario: text,
       /** The affected release to run it on. Default: the newest that is available. */
       on: version.optional(),
@@ -110,8 +120,8 @@ const issueFile = z.strictObject({
     .optional(),
   /** Why an attempt to reproduce it failed. */
   notReproduced: text.optional(),
-  /** Its signatures. A failure is credited to it only if it matches one. */
-  shows: z.array(z.union([shownByScenario, shownByLog])).optional(),
+  /** Its signatures. A violation is credited to it only if it matches one, and the mode and settings in `hits` apply. */
+  shows: z.array(shown).optional(),
   /** How the audit at the end of every scenario treats it. Only for issues of brokers. */
   audit: z
     .strictObject({
@@ -127,9 +137,9 @@ const issueFile = z.strictObject({
   note: text.optional(),
 });
 
-export type ShownByScenario = z.output<typeof shownByScenario>;
+export type Shown = z.output<typeof shown>;
 export type AuditFinding = z.output<typeof auditFinding>;
-export type ShownByLog = z.output<typeof shownByLog>;
+export type LogSignature = z.output<typeof logSignature>;
 export type KnownIssue = { readonly id: string } & Readonly<z.output<typeof issueFile>>;
 
 const folder = path.join(projectRoot, 'matrix/known-issues');
@@ -142,6 +152,11 @@ export function knownIssues(): readonly KnownIssue[] {
     .map((file) => Object.assign(readYaml(path.join(folder, file), issueFile), { id: path.parse(file).name }))
     .sort((a, b) => costOrder(a.harm) - costOrder(b.harm));
   return read;
+}
+
+/** Whether a release has an issue. An unfixed issue is presumed to continue after the last release that was checked. */
+export function mayHave(release: string, { affected, fixed }: Pick<KnownIssue, 'affected' | 'fixed'>): boolean {
+  return satisfies(release, affected) || (fixed === null && gtr(release, affected));
 }
 
 /** `5.0.0 to 5.1.0`, as people write a range. */

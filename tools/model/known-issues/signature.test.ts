@@ -10,7 +10,7 @@ import { nothingInvented } from '../../lab/check/messages.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { assertNone, causedBy } from '../../lab/run/violations.ts';
 import { knownIssues } from './known-issue.ts';
-import { matchesFailure } from './signature.ts';
+import { failureParts, matchesPart } from './signature.ts';
 
 async function thrownBy(run: () => Promise<unknown>): Promise<ConditionFailure> {
   return await run().then(
@@ -24,7 +24,7 @@ async function violate(violations: readonly Violation[]): Promise<void> {
   assertNone(violations, folder.path);
 }
 
-const violated = (...checks: readonly string[]) =>
+const violated = (...checks: readonly Violation['check'][]) =>
   thrownBy(() => violate(checks.map((check) => violation(check, '', []))));
 const timeout = (id: string, fields = {}) =>
   thrownBy(() =>
@@ -39,35 +39,33 @@ const timeout = (id: string, fields = {}) =>
 
 /** The issues that a failure would be credited to, if the servers had logged what those need. */
 function issuesFor(thrown: unknown): string[] {
-  const details = failureDetails(thrown);
+  const parts = failureParts(failureDetails(thrown));
   return knownIssues()
     .filter(({ shows = [] }) =>
-      shows.some((shown) => 'log' in shown && shown.failure.some((one) => matchesFailure(one, details))),
+      parts.every((part) =>
+        shows.some(
+          ({ scenarios, failure }) => scenarios === undefined && failure.some((one) => matchesPart(one, part)),
+        ),
+      ),
     )
     .map(({ id }) => id)
     .sort();
 }
 
-test('the first violation decides, unless an issue must be the only one', async () => {
-  const [first, only] = ['lone-master-acknowledges', 'lone-master-gives-out-unconfirmed'];
-  assert.deepEqual(issuesFor(await violated('given-out-stays', 'one-value-per-place')), [first, only]);
-  assert.deepEqual(issuesFor(await violated('given-out-stays', 'exactly-once')), [first]);
-  assert.deepEqual(issuesFor(await violated('exactly-once', 'given-out-stays')), []);
+test('every violation needs an issue, and some issues apply only without an ending', async () => {
+  const [lone, unconfirmed] = ['lone-master-acknowledges', 'lone-master-gives-out-unconfirmed'];
+  assert.deepEqual(issuesFor(await violated('given-out-stays', 'one-value-per-place')), [lone, unconfirmed]);
+  assert.deepEqual(issuesFor(await violated('given-out-stays', 'exactly-once')), []);
   const inPhase = afterwards('all servers restart', () => violate([violation('given-out-stays', '', [])]));
-  assert.deepEqual(issuesFor(await thrownBy(() => inPhase)), [first]);
+  assert.deepEqual(issuesFor(await thrownBy(() => inPhase)), [lone]);
 });
 
-test('a wait is recognized by its id and fields; after an earlier violation, only by issues that accept any position', async () => {
+test('a wait is recognized by its id and fields, and does not explain an earlier violation', async () => {
   const online = 'slave-dispatches-without-end';
   assert.deepEqual(issuesFor(await timeout('group-online', { lacks: 'controller' })), [online]);
   const outOfSync = await timeout('group-online', { lacks: 'sync-state-set' });
-  assert.deepEqual(issuesFor(causedBy(await violated('election'), outOfSync)), [
-    online,
-    'slave-stays-with-former-master',
-  ]);
-  const undelivered = await timeout('acknowledged-delivered');
-  assert.deepEqual(issuesFor(undelivered), ['lone-master-acknowledges']);
-  assert.deepEqual(issuesFor(causedBy(await violated('election'), undelivered)), []);
+  assert.deepEqual(issuesFor(outOfSync), ['resumed-epoch-loses-its-start', online, 'slave-stays-with-former-master']);
+  assert.deepEqual(issuesFor(causedBy(await violated('election'), outOfSync)), []);
   assert.deepEqual(issuesFor(new ConditionFailure('the group is online: not within 1 s')), []);
 });
 

@@ -16,11 +16,8 @@ export const violationSignature = z.strictObject({
 
 export const signature = violationSignature.extend({
   kind: z.enum(failureKinds),
-  /**
-   * A step can report several violations, and its own failure after them. `first`, the default: the first of these matches. `any`: one
-   * of them does. `only`: all of them do, no unexpected failover came before, and the audit had not begun its endings.
-   */
-  position: z.enum(['first', 'any', 'only']).optional(),
+  /** Only if no unexpected failover came before, and the final audit had not begun its ending. */
+  undisturbed: z.boolean().optional(),
 });
 
 export type Signature = z.output<typeof signature>;
@@ -33,15 +30,28 @@ export function matchesViolation(
   return isAmong(check, found.check) && isAmong(id, found.id) && hasFields(fields, found.fields ?? {});
 }
 
-export function matchesFailure(wanted: Signature, failure: FailureDetails): boolean {
-  const reported = [failure, ...(failure.consequence === undefined ? [] : [failure.consequence])];
-  const matches = reported.flatMap((one) =>
-    (one.violations ?? [one]).map((part) => one.kind === wanted.kind && matchesViolation(wanted, part)),
+/** One violation of a failure, or the whole failure if it has none. */
+export interface FailurePart extends Partial<ViolatedInvariant> {
+  readonly kind: FailureDetails['kind'];
+  readonly isUndisturbed: boolean;
+}
+
+/**
+ * The parts that known issues must explain. A step that misses its deadline after a violation adds none: that is its consequence.
+ */
+export function failureParts(failure: FailureDetails): FailurePart[] {
+  const { consequence, failover, phase } = failure;
+  const standsAlone = consequence?.violations !== undefined || consequence?.safety === true;
+  const isUndisturbed = failover === undefined && phase === undefined;
+  return [failure, ...(standsAlone ? [consequence] : [])].flatMap(({ kind, id, fields, violations }) =>
+    (violations ?? [{ id, fields }]).map((part) => Object.assign({ kind, isUndisturbed }, part)),
   );
-  if (wanted.position === 'any') return matches.includes(true);
-  if (wanted.position === 'only')
-    return !matches.includes(false) && reported.length === 1 && !failure.failover && !failure.phase;
-  return matches[0] === true;
+}
+
+export function matchesPart(wanted: Signature, part: FailurePart): boolean {
+  return (
+    wanted.kind === part.kind && matchesViolation(wanted, part) && (wanted.undisturbed !== true || part.isUndisturbed)
+  );
 }
 
 function hasFields(patterns: Fields, fields: Fields): boolean {

@@ -14,6 +14,7 @@ export interface References {
   requirement(id: string): RequirementLink;
   /** `features/x.feature:12` of a scenario. */
   scenario(proof: Proof): string;
+  title(proof: Proof): string;
 }
 
 const docs = 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs';
@@ -48,5 +49,5 @@ export function basisText({ text, url }: Basis): string {
 
 /** Where the proof of a case is, or why there is none. */
 export function proofText({ proof }: Case, references: References): string {
-  return typeof proof === 'string' ? `none: ${proof}` : `${references.scenario(proof)} ${proof.scenario}`;
+  return typeof proof === 'string' ? `none: ${proof}` : `${references.scenario(proof)} ${references.title(proof)}`;
 }

@@ -26,9 +26,8 @@ export const harms = [
 ] as const;
 export type Harm = (typeof harms)[number];
 
-/** A scenario by one of its tags (without @) and its name. */
 export interface Proof {
-  readonly tag: string;
+  /** The id of a scenario, an outline or a row. */
   readonly scenario: string;
 }
 

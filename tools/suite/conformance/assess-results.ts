@@ -1,10 +1,12 @@
+import path from 'node:path';
 import { gte } from 'semver';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { inheritedRelease } from '../../lab/targets/target.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
 import { roles } from '../../lab/settings/role.ts';
-import { readLogs, withEvidence } from '../report/evidence.ts';
+import { readProcesses } from '../../lab/audit/issue-evidence.ts';
+import { withEvidence } from '../report/evidence.ts';
 import { applyKnownIssues, issuesOf, type TargetRelease } from '../report/known-issues.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
@@ -44,9 +46,10 @@ export function assessorOf(targets: Targets): Assessor {
   const withGuest = issuesOf(knownIssues(), [...targetReleases(targets), ...guestReleases(targets)]);
   return (results, runFolder) => {
     const found = results.map((result) => withEvidence(result, runFolder));
-    const logsOf = (result: ScenarioResult) => readLogs(runFolder, result);
+    const processesOf = ({ evidence }: ScenarioResult) =>
+      evidence === null ? [] : readProcesses(path.join(runFolder, evidence));
     return found.flatMap((result) =>
-      applyKnownIssues([result], result.tags.includes('@mixed') ? withGuest : issues, logsOf),
+      applyKnownIssues([result], result.tags.includes('@mixed') ? withGuest : issues, processesOf),
     );
   };
 }

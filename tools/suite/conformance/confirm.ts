@@ -1,3 +1,4 @@
+import { missedMessages, violatedSafety } from '../report/decide.ts';
 import type { ScenarioResult, ScenarioRun } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 
@@ -18,8 +19,8 @@ interface Again {
 }
 
 /**
- * Runs what failed again. What then does not fail is unsteady: inconclusive, with both runs beside it. What came to no verdict beside
- * others gets that of its second run.
+ * Reruns failed and inconclusive scenarios. A safety violation in either run is a failure; the rerun only tells how often it occurs. A
+ * liveness failure that does not repeat is flaky. A run that could not be carried out gets the verdict of its rerun.
  */
 export async function confirmFailures(
   results: readonly ScenarioResult[],
@@ -45,9 +46,12 @@ export async function confirmFailures(
 
 function joined(first: ScenarioResult, again: ScenarioResult | undefined): ScenarioResult {
   if (again === undefined) return first;
-  if (first.verdict === 'inconclusive') return { ...again, runs: [runOf(first), runOf(again)] };
-  const verdict = again.verdict === 'fail' ? 'fail' : 'inconclusive';
-  return { ...first, verdict, runs: [runOf(first), runOf(again)] };
+  const runs = [runOf(first), runOf(again)];
+  if (violatedSafety(first)) return { ...first, runs };
+  if (violatedSafety(again)) return { ...again, runs };
+  if (first.verdict === 'fail') return { ...first, verdict: again.verdict === 'fail' ? 'fail' : 'inconclusive', runs };
+  // The rerun sends other messages, so it cannot show what became of those that were missing.
+  return missedMessages(first) && again.verdict !== 'fail' ? { ...first, runs } : { ...again, runs };
 }
 
 function runOf({ verdict, startedMs, durationMs, failure, failureDetails, evidence }: ScenarioResult): ScenarioRun {

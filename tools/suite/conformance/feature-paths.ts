@@ -2,15 +2,17 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { fromUser } from '../../base/paths/user-folder.ts';
+import { pathsOf, scenariosWithId } from '../report/scenario-ids.ts';
 
 /**
- * Features as a user names them, as Cucumber finds them from the root of the project: the user's own where there is such a file or
- * folder from where they stand, or else those of the project. Numbers of lines stay: `my.feature:8`.
+ * Turns what a user typed into paths for Cucumber, relative to the project's folder. A file or folder of the user's comes first, then
+ * the id of a built-in scenario, then a path in the project. Line numbers are kept: `my.feature:8`.
  */
 export function featurePaths(typed: readonly string[]): string[] {
   return typed.map((name) => {
     const [, file, lines] = /^(.*?)((?::\d+)*)$/s.exec(name)!;
     const own = fromUser(file!);
-    return existsSync(own) ? `${path.relative(projectRoot, own) || '.'}${lines}` : name;
+    if (existsSync(own)) return `${path.relative(projectRoot, own) || '.'}${lines}`;
+    return pathsOf(scenariosWithId(name))[0] ?? name;
   });
 }

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
 import { fromUser, resultsFolder, userFolder } from '../../base/paths/user-folder.ts';
+import { violatedSafety } from '../report/decide.ts';
 import { renderRun } from '../report/outputs/console.ts';
 import type { RunReport, Verdict } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
@@ -88,10 +89,11 @@ export function finish(
   return exitCodeOf(report);
 }
 
-function exitCodeOf({ scenarios, left = 0 }: RunReport): number {
+export function exitCodeOf({ scenarios, left = 0 }: RunReport): number {
   // A shard may be empty.
   if (scenarios.length === 0) return 0;
   const count = (verdict: Verdict) => scenarios.filter((scenario) => scenario.verdict === verdict).length;
+  if (scenarios.some(violatedSafety)) return 1;
   // As with any other mistake of use: what the others came to may depend on it.
   if (scenarios.some(isWrongFeature)) return 3;
   if (count('fail') > 0) return 1;

@@ -4,6 +4,7 @@ import { SetupError, UnfitRelease } from '../../base/errors.ts';
 import { ownCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
+import { builtInScenarios } from '../report/scenario-ids.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
 /** Scenarios that a run leaves out by itself. */
@@ -45,8 +46,11 @@ const featurePaths = () =>
 function assertThere(feature: string): void {
   const place = withoutLines(feature);
   if (/^@|[*?{[]/.test(place) || existsSync(path.resolve(projectRoot, place))) return;
-  const hint = didYouMean(place, featurePaths());
-  throw new SetupError(`${place}: no such file or folder.${hint} All features: ${ownCommand('list', 'features')}`);
+  const ids = builtInScenarios().flatMap(({ id = '' }) => [id, id.split('/')[0]!]);
+  const hint = didYouMean(place, [...featurePaths(), ...new Set(ids)]);
+  throw new SetupError(
+    `${place}: no such file, folder or scenario id.${hint} All features: ${ownCommand('list', 'features')}`,
+  );
 }
 
 async function withoutScenario(feature: string): Promise<SetupError> {

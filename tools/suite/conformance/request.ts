@@ -1,7 +1,7 @@
 import type { RoleTexts } from '../../lab/settings/role.ts';
 import { SetupError } from '../../base/errors.ts';
 import { knowsBrokersByAddress } from '../../lab/targets/support.ts';
-import type { Target } from '../../lab/targets/target.ts';
+import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
@@ -56,17 +56,12 @@ function leftOutOf(targets: Targets): LeftOut[] {
       tags: 'not @identity-by-address',
       needs: 'its scenarios apply to releases up to 5.1.0. Specify one, such as --target apache:5.1.0.',
     },
-    !isApache(targets.new) && {
+    inheritedRelease(targets.new) === null && {
       tags: 'not @from-apache',
       needs: 'its scenarios apply to Apache RocketMQ releases. Specify one, such as --target apache:5.3.3.',
     },
   ];
   return all.filter((one) => one !== false);
-}
-
-/** Upgrades from releases that the reference does not run need others of that family to go to. */
-function isApache({ name }: Target): boolean {
-  return name.startsWith('apache:');
 }
 
 /** Throws `SetupError` when nothing is selected, or nothing in which a client, a guest or a defect that is asked for takes part. */

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { replayRunCommand } from '../report/replay.ts';
 import type { NamedScenario } from '../report/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
-import { pathsOf } from './select-scenarios.ts';
+import { pathsOf } from '../report/scenario-ids.ts';
 import { outputArguments } from '../../base/paths/user-folder.ts';
 import { quoted } from '../../base/text/own-command.ts';
 

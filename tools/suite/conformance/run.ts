@@ -2,7 +2,6 @@ import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { prepareTargets } from '../../lab/cluster/prepare-targets.ts';
-import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { untilAborted } from '../../lab/machine/interrupts.ts';
 import { reapOrphans } from '../../lab/machine/process-registry.ts';
 import { startLinkServer } from '../../lab/network/link-server.ts';
@@ -24,7 +23,9 @@ import { Progress } from './progress.ts';
 import { assertSense, type Request, tagsOf } from './request.ts';
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
-import { pathsOf, planScenarios } from './select-scenarios.ts';
+import { planEndings } from './ending-plan.ts';
+import { pathsOf } from '../report/scenario-ids.ts';
+import { planScenarios, selectScenarios } from './select-scenarios.ts';
 import { renderWrongStep } from './wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { createScratch, removeOwned } from '../../lab/machine/ownership.ts';
@@ -60,9 +61,12 @@ export async function runConformance(
   const { features, target, guest, roles, client, seed, shard, labDefect } = request;
   const targets = parseTargets(target, guest ?? undefined, roles);
   const profile = request.profile ?? targets.defaultProfile;
-  readProfile(profile);
+  const intervals = new Set(Object.values(readProfile(profile).keys).flatMap((keys) => Object.keys(keys)));
   const tags = tagsOf(request, targets);
   await assertSense(request, targets, tags);
+  const selection = await selectScenarios(features, tags);
+  // Before the shard is chosen, so that a scenario has the same ending however the run is split.
+  const endings = planEndings(selection, seed, intervals);
   const assess = assessorOf(targets);
   const run = request.name ?? ownName(startedMs, withTitles(target, targets.titles).join(','));
   // A named run starts from scratch: results of the former one must not be taken for its own.
@@ -80,10 +84,11 @@ export async function runConformance(
     toxiproxyUrl: null,
     labDefect,
     computing,
+    endings,
     skipsEndings: request.skipsEndings,
   };
   const messages = path.join(runFolder, messagesFile);
-  const scenarios = await planScenarios(features, tags, shard, profile);
+  const scenarios = planScenarios(selection, shard, profile);
   let stoppedMs = Number.POSITIVE_INFINITY;
   const versions: Record<string, string> = {
     node: process.version,
@@ -131,13 +136,9 @@ export async function runConformance(
     {
       using progress = new Progress(scenarios, { screen, places: parallel, verbose, assess: assessOne });
       screen.say(progress.plan());
-      await using endings = await temporaryFolder();
-      const shared = { ...settings, endingsFolder: endings.path };
       // Each thread loads the steps, which takes a second or two.
       const threads = Math.min(parallel, scenarios.length);
-      await runner.play({ selected, parallel: threads, settings: shared, messages }, (message) =>
-        progress.hear(message),
-      );
+      await runner.play({ selected, parallel: threads, settings, messages }, (message) => progress.hear(message));
     }
     // Threads that have ended leave the processes of scenarios that hung.
     await reapOrphans();

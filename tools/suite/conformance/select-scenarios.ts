@@ -5,12 +5,12 @@ import { readInput } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
 import { SetupError } from '../../base/errors.ts';
 import { waits } from '../../lab/settings/waiting.ts';
-import type { NamedScenario } from '../report/scenario-names.ts';
+import { type DefinedScenario, scenariosOfFile } from '../report/scenario-ids.ts';
 import { readDurations, scenariosOfShard, timeEach } from '../report/shards.ts';
 import type { Shard } from '../report/types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-interface PlannedScenario extends NamedScenario {
+interface PlannedScenario extends DefinedScenario {
   readonly seconds: number;
 }
 
@@ -18,14 +18,15 @@ interface PlannedScenario extends NamedScenario {
  * The scenarios that Cucumber would run for these paths and tags. Throws `SetupError` for features that are no Gherkin, and
  * for tags that are no expression.
  */
-export async function selectScenarios(features: readonly string[], tags: string | null): Promise<NamedScenario[]> {
+export async function selectScenarios(features: readonly string[], tags: string | null): Promise<DefinedScenario[]> {
   const environment = { cwd: projectRoot };
   const provided = { paths: [...features], ...(tags === null ? {} : { tags }) };
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, environment);
   const { plan, errors } = await loadSources(runConfiguration.sources, environment).catch(refuse);
   const [error] = errors;
   if (error) throw new SetupError(whyUnreadable(error.uri) ?? `${error.uri}:${error.location.line}: ${error.message}`);
-  return plan.map(({ uri, location, name }) => ({ uri, line: location.line, name }));
+  const defined = new Map([...new Set(plan.map(({ uri }) => uri))].map((uri) => [uri, scenariosOfFile(uri)]));
+  return plan.map(({ uri, location }) => defined.get(uri)!.find(({ line }) => line === location.line)!);
 }
 
 /** Cucumber reads every feature as UTF-8, and quotes the bytes of any other file in its error. */
@@ -47,13 +48,12 @@ function refuse(thrown: unknown): never {
  * The scenarios of a run, or of one shard of it, and how many seconds each is known to take. Those that mostly wait are last, so
  * that each finds others to wait beside.
  */
-export async function planScenarios(
-  features: readonly string[],
-  tags: string | null,
+export function planScenarios(
+  selected: readonly DefinedScenario[],
   shard: Shard | null,
   profile: string,
-): Promise<PlannedScenario[]> {
-  const [selected, durations] = [await selectScenarios(features, tags), readDurations(profile)];
+): PlannedScenario[] {
+  const durations = readDurations(profile);
   const timed = timeEach(selected, durations).map(({ scenario, seconds }) => Object.assign({}, scenario, { seconds }));
   const chosen = shard === null ? timed : scenariosOfShard(timed, durations, shard);
   return [...chosen.filter((scenario) => !waits(scenario)), ...longestFirst(chosen.filter(waits))];
@@ -64,10 +64,4 @@ function longestFirst(scenarios: readonly PlannedScenario[]): PlannedScenario[] 
   const files = [...Map.groupBy(scenarios, ({ uri }) => uri).values()];
   const longest = (own: readonly PlannedScenario[]) => Math.max(...own.map(({ seconds }) => seconds));
   return files.sort((a, b) => longest(b) - longest(a)).flat();
-}
-
-/** Paths for Cucumber that select these: `file:line:line`. */
-export function pathsOf(scenarios: readonly NamedScenario[]): string[] {
-  const byFile = Map.groupBy(scenarios, ({ uri }) => uri);
-  return [...byFile].map(([uri, own]) => [uri, ...own.map(({ line }) => line)].join(':'));
 }

@@ -4,7 +4,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { assertSelects } from '../conformance/nothing-selected.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { taggedScenarios } from '../report/requirements.ts';
+import { featurePaths } from '../conformance/feature-paths.ts';
+import { builtInScenarios } from '../report/scenario-ids.ts';
 import { altered, plantedDefects } from './planted-defect.ts';
 
 test('each planted defect has its place in the sources, and scenarios that are there', async () => {
@@ -17,20 +18,20 @@ test('each planted defect has its place in the sources, and scenarios that are t
       assert.notEqual(altered(defect, file, source), source, defect.name);
     }
   }
-  const features = [...new Set(defects.flatMap(({ noticedBy }) => noticedBy))];
+  const references = [...new Set(defects.flatMap(({ noticedBy }) => noticedBy))];
+  assert.deepEqual(
+    references.filter((one) => /:\d+$/.test(one)),
+    [],
+  );
+  const features = featurePaths(references);
   await assertSelects({ features, typed: null, tags: null, leftOut: [] });
 });
 
 test('what a planted defect proves are requirements of the features that notice it', () => {
   for (const { name, noticedBy, proves } of plantedDefects()) {
-    const files = noticedBy.flatMap((place) => {
-      const file = place.replace(/(:\d+)+$/, '');
-      return file.endsWith('.feature') ? [file] : globSync(`${file}/**/*.feature`, { cwd: projectRoot });
-    });
-    const tested = files.flatMap((file) =>
-      taggedScenarios(file, readFileSync(path.join(projectRoot, file), 'utf8')).flatMap((one) => one.requirements),
-    );
-    for (const id of proves) assert.ok(tested.includes(id), `${name}: ${id}`);
+    const files = featurePaths(noticedBy).map((place) => place.replace(/(:\d+)+$/, ''));
+    const tags = builtInScenarios().flatMap((one) => (files.some((file) => one.uri.startsWith(file)) ? one.tags : []));
+    for (const id of proves) assert.ok(tags.includes(`@${id}`), `${name}: ${id}`);
   }
 });
 

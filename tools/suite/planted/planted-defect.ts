@@ -21,7 +21,7 @@ const defectFile = z.strictObject({
   /** Who is harmed by it, and how. */
   harm: text,
   changes: z.array(change).min(1),
-  /** Feature files or folders, also with lines, one of which must fail. */
+  /** Scenario ids, feature files or folders, one of which must fail. */
   noticedBy: z.array(text).min(1),
   /** Words that the first sentence of a failure has, so that it leads to the cause. */
   says: text.optional(),

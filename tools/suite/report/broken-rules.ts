@@ -1,5 +1,7 @@
+import type { Check } from '../../lab/check/checks.ts';
+
 /** What each check of the audit expects, and what a violation means to a user. The gravest come first. */
-export const brokenRules: Readonly<Record<string, readonly [expected: string, symptom: string]>> = {
+export const brokenRules: Readonly<Record<Check, readonly [expected: string, symptom: string]>> = {
   'no-acknowledged-loss': ['no acknowledged message is lost', 'acknowledged messages are lost'],
   'acknowledged-in-sync-replicas': [
     'every in-sync replica has all acknowledged messages',

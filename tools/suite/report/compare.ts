@@ -1,6 +1,6 @@
 import { isSameStep } from '../../lab/settings/former-steps.ts';
 import { failedStep } from './reason.ts';
-import { nameEach } from './scenario-names.ts';
+import { keyEach } from './scenario-names.ts';
 import type { RunReport, ScenarioResult, Verdict } from './types.ts';
 import { reasonOf } from './verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
@@ -35,14 +35,17 @@ const numberFactor = 1.5;
 const countsBelow = 10;
 
 export function compareRuns(a: RunReport, b: RunReport): Comparison {
-  const [before, after] = [new Map(nameEach(a.scenarios)), new Map(nameEach(b.scenarios))];
-  const both = [...before].flatMap(([name, from]) => {
-    const to = after.get(name);
-    return to === undefined ? [] : [{ name, from, to }];
+  const [before, after] = [new Map(keyEach(a.scenarios)), new Map(keyEach(b.scenarios))];
+  const nameOf = (key: string) => {
+    const { uri, name } = after.get(key) ?? before.get(key)!;
+    return key.startsWith(`${uri}: `) ? key : `${uri}: ${name}`;
+  };
+  const both = [...before].flatMap(([key, from]) => {
+    const to = after.get(key);
+    return to === undefined ? [] : [{ name: nameOf(key), from, to }];
   });
-  const names = [...new Set([...before.keys(), ...after.keys()])];
-  const verdicts = names
-    .map((name) => verdictChange(name, before.get(name), after.get(name)))
+  const verdicts = [...new Set([...before.keys(), ...after.keys()])]
+    .map((key) => verdictChange(nameOf(key), before.get(key), after.get(key)))
     .filter(({ from, to }) => from !== to);
   return {
     verdicts,

@@ -41,13 +41,6 @@ function logsIn(folder: string): string[] {
   return [...printed, ...written].sort();
 }
 
-/** Every log of a scenario's servers, whole; none when it left no evidence. */
-export function readLogs(runFolder: string, { evidence }: ScenarioResult): string[] {
-  if (evidence === null) return [];
-  const folder = path.join(runFolder, evidence);
-  return globSync('**/*.log', { cwd: folder }).map((log) => readFileSync(path.join(folder, log), 'utf8'));
-}
-
 /** The result with what its evidence says: where it is, the ledger in numbers, broken invariants, settings, recovery. */
 export function withEvidence(result: ScenarioResult, runFolder: string): ScenarioResult {
   const evidence = evidenceFolder(result);

@@ -9,19 +9,8 @@ const table = z.record(z.string(), z.record(z.string(), text));
 
 let read: z.output<typeof table> | null = null;
 
-/** By feature file: titles that its rules and scenarios had, and have now. */
-function titles(): z.output<typeof table> {
+/** The id of a built-in scenario in a report that was written before scenarios had ids. */
+export function idOfTitle(uri: string, title: string): string | undefined {
   read ??= readYaml(file, table);
-  return read;
-}
-
-/** The title that a scenario of this feature has now; equal titles of former versions were numbered: `a slave freezes (2)`. */
-export function presentTitle(uri: string, title: string): string {
-  return titles()[uri]?.[title] ?? title;
-}
-
-/** The titles that a rule or scenario of this feature has and had, without their numbers. */
-export function titlesOf(uri: string, title: string): string[] {
-  const former = Object.entries(titles()[uri] ?? {}).filter(([, now]) => now === title);
-  return [title, ...former.map(([before]) => before.replace(/ \(\d+\)$/, ''))];
+  return read[uri]?.[title];
 }

@@ -12,6 +12,8 @@ import {
 } from './known-issues.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 import { ConditionFailure, failureDetails, ProcessExit } from '../../base/errors.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
+import { auditRemarks } from './audit-remarks.ts';
 import type { Signature } from '../../model/known-issues/signature.ts';
 
 const issue: KnownIssue = {
@@ -30,8 +32,7 @@ const issue: KnownIssue = {
 };
 const lost = { kind: 'assertion', id: ['queues-kept'] } satisfies Signature;
 const shown = {
-  requirement: 'CTL-DSN-01',
-  scenario: 'the master is killed',
+  scenarios: ['master-killed'],
   steps: ['no queue is lost'],
   failure: [lost],
 };
@@ -45,12 +46,23 @@ const step = (text: string, thrown: Error | null, kind = 'Outcome') =>
 const broken = step('no queue is lost', new ConditionFailure('2 are lost', { id: 'queues-kept' }));
 
 function scenario(requirement: string, verdict: Verdict, ...steps: readonly StepResult[]): ScenarioResult {
-  const place = { uri: 'a.feature', rule: 'Queues stay', name: 'the master is killed', requirements: [requirement] };
+  const place = {
+    id: 'master-killed/1',
+    uri: 'a.feature',
+    rule: 'Queues stay',
+    name: 'the master is killed',
+    requirements: [requirement],
+  };
   return { ...place, verdict, steps, observations: [], failure: null, deviation: null } as unknown as ScenarioResult;
 }
 
+const broker = (
+  logs: readonly string[],
+  settings = [{ enableControllerMode: true }, { enableDLegerCommitLog: true }] as Settings[],
+) => ({ name: 'broker-a-0', settings, logs: () => logs });
+
 function assess(result: ScenarioResult, known: Partial<KnownIssue>, releases = tested, logs = ['']): ScenarioResult {
-  return applyKnownIssues([result], issuesOf([{ ...issue, ...known }], releases), () => logs)[0]!;
+  return applyKnownIssues([result], issuesOf([{ ...issue, ...known }], releases), () => [broker(logs)])[0]!;
 }
 
 const inRole = (role: string, version: string, original = true) => [{ role, version, original }];
@@ -60,10 +72,10 @@ test('a failure deviates in the scenario and at the step that the issue names, a
   const known = assess(failed, { shows: [shown] });
   assert.equal(known.verdict, 'deviates');
   assert.equal(known.deviation, 'Queues vanish. (https://github.com/apache/rocketmq/issues/9403)');
-  assert.equal(assess(failed, { shows: [{ ...shown, scenario: 'Queues stay the master' }] }).verdict, 'deviates');
-  assert.equal(assess(failed, { shows: [{ ...shown, scenario: 'a slave is killed' }] }).verdict, 'fail');
+  assert.equal(assess(failed, { shows: [{ ...shown, scenarios: ['master-killed/1'] }] }).verdict, 'deviates');
+  assert.equal(assess(failed, { shows: [{ ...shown, scenarios: ['master'] }] }).verdict, 'fail');
   assert.equal(assess(failed, { shows: [{ ...shown, steps: ['no message is lost'] }] }).verdict, 'fail');
-  assert.equal(assess(failed, { shows: [{ ...shown, requirement: 'CTL-DSN-02' }] }).verdict, 'fail');
+  assert.equal(assess(failed, { shows: [shown], hits: { modes: ['fixed-roles'], settings: {} } }).verdict, 'fail');
   assert.equal(known.knownIssue, 'queues-vanish');
   assert.equal(assess(failed, { shows: [{ ...shown, failure: [{ kind: 'timeout' }] }] }).verdict, 'fail');
   const exited = scenario('CTL-DSN-01', 'fail', broken, step('', new ProcessExit('code 3.'), 'Hook'));
@@ -98,8 +110,9 @@ test('keys that are not found after a kill are an issue of DLedger only where a 
   const beside = { role: 'broker', version: '4.9.7', original: false, isBeside: true };
   const issues = issuesOf(knownIssues(), [...inRole('broker', '5.5.0'), beside]);
   const toldWith = (isDledger: boolean) => {
+    const settings = [{ [isDledger ? 'enableDLegerCommitLog' : 'enableControllerMode']: true }];
     const log = `enableDLegerCommitLog=${isDledger}\ndelete file /store/index/20261225 OK`;
-    return applyKnownIssues([failed], issues, () => [log])[0]!.deviation!;
+    return applyKnownIssues([failed], issues, () => [broker([log], settings)])[0]!.deviation!;
   };
   assert.match(toldWith(true), /issues\/7477/);
   assert.match(toldWith(false), /issues\/8007/);
@@ -139,8 +152,29 @@ test('the end of a process is known by a log too, told by a step and again by th
       ['an empty file'],
     ).verdict;
   assert.equal(verdictOf(ended, again), 'deviates');
-  assert.equal(verdictOf(ended, { ...again, message: 'ProcessExit: code 3.' }), 'fail');
-  assert.equal(verdictOf(ended, again, again), 'fail');
+  assert.equal(verdictOf(ended, again, broken), 'fail');
+});
+
+test('an issue applies only with its settings', () => {
+  const failed = scenario('CTL-DSN-01', 'fail', broken);
+  const issues = issuesOf(
+    [{ ...issue, shows: [shown], hits: { modes: ['controller'], settings: { allAckInSyncStateSet: true } } }],
+    tested,
+  );
+  const verdictWith = (settings: Settings) =>
+    applyKnownIssues([failed], issues, () => [broker([], [{ enableControllerMode: 'true', ...settings }])])[0]!.verdict;
+  assert.equal(verdictWith({ allAckInSyncStateSet: 'true' }), 'deviates');
+  assert.equal(verdictWith({}), 'fail');
+});
+
+test('an unfixed issue continues into later releases, and is listed when it no longer shows', () => {
+  const candidate = inRole('broker', '5.9.0');
+  const failed = scenario('CTL-DSN-01', 'fail', broken);
+  assert.equal(assess(failed, { shows: [shown], fixed: null }, candidate).verdict, 'deviates');
+  assert.equal(assess(failed, { shows: [shown] }, candidate).verdict, 'fail');
+  const passed = assess(scenario('CTL-DSN-01', 'pass'), { shows: [shown], fixed: null }, candidate);
+  assert.equal(passed.verdict, 'pass');
+  assert.deepEqual(auditRemarks([passed]), ['Known issues that no longer show in this build: queues-vanish.']);
 });
 
 test('the tag of an issue is not enough to credit a failure to it', () => {
@@ -149,9 +183,10 @@ test('the tag of an issue is not enough to credit a failure to it', () => {
 
 test('of several issues the one that names the step is told, then the one that a log shows', () => {
   const byLog = { ...issue, title: 'By log.', shows: [{ log: '', failure: [lost] }] };
-  const byStep = { ...issue, title: 'By step.', shows: [{ ...shown, requirement: 'CTL-REG-01' }] };
+  const byStep = { ...issue, title: 'By step.', shows: [shown] };
   const told = (...known: readonly KnownIssue[]) =>
-    applyKnownIssues([scenario('CTL-REG-01', 'fail', broken)], issuesOf(known, tested), () => ['a log'])[0]!.deviation;
+    applyKnownIssues([scenario('CTL-REG-01', 'fail', broken)], issuesOf(known, tested), () => [broker(['a log'])])[0]!
+      .deviation;
   assert.match(told(regression, byLog, byStep)!, /^By step/);
   assert.match(told(regression, byLog)!, /^By log/);
 });

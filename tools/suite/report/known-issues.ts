@@ -1,16 +1,10 @@
 import { lte, satisfies } from 'semver';
-import {
-  type KnownIssue,
-  knownIssues,
-  type ShownByLog,
-  type ShownByScenario,
-} from '../../model/known-issues/known-issue.ts';
-import { formerTextsOf, sentencesNowOf } from '../../lab/settings/former-steps.ts';
-import { titlesOf } from './former-titles.ts';
-import type { ScenarioResult, StepResult } from './types.ts';
+import { type KnownIssue, knownIssues, mayHave } from '../../model/known-issues/known-issue.ts';
+import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
+import { issuesExplaining, namesScenario } from './credit.ts';
+import { failedSteps, failureOf, worstVerdict } from './decide.ts';
+import type { ScenarioResult } from './types.ts';
 import { tableLines } from '../../base/text/table.ts';
-import { matchesFailure, type Signature } from '../../model/known-issues/signature.ts';
-import { detailsOfStep } from './failure-details.ts';
 
 /** The release of a role in one run: `5.3.3`, and whether it is the original and not a build of somebody's. */
 export interface TargetRelease {
@@ -21,8 +15,13 @@ export interface TargetRelease {
   readonly isBeside?: boolean;
 }
 
-/** An issue that a release of the run has. `mustShow`: a scenario that it always makes fail, and that passes, is a mistake in its file. */
-export type IssueHere = KnownIssue & { readonly mustShow: boolean };
+/** An issue that a release of the run has. */
+export type IssueHere = KnownIssue & {
+  /** A scenario that the issue always makes fail, and that passes, proves a mistake in the issue's file. */
+  readonly mustShow: boolean;
+  /** The release is newer than all that were checked, or is somebody's own build, so the issue may have been fixed in it. */
+  readonly isPresumed: boolean;
+};
 
 /** An issue with an id of its own among the requirements. */
 export type Regression = KnownIssue & { readonly requirement: string };
@@ -34,108 +33,67 @@ export function issuesOf(issues: readonly KnownIssue[], tested: readonly TargetR
     if (release === undefined) return [];
     // Of releases before the first one on which it was seen, only the source was read.
     const wasSeen = issue.seen.some((version) => lte(version, release.version));
-    return [{ ...issue, mustShow: release.original && wasSeen }];
+    const isPresumed = !release.original || !satisfies(release.version, issue.affected);
+    return [{ ...issue, mustShow: wasSeen && !isPresumed, isPresumed: isPresumed && release.isBeside !== true }];
   });
 }
 
-function affectedRelease(
-  { role, affected, hits }: KnownIssue,
-  tested: readonly TargetRelease[],
-): TargetRelease | undefined {
+function affectedRelease(issue: KnownIssue, tested: readonly TargetRelease[]): TargetRelease | undefined {
+  const { role, hits } = issue;
   const isOfDledger = hits.modes.every((mode) => mode === 'dledger');
   const counts = ({ isBeside = false }: TargetRelease) => !isBeside || isOfDledger;
-  return tested.find((one) => one.role === role && counts(one) && satisfies(one.version, affected));
-}
-
-/** The step that failed, when nothing else did: no second step, and no process that ended by itself. */
-function onlyFailure({ verdict, steps }: ScenarioResult): StepResult | null {
-  const notPassed = steps.filter(({ status }) => status !== 'PASSED' && status !== 'SKIPPED');
-  return verdict === 'fail' && notPassed.length === 1 && notPassed[0]!.status === 'FAILED' ? notPassed[0]! : null;
-}
-
-/** The step that met the end of a process, when nothing else failed but the hook that tells of the same end again. */
-function onlyExit({ verdict, steps }: ScenarioResult): StepResult | null {
-  const [failed, again, ...others] = steps.filter(({ status }) => status !== 'PASSED' && status !== 'SKIPPED');
-  const isOne = again?.kind === 'Hook' && again.message === failed!.message && others.length === 0;
-  return verdict === 'fail' && isOne && detailsOfStep(failed!).kind === 'process-exit' ? failed! : null;
-}
-
-function scenariosOf({ shows = [] }: KnownIssue): ShownByScenario[] {
-  return shows.filter((shown) => 'steps' in shown);
-}
-
-function marksOf({ shows = [] }: KnownIssue): ShownByLog[] {
-  return shows.filter((shown) => 'log' in shown);
-}
-
-/** Whether an entry names the scenario, by its title of today or a former one. */
-export function namesScenario(
-  { requirement, scenario }: ShownByScenario,
-  { requirements, rule, name, uri }: Pick<ScenarioResult, 'requirements' | 'rule' | 'name' | 'uri'>,
-): boolean {
-  if (!requirements.includes(requirement)) return false;
-  const rules = titlesOf(uri, rule);
-  return titlesOf(uri, name).some((title) => rules.some((one) => `${one} ${title}`.includes(scenario)));
-}
-
-/** Whether words of an entry are in the text of a step, in one that it had in a former version, or in what is run for that. */
-export function namesStep(words: string, text: string): boolean {
-  return [text, ...formerTextsOf(text), ...sentencesNowOf(text)].some((one) => one.includes(words));
-}
-
-/** Deadlines were longer then: what comes too late on a quiet machine may have been in time. */
-function wasStarved({ observations }: ScenarioResult): boolean {
-  return observations.some(({ what }) => what === 'starved');
-}
-
-/** The issue that a failure is known for: a signature that names the step comes before one that names a log line. */
-function causeOf(
-  result: ScenarioResult,
-  issues: readonly IssueHere[],
-  logsOf: (result: ScenarioResult) => readonly string[],
-): IssueHere | undefined {
-  const failed = onlyFailure(result);
-  const ended = failed ?? onlyExit(result);
-  if (ended === null) return undefined;
-  const details = detailsOfStep(ended);
-  const hasSignature = (failure: readonly Signature[]) => failure.some((one) => matchesFailure(one, details));
-  const isShown = (shown: ShownByScenario) =>
-    failed !== null &&
-    hasSignature(shown.failure) &&
-    namesScenario(shown, result) &&
-    shown.steps.some((words) => namesStep(words, failed.text));
-  const isLogged = ({ log, failure }: ShownByLog) =>
-    hasSignature(failure) && logsOf(result).some((lines) => new RegExp(log).test(lines));
-  return (
-    issues.find((issue) => scenariosOf(issue).some(isShown)) ?? issues.find((issue) => marksOf(issue).some(isLogged))
-  );
+  return tested.find((one) => one.role === role && counts(one) && mayHave(one.version, issue));
 }
 
 /**
- * A scenario that fails for an issue of its releases `deviates`; one that passes although it must show one fails: its file is wrong.
- * @param logsOf the logs of a scenario's servers, whole
+ * A scenario whose failures are all explained by issues of its releases `deviates`. If some are not, those decide its verdict.
+ * @param processesOf the settings and logs of a scenario's servers
  */
 export function applyKnownIssues(
   results: readonly ScenarioResult[],
   issues: readonly IssueHere[],
-  logsOf: (result: ScenarioResult) => readonly string[],
+  processesOf: (result: ScenarioResult) => readonly ProcessEvidence[],
 ): ScenarioResult[] {
   return results.map((result) => {
-    const cause = causeOf(result, issues, logsOf);
-    if (cause)
-      return {
-        ...result,
-        verdict: 'deviates',
-        deviation: `${cause.title} (${cause.references[0]})`,
-        knownIssue: cause.id,
-      };
-    if (result.verdict !== 'pass' || wasStarved(result)) return result;
-    const always = (issue: KnownIssue) => scenariosOf(issue).filter(({ sometimes }) => sometimes !== true);
-    const wrong = issues.find((one) => one.mustShow && always(one).some((shown) => namesScenario(shown, result)));
-    if (!wrong) return result;
+    if (result.verdict === 'pass') return withAbsentIssues(result, issues);
+    return result.verdict === 'fail' && issues.length > 0 ? credited(result, issues, processesOf(result)) : result;
+  });
+}
+
+function credited(
+  result: ScenarioResult,
+  issues: readonly IssueHere[],
+  processes: readonly ProcessEvidence[],
+): ScenarioResult {
+  const failed = failedSteps(result.steps);
+  const causes = failed.map((step) =>
+    (step.verdict ?? 'fail') === 'fail' ? issuesExplaining(step, result, issues, processes) : null,
+  );
+  const all = [...new Set(causes.flatMap((own) => own ?? []))];
+  const [cause] = all;
+  if (cause === undefined) return result;
+  const ids = all.map(({ id }) => id);
+  const unexplained = failed.filter((_, i) => causes[i] === null);
+  if (unexplained.length > 0)
+    return { ...result, verdict: worstVerdict(unexplained), ...failureOf(unexplained[0]!), knownIssues: ids };
+  const deviation = `${cause.title} (${cause.references[0]})`;
+  return { ...result, verdict: 'deviates', deviation, knownIssue: cause.id, knownIssues: ids };
+}
+
+/** Of a scenario that passed. It fails if an issue must show in it, because the issue's file is then wrong. */
+function withAbsentIssues(result: ScenarioResult, issues: readonly IssueHere[]): ScenarioResult {
+  // Deadlines were longer on a starved machine, so what comes too late on a quiet one may have been in time.
+  if (result.observations.some(({ what }) => what === 'starved')) return result;
+  const absent = issues.filter(({ shows = [] }) =>
+    shows.some((shown) => !shown.sometimes && namesScenario(shown, result)),
+  );
+  const wrong = absent.find(({ mustShow }) => mustShow);
+  if (wrong !== undefined) {
     const failure = `A known issue of ${wrong.affected} should make this scenario fail, but it passed. Correct matrix/known-issues/${wrong.id}.yaml.`;
     return { ...result, verdict: 'fail', failure, failureDetails: { kind: 'error', message: failure } };
-  });
+  }
+  const absentIssues = absent.filter(({ isPresumed }) => isPresumed).map(({ id }) => id);
+  return absentIssues.length === 0 ? result : { ...result, absentIssues };
 }
 
 /** In the order of their ids. */

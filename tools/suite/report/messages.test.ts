@@ -21,11 +21,11 @@ test('a title may have any letter, and half a line at the end says nothing', asy
   );
 });
 
-test('a failure on an overloaded machine is inconclusive', () => {
+test('a liveness failure on an overloaded machine is inconclusive', () => {
   const verdictBeside = (what: string) => {
     const timestamp = { seconds: 1, nanos: 0 };
     const ids = { testCaseStartedId: 'r', testStepId: 't' };
-    const exception = { type: 'ConditionFailure', message: 'a message is stored twice' };
+    const exception = { type: 'ConditionFailure', message: 'no master was elected in time' };
     const body = JSON.stringify({ what, value: 4, text: '', atMs: 0 });
     const envelopes = [
       { pickle: { id: 'p', uri: 'a.feature', name: 'a', astNodeIds: ['s'], tags: [], steps: [] } },

@@ -1,3 +1,4 @@
+import type { GherkinDocument } from '@cucumber/messages';
 import { readLines } from './evidence.ts';
 import {
   failureMediaType,
@@ -7,7 +8,9 @@ import {
   type StepResult,
   type ThrownError,
 } from './types.ts';
-import { verdictOfError, wasOverloaded } from './verdict-of-error.ts';
+import { failedSteps, failureOf, worstVerdict } from './decide.ts';
+import { scenarioId } from './scenario-ids.ts';
+import { verdictOfFailure, wasOverloaded } from './verdict-of-error.ts';
 import { describeMistake, isMistake } from './wrong-feature.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 
@@ -60,6 +63,7 @@ interface StepFinished {
 }
 export interface MessageEnvelope {
   readonly gherkinDocument?: {
+    readonly uri?: string;
     readonly feature?: { readonly name: string; readonly children: readonly FeatureChild[] };
   };
   readonly pickle?: Pickle;
@@ -90,6 +94,7 @@ interface Place {
 /** Collects one run's envelopes and turns them into scenario results. */
 export class MessageStream {
   readonly #places = new Map<string, Place>();
+  readonly #documents = new Map<string | undefined, GherkinDocument>();
   readonly #keywords = new Map<string, string>();
   readonly #pickles = new Map<string, Pickle>();
   readonly #cases = new Map<string, NonNullable<MessageEnvelope['testCase']>>();
@@ -106,6 +111,7 @@ export class MessageStream {
     const { gherkinDocument, pickle, testCase, attachment } = envelope;
     const { testCaseStarted, testStepFinished, testCaseFinished, testRunFinished } = envelope;
     if (gherkinDocument?.feature) this.#place(gherkinDocument.feature.children, gherkinDocument.feature.name, '');
+    if (gherkinDocument) this.#documents.set(gherkinDocument.uri, gherkinDocument as GherkinDocument);
     if (pickle) this.#pickles.set(pickle.id, pickle);
     if (testCase) this.#cases.set(testCase.id, testCase);
     if (testCaseStarted) this.#started.set(testCaseStarted.id, testCaseStarted);
@@ -147,31 +153,27 @@ export class MessageStream {
   #result(started: NonNullable<MessageEnvelope['testCaseStarted']>): ScenarioResult {
     const testCase = this.#cases.get(started.testCaseId)!;
     const pickle = this.#pickles.get(testCase.pickleId)!;
-    const finished = this.#steps.get(started.id) ?? [];
-    const failures = finished.filter(({ testStepResult }) => !['PASSED', 'SKIPPED'].includes(testStepResult.status));
-    const failed = deciding(failures);
+    const observations = this.#observations.get(started.id) ?? [];
+    const isOverloaded = wasOverloaded({ observations });
+    const steps = (this.#steps.get(started.id) ?? []).map((step) => this.#step(step, testCase, pickle, isOverloaded));
+    const failed = failedSteps(steps);
     const startedMs = toMs(started.timestamp);
     const endedMs = this.#finishedMs.get(started.id);
-    const unended = endedMs === undefined ? labFailure(`never finished${this.#because()}`) : { failure: null };
-    const observations = this.#observations.get(started.id) ?? [];
-    const verdict = verdictOf(failed, endedMs);
     const { failureDetails: _notRun, ...scenario } = this.#notRun(testCase);
-    return {
-      ...scenario,
-      verdict: verdict === 'fail' && wasOverloaded({ observations }) ? 'inconclusive' : verdict,
-      startedMs,
-      durationMs: (endedMs ?? startedMs) - startedMs,
-      steps: finished.map((step) => this.#step(step, testCase, pickle)),
-      observations,
-      ...(failed === undefined ? unended : { failure: failureOf(failed), ...this.#detailsOf(failed) }),
-    };
+    const result = { ...scenario, startedMs, durationMs: (endedMs ?? startedMs) - startedMs, steps, observations };
+    if (failed.length > 0) return { ...result, verdict: worstVerdict(failed), ...failureOf(failed[0]!) };
+    if (endedMs === undefined) return { ...result, ...labFailure(`never finished${this.#because()}`) };
+    return { ...result, verdict: 'pass', failure: null };
   }
 
   /** Of a scenario whose turn never came; what was run adds what it came to. */
   #notRun({ pickleId }: NonNullable<MessageEnvelope['testCase']>): ScenarioResult {
     const pickle = this.#pickles.get(pickleId)!;
     const place = this.#places.get(pickle.astNodeIds[0]!) ?? { feature: pickle.uri, rule: '' };
+    const document = this.#documents.get(pickle.uri);
+    const id = document && scenarioId(document, pickle);
     return {
+      ...(id === undefined ? {} : { id }),
       uri: pickle.uri,
       line: pickle.location?.line ?? 0,
       feature: place.feature,
@@ -197,18 +199,27 @@ export class MessageStream {
     return this.#exception === null ? '' : `, because the runner exited early: ${this.#exception}`;
   }
 
-  #step(step: StepFinished, testCase: NonNullable<MessageEnvelope['testCase']>, pickle: Pickle): StepResult {
+  #step(
+    step: StepFinished,
+    testCase: NonNullable<MessageEnvelope['testCase']>,
+    pickle: Pickle,
+    isOverloaded: boolean,
+  ): StepResult {
     const pickleStepId = testCase.testSteps.find(({ id }) => id === step.testStepId)?.pickleStepId;
     const pickleStep = pickle.steps.find(({ id }) => id === pickleStepId);
+    const { status, exception } = step.testStepResult;
+    const details = this.#detailsOf(step);
+    const hasFailed = status !== 'PASSED' && status !== 'SKIPPED';
     return {
       kind: pickleStep?.type ?? 'Hook',
       keyword: pickleStep ? (this.#keywords.get(pickleStep.astNodeIds[0]!) ?? '') : 'Hook',
       text: pickleStep?.text ?? '',
-      status: step.testStepResult.status,
+      status,
       endedMs: toMs(step.timestamp),
       durationMs: toMs(step.testStepResult.duration),
       message: step.testStepResult.message ?? null,
-      ...this.#detailsOf(step),
+      ...details,
+      ...(hasFailed ? { verdict: verdictOfFailure(exception, details.failureDetails, isOverloaded) } : {}),
     };
   }
 
@@ -234,31 +245,6 @@ function push<T>(map: Map<string, T[]>, key: string, value: T): void {
   const list = map.get(key);
   if (list) list.push(value);
   else map.set(key, [value]);
-}
-
-/**
- * The first failure; where that is no verdict, the exit of a process that nobody had ended: the step came to none because it
- * was gone.
- */
-function deciding(failures: readonly StepFinished[]): StepFinished | undefined {
-  const [first] = failures;
-  if (first === undefined || verdictOfFailed(first) === 'fail') return first;
-  return failures.find(({ testStepResult }) => testStepResult.exception?.type === 'ProcessExit') ?? first;
-}
-
-function verdictOfFailed({ testStepResult }: StepFinished): ScenarioResult['verdict'] {
-  return verdictOfError(testStepResult.exception);
-}
-
-function failureOf({ testStepResult: { exception, message, status } }: StepFinished): string {
-  if (exception !== undefined && isMistake(exception)) return describeMistake(exception);
-  return message ?? status;
-}
-
-/** A step that threw `Inconclusive`, or a scenario that never ended (harness gone), says nothing about the target. */
-function verdictOf(failed: StepFinished | undefined, endedMs: number | undefined): ScenarioResult['verdict'] {
-  if (failed) return verdictOfFailed(failed);
-  return endedMs === undefined ? 'inconclusive' : 'pass';
 }
 
 /** Reads a Cucumber `message` file (NDJSON) into one result per pickle, in order of start; those that were not run come last. */

@@ -1,16 +1,15 @@
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { taggedScenarios } from './requirements.ts';
+import { scenariosWithId } from './scenario-ids.ts';
+import type { NamedScenario } from './scenario-names.ts';
 
-let scenarios: ReturnType<typeof taggedScenarios> | undefined;
-
-/** `features/x.feature:12` of the scenario that a known issue or a doctor's rule names. Throws if there is none. */
-export function placeOfProof({ tag, scenario }: { readonly tag: string; readonly scenario: string }): string {
-  scenarios ??= globSync('features/**/*.feature', { cwd: projectRoot })
-    .sort()
-    .flatMap((file) => taggedScenarios(file, readFileSync(path.join(projectRoot, file), 'utf8')));
-  const match = scenarios.find(({ name, tags }) => name === scenario && tags.includes(tag));
-  if (match === undefined) throw new Error(`There is no scenario "${scenario}" tagged @${tag}.`);
-  return `${match.uri}:${match.line}`;
+/** The scenario, outline or row that a doctor rule names as its proof. Throws for an unknown id. */
+export function scenarioOfProof({ scenario: id }: { readonly scenario: string }): NamedScenario {
+  const [first] = scenariosWithId(id);
+  if (first === undefined) throw new Error(`There is no scenario with the id "${id}".`);
+  if (first.id === id) return first;
+  const outlines = taggedScenarios(first.uri, readFileSync(path.join(projectRoot, first.uri), 'utf8'));
+  return outlines.findLast(({ tags }) => tags.includes(`id:${id}`))!;
 }

@@ -176,11 +176,14 @@ test('what breaks after the last step is told with its own moment', async () => 
     'Expected that the final audit passes when all servers restart, but the check failed: There was a storm.',
   );
   assert.equal(
-    await inAudit(storm, violationsOf('new-check', [{ atMs: Date.now(), queueId: 1 }], 'queue is wet')),
+    await inAudit(
+      storm,
+      violationsOf('new-check' as Violation['check'], [{ atMs: Date.now(), queueId: 1 }], 'queue is wet'),
+    ),
     'Expected that the check “new-check” passes when all servers restart, but queue is wet (queueId 1).',
   );
   assert.match(
-    await inAudit(storm, occurrencesOf('new-check', [{ n: 1 }], 'it rained')),
+    await inAudit(storm, occurrencesOf('new-check' as Violation['check'], [{ n: 1 }], 'it rained')),
     /, but once it rained \(n 1\)\.$/,
   );
 });

@@ -1,3 +1,5 @@
+import { failedSteps } from './decide.ts';
+import { type Check, isSafetyViolation, violationsIn } from '../../lab/check/checks.ts';
 import { brokenRules } from './broken-rules.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 import { detailsOf, detailsOfStep, violationParts } from './failure-details.ts';
@@ -18,21 +20,23 @@ export interface Reason extends PlainFailure {
 
 /** Null for a scenario that passed. */
 export function reasonFor(scenario: ScenarioResult): Reason | null {
-  const { verdict, deviation, failure, broken } = scenario;
+  const { verdict, deviation, failure } = scenario;
   if (verdict === 'pass') return null;
   if (deviation !== null) {
     const text = knownIssue(deviation);
     return { symptom: null, expected: null, seen: text, text, data: failure };
   }
-  if (broken.length > 0) return ofViolation(scenario);
+  const decisive = decisiveViolation(scenario);
+  if (decisive !== undefined) return ofViolation(scenario, decisive);
   const failed = failedStep(scenario);
   if (verdict !== 'fail' || failed === null) return { symptom: null, ...plainFailure(detailsOf(scenario)) };
   return ofStep(failed, detailsOf(scenario), whenOf(scenario));
 }
 
-/** The step that decided: the first that neither passed nor was skipped. */
-export function failedStep({ steps }: ScenarioResult): StepResult | null {
-  return steps.find(({ status }) => status !== 'PASSED' && status !== 'SKIPPED') ?? null;
+/** The step that decided the verdict. */
+export function failedStep({ steps, failure }: ScenarioResult): StepResult | null {
+  const failed = failedSteps(steps);
+  return failed.find(({ message }) => message === failure) ?? failed[0] ?? null;
 }
 
 /** How grave a failure is: the lower, the graver. */
@@ -41,13 +45,21 @@ export function gravity({ broken }: { readonly broken: readonly { readonly check
   return Math.min(Object.keys(brokenRules).length, ...ranks);
 }
 
-function ofViolation(scenario: ScenarioResult): Reason {
+/** The first safety violation of the step that decided, or else its first violation. */
+function decisiveViolation(scenario: ScenarioResult): ScenarioResult['broken'][number] | undefined {
+  const { broken, failureDetails, steps } = scenario;
+  const own = failureDetails === undefined ? [] : violationsIn(failureDetails);
+  const { check } = own.find(isSafetyViolation) ?? own[0] ?? {};
+  if (check !== undefined) return broken.find((one) => one.check === check) ?? broken[0];
+  return failedSteps(steps).length > 1 && failureDetails !== undefined ? undefined : broken[0];
+}
+
+function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][number]): Reason {
   const { verdict, broken } = scenario;
-  const first = broken[0]!;
   const seen = whatBroke(first);
   const data = broken.map(({ text }) => text).join('\n');
   if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: closed(capital(seen)), data };
-  const [expected, symptom] = brokenRules[first.check] ?? [`the check “${first.check}” passes`, seen];
+  const [expected, symptom] = brokenRules[first.check as Check] ?? [`the check “${first.check}” passes`, seen];
   const when = whenOf(scenario);
   return { symptom: symptom + when, expected, seen, text: expectedBut(expected + when, seen + exampleOf(first)), data };
 }

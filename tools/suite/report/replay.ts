@@ -2,8 +2,12 @@ import { ownCommand, quoted } from '../../base/text/own-command.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 
 /** The command line that runs one scenario again, with the same target, guest, profile and seed. */
-export function replayCommand(report: RunReport, { uri, line }: Pick<ScenarioResult, 'uri' | 'line'>): string {
-  return ownCommand('conformance', `${options(report)} ${quoted(`${uri}:${line}`)}`);
+export function replayCommand(
+  report: RunReport,
+  { id, uri, line }: Pick<ScenarioResult, 'id' | 'uri' | 'line'>,
+): string {
+  const isBuiltIn = id !== undefined && uri.startsWith('features/');
+  return ownCommand('conformance', `${options(report)} ${quoted(isBuiltIn ? id : `${uri}:${line}`)}`);
 }
 
 /** The command line that runs the whole selection again, or this shard of it. */

@@ -1,7 +1,9 @@
-import { presentTitle } from './former-titles.ts';
+import { idOfTitle } from './former-titles.ts';
 
 /** What names a scenario of a feature file; an outline row has a line of its own. */
 export interface NamedScenario {
+  /** Absent if the scenario has no `@id:` tag, and in reports of earlier versions. */
+  readonly id?: string;
   readonly uri: string;
   readonly line: number;
   readonly name: string;
@@ -14,21 +16,16 @@ export function byPlace(a: NamedScenario, b: NamedScenario): number {
 }
 
 /**
- * By file and name, which outlast an edit of the feature as lines do not; equal names are numbered in the order of lines. A report of
- * a former version gets the names of today.
+ * Pairs each scenario with a key that survives edits of its feature: its id, or else its file and title. Equal titles are numbered in
+ * the order of their lines.
  */
-export function nameEach<S extends NamedScenario>(scenarios: readonly S[]): (readonly [name: string, scenario: S])[] {
+export function keyEach<S extends NamedScenario>(scenarios: readonly S[]): (readonly [key: string, scenario: S])[] {
   const seen = new Map<string, number>();
   return [...scenarios].sort(byPlace).map((scenario) => {
-    const { uri, name } = scenario;
+    const { id, uri, name } = scenario;
     const nth = (seen.get(`${uri}: ${name}`) ?? 0) + 1;
     seen.set(`${uri}: ${name}`, nth);
-    return [`${uri}: ${presentTitle(uri, nth === 1 ? name : `${name} (${nth})`)}`, scenario] as const;
+    const title = nth === 1 ? name : `${name} (${nth})`;
+    return [id ?? idOfTitle(uri, title) ?? `${uri}: ${title}`, scenario] as const;
   });
-}
-
-/** The name of today for one that `nameEach` gave, perhaps in a former version. */
-export function presentName(name: string): string {
-  const uri = name.slice(0, name.indexOf(': '));
-  return `${uri}: ${presentTitle(uri, name.slice(uri.length + 2))}`;
 }

@@ -7,13 +7,13 @@ import { failureKinds } from '../../base/failure.ts';
 const verdict = z.enum(verdicts).meta({
   id: 'verdict',
   description:
-    'deviates: a known issue of the release, one of those in matrix/known-issues. inconclusive: the test could not be carried out, or it failed and did not fail when run again. unsupported: the tested server or this machine lacks what the scenario needs.',
+    'deviates: a known issue of the release, one of those in matrix/known-issues. inconclusive: the test could not be carried out, or a liveness check failed and did not fail when run again. unsupported: the tested server or this machine lacks what the scenario needs.',
 });
 
 const count = z.int().min(0);
 const ms = z.number().min(0);
 const value = z.union([z.string(), z.number(), z.boolean()]);
-const failure = z.string().nullable().describe('Message of the first step that did not pass.');
+const failure = z.string().nullable().describe('Message of the step that decided the verdict.');
 const evidence = z.string().nullable().describe('Folder with its files, relative to the folder of the run.');
 
 const fields = z.record(z.string(), z.string()).describe('Values that distinguish failures of the same check.');
@@ -39,8 +39,25 @@ const singleFailure = z.strictObject({
     })
     .optional(),
   violations: z
-    .array(z.strictObject({ check: z.string(), id: z.string().optional(), fields: fields.optional() }))
+    .array(
+      z.strictObject({
+        check: z.string(),
+        id: z.string().optional(),
+        fields: fields.optional(),
+        dependsOnTiming: z
+          .literal(true)
+          .optional()
+          .describe(
+            'The violation is not certain, or the settings allow it under unusual timing. It counts as a liveness failure.',
+          ),
+        origins: z
+          .array(z.strictObject({ broker: z.string(), fromMs: z.number(), untilMs: z.number() }))
+          .optional()
+          .describe('Which brokers stored the affected messages, and when.'),
+      }),
+    )
     .optional(),
+  safety: z.literal(true).optional().describe('A safety assertion failed: no timing can cause this.'),
   busy: z.string().optional().describe('What was measured, if the machine was busy.'),
   phase: z.string().optional().describe('What the final audit was doing.'),
   failover: z
@@ -70,6 +87,7 @@ export const step = z
     durationMs: ms,
     message: z.string().nullable(),
     failureDetails,
+    verdict: verdict.optional(),
   })
   .meta({ id: 'step' });
 
@@ -115,6 +133,12 @@ export const scenarioRun = z
 
 export const scenario = z
   .strictObject({
+    id: z
+      .string()
+      .optional()
+      .describe(
+        'Stable id, from the tag @id:…; a row of an outline appends its own. Absent without that tag, and in older reports.',
+      ),
     uri: z.string().describe("Feature file, relative to the project's folder."),
     line: count,
     feature: z.string(),
@@ -131,6 +155,14 @@ export const scenario = z
     failureDetails,
     deviation: z.string().nullable().describe('Reason and reference of the known issue.'),
     knownIssue: z.string().optional().describe('Id of that issue. Older reports do not have it.'),
+    knownIssues: z
+      .array(z.string())
+      .optional()
+      .describe('Ids of all issues that explain failed steps, also if another step is unexplained.'),
+    absentIssues: z
+      .array(z.string())
+      .optional()
+      .describe('Ids of issues that this build was presumed to have, and that would have failed the scenario.'),
     evidence,
     ledger: ledger.nullable().describe('Sent messages by result, and deliveries to consumers. Null: nothing was sent.'),
     broken: z
@@ -156,7 +188,7 @@ export const scenario = z
       .array(scenarioRun)
       .optional()
       .describe(
-        'Both runs of a scenario that failed and ran again, alone. If only the first failed, the scenario is flaky and its verdict inconclusive. All other fields of the scenario describe the first run.',
+        'Both runs of a scenario that ran again, alone. A safety violation in either run makes it fail. If only the first run failed a liveness check or missed messages, the scenario is flaky and its verdict inconclusive. The other fields of the scenario describe the run that decided.',
       ),
   })
   .meta({ id: 'scenario' });

@@ -4,11 +4,11 @@ import { stringify } from 'yaml';
 import { timingsOf } from '../../lab/settings/profile.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { durationsTable } from './tables.ts';
-import { byPlace, nameEach, type NamedScenario, presentName } from './scenario-names.ts';
+import { byPlace, keyEach, type NamedScenario } from './scenario-names.ts';
 import type { RunReport, Shard } from './types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-/** Seconds by scenario, as a run took them. */
+/** Seconds by scenario id, as a run took them. */
 export type Durations = Readonly<Record<string, number>>;
 export type DurationsByProfile = Readonly<Record<string, Durations>>;
 
@@ -40,7 +40,7 @@ export function timeEach<P extends NamedScenario>(
   planned: readonly P[],
   durations: Durations,
 ): { readonly name: string; readonly scenario: P; readonly seconds: number }[] {
-  const named = nameEach(planned);
+  const named = keyEach(planned);
   const known = named.map(([name]) => durations[name]).filter((seconds) => seconds !== undefined);
   const usual = known.length === 0 ? 1 : known.reduce((sum, seconds) => sum + seconds, 0) / known.length;
   return named.map(([name, scenario]) => ({ name, scenario, seconds: durations[name] ?? usual }));
@@ -89,7 +89,7 @@ function sumOf(durations: Durations, names: readonly string[]): number {
 /** Takes over what a run took; scenarios that are in none of its features, or were not tested in it, stay. */
 export function recordDurations({ scenarios, profile }: RunReport): number {
   const seconds = (ms: number) => Math.max(0.1, Math.round(ms / 100) / 10);
-  const ended = nameEach(scenarios).filter(([, { verdict }]) => ['pass', 'deviates', 'fail'].includes(verdict));
+  const ended = keyEach(scenarios).filter(([, { verdict }]) => ['pass', 'deviates', 'fail'].includes(verdict));
   const measured = ended.map(([name, { durationMs }]) => [name, seconds(durationMs)] as const);
   const all = readAll();
   const own = Object.entries({ ...all[profile], ...Object.fromEntries(measured) });
@@ -104,13 +104,5 @@ function byName([a]: readonly [string, unknown], [b]: readonly [string, unknown]
 }
 
 function readAll(): DurationsByProfile {
-  const all = existsSync(durationsFile) ? readYaml(durationsFile, durationsTable) : {};
-  return Object.fromEntries(Object.entries(all).map(([profile, own]) => [profile, withPresentNames(own)]));
-}
-
-/** Recorded by a former version, under the names of that time; what has its present name is newer. */
-export function withPresentNames(durations: Durations): Durations {
-  const renamed = Object.entries(durations).map(([name, seconds]) => [presentName(name), seconds]);
-  const present = Object.entries(durations).filter(([name]) => presentName(name) === name);
-  return { ...Object.fromEntries(renamed), ...Object.fromEntries(present) };
+  return existsSync(durationsFile) ? readYaml(durationsFile, durationsTable) : {};
 }

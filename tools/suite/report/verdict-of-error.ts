@@ -1,3 +1,5 @@
+import type { FailureDetails } from '../../base/failure.ts';
+import { isSafetyFailure } from '../../lab/check/checks.ts';
 import { overloaded, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
 
 /**
@@ -28,7 +30,18 @@ export function verdictOfError(error: ThrownError | undefined): Verdict {
   return verdictsByClass[type] ?? (type === 'Error' && ofConnection.test(message) ? 'fail' : 'inconclusive');
 }
 
-/** On an overloaded machine clients retry and leaders change by themselves, so no failure is a verdict about the target. */
+/** The verdict of one failed step. Overload excuses a liveness failure, and never a safety violation. */
+export function verdictOfFailure(
+  error: ThrownError | undefined,
+  details: FailureDetails | undefined,
+  isOverloaded: boolean,
+): Verdict {
+  if (details !== undefined && isSafetyFailure(details)) return 'fail';
+  const verdict = verdictOfError(error);
+  return verdict === 'fail' && isOverloaded ? 'inconclusive' : verdict;
+}
+
+/** On an overloaded machine clients retry and leaders change by themselves. */
 export function wasOverloaded({ observations }: Pick<ScenarioResult, 'observations'>): boolean {
   return observations.some(({ what }) => what === overloaded);
 }

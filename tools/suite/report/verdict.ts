@@ -1,6 +1,8 @@
 import { counted } from '../../base/text/units.ts';
 import { shortened } from './readable-json.ts';
 import { auditRemarks } from './audit-remarks.ts';
+import { missedMessages, violatedSafety } from './decide.ts';
+import { auditNotes } from '../../lab/audit/notes.ts';
 import { gravity, reasonFor } from './reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
@@ -17,7 +19,7 @@ export function overall({ scenarios, left = 0 }: Results): Verdict {
 
 /** The answer of a run: `2 of 226 scenarios failed: acknowledged messages are lost when the master is killed.` */
 export function sentence({ scenarios, left = 0 }: Results): string {
-  const answer = answerOf(scenarios);
+  const answer = [answerOf(scenarios), ...lossesOf(scenarios)].join(' ');
   if (left === 0) return answer;
   return `Interrupted after ${scenarios.length} of ${counted(scenarios.length + left, 'scenario')}. ${answer}`;
 }
@@ -36,6 +38,17 @@ function answerOf(scenarios: readonly ScenarioResult[]): string {
   if (known > 0)
     return `${ran - known} of ${of} passed; the ${known === 1 ? 'other one fails' : `other ${known} fail`} with known issues.`;
   return ran === 1 ? 'The scenario passed.' : `All ${of} passed.`;
+}
+
+/** The lost messages that fail no scenario. */
+function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
+  const isNoted = ({ observations }: ScenarioResult) => observations.some(({ what }) => what === auditNotes.knownLoss);
+  const known = scenarios.filter((one) => isNoted(one) || (one.verdict === 'deviates' && missedMessages(one))).length;
+  const open = scenarios.filter((one) => one.verdict === 'inconclusive' && missedMessages(one)).length;
+  return [
+    ...(known === 0 ? [] : [`${counted(known, 'scenario')} lost acknowledged messages through known issues.`]),
+    ...(open === 0 ? [] : [`Acknowledged messages were missing in ${counted(open, 'inconclusive scenario')}.`]),
+  ];
 }
 
 /** Of several failures the gravest; of equally grave ones the first. */
@@ -78,7 +91,14 @@ function countOf(verdict: Verdict, count: number): string {
 
 /** Whether it failed, and did not when it was run again. */
 export function isUnsteady({ verdict, runs }: ScenarioResult): boolean {
-  return verdict === 'inconclusive' && runs !== undefined;
+  return verdict === 'inconclusive' && runs?.[0]?.verdict === 'fail';
+}
+
+/** How often a safety violation occurred, if the scenario ran more than once. */
+function frequencyOf(scenario: ScenarioResult): string {
+  const { runs } = scenario;
+  if (runs === undefined || !violatedSafety(scenario)) return '';
+  return ` This occurred in ${runs.filter(violatedSafety).length} of ${runs.length} runs.`;
 }
 
 /** The verdict as people read it. */
@@ -92,5 +112,5 @@ const reasonLengthMax = 600;
 export function reasonOf(scenario: ScenarioResult): string {
   const found = reasonFor(scenario)?.text ?? '';
   const all = isUnsteady(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;
-  return shortened(all, reasonLengthMax);
+  return shortened(all, reasonLengthMax) + frequencyOf(scenario);
 }

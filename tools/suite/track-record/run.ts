@@ -3,7 +3,6 @@ import { auditNotes } from '../../lab/audit/notes.ts';
 import { installApache } from '../../lab/targets/apache-installation.ts';
 import type { RecordedRun } from '../../model/known-issues/track-record.ts';
 import { runInChild } from '../conformance/child-run.ts';
-import { placeOfProof } from '../report/proofs.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';
 import type { IsAvailable, PlannedRun } from './pairs.ts';
@@ -23,7 +22,7 @@ export async function runProof({ issue, release }: PlannedRun, seed: number, sto
     ...(proof.others === undefined ? [] : [`--${role}-target`, `apache:${release}`]),
   ];
   const options = [...targets, '--seed', String(seed), '--parallel', '1', '--no-endings'];
-  const { scenarios } = await runInChild(`track-${id}-${release}`, [placeOfProof(proof), ...options], stop);
+  const { scenarios } = await runInChild(`track-${id}-${release}`, [proof.scenario, ...options], stop);
   return { release, date: new Date().toISOString().slice(0, 10), ...outcomeOf(id, scenarios) };
 }
 

@@ -1,17 +1,13 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { test } from 'node:test';
 import { satisfies } from 'semver';
 import { dir } from 'tmp-promise';
-import { projectRoot } from '../../base/paths/project-root.ts';
 import { assertSupported } from '../../lab/targets/support.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { recordedRuns, recordRun } from '../../model/known-issues/track-record.ts';
-import { placeOfProof } from '../report/proofs.ts';
-import { taggedScenarios } from '../report/requirements.ts';
+import { scenariosWithId } from '../report/scenario-ids.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { plannedRuns } from './pairs.ts';
 import { outcomeOf } from './run.ts';
@@ -30,9 +26,7 @@ test('an issue runs on its newest affected release and its first fixed one, of t
 test('no scenario of an issue is barred from the release that must show it', async () => {
   for (const { id, proof } of knownIssues().filter(({ upstream }) => upstream !== undefined)) {
     if (proof === undefined) continue;
-    const [uri, line] = placeOfProof(proof).split(':') as [string, string];
-    const scenarios = taggedScenarios(uri, readFileSync(path.join(projectRoot, uri), 'utf8'));
-    const tags = scenarios.find((one) => one.line === Number(line))!.tags.map((tag) => `@${tag}`);
+    const { tags } = scenariosWithId(proof.scenario)[0]!;
     const [release] = await releasesOf(id);
     assert.doesNotThrow(() => assertSupported(parseTargets(`apache:${release},reference:old`), tags), id);
   }

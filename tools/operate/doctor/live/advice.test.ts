@@ -65,6 +65,7 @@ test('the text names each server once, and has no placeholders', () => {
   const references = {
     requirement: () => ({ id: '', text: '', url: null }),
     scenario: () => 'a.feature:3',
+    title: () => 'a scenario',
   } as unknown as References;
   const text = renderText({ clusters: [], leftOut: [] }, findings, references, { colour: false, columns: 200 });
   assert.match(text, /rerun the doctor with --prove \(a\.feature:3\)\.$/m);

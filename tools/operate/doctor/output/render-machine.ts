@@ -51,7 +51,7 @@ export function renderJson(
         proof:
           typeof about.proof === 'string'
             ? { none: about.proof }
-            : { at: references.scenario(about.proof), scenario: about.proof.scenario },
+            : { at: references.scenario(about.proof), scenario: references.title(about.proof) },
       };
     }),
     counts: Object.fromEntries(

@@ -13,6 +13,7 @@ import { addressOf, gone, healthy, replica } from '../../../model/cluster/snapsh
 
 const references: References = {
   requirement: (id) => ({ id, text: 'what it says', page: 'deploy', url: 'https://example.com/deploy' }),
+  title: ({ scenario }) => scenario,
   scenario: ({ scenario }) => `features/x.feature:7 ${scenario}`.slice(0, 20),
 };
 const secrets = { adminPassword: 'hunter22', acessKey: 'AKIA1234', innerClientAuthenticationCredentials: '{hidden' };

@@ -107,8 +107,13 @@ test('a run that ended early is none, and says where and why', () => {
 test('a lost message is a failure, also when every step succeeded', () => {
   const lost = [{ key: 'k' } as Attempt];
   expect({ messageCheck: { ...messageCheck, lost } }, 1, '1 acknowledged message was lost. ');
-  const violations = [{ check: 'order', text: 'swapped', rows: [] }];
-  expect({ messageCheck: { ...messageCheck, violations } }, 1, '1 check failed', /^Failed check order: swapped$/m);
+  const violations = [{ check: 'order-within-queue' as const, text: 'swapped', rows: [] }];
+  expect(
+    { messageCheck: { ...messageCheck, violations } },
+    1,
+    '1 check failed',
+    /^Failed check order-within-queue: swapped$/m,
+  );
 });
 
 test('messages that consumers skipped are a failure', () => {

@@ -29,7 +29,7 @@ export const rule: Rule = {
         "Brokers get the leader's address from the controllers. With a loopback address, a broker connects to its own machine and never comes online. The other controllers cannot reach this one either.",
       remedy: 'List each controller with an address that every broker and controller can reach.',
       requirement: 'CTL-CFG-18',
-      proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
+      proof: { scenario: 'controllers-form-group' },
     },
   },
   check: (deployment) =>

@@ -36,7 +36,7 @@ export const rule: Rule = {
       consequence: 'The controller exits at start with code 255.',
       remedy: 'Set controllerDLegerPeers = n0-host:port;n1-host:port;n2-host:port.',
       requirement: 'CTL-CFG-03',
-      proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
+      proof: { scenario: 'controller-unknown-self-id' },
     },
     'self-id': {
       severity: 'error',
@@ -45,7 +45,7 @@ export const rule: Rule = {
       remedy:
         "Set controllerDLegerSelfId to this controller's id in the peer list. With jRaft, set jRaftServerId to its entry in jRaftInitConf.",
       requirement: 'CTL-CFG-04',
-      proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
+      proof: { scenario: 'controller-unknown-self-id' },
     },
     'group-missing': {
       severity: 'error',
@@ -53,7 +53,7 @@ export const rule: Rule = {
       consequence: 'The controllers elect no leader, so no broker in controller mode comes online.',
       remedy: 'Set controllerDLegerGroup to the same name on every member.',
       requirement: 'CTL-CFG-02',
-      proof: { tag: 'CTL-CFG-02', scenario: 'a controller with a different controllerDLegerGroup stays alone' },
+      proof: { scenario: 'controller-other-group' },
     },
     'group-differs': {
       severity: 'error',
@@ -62,7 +62,7 @@ export const rule: Rule = {
         'The controller with the different name never joins, so the group is one member short and may have no majority.',
       remedy: 'Give every member the same group name.',
       requirement: 'CTL-CFG-02',
-      proof: { tag: 'CTL-CFG-02', scenario: 'a controller with a different controllerDLegerGroup stays alone' },
+      proof: { scenario: 'controller-other-group' },
     },
     'peers-differ': {
       severity: 'error',
@@ -71,7 +71,7 @@ export const rule: Rule = {
         'The controllers calculate majorities from different peer lists, and give brokers different addresses.',
       remedy: 'Use the same peer list on every member.',
       requirement: 'CTL-CFG-03',
-      proof: { tag: 'CTL-CFG-03', scenario: 'one of three controllers lacks a peer in its file' },
+      proof: { scenario: 'controller-lacks-peer' },
     },
     address: {
       severity: 'error',
@@ -81,7 +81,7 @@ export const rule: Rule = {
         'The controller whose address is missing is unreachable. The group is one member short, and loses its majority as soon as another controller fails.',
       remedy: "List each member with the address of its own machine, in every member's peer list.",
       requirement: 'CTL-CFG-03',
-      proof: { tag: 'CTL-CFG-03', scenario: 'one of three controllers lacks a peer in its file' },
+      proof: { scenario: 'controller-lacks-peer' },
     },
     'self-id-twice': {
       severity: 'error',
@@ -90,7 +90,7 @@ export const rule: Rule = {
       remedy:
         'Compare the entries with the machines: either the id in one file or the address of an entry was copied. A controller that has already run stores its data under its id.',
       requirement: 'CTL-CFG-04',
-      proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
+      proof: { scenario: 'controller-unknown-self-id' },
     },
     single: {
       severity: 'warning',
@@ -98,7 +98,7 @@ export const rule: Rule = {
       consequence: 'While it is down, brokers keep working, but a failed master is not replaced.',
       remedy: 'Run three controllers on three machines.',
       requirement: 'CTL-DEP-06',
-      proof: { tag: 'CTL-DEP-06', scenario: 'producers and consumers go on without the only controller' },
+      proof: { scenario: 'traffic-without-controller' },
     },
     even: {
       severity: 'warning',
@@ -107,7 +107,7 @@ export const rule: Rule = {
         'The group tolerates no more failures than it would with one controller fewer: a majority is 2 out of 2, or 3 out of 4.',
       remedy: 'Run three or five controllers.',
       requirement: 'CTL-DEP-04',
-      proof: { tag: 'CTL-DEP-04', scenario: 'a killed master is replaced after <lost> was killed' },
+      proof: { scenario: 'failover-after-controller-loss' },
     },
   },
   check: ({ controllers, controllerGroups }) => [

@@ -25,7 +25,7 @@ export const rule: Rule = {
       remedy:
         'Make sure that controllerDLegerPeers lists this controller, and that controllerDLegerSelfId is its id in that list. If this NameServer needs no controller, turn enableControllerInNamesrv off.',
       requirement: 'CTL-CFG-04',
-      proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
+      proof: { scenario: 'controller-unknown-self-id' },
     },
     port: {
       severity: 'error',
@@ -34,7 +34,7 @@ export const rule: Rule = {
       remedy: 'Give the controller a separate port, such as 9878, in every peer list and in controllerAddr.',
       requirement: 'CTL-DEP-01',
       reason: 'A NameServer and its embedded controller listen on separate ports.',
-      proof: { tag: 'CTL-DEP-01', scenario: 'a NameServer with an embedded controller serves a group' },
+      proof: { scenario: 'embedded-controller' },
     },
     off: {
       severity: 'warning',
@@ -42,7 +42,7 @@ export const rule: Rule = {
       consequence: 'No controller starts, so brokers that need it do not come online.',
       remedy: 'Set enableControllerInNamesrv = true, or remove the settings.',
       requirement: 'CTL-CFG-01',
-      proof: { tag: 'CTL-CFG-01', scenario: 'a NameServer has enableControllerInNamesrv=false by default' },
+      proof: { scenario: 'namesrv-default' },
     },
   },
   check: ({ namesrvs }) =>

@@ -77,7 +77,7 @@ export const rule: Rule = {
         'The broker prints "boot success" but never registers: clients do not find it, and it refuses messages.',
       remedy: 'Set controllerAddr = host:port;host:port;host:port.',
       requirement: 'CTL-BRK-02',
-      proof: { tag: 'CTL-BRK-02', scenario: 'brokers with an empty controllerAddr stay offline' },
+      proof: { scenario: 'empty-controller-address' },
     },
     commas: {
       severity: 'error',
@@ -85,7 +85,7 @@ export const rule: Rule = {
       consequence: 'RocketMQ reads the whole value as one address, so the broker never comes online.',
       remedy: 'Separate the controllers with semicolons.',
       requirement: 'CTL-BRK-03',
-      proof: { tag: 'CTL-BRK-03', scenario: 'the leader of three controllers is killed' },
+      proof: { scenario: 'leader-killed' },
     },
     port: {
       severity: 'error',
@@ -94,7 +94,7 @@ export const rule: Rule = {
         'The broker never connects to that controller, with or without fetchControllerAddrByDnsLookup. If it is the only one, the broker never comes online.',
       remedy: 'Write each entry as host:port.',
       requirement: 'CTL-BRK-03',
-      proof: { tag: 'CTL-BRK-02', scenario: 'brokers with an empty controllerAddr stay offline' },
+      proof: { scenario: 'empty-controller-address' },
     },
     namesrv: {
       severity: 'error',
@@ -104,7 +104,7 @@ export const rule: Rule = {
       remedy: "List the addresses from the controllers' controllerDLegerPeers or jRaftControllerRPCAddr.",
       requirement: 'CTL-BRK-04',
       reason: 'controllerAddr must list the addresses that the controllers listen on.',
-      proof: { tag: 'CTL-BRK-02', scenario: 'brokers with an empty controllerAddr stay offline' },
+      proof: { scenario: 'empty-controller-address' },
     },
     blank: {
       severity: 'warning',
@@ -112,7 +112,7 @@ export const rule: Rule = {
       consequence: 'RocketMQ keeps the space as part of the host name, which then does not resolve.',
       remedy: 'Remove the spaces.',
       requirement: 'CTL-BRK-03',
-      proof: { tag: 'CTL-BRK-03', scenario: 'the leader of three controllers is killed' },
+      proof: { scenario: 'leader-killed' },
     },
     'not-covered': {
       severity: 'error',
@@ -121,10 +121,7 @@ export const rule: Rule = {
         'That controller gets no heartbeats. When it becomes the leader, it considers the broker dead and elects another master.',
       remedy: 'List every controller.',
       requirement: 'CTL-BRK-04',
-      proof: {
-        tag: 'CTL-BRK-04',
-        scenario: 'the leading controller is killed and the next one knows every replica at once',
-      },
+      proof: { scenario: 'next-leader-knows-replicas' },
     },
     'other-names': {
       severity: 'warning',
@@ -134,7 +131,7 @@ export const rule: Rule = {
       remedy: 'Use the addresses from the peer list.',
       requirement: 'CTL-BRK-04',
       reason: 'controllerAddr must list the addresses that the controllers listen on.',
-      proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
+      proof: { scenario: 'controllers-form-group' },
     },
     stranger: {
       severity: 'warning',
@@ -143,10 +140,7 @@ export const rule: Rule = {
       remedy: "Remove the entry, or pass that controller's file to the doctor.",
       requirement: 'CTL-BRK-04',
       reason: 'controllerAddr must list the addresses that the controllers listen on.',
-      proof: {
-        tag: 'CTL-BRK-04',
-        scenario: 'the leading controller is killed and the next one knows every replica at once',
-      },
+      proof: { scenario: 'next-leader-knows-replicas' },
     },
     'raft-port': {
       severity: 'error',

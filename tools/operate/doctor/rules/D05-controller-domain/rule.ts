@@ -12,7 +12,7 @@ export const rule: Rule = {
         'The broker treats the name as one controller. The others get no heartbeats and consider the broker dead.',
       remedy: 'List every controller, or set fetchControllerAddrByDnsLookup = true (brokers from 5.1.0 on).',
       requirement: 'CTL-BRK-06',
-      proof: { tag: 'CTL-BRK-06', scenario: 'a <role> has <key>=<value> by default' },
+      proof: { scenario: 'server-default/broker-fetchControllerAddrByDnsLookup' },
     },
     'no-domain': {
       severity: 'error',
@@ -21,7 +21,7 @@ export const rule: Rule = {
         'The broker looks up the whole value as one host name. The lookup fails, so the broker never comes online.',
       remedy: 'Remove fetchControllerAddrByDnsLookup, or write one domain:port.',
       requirement: 'CTL-BRK-05',
-      proof: { tag: 'CTL-BRK-05', scenario: 'brokers find the controller by its host name' },
+      proof: { scenario: 'controller-by-host-name' },
     },
     'one-of-them': {
       severity: 'error',
@@ -31,7 +31,7 @@ export const rule: Rule = {
       remedy:
         'Write a domain:port that resolves to every controller, or list them all without fetchControllerAddrByDnsLookup.',
       requirement: 'CTL-BRK-05',
-      proof: { tag: 'CTL-BRK-05', scenario: 'brokers find the controller by its host name' },
+      proof: { scenario: 'controller-by-host-name' },
     },
   },
   check: (deployment) =>

@@ -2,7 +2,7 @@ import type { Case } from '../../rule.ts';
 
 const ignored = {
   reason: 'RocketMQ reads only the keys that its configuration classes define, and silently ignores all other lines.',
-  proof: { tag: 'CTL-BRK-01', scenario: 'a <role> has <key>=<value> by default' },
+  proof: { scenario: 'server-default/broker-enableControllerMode' },
 } as const;
 
 /** What can be wrong with the name of a key. */
@@ -41,7 +41,7 @@ export const keyCases = {
     consequence: 'It has no effect in this process.',
     remedy: 'Move it to the file of that role.',
     reason: ignored.reason,
-    proof: { tag: 'CTL-CMP-15', scenario: 'classic master/slave brokers never contact the controller' },
+    proof: { scenario: 'classic-ignores-controller' },
   },
   'other-release': {
     severity: 'error',
@@ -51,7 +51,7 @@ export const keyCases = {
     remedy:
       'Remove the line, unless it is meant for a later release. To check the file for that release, run doctor with --version 5.3.3.',
     reason: ignored.reason,
-    proof: { tag: 'CTL-CMP-03', scenario: 'old brokers with <nameservers> work without failover' },
+    proof: { scenario: 'table-old-brokers/new-namesrv-embedded-controller' },
   },
   renamed: {
     severity: 'error',

@@ -62,7 +62,7 @@ export const rule: Rule = {
       consequence: 'RocketMQ does not recognize these keys, so the settings silently keep their defaults.',
       remedy: 'Save the file as UTF-8 without a byte-order mark.',
       reason: 'RocketMQ reads its file byte by byte, as ISO-8859-1.',
-      proof: { tag: 'CTL-BRK-01', scenario: 'a <role> has <key>=<value> by default' },
+      proof: { scenario: 'server-default/broker-enableControllerMode' },
     },
   },
   check: ({ files }) =>

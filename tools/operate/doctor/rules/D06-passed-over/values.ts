@@ -144,7 +144,7 @@ function twice(file: ConfFile): Diagnostic[] {
 
 const like = {
   reason: 'RocketMQ reads everything after the separator as the value, and silently ignores a value of the wrong type.',
-  proof: { tag: 'CTL-BRK-01', scenario: 'a <role> has <key>=<value> by default' },
+  proof: { scenario: 'server-default/broker-enableControllerMode' },
 } as const;
 
 export const valueCases = {
@@ -166,7 +166,7 @@ export const valueCases = {
     remedy:
       'Write the literal value, or substitute the variables before the process starts, for example with envsubst.',
     reason: 'RocketMQ does not expand variables or placeholders.',
-    proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
+    proof: { scenario: 'only-controller-loses-data' },
   },
   blank: {
     severity: 'warning',

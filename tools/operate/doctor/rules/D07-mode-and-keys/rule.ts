@@ -72,7 +72,7 @@ export const rule: Rule = {
       remedy:
         'Remove controllerAddr while roles are fixed. Switching to controller mode is an upgrade of the whole group: the rehearse command tests it on copies.',
       requirement: 'CTL-BRK-01',
-      proof: { tag: 'CTL-CMP-15', scenario: 'classic master/slave brokers never contact the controller' },
+      proof: { scenario: 'classic-ignores-controller' },
     },
     'mode-missing': {
       severity: 'warning',
@@ -82,7 +82,7 @@ export const rule: Rule = {
       remedy:
         'Check which mode the group has run in. If it has no messages yet and controllers should elect its master, set enableControllerMode = true on every replica. If it has run with fixed roles, switching is an upgrade of the whole group: the rehearse command tests it on copies.',
       requirement: 'CTL-BRK-01',
-      proof: { tag: 'CTL-CMP-15', scenario: 'classic master/slave brokers never contact the controller' },
+      proof: { scenario: 'classic-ignores-controller' },
     },
     half: {
       severity: 'error',
@@ -92,7 +92,7 @@ export const rule: Rule = {
         'Check which mode the group has run in, and use that mode on every replica. To change it, stop the whole group with its slaves fully caught up.',
       requirement: 'CTL-UPG-03',
       reason: 'All replicas of a group must use the same replication mode.',
-      proof: { tag: 'CTL-CMP-15', scenario: 'classic master/slave brokers never contact the controller' },
+      proof: { scenario: 'classic-ignores-controller' },
       leadsTo: ['D7/mode-off', 'D7/mode-missing', 'D7/fixed-roles'],
     },
     'fixed-roles': {
@@ -104,7 +104,7 @@ export const rule: Rule = {
         'Remove the setting while roles are fixed. Switching to controller mode is an upgrade of the whole group: the rehearse command tests it on copies.',
       requirement: 'CTL-PAR-02',
       reason: 'With fixed roles, the settings of controller mode are ignored.',
-      proof: { tag: 'CTL-PAR-02', scenario: '<key>=<value> has no effect on a SYNC_MASTER' },
+      proof: { scenario: 'sync-master-ignores-setting' },
     },
     'acting-master': {
       severity: 'warning',
@@ -114,7 +114,7 @@ export const rule: Rule = {
         'It has no effect: slaves leave the SyncStateSet after haMaxTimeSlaveNotCatchup, and minInSyncReplicas is the lower limit.',
       remedy: 'Remove the setting.',
       requirement: 'CTL-PAR-07',
-      proof: { tag: 'CTL-PAR-07', scenario: 'a slave falls behind and catches up in time, haMaxGapNotInSync=<gap>' },
+      proof: { scenario: 'slave-gap' },
     },
   },
   check: ({ brokers, groups }) => [

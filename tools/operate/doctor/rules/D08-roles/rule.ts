@@ -88,7 +88,7 @@ export const rule: Rule = {
       remedy:
         'Remove them, and use allAckInSyncStateSet instead. If it is true, the master waits for its slaves. If it is false, it responds immediately, like ASYNC_MASTER.',
       requirement: 'CTL-ID-03',
-      proof: { tag: 'CTL-ID-03', scenario: 'NameServers list the right broker ids after a failover' },
+      proof: { scenario: 'ids-after-failover' },
     },
     'ignored-id': {
       severity: 'warning',
@@ -97,7 +97,7 @@ export const rule: Rule = {
       consequence: 'It has no effect: the controller assigns the role and an id of 1 or higher.',
       remedy: 'Remove the line.',
       requirement: 'CTL-ID-03',
-      proof: { tag: 'CTL-ID-03', scenario: 'NameServers list the right broker ids after a failover' },
+      proof: { scenario: 'ids-after-failover' },
     },
     placeholder: {
       severity: 'note',
@@ -106,7 +106,7 @@ export const rule: Rule = {
       consequence: 'It has no effect: the controller assigns the role and the id.',
       remedy: 'You can remove both lines or leave them.',
       requirement: 'CTL-ID-03',
-      proof: { tag: 'CTL-ID-03', scenario: 'NameServers list the right broker ids after a failover' },
+      proof: { scenario: 'ids-after-failover' },
     },
     'slave-id': {
       severity: 'error',
@@ -116,7 +116,7 @@ export const rule: Rule = {
       remedy: 'Give the slave a brokerId of 1 or higher.',
       requirement: 'CTL-PAR-01',
       reason: 'With fixed roles, a master has brokerId 0 and each slave has a higher id.',
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
+      proof: { scenario: 'fixed-slave-serves' },
     },
     'master-id': {
       severity: 'warning',
@@ -128,7 +128,7 @@ export const rule: Rule = {
         "Check which broker has the group's messages: only that one is the master, with brokerId 0. Make the other its slave.",
       requirement: 'CTL-PAR-01',
       reason: 'With fixed roles, a master has brokerId 0 and each slave has a higher id.',
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
+      proof: { scenario: 'fixed-slave-serves' },
     },
     'second-master': {
       severity: 'error',
@@ -139,7 +139,7 @@ export const rule: Rule = {
         'Check whether its store contains messages that the master does not have. If not, set brokerRole = SLAVE.',
       requirement: 'CTL-PAR-01',
       reason: 'With fixed roles, a master has brokerId 0 and each slave has a higher id.',
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
+      proof: { scenario: 'fixed-slave-serves' },
     },
     doubled: {
       severity: 'error',
@@ -150,7 +150,7 @@ export const rule: Rule = {
         'Check both stores. If one has no messages of its own, make it the slave: brokerRole = SLAVE and brokerId = 1. If both have messages, they are two groups, and renaming one changes the route to its messages.',
       requirement: 'CTL-PAR-01',
       reason: 'NameServers keep one address for each combination of brokerName and brokerId.',
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
+      proof: { scenario: 'fixed-slave-serves' },
     },
     'doubled-slave': {
       severity: 'error',
@@ -159,7 +159,7 @@ export const rule: Rule = {
       remedy: 'Give each slave a unique brokerId.',
       requirement: 'CTL-PAR-01',
       reason: 'NameServers keep one address for each combination of brokerName and brokerId.',
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
+      proof: { scenario: 'fixed-slave-serves' },
     },
   },
   check: ({ brokers, groups }) => [...brokers.filter(inControllerMode).flatMap(ignored), ...groups.flatMap(fixed)],

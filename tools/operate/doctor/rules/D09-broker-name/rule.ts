@@ -21,7 +21,7 @@ export const rule: Rule = {
         'Check whether the store has messages that you need. If so, restore the old name, because they belong to it. To use the new name or join another group, give the broker an empty storePathRootDir.',
       requirement: 'CTL-ID-14',
       reason: 'In controller mode, a broker stores its cluster name, broker name and id in the file brokerIdentity.',
-      proof: { tag: 'CTL-ID-14', scenario: 'a slave without its identity files gets a new broker id' },
+      proof: { scenario: 'identity-files-lost' },
     },
     hash: {
       severity: 'error',
@@ -32,7 +32,7 @@ export const rule: Rule = {
         'Check whether the broker has a store: messages stay under the name that they were sent to. For a new broker, use a name without #.',
       requirement: 'CTL-ID-14',
       reason: 'In controller mode, a broker stores its cluster name, broker name and id in the file brokerIdentity.',
-      proof: { tag: 'CTL-ID-10', scenario: 'a restarted slave keeps its broker id' },
+      proof: { scenario: 'id-after-restart' },
     },
   },
   check: ({ switchingBrokers }) =>

@@ -96,7 +96,7 @@ export const rule: Rule = {
         'Check which of the two stores is the copy before you start either broker. Remove brokerIdentity from the copy, which then gets a new id. The original must keep its file.',
       requirement: 'CTL-ID-13',
       reason: 'Controllers identify a broker by its brokerIdentity file, not by its address.',
-      proof: { tag: 'CTL-ID-06', scenario: 'a new broker requests a broker id that is already assigned' },
+      proof: { scenario: 'taken-id-requested' },
     },
     folder: {
       severity: 'error',

@@ -81,7 +81,7 @@ export const rule: Rule = {
         "Check for the old controllers' folders or a backup, from which the epochs can continue. Otherwise back up all stores and find out which broker was master last, before you start anything.",
       requirement: 'CTL-UPG-12',
       reason: 'Controllers assign the epochs that brokers record in their epoch files.',
-      proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
+      proof: { scenario: 'only-controller-loses-data' },
     },
     split: {
       severity: 'error',
@@ -92,7 +92,7 @@ export const rule: Rule = {
       remedy:
         'Check which store has the acknowledged messages, and back up both stores before you start either broker.',
       requirement: 'CTL-DSN-04',
-      proof: { tag: 'CTL-DSN-04', scenario: 'an old master returns with a longer log than the new one' },
+      proof: { scenario: 'old-master-truncates' },
     },
     folder: {
       severity: 'error',

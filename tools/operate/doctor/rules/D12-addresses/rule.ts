@@ -84,7 +84,7 @@ export const rule: Rule = {
       remedy: 'Announce the address of this machine; bindAddress controls where the broker listens.',
       requirement: 'CTL-DSN-20',
       reason: 'Clients connect to the address in brokerIP1, and slaves replicate from the address in brokerIP2.',
-      proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
+      proof: { scenario: 'one-way-partition' },
     },
     loopback: {
       severity: 'error',
@@ -94,7 +94,7 @@ export const rule: Rule = {
       remedy: 'Announce an address that the other machines can reach.',
       requirement: 'CTL-DSN-20',
       reason: 'Clients connect to the address in brokerIP1, and slaves replicate from the address in brokerIP2.',
-      proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
+      proof: { scenario: 'one-way-partition' },
     },
     empty: {
       severity: 'error',
@@ -104,7 +104,7 @@ export const rule: Rule = {
       remedy: 'Set brokerIP1 to the address of this machine, or remove the line.',
       requirement: 'CTL-DSN-20',
       reason: 'Clients connect to the address in brokerIP1, and slaves replicate from the address in brokerIP2.',
-      proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
+      proof: { scenario: 'one-way-partition' },
     },
     'ha-unset': {
       severity: 'warning',
@@ -115,7 +115,7 @@ export const rule: Rule = {
       remedy: 'Set brokerIP2 too.',
       requirement: 'CTL-DSN-20',
       reason: 'Clients connect to the address in brokerIP1, and slaves replicate from the address in brokerIP2.',
-      proof: { tag: 'CTL-DSN-20', scenario: 'the network from the <sender> to the <receiver> is cut' },
+      proof: { scenario: 'one-way-partition' },
     },
     'ha-master': {
       severity: 'error',
@@ -125,7 +125,7 @@ export const rule: Rule = {
       remedy: "Use the master's brokerIP2 and HA port (listenPort + 1 unless haListenPort is set), or remove the line.",
       requirement: 'CTL-PAR-01',
       reason: 'haMasterAddress overrides the address that the NameServers report.',
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
+      proof: { scenario: 'fixed-slave-serves' },
     },
   },
   check: (deployment) => [

@@ -38,7 +38,7 @@ export const rule: Rule = {
       remedy:
         "Check where this controller's data is. For a new controller, specify a permanent folder. For an existing one, the path must point to its current data, or the controller starts empty.",
       requirement: 'CTL-CFG-05',
-      proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
+      proof: { scenario: 'only-controller-loses-data' },
     },
     renamed: {
       severity: 'warning',
@@ -47,7 +47,7 @@ export const rule: Rule = {
         'From 5.2.0 on, the default is ~/DLedgerController, with a capital L, so after the upgrade the controller starts without its data.',
       remedy: 'Check where the current folder is, and set controllerStorePath to it before the upgrade.',
       requirement: 'CTL-CFG-05',
-      proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
+      proof: { scenario: 'only-controller-loses-data' },
     },
     temporary: {
       severity: 'error',
@@ -57,7 +57,7 @@ export const rule: Rule = {
       remedy:
         'Check whether the folder has data. If so, stop the controller and move the data to a permanent disk. If you only change the path, the controller starts without its data.',
       requirement: 'CTL-CFG-05',
-      proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
+      proof: { scenario: 'only-controller-loses-data' },
     },
     missing: {
       severity: 'warning',
@@ -66,7 +66,7 @@ export const rule: Rule = {
         'The controller starts without data, and can recover it only if the other controllers still have theirs.',
       remedy: 'Check the path: the folder should be missing only before the first start.',
       requirement: 'CTL-CFG-05',
-      proof: { tag: 'CTL-CFG-05', scenario: 'a controller that lost its data joins again and the leader is killed' },
+      proof: { scenario: 'controller-loses-data' },
     },
     'old-spelling': {
       severity: 'warning',
@@ -77,7 +77,7 @@ export const rule: Rule = {
         'Check whether the folder has data. If so, leave both unchanged, or stop the controller and rename the folder and the path together.',
       requirement: 'CTL-UPG-09',
       reason: 'The default folder was renamed from DledgerController to DLedgerController in 5.2.0.',
-      proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
+      proof: { scenario: 'only-controller-loses-data' },
     },
   },
   check: ({ controllers }) => controllers.flatMap(findProblems),

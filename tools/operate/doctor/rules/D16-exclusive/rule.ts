@@ -64,10 +64,7 @@ export const rule: Rule = {
       remedy: 'Remove enableSlaveActingMaster.',
       requirement: 'CTL-PAR-06',
       reason: 'Acting masters and controllers are alternative ways to handle the failure of a master.',
-      proof: {
-        tag: 'CTL-PAR-06',
-        scenario: 'sends time out after a slave is killed, inSyncReplicas=2 and enableAutoInSyncReplicas=<auto>',
-      },
+      proof: { scenario: 'in-sync-replicas-time-out' },
     },
     'dledger-store': {
       severity: 'error',
@@ -78,7 +75,7 @@ export const rule: Rule = {
       remedy: `Check the other members: the whole group must stay in DLedger mode until ${conversion}`,
       requirement: 'CTL-UPG-05',
       reason: 'Controller mode cannot read a DLedger store that has not been converted.',
-      proof: { tag: 'CTL-UPG-05', scenario: 'a DLedger store is opened in place although the plan forbids it' },
+      proof: { scenario: 'dledger-in-place-forced' },
     },
     kernel: {
       severity: 'warning',
@@ -89,7 +86,7 @@ export const rule: Rule = {
       remedy:
         "Check which implementation wrote the controllers' data: with a different controllerType, they start without it. Then remove the settings of the other implementation.",
       requirement: 'CTL-CFG-11',
-      proof: { tag: 'CTL-CFG-11', scenario: 'a controller has <key>=<value> by default' },
+      proof: { scenario: 'controller-default/controllerType' },
     },
   },
   check: ({ brokers, controllers }) => [...brokers.flatMap(broker), ...controllers.flatMap(kernel)],

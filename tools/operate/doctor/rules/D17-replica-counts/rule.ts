@@ -50,7 +50,7 @@ export const rule: Rule = {
         'The group refuses every message that has WAIT=true, the default, with "in-sync replicas not enough".',
       remedy: 'Lower minInSyncReplicas, or add replicas (and pass the files of all replicas to the doctor).',
       requirement: 'CTL-BRK-19',
-      proof: { tag: 'CTL-BRK-19', scenario: 'sends are refused until the second replica starts, minInSyncReplicas=2' },
+      proof: { scenario: 'min-in-sync-at-start' },
     },
     'min-all': {
       severity: 'note',
@@ -59,7 +59,7 @@ export const rule: Rule = {
       consequence: 'While one replica is down, the group refuses every message.',
       remedy: 'Keep it if that is intended; otherwise lower it by one.',
       requirement: 'CTL-BRK-19',
-      proof: { tag: 'CTL-BRK-19', scenario: 'sends are refused after a slave is killed, minInSyncReplicas=2' },
+      proof: { scenario: 'min-in-sync-refuses' },
     },
     'min-differs': {
       severity: 'warning',
@@ -67,7 +67,7 @@ export const rule: Rule = {
       consequence: 'After a failover, the group needs a different number of in-sync replicas to accept messages.',
       remedy: 'Use the same value on every replica.',
       requirement: 'CTL-PAR-08',
-      proof: { tag: 'CTL-PAR-08', scenario: '<lost> of 3 replicas killed, minInSyncReplicas=2' },
+      proof: { scenario: 'min-in-sync-of-three' },
     },
     'acks-above': {
       severity: 'error',
@@ -75,10 +75,7 @@ export const rule: Rule = {
       consequence: 'Every message is stored, but the send returns FLUSH_SLAVE_TIMEOUT.',
       remedy: 'Lower inSyncReplicas, or set allAckInSyncStateSet = true instead.',
       requirement: 'CTL-PAR-05',
-      proof: {
-        tag: 'CTL-PAR-05',
-        scenario: 'sends time out after a slave is killed, inSyncReplicas=2 and enableAutoInSyncReplicas=<auto>',
-      },
+      proof: { scenario: 'in-sync-replicas-time-out' },
     },
     'acks-all': {
       severity: 'warning',
@@ -86,10 +83,7 @@ export const rule: Rule = {
       consequence: 'While one replica is down, every send returns FLUSH_SLAVE_TIMEOUT.',
       remedy: 'Set allAckInSyncStateSet = true instead: the master then waits only for the replicas that are in sync.',
       requirement: 'CTL-PAR-05',
-      proof: {
-        tag: 'CTL-PAR-05',
-        scenario: 'sends time out after a slave is killed, inSyncReplicas=2 and enableAutoInSyncReplicas=<auto>',
-      },
+      proof: { scenario: 'in-sync-replicas-time-out' },
     },
     'acks-ignored': {
       severity: 'note',
@@ -98,10 +92,7 @@ export const rule: Rule = {
       consequence: 'inSyncReplicas is ignored.',
       remedy: 'Remove it; minInSyncReplicas is the lower limit.',
       requirement: 'CTL-BRK-18',
-      proof: {
-        tag: 'CTL-BRK-18',
-        scenario: 'inSyncReplicas=3 has no effect on two replicas with allAckInSyncStateSet',
-      },
+      proof: { scenario: 'all-ack-ignores-in-sync-replicas' },
     },
   },
   check: ({ groups }) => groups.flatMap(group),

@@ -113,7 +113,7 @@ export const rule: Rule = {
         'The master acknowledges messages before a slave has them. A failover loses those that were not replicated yet.',
       remedy: 'Set allAckInSyncStateSet = true on every replica, or set it to false explicitly to accept the loss.',
       requirement: 'CTL-BRK-13',
-      proof: { tag: 'lost-as-documented', scenario: 'messages lost in a failover with default settings are counted' },
+      proof: { scenario: 'default-settings-loss' },
     },
     chosen: {
       severity: 'note',
@@ -122,7 +122,7 @@ export const rule: Rule = {
       consequence: 'A failover loses acknowledged messages that were not replicated yet.',
       remedy: 'No action is needed if that is intended.',
       requirement: 'CTL-BRK-13',
-      proof: { tag: 'lost-as-documented', scenario: 'messages lost in a failover with default settings are counted' },
+      proof: { scenario: 'default-settings-loss' },
     },
     'sync-master': {
       severity: 'error',
@@ -131,7 +131,7 @@ export const rule: Rule = {
         'The master does not wait for a slave, so a failover can lose acknowledged messages. With fixed roles, SYNC_MASTER prevented that.',
       remedy: 'Remove brokerRole and set allAckInSyncStateSet = true.',
       requirement: 'CTL-BRK-13',
-      proof: { tag: 'lost-as-documented', scenario: 'messages lost in a failover with default settings are counted' },
+      proof: { scenario: 'default-settings-loss' },
     },
     'waits-for-nobody': {
       severity: 'error',
@@ -141,7 +141,7 @@ export const rule: Rule = {
       remedy:
         'Check first that a slave with the same brokerName and brokerClusterName replicates from this master. Only then raise inSyncReplicas: a master that waits for a missing slave fails every send.',
       requirement: 'CTL-PAR-01',
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of a new <role> is killed, inSyncReplicas=<count>' },
+      proof: { scenario: 'fixed-master-loses-slave' },
     },
     'waits-in-vain': {
       severity: 'error',
@@ -151,7 +151,7 @@ export const rule: Rule = {
       remedy:
         'Set brokerRole = ASYNC_MASTER while it has no slave, or start the slaves that it waits for (and pass their files to the doctor).',
       requirement: 'CTL-PAR-01',
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of a new <role> is killed, inSyncReplicas=<count>' },
+      proof: { scenario: 'fixed-master-loses-slave' },
     },
     differs: {
       severity: 'error',
@@ -159,7 +159,7 @@ export const rule: Rule = {
       consequence: 'After a failover to the other replica, acknowledged messages can be lost.',
       remedy: 'Set allAckInSyncStateSet = true on every replica.',
       requirement: 'CTL-BRK-14',
-      proof: { tag: 'lost-as-documented', scenario: 'messages lost in a failover with default settings are counted' },
+      proof: { scenario: 'default-settings-loss' },
     },
     memory: {
       severity: 'warning',
@@ -179,10 +179,7 @@ export const rule: Rule = {
         'A replica that is not in sync may be elected. The other replicas then delete every acknowledged message that it does not have.',
       remedy: 'Remove enableElectUncleanMaster.',
       requirement: 'CTL-PAR-10',
-      proof: {
-        tag: 'CTL-CFG-08',
-        scenario: 'a slave that missed messages is elected with enableElectUncleanMaster=true',
-      },
+      proof: { scenario: 'unclean-election' },
     },
     unclean: {
       severity: 'warning',
@@ -191,10 +188,7 @@ export const rule: Rule = {
       consequence: 'A replica that lags behind may be elected, and the messages that it does not have are lost.',
       remedy: 'Remove it. If no in-sync replica is left, enable it for one election with updateControllerConfig.',
       requirement: 'CTL-CFG-08',
-      proof: {
-        tag: 'CTL-CFG-08',
-        scenario: 'a slave that missed messages is elected with enableElectUncleanMaster=true',
-      },
+      proof: { scenario: 'unclean-election' },
     },
   },
   check: (deployment) => {

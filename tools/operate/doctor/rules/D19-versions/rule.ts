@@ -58,7 +58,7 @@ export const rule: Rule = {
       consequence: 'The brokers run and print "boot success", but never come online.',
       remedy: 'Run standalone controllers and list them in controllerAddr (and pass their files to the doctor).',
       requirement: 'CTL-CMP-05',
-      proof: { tag: 'CTL-CMP-05', scenario: 'controller-mode brokers with <nameservers> stay offline' },
+      proof: { scenario: 'table-no-controller/old-namesrv' },
     },
     'no-controller': {
       severity: 'error',
@@ -67,7 +67,7 @@ export const rule: Rule = {
       consequence: 'The brokers run and print "boot success", but never come online.',
       remedy: 'Set enableControllerInNamesrv, or run standalone controllers (and pass their files to the doctor).',
       requirement: 'CTL-CMP-08',
-      proof: { tag: 'CTL-CMP-08', scenario: 'controller-mode brokers with <nameservers> stay offline' },
+      proof: { scenario: 'table-no-controller/new-namesrv-without-controller' },
     },
     'old-broker': {
       severity: 'error',

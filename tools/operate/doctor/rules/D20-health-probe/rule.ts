@@ -28,7 +28,7 @@ export const rule: Rule = {
       remedy: 'Probe listenPort instead.',
       leadsTo: ['D19/reg-12'],
       requirement: 'CTL-REG-12',
-      proof: { tag: 'CTL-REG-12', scenario: '50 connections to the HA port open and close without a handshake' },
+      proof: { scenario: 'ha-connections-without-handshake' },
     },
   },
   check: (deployment: Deployment) =>

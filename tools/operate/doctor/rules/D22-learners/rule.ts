@@ -45,7 +45,7 @@ export const rule: Rule = {
       remedy:
         'Leave two replicas of each group without asyncLearner (and pass the files of all replicas to the doctor).',
       requirement: 'CTL-BRK-16',
-      proof: { tag: 'CTL-BRK-16', scenario: 'a learner is the first broker to register in a new group' },
+      proof: { scenario: 'learner-registers-first' },
     },
     'one-candidate': {
       severity: 'warning',
@@ -53,7 +53,7 @@ export const rule: Rule = {
       consequence: 'If that replica fails, no other can take over.',
       remedy: 'Add a replica without asyncLearner.',
       requirement: 'CTL-BRK-16',
-      proof: { tag: 'CTL-BRK-16', scenario: 'a learner does not replace the only master' },
+      proof: { scenario: 'learner-not-elected' },
     },
     unclean: {
       severity: 'error',
@@ -61,7 +61,7 @@ export const rule: Rule = {
       consequence: `Releases ${affected} elect the learner when no other replica is left, and the messages that it does not have are lost.`,
       remedy: 'Remove enableElectUncleanMaster.',
       requirement: 'CTL-BRK-16',
-      proof: { tag: 'CTL-BRK-16', scenario: 'a learner is not elected with enableElectUncleanMaster=true' },
+      proof: { scenario: 'learner-not-elected-unclean' },
     },
     first: {
       severity: 'warning',
@@ -69,7 +69,7 @@ export const rule: Rule = {
       consequence: `Releases ${affected} make the first replica to register the master, even a learner.`,
       remedy: 'Start another replica first, and wait until getSyncStateSet shows it as master.',
       requirement: 'CTL-BRK-16',
-      proof: { tag: 'CTL-BRK-16', scenario: 'a learner is the first broker to register in a new group' },
+      proof: { scenario: 'learner-registers-first' },
     },
   },
   check: (deployment) => deployment.groups.flatMap((replicas) => group(replicas, deployment)),

@@ -46,7 +46,7 @@ export const rule: Rule = {
         "Use this port in each member's entry in controllerDLegerPeers (jRaft: jRaftControllerRPCAddr), or use the ports of those entries in controllerAddr. Then remove the lines.",
       requirement: 'CTL-CFG-03',
       reason: 'A controller takes its port from its own entry in the peer list.',
-      proof: { tag: 'CTL-BRK-02', scenario: 'brokers with an empty controllerAddr stay offline' },
+      proof: { scenario: 'empty-controller-address' },
       leadsTo: ['D4/not-covered', 'D4/stranger', 'D4/other-names'],
     },
     invented: {
@@ -57,7 +57,7 @@ export const rule: Rule = {
       remedy: "Set the port in this member's entry in controllerDLegerPeers, in every file that lists it.",
       requirement: 'CTL-CFG-03',
       reason: 'A controller takes its port from its own entry in the peer list.',
-      proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
+      proof: { scenario: 'controllers-form-group' },
     },
     idle: {
       severity: 'warning',
@@ -67,7 +67,7 @@ export const rule: Rule = {
       remedy: "Remove the line, or change the port in this member's entry, in every file that lists it.",
       requirement: 'CTL-CFG-03',
       reason: 'A controller takes its port from its own entry in the peer list.',
-      proof: { tag: 'CTL-CFG-18', scenario: 'the controllers of <nameservers> form one group' },
+      proof: { scenario: 'controllers-form-group' },
     },
   },
   check: ({ controllers, switchingBrokers }: Deployment) => {

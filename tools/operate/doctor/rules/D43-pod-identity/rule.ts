@@ -65,7 +65,7 @@ export const rule: Rule = {
       remedy:
         'Give each pod its own entry in the ConfigMap, named after the pod, and start it with -c /conf/$(POD_NAME); POD_NAME comes from fieldRef: metadata.name.',
       requirement: 'CTL-CFG-04',
-      proof: { tag: 'CTL-CFG-04', scenario: 'a controller with an unknown controllerDLegerSelfId refuses to start' },
+      proof: { scenario: 'controller-unknown-self-id' },
     },
   },
   check: ({ files }) => [...files.flatMap(findProblems), ...shared(files)],

@@ -130,7 +130,7 @@ export const rule: Rule = {
         'A majority is 2 out of 2 controllers, or 3 out of 4. Without a majority, a failed master is not replaced.',
       remedy: 'Set size: 3.',
       requirement: 'CTL-DEP-04',
-      proof: { tag: 'CTL-DEP-04', scenario: 'a killed master is replaced after <lost> was killed' },
+      proof: { scenario: 'failover-after-controller-loss' },
     },
     single: {
       severity: 'warning',
@@ -138,7 +138,7 @@ export const rule: Rule = {
       consequence: 'While its pod is down, brokers keep working, but a failed master is not replaced.',
       remedy: 'Set size: 3.',
       requirement: 'CTL-DEP-06',
-      proof: { tag: 'CTL-DEP-06', scenario: 'producers and consumers go on without the only controller' },
+      proof: { scenario: 'traffic-without-controller' },
     },
   },
   check: (deployment) => [

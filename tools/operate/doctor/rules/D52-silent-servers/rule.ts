@@ -64,7 +64,7 @@ export const rule: Rule = {
       finds: 'a master in the routes that does not respond',
       consequence: 'Requests for its queues fail until this broker recovers or another becomes master.',
       remedy: 'Check its process and its log. A frozen process is considered alive while its connections are open.',
-      proof: { tag: 'CTL-DSN-13', scenario: 'a killed master is replaced before its heartbeat time-out' },
+      proof: { scenario: 'killed-master-detected' },
       leadsTo: ['D55', 'D54'],
     },
     slave: {
@@ -91,7 +91,7 @@ export const rule: Rule = {
       finds: 'a controller that does not respond',
       consequence: 'Without a majority of the controllers, a failed master is not replaced.',
       remedy: 'Check its process and its log, and start it before you stop another controller.',
-      proof: { tag: 'CTL-DEP-04', scenario: 'a killed master is replaced after <lost> was killed' },
+      proof: { scenario: 'failover-after-controller-loss' },
     },
     namesrv: {
       ...common,

@@ -56,10 +56,7 @@ export const rule: Rule = {
         'Traffic continues. If a master fails now, it is not replaced, and a broker that starts stays offline.',
       remedy: 'Start the missing controllers. More than half of them must be running and able to reach each other.',
       requirement: 'CTL-DEP-04',
-      proof: {
-        tag: 'CTL-DEP-04',
-        scenario: 'a master killed while two of three controllers are down is replaced when they are back',
-      },
+      proof: { scenario: 'failover-after-majority-returns' },
       leadsTo: ['D52/controller'],
     },
     releases: {

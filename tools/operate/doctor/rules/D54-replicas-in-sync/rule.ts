@@ -53,10 +53,7 @@ export const rule: Rule = {
       remedy:
         "Check that the last master's store has your messages in commitlog before you start that broker, because its slaves discard anything that it does not have. In controller mode, mqadmin getSyncStateSet lists the replicas that can be elected. If it shows one address under two broker ids, that broker has run on two stores; run doctor --live with your configuration files for the fix.",
       requirement: 'CTL-DSN-15',
-      proof: {
-        tag: 'CTL-DSN-15',
-        scenario: 'a replica outside the SyncStateSet is not elected when the master is killed',
-      },
+      proof: { scenario: 'out-of-sync-not-elected' },
     },
     'changed-store': {
       severity: 'error',
@@ -67,10 +64,7 @@ export const rule: Rule = {
         'The group accepts no messages, and waiting does not help: controllers elect only members of the SyncStateSet.',
       remedy: changedStoreRemedy,
       requirement: 'CTL-DSN-15',
-      proof: {
-        tag: 'CTL-DSN-15',
-        scenario: 'a replica outside the SyncStateSet is not elected when the master is killed',
-      },
+      proof: { scenario: 'out-of-sync-not-elected' },
     },
     out: {
       severity: 'warning',
@@ -79,10 +73,7 @@ export const rule: Rule = {
       consequence: 'It cannot become master. If the master stops now, only another in-sync replica can take over.',
       remedy: 'Wait until it has caught up. If it does not, look for "HAClient" in its log.',
       requirement: 'CTL-BRK-11',
-      proof: {
-        tag: 'CTL-DSN-15',
-        scenario: 'a replica outside the SyncStateSet is not elected when the master is killed',
-      },
+      proof: { scenario: 'out-of-sync-not-elected' },
     },
   },
   check,

@@ -85,7 +85,7 @@ export const rule: Rule = {
       remedy:
         'Check whether the former master can reach the controllers, and restart it if it does not become a slave.',
       reason,
-      proof: { tag: 'CTL-REG-08', scenario: 'the network from the master to the controllers is cut' },
+      proof: { scenario: 'master-cut-from-controllers' },
     },
   },
   check,

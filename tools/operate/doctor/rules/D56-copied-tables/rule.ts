@@ -59,7 +59,7 @@ export const rule: Rule = {
         'If the slave becomes master, they are lost, and clients get "topic not exist" or "subscription group not exist".',
       remedy,
       reason,
-      proof: { tag: 'CTL-REG-01', scenario: 'a new master has the topics with a message type' },
+      proof: { scenario: 'typed-topics-after-failover' },
     },
     offsets: {
       severity: 'warning',
@@ -68,7 +68,7 @@ export const rule: Rule = {
       consequence: 'If the slave becomes master, these groups consume old messages again or skip messages.',
       remedy,
       reason,
-      proof: { tag: 'CTL-REG-21', scenario: 'consumer offsets that slaves had time to copy survive a failover' },
+      proof: { scenario: 'offsets-survive-failover' },
     },
   },
   check,

@@ -47,10 +47,7 @@ export const rule: Rule = {
       consequence: 'An upgrade preserves them. A rollback to an older release can lose them, or deliver them again.',
       remedy: 'Consider them when you schedule an upgrade.',
       reason: 'The known issues describe what happens to such messages in each release.',
-      proof: {
-        tag: 'CTL-PND-02',
-        scenario: 'a slave of the implementation under test goes on with pending messages of the second implementation',
-      },
+      proof: { scenario: 'mixed-pending-messages' },
     },
     unread: {
       severity: 'note',

@@ -35,7 +35,7 @@ export const rule: Rule = {
         'While the master is down, consumers get "system busy" from the slave instead of messages. In 4.9, they get messages.',
       remedy: 'Set slaveReadEnable = true on master and slave, before an upgrade from 4.x.',
       reason,
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
+      proof: { scenario: 'fixed-slave-serves' },
     },
     half: {
       severity: 'error',
@@ -44,7 +44,7 @@ export const rule: Rule = {
         'The master redirects consumers that are far behind to the slave, and the slave refuses them with "system busy".',
       remedy: 'Set slaveReadEnable = true on the slave too.',
       reason,
-      proof: { tag: 'CTL-PAR-01', scenario: 'the slave of <release> brokers with <role> serves every message' },
+      proof: { scenario: 'fixed-slave-serves' },
     },
   },
   check: ({ groups }) =>

@@ -144,10 +144,7 @@ function isMeant({ facts: { pairs } }: ConfFile): boolean {
   return pairs.some(({ key, value }) => /^(aclEnable|auth\w+Enabled)$/.test(key) && value.trim() === 'true');
 }
 
-const proof = {
-  tag: 'CTL-ACC-03',
-  scenario: 'a new master lacks topics and consumer groups because brokers have no account',
-};
+const proof = { scenario: 'acl-brokers-without-account' };
 const copiesNothingElse =
   'The slave replicates the commit log, but not topics, consumer groups or offsets. These are missing when it takes over.';
 

@@ -86,7 +86,7 @@ export const rule: Rule = {
         'Check whether everything in the DLedger log was consumed. Until it has been, the group needs enableDLegerCommitLog = true, as before.',
       requirement: 'CTL-UPG-05',
       reason: 'A broker with a fixed role cannot read a DLedger store that has not been converted.',
-      proof: { tag: 'CTL-UPG-05', scenario: 'a DLedger store is opened in place although the plan forbids it' },
+      proof: { scenario: 'dledger-in-place-forced' },
     },
     'controller-mode': {
       severity: 'warning',

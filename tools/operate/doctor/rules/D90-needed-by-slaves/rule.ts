@@ -33,7 +33,7 @@ function check({ groups }: Deployment): Diagnostic[] {
   return replicas.flatMap((broker) => keepsTooShort(broker).concat(cleansTooEarly(broker)));
 }
 
-const proof = { tag: 'CTL-DSN-20', scenario: 'the master deletes old messages while a slave is paused' };
+const proof = { scenario: 'old-messages-deleted' };
 const reason = 'A master deletes files without checking whether its slaves have replicated them.';
 
 export const rule: Rule = {

@@ -46,7 +46,7 @@ function byAddress(broker: ConfFile, deployment: Deployment): Diagnostic[] {
 const consequence =
   "The broker rejects the controller's notification of its new role. It finds out by polling, so a failover takes up to syncBrokerMetadataPeriod longer, 5 s by default.";
 const reason = 'Controllers do not sign their requests.';
-const proof = { tag: 'CTL-DSN-21', scenario: 'brokers find the new master when notifications are lost' };
+const proof = { scenario: 'notifications-lost' };
 
 export const rule: Rule = {
   title: 'Brokers with access control accept role changes from controllers',

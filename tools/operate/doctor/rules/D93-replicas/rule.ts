@@ -79,7 +79,7 @@ export const rule: Rule = {
       remedy:
         "Set brokerIP1 to a stable address. If it is already a slave, check whether another broker has any of the group's messages. If none has, set enableElectUncleanMaster = true on the controllers, make this broker master with mqadmin electMaster, and set the option back to false.",
       requirement: 'CTL-REG-20',
-      proof: { tag: 'CTL-REG-20', scenario: 'a slave keeps its broker id at another address' },
+      proof: { scenario: 'id-of-moved-slave' },
       leadsTo: ['D19/reg-20'],
     },
     'one-alone': {

@@ -1,0 +1,100 @@
+// Whether the files that a scenario left support a known issue: its settings were in effect, and its log line was written by the broker
+// that stored the affected messages, at that time.
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { parseAllProperties } from '../../../reference-impl/config/properties.ts';
+import type { Origin, ViolatedInvariant } from '../../base/failure.ts';
+import { isOn, type Settings } from '../../base/input/settings-file.ts';
+import type { KnownIssue, LogSignature, Mode } from '../../model/known-issues/known-issue.ts';
+import { liveChangesFile } from '../run/evidence-folder.ts';
+import { defaultsOf, roleOf } from '../settings/asked-settings.ts';
+
+/** One process of a scenario. */
+export interface ProcessEvidence {
+  readonly name: string;
+  /** Those of its file, and those after an operator's changes. */
+  readonly settings: readonly Settings[];
+  readonly logs: () => readonly string[];
+}
+
+/** The part of a failure that is to be explained. */
+type Part = Pick<ViolatedInvariant, 'origins' | 'fields'>;
+
+/** Every offset of a time zone is a multiple of this, so times compare modulo it. Distributions log in GMT+8, whatever the machine's zone. */
+const zoneStepMs = 15 * 60_000;
+const timeOfLine = /^(?:\d{3,4}-\d\d-\d\d[ T])?(\d\d):(\d\d):(\d\d)(?:[.,](\d{3}))?/;
+
+/** @param folder the evidence folder of a scenario. Logs are read when they are first needed. */
+export function readProcesses(folder: string): ProcessEvidence[] {
+  const names = globSync('*.conf', { cwd: folder }).flatMap((file) => /^([^.]+)\.conf$/.exec(file)?.[1] ?? []);
+  const read = (file: string) => readFileSync(path.join(folder, file), 'utf8');
+  const settingsIn = (file: string): Settings =>
+    Object.fromEntries(parseAllProperties(read(file)).map(({ key, value }) => [key, value.trim()]));
+  return names.map((name) => {
+    const inFile = settingsIn(`${name}.conf`);
+    const live = existsSync(path.join(folder, liveChangesFile(name))) ? [settingsIn(liveChangesFile(name))] : [];
+    let logs: readonly string[] | undefined;
+    return {
+      name,
+      settings: [inFile, ...live.map((changes) => Object.assign({}, inFile, changes))],
+      logs: () => (logs ??= globSync([`${name}.log`, `${name}-logs/**/*.log`], { cwd: folder }).map(read)),
+    };
+  });
+}
+
+/** Whether the issue's mode and settings were in effect: on every broker that stored affected messages, or else on some server. */
+export function settingsApply(
+  { role, hits }: Pick<KnownIssue, 'role' | 'hits'>,
+  { origins }: Part,
+  processes: readonly ProcessEvidence[],
+): boolean {
+  const brokers = processes.filter(({ name }) => roleOf(name) === 'broker');
+  // An upgrade rewrites the files, so they show only the mode in which it ended.
+  const isInMode = (one: ProcessEvidence) => one.settings.flatMap(modesOf).some((mode) => hits.modes.includes(mode));
+  if (hits.during === undefined && !brokers.some(isInMode)) return false;
+  const has = (one: ProcessEvidence) => hasSettings(one, hits.settings);
+  // A controller may run inside a NameServer.
+  if (role !== 'broker') return processes.some((one) => !brokers.includes(one) && has(one));
+  if (origins === undefined) return brokers.some(has);
+  return origins.every(({ broker }) => brokers.some((one) => one.name === broker && has(one)));
+}
+
+/**
+ * Whether the line was logged: by each broker that stored affected messages when it stored the first of them, by the process that
+ * exited, or else by any server.
+ */
+export function isLogged(signature: LogSignature, part: Part, processes: readonly ProcessEvidence[]): boolean {
+  const logsOf = (name?: string) =>
+    processes.flatMap((one) => (name === undefined || one.name === name ? one.logs() : []));
+  if (part.origins !== undefined)
+    return part.origins.every((origin) => logsOf(origin.broker).some((log) => isLoggedAt(origin, signature, log)));
+  return logsOf(part.fields?.process).some((log) => new RegExp(signature.log).test(log));
+}
+
+function isLoggedAt({ fromMs }: Origin, { log: pattern, logged }: LogSignature, log: string): boolean {
+  const { secondsBefore = 1, secondsAfter = 5 } = logged ?? {};
+  return [...log.matchAll(new RegExp(pattern, 'g'))].some(({ index }) => {
+    const time = timeOfLine.exec(log.slice(log.lastIndexOf('\n', index) + 1, index + 40));
+    if (time === null) return false;
+    const [, , minutes, seconds, ms] = time;
+    const loggedMs = Number(minutes) * 60_000 + Number(seconds) * 1000 + Number(ms ?? 0);
+    const laterMs = zoneStepMs / 2 - ((fromMs - loggedMs + zoneStepMs / 2) % zoneStepMs);
+    const resolutionMs = ms === undefined ? 1000 : 0;
+    return laterMs + resolutionMs >= -secondsBefore * 1000 && laterMs <= secondsAfter * 1000;
+  });
+}
+
+function modesOf({ enableControllerMode, enableDLegerCommitLog }: Settings): Mode[] {
+  if (isOn(enableControllerMode)) return ['controller'];
+  return isOn(enableDLegerCommitLog) ? ['dledger'] : ['fixed-roles', 'single'];
+}
+
+function hasSettings({ name, settings }: ProcessEvidence, wanted: KnownIssue['hits']['settings']): boolean {
+  return settings.some((given) =>
+    Object.entries(wanted).every(([key, value]) => {
+      if (value === 'set' || value === 'unset') return key in given === (value === 'set');
+      const actual = given[key] ?? defaultsOf(roleOf(name))[key] ?? false;
+      return typeof value === 'number' ? Number(actual) >= value : String(actual) === String(value);
+    }),
+  );
+}

@@ -1,0 +1,110 @@
+// The final audit's check of the messages that the scenario itself sent.
+import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
+import { ignoreUnlessLabDefect } from '../../base/errors.ts';
+import { storedKeys, certainlyMissing } from '../assertions/certain-loss.ts';
+import { LedgerCheck, type LedgerResult } from '../assertions/ledger-check.ts';
+import { logEnds } from '../assertions/log-files.ts';
+import { unprotectedTimes, unprotectedUnderAnyTiming } from '../assertions/loss-windows.ts';
+import { ledgerEvidence, readMaster, readUntilComplete } from '../assertions/message-evidence.ts';
+import { withLossContext, withOrigins } from '../assertions/when-lost.ts';
+import { type Evidence, missingMessages } from '../check/checker.ts';
+import type { Attempt, Delivery } from '../check/ledger.ts';
+import { noAcknowledgedLoss } from '../check/messages.ts';
+import type { Trial } from '../trial/trial.ts';
+import { mayBeginApart } from './stored-queues.ts';
+
+type Found = Pick<LedgerResult, 'violations' | 'overload'>;
+
+/** Checks that the scenario's acknowledged messages are still there, as far as the settings protect them. */
+export class OwnMessages {
+  readonly #trial: Trial;
+  readonly #check: LedgerCheck;
+  /** Every protected message was found at this time. A later failover does not excuse their loss. */
+  #verifiedMs = Infinity;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+    this.#check = trial.with(LedgerCheck);
+  }
+
+  /** For a healthy group: waits until its master serves them. */
+  async served(): Promise<Found> {
+    await this.#trial.traffic.stop();
+    if (this.#check.isUpToDate) return { violations: [] };
+    const ledger = await this.#ledger();
+    return await this.#check.judge(ledger, await readUntilComplete(this.#trial, ledger));
+  }
+
+  /** Call it once every in-sync replica has the whole log. */
+  noteReplicated(): void {
+    this.#verifiedMs = Math.min(this.#verifiedMs, Date.now());
+  }
+
+  /**
+   * For a group in any state: does not wait, and accepts a message that is in the commit log but not served. Without a master, some
+   * replica must have it. Null if neither a master nor the files can be read.
+   */
+  async stored(): Promise<Found | null> {
+    const { traffic, cluster } = this.#trial;
+    await traffic.stop();
+    if (this.#check.isUpToDate) return { violations: [] };
+    const read = await readMaster(this.#trial).catch(ignoreUnlessLabDefect);
+    if (read === null) return this.#inAnyLog();
+    const ledger = await this.#ledger();
+    const missing = missingMessages({ ...ledger, readable: read.readable });
+    const gone = await certainlyMissing(this.#trial, read, missing);
+    const pending = new Set(missing.map(({ key }) => key)).difference(gone);
+    const inLog = pending.size === 0 ? pending : storedKeys(this.#trial, cluster.server(read.master));
+    if (gone.size === 0 && (inLog === null || !pending.isSubsetOf(inLog))) return this.#inAnyLog();
+    return await this.#check.judge(
+      without(ledger, ({ key }) => pending.has(key)),
+      { ...read, gone },
+    );
+  }
+
+  #inAnyLog(): Found | null {
+    const { replicas, cluster } = this.#trial;
+    const started = replicas.filter(({ name }) => cluster.process(name).state !== 'ready to start');
+    const logs = started.map((server) => storedKeys(this.#trial, server));
+    if (logs.includes(null) || mayBeginApart(this.#trial)) return null;
+    const isStored = ({ key }: Attempt | Delivery) => logs.some((keys) => keys!.has(key));
+    const ledger = { ...without(this.#unsettled(), isStored), deliveries: [] };
+    const lost = missingMessages(ledger) as Attempt[];
+    const isCertain = missingMessages({ ...ledger, mayLose: unprotectedUnderAnyTiming(this.#trial) }).length > 0;
+    const violations = noAcknowledgedLoss(lost, []).map((one) =>
+      isCertain ? one : Object.assign(one, { dependsOnTiming: true as const }),
+    );
+    const { history } = cluster.observer;
+    this.#check.markChecked();
+    return { violations: withLossContext(withOrigins(violations, ledger, history), ledger, history) };
+  }
+
+  #unsettled(): Evidence {
+    const windows = unprotectedTimes(this.#trial).filter(({ untilMs }) => untilMs < this.#verifiedMs);
+    return without(ledgerEvidence(this.#trial, windows), ({ key }) => this.#check.settled.has(key));
+  }
+
+  /** Leaves out the messages that the settings let the master delete, or never copy. */
+  async #ledger(): Promise<Evidence> {
+    if (!mayBeginApart(this.#trial)) return this.#unsettled();
+    const { minOffset } = await logEnds(this.#trial, await this.#trial.master());
+    return without(this.#unsettled(), (row) => physicalOffsetOf(row) < minOffset);
+  }
+}
+
+/** The evidence without any requirement on these messages: they may be readable or not. */
+function without(evidence: Evidence, isExempt: (row: Attempt | Delivery) => boolean): Evidence {
+  return {
+    ...evidence,
+    attempts: evidence.attempts.map((one) =>
+      one.outcome === 'SEND_OK' && isExempt(one) ? { ...one, outcome: 'unknown' } : one,
+    ),
+    deliveries: evidence.deliveries.filter((one) => !isExempt(one)),
+  };
+}
+
+function physicalOffsetOf(row: Attempt | Delivery): number {
+  return 'physicalOffset' in row
+    ? row.physicalOffset
+    : (parseOffsetMsgId(row.offsetMsgId ?? '')?.physicalOffset ?? Infinity);
+}

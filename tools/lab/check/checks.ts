@@ -1,0 +1,93 @@
+import type { FailureDetails, ViolatedInvariant } from '../../base/failure.ts';
+
+/**
+ * The class of every check.
+ *
+ * - `safety`: the settings forbid a violation under any timing. One observation fails the scenario, whatever the load or a retry shows.
+ * - `liveness`: something must happen by a deadline, or holds only while servers meet their timeouts. Overload can cause a violation.
+ *
+ * Waits and assertions outside this table are liveness checks, unless they throw `BrokenPromise`.
+ */
+export const checkClasses = {
+  'no-acknowledged-loss': 'safety',
+  'acknowledged-in-sync-replicas': 'safety',
+  'given-out-stays': 'safety',
+  'one-value-per-place': 'safety',
+  'nothing-invented': 'safety',
+  'exactly-once': 'safety',
+  'order-within-queue': 'safety',
+  'consumed-in-order': 'safety',
+  'queue-lock': 'safety',
+  filter: 'safety',
+  'filter-position': 'safety',
+  contents: 'safety',
+  'one-master-per-epoch': 'safety',
+  'master-epoch-monotone': 'safety',
+  'confirm-offset-monotone': 'safety',
+  'broker-ids': 'safety',
+  'log-kept': 'safety',
+  'held-pull': 'safety',
+  'rolled-back-never': 'safety',
+  'timer-not-early': 'safety',
+  'chosen-queue': 'safety',
+  'retry-topic': 'safety',
+  'retry-pause': 'safety',
+
+  'epochs-equal': 'liveness',
+  restart: 'liveness',
+  'operator-changes': 'liveness',
+  'group-progress': 'liveness',
+  'sync-state-set': 'liveness',
+  routes: 'liveness',
+  'stale-routes': 'liveness',
+  'slave-ends': 'liveness',
+  index: 'liveness',
+  'stored-queues': 'liveness',
+  'committed-delivered': 'liveness',
+  'committed-once': 'liveness',
+  'timer-delivered': 'liveness',
+  'recalled-never': 'liveness',
+  'timer-once': 'liveness',
+  waiting: 'liveness',
+  'pop-delivered': 'liveness',
+  'pop-acknowledged': 'liveness',
+  'pop-invisible': 'liveness',
+  'no-skip': 'liveness',
+  'controller-log': 'liveness',
+  election: 'liveness',
+  settings: 'liveness',
+  'asked-in-time': 'liveness',
+  replies: 'liveness',
+  answers: 'liveness',
+  undisturbed: 'liveness',
+} as const satisfies Record<string, 'safety' | 'liveness'>;
+
+export type Check = keyof typeof checkClasses;
+
+/** Checks that are violated when acknowledged messages are missing, whether or not that is certain yet. */
+const lossChecks: ReadonlySet<string> = new Set<Check>([
+  'no-acknowledged-loss',
+  'stored-queues',
+  'committed-delivered',
+  'timer-delivered',
+  'pop-delivered',
+  'no-skip',
+]);
+
+export function isLoss({ check, id }: Pick<ViolatedInvariant, 'check' | 'id'>): boolean {
+  return lossChecks.has(check) || (check === 'waiting' && id === 'undelivered');
+}
+
+/** A check that is not in the table, such as one of a user's own steps, counts as a safety check. */
+export function isSafetyViolation({ check, dependsOnTiming }: ViolatedInvariant): boolean {
+  return checkClasses[check as Check] !== 'liveness' && dependsOnTiming !== true;
+}
+
+export function violationsIn(failure: FailureDetails): ViolatedInvariant[] {
+  return [...(failure.violations ?? []), ...(failure.consequence?.violations ?? [])];
+}
+
+export function isSafetyFailure(failure: FailureDetails): boolean {
+  const isMarked = failure.safety === true || failure.consequence?.safety === true;
+  return isMarked || violationsIn(failure).some(isSafetyViolation);
+}

@@ -1,0 +1,28 @@
+/** What the final audit does to a healthy group after the last step. Everything must survive it. */
+export const endings = {
+  planned: 'all servers restart',
+  killed: 'all servers are killed and restart',
+  /** If a controller had a fault before, all controllers are killed afterwards. */
+  succession: 'two masters are lost one after the other',
+} as const;
+
+export type Ending = keyof typeof endings;
+
+export const endingNames = Object.keys(endings) as Ending[];
+
+export interface AssignedEnding {
+  readonly ending: Ending;
+  /** Before a restart, wait until the brokers must have flushed their consumer offsets. */
+  readonly awaitsOffsetFlush: boolean;
+}
+
+/** A campaign reruns its schedules under other titles while it shrinks them, so all of them get the same endings. */
+export const campaignEndings: readonly AssignedEnding[] = [
+  { ending: 'succession', awaitsOffsetFlush: false },
+  { ending: 'killed', awaitsOffsetFlush: false },
+];
+
+/** Identifies a scenario within one run, also if it has no id. */
+export function placeKey({ uri, line }: { readonly uri: string; readonly line: number }): string {
+  return `${uri}:${line}`;
+}

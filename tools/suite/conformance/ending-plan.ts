@@ -1,0 +1,116 @@
+// Endings take seconds, so a run gives them to a subset of its scenarios that covers every setup and every kind of fault. The plan
+// depends only on the selected scenarios, their ids and the seed.
+import { createHash } from 'node:crypto';
+import { faults } from '../../lab/faults/faults.ts';
+import { type AssignedEnding, type Ending, endingNames, placeKey } from '../../lab/settings/endings.ts';
+import { SetupError } from '../../base/errors.ts';
+import type { DefinedScenario } from '../report/scenario-ids.ts';
+import { keyEach } from '../report/scenario-names.ts';
+
+const endingTagPrefix = '@ending:';
+const faultTexts = Object.values(faults).map(({ what }) => what.replace(/^(is|has) /, ''));
+
+interface Candidate {
+  readonly scenario: DefinedScenario;
+  readonly ending: Ending;
+  /** Breaks ties. */
+  readonly rank: number;
+  readonly isPinned: boolean;
+  readonly traits: ReadonlySet<string>;
+}
+
+/**
+ * The ending of each scenario that gets one, by `placeKey`. A scenario that runs alone always has its ending.
+ * @param intervals keys that the profile sets too. They change only the pace, so they are no traits.
+ */
+export function planEndings(
+  selected: readonly DefinedScenario[],
+  seed: number,
+  intervals: ReadonlySet<string>,
+): Record<string, AssignedEnding> {
+  const candidates = keyEach(selected)
+    .map(([key, scenario]) => candidateOf(key, scenario, seed, intervals))
+    .sort((a, b) => a.rank - b.rank);
+  const flushed = new Set<string>();
+  const assigned = (candidates.length === 1 ? candidates : cover(candidates)).map(({ scenario, ending }) => {
+    // The wait for the flush of consumer offsets takes up to 17 s.
+    const trait = `${ending} ${groupKindOf(scenario)} ${faultTraits(scenario).includes('master')}`;
+    const awaitsOffsetFlush = !flushed.has(trait);
+    flushed.add(trait);
+    return [placeKey(scenario), { ending, awaitsOffsetFlush }] as const;
+  });
+  return Object.fromEntries(assigned);
+}
+
+/** Greedy set cover, after the scenarios that name their ending. */
+function cover(candidates: readonly Candidate[]): Candidate[] {
+  const chosen = candidates.filter(({ isPinned }) => isPinned);
+  let covered = new Set(chosen.flatMap(({ traits }) => [...traits]));
+  for (;;) {
+    const gains = candidates.map(({ traits }) => traits.difference(covered).size);
+    const gain = Math.max(0, ...gains);
+    if (gain === 0) return chosen;
+    const best = candidates[gains.indexOf(gain)]!;
+    chosen.push(best);
+    covered = covered.union(best.traits);
+  }
+}
+
+function candidateOf(key: string, scenario: DefinedScenario, seed: number, intervals: ReadonlySet<string>): Candidate {
+  const rank = createHash('sha256').update(`${key} ${seed}`).digest().readUInt32BE();
+  const pinned = pinnedEnding(scenario);
+  const hit = faultTraits(scenario);
+  // What the next leaders decide about masters must survive a restart too, and only `succession` tests that.
+  const ending = pinned ?? (hit.includes('controller') ? 'succession' : endingNames[rank % endingNames.length]!);
+  const setup = [groupKindOf(scenario), ...settingTraits(scenario, intervals)].map((trait) => `${ending} ${trait}`);
+  const traits = new Set(hasOwnTraffic(scenario) ? [...setup, ...hit] : []);
+  return { scenario, ending, rank, isPinned: pinned !== undefined, traits };
+}
+
+function pinnedEnding({ tags, uri, line }: DefinedScenario): Ending | undefined {
+  const name = tags.findLast((tag) => tag.startsWith(endingTagPrefix))?.slice(endingTagPrefix.length);
+  const ending = endingNames.find((one) => one === name);
+  if (name !== undefined && ending === undefined)
+    throw new SetupError(`${uri}:${line}: there is no ending "${name}". Use one of: ${endingNames.join(', ')}.`);
+  return ending;
+}
+
+/** Only a group with traffic has an ending. An upgrade has an audit of its own. */
+function hasOwnTraffic({ steps }: DefinedScenario): boolean {
+  return steps.some(({ text }) => /, with traffic$|^producers and consumers (work|start)/.test(text));
+}
+
+/** The words of the step that starts the cluster which decide how the group replicates, and where its controllers run. */
+function groupKindOf({ steps }: DefinedScenario): string {
+  const start = steps.find(({ text }) => /, with traffic$|^a group|^\d+ replicas/.test(text))?.text ?? '';
+  const words = /\b(old brokers|3 replicas|three|embedded|DLedger|jRaft|RocksDB|implementation)\b|classic|SYNC_MASTER/g;
+  return start.match(words)?.join(' ').replace('SYNC_MASTER', 'classic') ?? '';
+}
+
+function settingTraits({ steps }: DefinedScenario, intervals: ReadonlySet<string>): string[] {
+  const given = steps.filter(({ type }) => type === 'Context');
+  const pairs = given.flatMap(({ text, argument }) => [
+    ...(argument?.dataTable?.rows ?? []).map(({ cells }) => cells.map(({ value }) => value)),
+    ...[...text.matchAll(/(\w+)=(\S*)/g)].map((match) => match.slice(1)),
+    ...(text.startsWith('brokers that ') ? [[text]] : []),
+  ]);
+  // Another number or text takes the same path through the server.
+  return pairs
+    .filter(([key]) => !intervals.has(key!))
+    .map(([key, value = '']) => (/^(true|false|[A-Z_]+)$/.test(value) ? `${key}=${value}` : key!));
+}
+
+/** For each fault of a step: whom it hits, and that together with the fault. */
+function faultTraits({ steps }: DefinedScenario): string[] {
+  return steps
+    .filter(({ type }) => type !== 'Outcome')
+    .flatMap(({ text }) => {
+      if (text.startsWith('an operator elects')) return ['election'];
+      if (text.startsWith('the network from')) return [text];
+      const fault = faultTexts.find((words) => text.includes(words)) ?? (/\brestarts?\b/.test(text) ? 'restart' : null);
+      if (fault === null) return [];
+      const subject = text.slice(0, text.indexOf(fault));
+      const hit = ['controller', 'NameServer', 'master'].filter((role) => subject.includes(role));
+      return (hit.length === 0 ? ['slave'] : hit).flatMap((role) => [role, `${role} ${fault}`]);
+    });
+}
