@@ -27,7 +27,7 @@ Given('controllers with {setting}', beforeCluster, function (this: SwitchlabWorl
 });
 
 Given('{place} with {setting}', beforeCluster, function (this: SwitchlabWorld, name: string, setting: Setting) {
-  this.configOf = { ...this.configOf, [name]: { ...this.configOf[name], ...setting } };
+  this.setOf(name, setting);
 });
 
 Given('{place} starts later', beforeCluster, function (this: SwitchlabWorld, name: string) {

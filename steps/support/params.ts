@@ -122,7 +122,7 @@ placeValues.set('site', ['1 NameServer, 1 controller, 2 groups of 2 replicas']);
 export type Setting = Readonly<Record<string, string>>;
 defineParameterType({
   name: 'setting',
-  regexp: /[A-Za-z.]+=\S*/,
+  regexp: /\+?[A-Za-z][\w.-]*=\S*/,
   transformer: (text: string): Setting => ({ [text.slice(0, text.indexOf('='))]: text.slice(text.indexOf('=') + 1) }),
 });
 

@@ -1,6 +1,6 @@
 import type { GroupState } from '../lab/cluster/group-state.ts';
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
@@ -116,6 +116,16 @@ test('clusters with names stand side by side; their servers can be killed, froze
   assert.equal((await cluster('down', '--all')).exitCode, 0);
   assert.deepEqual([...processes, ...two!.cluster.processes].filter(isAlive), []);
   assert.deepEqual(readdirSync(path.join(state, 'clusters')), []);
+});
+
+test('a failed start keeps its logs', async (t) => {
+  const { cluster, state } = await user(t);
+  const topology = path.join(path.dirname(state), 'broken.yaml');
+  writeFileSync(topology, 'controllers:\n  - config: { controllerType: none }\n');
+  const { exitCode, stderr } = await cluster('up', topology, '--name', 'x');
+  assert.notEqual(exitCode, 0);
+  assert.ok(stderr.includes(path.join(state, 'failed-starts', 'x')), stderr);
+  assert.match(readFileSync(path.join(state, 'failed-starts/x/controller-0.log'), 'utf8'), /controllerType/);
 });
 
 test('an interrupted start leaves nothing', async (t) => {

@@ -4,6 +4,7 @@ import type { GroupView } from '../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
+import { assertKnownKeys, keyInFile } from '../settings/server-keys.ts';
 import type { Role } from '../settings/role.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { topic, trafficTopic, type Trial } from '../trial/trial.ts';
@@ -19,7 +20,9 @@ const updateConfig: Readonly<Record<Role, number>> = {
 
 /** Changes keys of running servers (`updateBrokerConfig` and its like). */
 export async function setOn(trial: Trial, servers: readonly PlannedServer[], settings: Settings): Promise<void> {
-  for (const [key, value] of Object.entries(settings)) {
+  for (const { role } of servers) assertKnownKeys(role, settings);
+  for (const [given, value] of Object.entries(settings)) {
+    const key = keyInFile(given);
     const body = Buffer.from(`${key}=${value}\n`);
     for (const server of servers.filter(({ process }) => trial.cluster.process(process).state === 'running')) {
       const { code, remark } = await trial.ask(server, { code: updateConfig[server.role], body });

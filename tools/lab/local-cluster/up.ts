@@ -1,4 +1,7 @@
+import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { stateRoot } from '../../base/paths/own-folders.ts';
+import { removeOwned } from '../machine/ownership.ts';
 import { writeToolsAccount } from '../access/tools-account.ts';
 import { startWaves } from '../cluster/cluster.ts';
 import { planCluster, type PlannedProcess } from '../cluster/plan.ts';
@@ -52,7 +55,7 @@ const noLinks = 'a cluster started with `cluster up` has no proxies on its links
 
 /**
  * Starts a cluster that keeps running when this process has ended. Resolves when every process serves and every group is complete.
- * Interrupted or failed, it ends what it started and removes what it made. Throws `SetupError` while another one stands,
+ * Interrupted or failed, it ends what it started and removes what it made, except the logs of a failure. Throws `SetupError` while another one stands,
  * `ProcessExit`, `ConditionFailure`.
  */
 export async function standUp(options: UpOptions): Promise<LocalCluster> {
@@ -108,9 +111,22 @@ export async function standUp(options: UpOptions): Promise<LocalCluster> {
     return finished;
   } catch (thrown) {
     await endAll(cluster.processes, profile.deadlines.stop);
+    if (!interrupted.aborted && cluster.processes.length > 0 && thrown instanceof Error)
+      thrown.message += keepLogs(name, cluster.processes, !(thrown instanceof ProcessExit));
     removeClusterFolder(name);
     throw thrown;
   }
+}
+
+/** Copies the logs of a failed start, replacing those of the previous one. Returns what to add to the error. */
+function keepLogs(name: UpOptions['name'], processes: readonly LocalProcess[], quotes: boolean): string {
+  const kept = path.join(stateRoot(), 'failed-starts', name ?? '_default');
+  removeOwned(kept, 'private');
+  mkdirSync(kept, { recursive: true, mode: 0o700 });
+  const logged = processes.filter(({ logFile }) => existsSync(logFile));
+  for (const { logFile } of logged) copyFileSync(logFile, path.join(kept, path.basename(logFile)));
+  const ends = logged.map((one) => `\n${one.name}: ${lastLines(one.logFile).split('\n').at(-1)}`);
+  return `${quotes ? `\nThe last line of each log:${ends.join('')}` : ''}\nThe logs are in ${kept}.`;
 }
 
 async function startWave(

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Role } from './role.ts';
+import { settingsOf } from './server-keys.ts';
 import { durationMs, mapping, optional, type Settings, settings } from '../../base/input/settings-file.ts';
 import { readNamedYaml } from '../../base/input/yaml-file.ts';
 
@@ -39,7 +40,7 @@ export interface Profile {
 export const targetProfiles = ['compressed', 'tuned', 'documented'] as const;
 
 const profileFile = z.strictObject({
-  keys: mapping({ namesrv: settings, controller: settings, broker: settings }),
+  keys: mapping({ namesrv: settingsOf('namesrv'), controller: settingsOf('controller'), broker: settingsOf('broker') }),
   environment: settings,
   deadlines: mapping({
     ready: durationMs,

@@ -41,7 +41,7 @@ export async function runCampaign({ name, given, stop, screen, ...stage }: Campa
       status: (text, running) => screen.status(`${now}: ${text}`, running),
       end: () => screen.end(),
     };
-    return await runSchedules(schedules, { ...stage, campaign: name, stop, screen: quiet });
+    return journal.labelled(await runSchedules(schedules, { ...stage, campaign: name, stop, screen: quiet }));
   };
   const noteNew = (runs: readonly ScheduleRun[]) => {
     const found = journal.noteNew(runs);

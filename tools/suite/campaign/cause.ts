@@ -1,43 +1,59 @@
-import type { FailureDetails } from '../../base/failure.ts';
+import type { FailureDetails, Fields } from '../../base/failure.ts';
+import { violationsIn } from '../../lab/check/checks.ts';
+import { decisiveViolation } from '../report/reason.ts';
 import { detailsOf, violationParts } from '../report/failure-details.ts';
 import { capital, closed } from '../report/plain-failure.ts';
 import { withoutData } from '../report/readable-json.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
-/** Failures with the same `text` are one finding. */
+/** What identifies a failure, without any wording that a later version may change. */
+export interface CauseKey {
+  readonly kind: FailureDetails['kind'];
+  readonly check?: string;
+  readonly id?: string;
+  readonly fields?: Fields;
+}
+
+/** Failures with the same `key` are one finding. */
 export interface Cause {
+  /** For people. A journal gives all failures of a finding the text of the first. */
   readonly text: string;
   /** A known issue of the release: it is counted, and needs no report. */
   readonly isKnown: boolean;
   /** The violated invariant, if it is one. */
   readonly check?: string;
+  /** Absent for known issues, and in folders of earlier versions. */
+  readonly key?: CauseKey;
 }
 
 /** Null for a scenario that did not fail. */
 export function causeOf(scenario: ScenarioResult): Cause | null {
-  const { verdict, deviation, broken } = scenario;
+  const { verdict, deviation } = scenario;
   if (deviation !== null) return { text: deviation, isKnown: true };
   if (verdict !== 'fail') return null;
-  const [first] = broken;
-  if (first !== undefined)
-    return {
-      text: `${first.check}: ${fingerprint(violationParts(first).summary)}`,
-      isKnown: false,
-      check: first.check,
-    };
   const failure = detailsOf(scenario);
-  const missing = failure.fields?.missing;
+  const violation = decisiveViolation(scenario);
+  if (violation !== undefined) {
+    const { check } = violation;
+    const { id } = violationsIn(failure).find((one) => one.check === check) ?? {};
+    const text = `${check}: ${fingerprint(violationParts(violation).summary)}`;
+    return { text, isKnown: false, check, key: { kind: 'violation', check, ...(id === undefined ? {} : { id }) } };
+  }
+  const { kind, id, fields: { missing, ...fields } = {} } = failure;
+  const text = [labelOf(failure), ...(missing === undefined ? [] : [missing])].map(fingerprint).join(' ');
+  // A wait or assertion without an id has only its text to tell it from others.
+  const masked = Object.entries(id === undefined ? { text } : fields).map(([name, value]) => [
+    name,
+    fingerprint(value),
+  ]);
   return {
-    text: [keyOf(failure), ...(missing === undefined ? [] : [missing])].map(fingerprint).join(' '),
+    text,
     isKnown: false,
+    key: { kind, ...(id === undefined ? {} : { id }), fields: Object.fromEntries(masked) as Fields },
   };
 }
 
-/**
- * Campaign folders store these texts and compare them when a campaign continues, so their wording must not change. A reworded failure
- * message needs a row in `former-causes.ts`.
- */
-function keyOf({ kind, wait, message }: FailureDetails): string {
+function labelOf({ kind, wait, message }: FailureDetails): string {
   if (wait === undefined) return closed(capital(withoutData(message.split('\n')[0]!)[0]));
   if (kind === 'lapse') return `This was so for a while, and then no longer: ${wait.condition}.`;
   return `This did not happen within ${wait.deadlineMs / 1000} s: ${wait.condition}.`;

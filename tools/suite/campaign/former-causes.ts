@@ -1,6 +1,6 @@
 /**
- * Phrases of failure messages that were reworded, as they appear in a fingerprint, each with its present wording. They are applied in
- * this order. A former phrase must not occur in any present message, because causes of this version are read the same way.
+ * For campaign folders whose causes have no key: phrases of their texts, each with its later wording, applied in this order. The table
+ * is complete, because a cause with a key does not depend on its wording.
  */
 export const formerPhrases: readonly (readonly [former: string, present: string])[] = [
   ['This step is about', 'This step refers to'],

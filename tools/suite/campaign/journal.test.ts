@@ -26,6 +26,21 @@ test('a campaign that was killed while it wrote goes on, as often as that happen
   }
 });
 
+test('a finding is recognized by its key, however its message is reworded', async () => {
+  await using folder = await temporaryFolder();
+  const showing = (text: string, id: string) => {
+    const cause = { text, isKnown: false, key: { kind: 'timeout' as const, id } };
+    return { ...run, cause, runFolder: folder.path };
+  };
+  new Journal(folder.path).noteNew([showing('no master', 'master-elected')]);
+  const resumed = new Journal(folder.path);
+  const runs = resumed.labelled([showing('nobody is elected', 'master-elected'), showing('offline', 'group-online')]);
+  assert.deepEqual(
+    resumed.noteNew(runs).map(({ cause }) => cause!.text),
+    ['offline'],
+  );
+});
+
 test('a finding that was stored in a former wording is not found again', async () => {
   await using folder = await temporaryFolder();
   const showing = (text: string) => ({ ...run, cause: { text, isKnown: false }, runFolder: folder.path });

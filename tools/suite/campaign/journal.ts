@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, trunca
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { gravity } from '../report/reason.ts';
-import type { Cause } from './cause.ts';
+import type { Cause, CauseKey } from './cause.ts';
 import { type CostOfMaster, costsIn } from './cost.ts';
 import { presentCause } from './former-causes.ts';
 import type { ScheduleRun } from './run-schedules.ts';
@@ -24,6 +24,7 @@ export interface JournalEntry {
 /** A violation that no known issue explains. */
 export interface Finding {
   readonly cause: string;
+  readonly key?: CauseKey;
   /** The violated invariant; null for another kind of failure. */
   readonly check: string | null;
   /** The smallest schedule that showed it so far. */
@@ -71,6 +72,18 @@ export class Journal {
     }
   }
 
+  /** The runs, each failure with the text under which this journal knows its key. Findings are then compared by that text. */
+  labelled(runs: readonly ScheduleRun[]): ScheduleRun[] {
+    const known = [...this.entries, ...runs].flatMap(({ cause }) => cause ?? []);
+    const stored = this.findings.map(({ cause: text, key }) => ({ text, key }));
+    return runs.map((run) => {
+      if (run.cause?.key === undefined) return run;
+      const { key } = run.cause;
+      const { text } = [...stored, ...known].find((one) => isDeepStrictEqual(one.key, key))!;
+      return Object.assign({}, run, { cause: { ...run.cause, text } });
+    });
+  }
+
   /** The gravest finding that is to be examined. */
   get next(): Finding | undefined {
     const rank = ({ check }: Finding) => gravity({ broken: check === null ? [] : [{ check }] });
@@ -96,6 +109,7 @@ export class Journal {
       const folder = `violation-${this.findings.length + 1}`;
       this.note({
         cause: cause.text,
+        ...(cause.key && { key: cause.key }),
         check: cause.check ?? null,
         schedule,
         shown: 0,
@@ -144,7 +158,11 @@ function hasList(value: unknown, key: string): boolean {
 function findingsIn(file: string): Finding[] {
   const stored = JSON.parse(readFileSync(file, 'utf8'), fromStored) as (Omit<Finding, 'check'> & Partial<Finding>)[];
   return stored.map((finding) =>
-    Object.assign({ check: oldFindingCheck(finding.cause) }, finding, { cause: presentCause(finding.cause) }),
+    Object.assign(
+      { check: oldFindingCheck(finding.cause) },
+      finding,
+      finding.key ? {} : { cause: presentCause(finding.cause) },
+    ),
   );
 }
 
@@ -159,5 +177,7 @@ function linesIn(file: string): JournalEntry[] {
 
 function withPresentCause(entry: JournalEntry): JournalEntry {
   const { cause } = entry;
-  return cause === null || cause.isKnown ? entry : { ...entry, cause: { ...cause, text: presentCause(cause.text) } };
+  return cause === null || cause.isKnown || cause.key
+    ? entry
+    : { ...entry, cause: { ...cause, text: presentCause(cause.text) } };
 }

@@ -201,13 +201,13 @@ test('the tag stands for the scenarios of every regression', () => {
 test('the table says what the list of known issues says, and what was seen', () => {
   const listed = [
     regression,
-    { ...regression, requirement: 'CTL-REG-04', affected: '5.1.4', fixed: null, sometimes: true },
+    { ...regression, requirement: 'CTL-REG-04', affected: '5.4.0', fixed: null, sometimes: true },
     { ...regression, requirement: 'CTL-REG-17', role: 'controller' as const },
   ];
   const results = [scenario('CTL-REG-01', 'deviates'), scenario('CTL-REG-01', 'pass'), scenario('CTL-REG-04', 'pass')];
   const [title, , first, second, third] = renderRegressions(results, listed, tested, (id) => `about ${id}`).split('\n');
   assert.match(title!, /broker 5\.3\.3/);
   assert.match(first!, /^PRESENT +yes +CTL-REG-01 .*, fixed in 5\.3\.4 +about CTL-REG-01 \(#9403 #9404\)$/);
-  assert.match(second!, /^not seen \(a race\) +no +CTL-REG-04 +5\.1\.4 +about/);
+  assert.match(second!, /^not seen \(a race\) +no +CTL-REG-04 +5\.4\.0 +about/);
   assert.match(third!, /^not tested +no +CTL-REG-17 /);
 });

@@ -46,7 +46,7 @@ export function gravity({ broken }: { readonly broken: readonly { readonly check
 }
 
 /** The first safety violation of the step that decided, or else its first violation. */
-function decisiveViolation(scenario: ScenarioResult): ScenarioResult['broken'][number] | undefined {
+export function decisiveViolation(scenario: ScenarioResult): ScenarioResult['broken'][number] | undefined {
   const { broken, failureDetails, steps } = scenario;
   const own = failureDetails === undefined ? [] : violationsIn(failureDetails);
   const { check } = own.find(isSafetyViolation) ?? own[0] ?? {};
