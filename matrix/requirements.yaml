@@ -66,7 +66,7 @@
     - { id: CTL-BRK-05, page: deploy (cn), text: fetchControllerAddrByDnsLookup makes a broker use every address that a host name resolves to }
     - { id: CTL-BRK-06, page: deploy (cn), text: fetchControllerAddrByDnsLookup is false by default }
     - { id: CTL-BRK-07, page: deploy (cn), text: a broker that is silent for controllerHeartBeatTimeoutMills is considered dead }
-    - { id: CTL-BRK-08, page: deploy, text: syncBrokerMetadataPeriod is 5000 ms by default }
+    - { id: CTL-BRK-08, page: deploy, text: a broker asks the controllers for its role every syncBrokerMetadataPeriod (5000 ms) }
     - { id: CTL-BRK-09, page: deploy, text: every checkSyncStateSetPeriod (5000 ms) the master checks which slaves must leave the SyncStateSet }
     - { id: CTL-BRK-10, page: deploy, text: a broker looks up the controller leader every syncControllerMetadataPeriod (10000 ms) }
     - { id: CTL-BRK-11, page: deploy, text: a slave that is behind for haMaxTimeSlaveNotCatchup (15000 ms) leaves the SyncStateSet }
@@ -79,6 +79,7 @@
     - { id: CTL-BRK-18, page: deploy, text: 'inSyncReplicas is 1 by default, and is ignored with allAckInSyncStateSet' }
     - { id: CTL-BRK-19, page: deploy, text: a group refuses messages when its SyncStateSet is smaller than minInSyncReplicas }
     - { id: CTL-BRK-20, page: best_practice, text: with SYNC_FLUSH a broker flushes each message before it acknowledges it }
+    - { id: CTL-BRK-21, page: deploy, text: 'in controller mode a broker needs no brokerId and no brokerRole, because controllers assign them' }
 
 - family: CTL-PAR
   about: which setting has an effect in which mode

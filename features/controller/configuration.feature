@@ -46,11 +46,18 @@ Feature: Controller configuration
       And no acknowledged message is lost
 
   @CTL-CFG-04
-  Rule: A controller whose controllerDLegerSelfId is not among the peers does not start
+  Rule: A controller does not start unless its controllerDLegerSelfId is a peer of its own
 
     @id:controller-unknown-self-id
     Scenario: a controller with an unknown controllerDLegerSelfId refuses to start
       Given the third controller with controllerDLegerSelfId=n9
+      And the third controller starts later
+      When a group of 2 controller-mode brokers with a new NameServer and three standalone controllers
+      Then the third controller refuses to start with its settings
+
+    @id:controller-duplicate-self-id
+    Scenario: a controller with the controllerDLegerSelfId of a running one refuses to start
+      Given the third controller with controllerDLegerSelfId=n0
       And the third controller starts later
       When a group of 2 controller-mode brokers with a new NameServer and three standalone controllers
       Then the third controller refuses to start with its settings
@@ -75,6 +82,20 @@ Feature: Controller configuration
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+  @CTL-CFG-09 @CTL-BRK-08
+  Rule: Without notifications, brokers learn of an election only every syncBrokerMetadataPeriod
+
+    @id:notifications-off-slow-polling
+    Scenario: an elected slave does not take over before its next poll with notifyBrokerRoleChanged=false
+      Given controllers with notifyBrokerRoleChanged=false
+      And brokers that wait for every in-sync replica
+      And brokers with the settings
+        | syncBrokerMetadataPeriod | 600000 |
+      And a group under one controller, with traffic
+      When the master is killed
+      Then the controllers elect a running replica from the former SyncStateSet
+      And no other replica becomes master
 
   @CTL-CFG-09
   Rule: Controllers notify brokers of a new master

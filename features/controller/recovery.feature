@@ -23,6 +23,24 @@ Feature: Recovery of controller metadata
         | one controller    | controller        |
         | three controllers | three-controllers |
 
+  @CTL-DEP-04 @CTL-DEP-10
+  Rule: A former leader replaces the entries that it could not commit
+
+    @id:former-leader-log-conflicts
+    Scenario: a former leader with an uncommitted entry gets the log of the new leader
+      Given a group under three controllers, with traffic
+      And every controller is killed when only the leader has logged a request
+      And the former followers come back
+      And the controllers form one group with one leader
+      And the master is killed
+      And another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      When the former leader comes back
+      Then the controllers have the same log
+      When the leading controller is killed
+      Then the controllers have the same master, epochs and SyncStateSet as before
+      And no acknowledged message is lost
+
   @CTL-CFG-05
   Rule: A controller that lost its data gets it from the other controllers
 

@@ -73,3 +73,16 @@ Feature: Broker id registration
         | moment                    | id         |
         | it has registered         | registered |
         | it is in the SyncStateSet | in-set     |
+
+  @CTL-BRK-21
+  Rule: Controllers assign ids and roles, whatever the brokers' files say
+
+    @id:id-and-role-from-controller
+    Scenario: the first broker becomes master with id 1 although its file has brokerId=7 and brokerRole=SLAVE
+      Given brokers that wait for every in-sync replica
+      And the first replica with brokerId=7
+      And the first replica with brokerRole=SLAVE
+      When a group under one controller, with traffic
+      Then the first replica is the master
+      And the broker ids start at 1 and have no gap
+      And the NameServers list the master as 0 and each slave by its broker id

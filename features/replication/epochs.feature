@@ -66,6 +66,17 @@ Feature: Master epochs and logs after a failover
   @CTL-BRK-12
   Rule: The epoch list survives a restart
 
+    @id:epoch-file
+    Scenario: brokers keep their epochs in the file at storePathEpochFile through a restart
+      Given brokers that wait for every in-sync replica
+      And brokers with the settings
+        | storePathEpochFile | epochs/list |
+      And 2 replicas under an embedded controller, with traffic
+      And the master changes 2 times under traffic
+      Then every replica has its epochs in its epoch file
+      When a slave restarts
+      Then the slave has an epoch list that begins as before
+
     @id:epochs-survive-restart
     Scenario: every broker restarts and keeps its epoch list
       Given brokers that wait for every in-sync replica
@@ -75,6 +86,7 @@ Feature: Master epochs and logs after a failover
       And every replica comes back
       Then every replica is in the SyncStateSet
       And every replica has an epoch list that begins as before
+      And every replica has its epochs in its epoch file
       When the master is killed
       Then another replica becomes master and accepts writes
       And the old master comes back as a slave

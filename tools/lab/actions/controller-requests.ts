@@ -5,13 +5,17 @@ import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { controllerAlterSyncStateSet } from '../../../reference-impl/remoting/commands/controller-alter-sync-state-set.ts';
 import { controllerApplyBrokerId } from '../../../reference-impl/remoting/commands/controller-apply-broker-id.ts';
 import { encodeHeader } from '../../../reference-impl/remoting/header.ts';
+import type { RequestInit } from '../../../reference-impl/remoting/types.ts';
 import { clusterNameOf, idsOf, nextId } from '../assertions/broker-ids.ts';
 import { ControllerRecord } from '../assertions/controller-record.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
-import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
+import { ConditionFailure, ignoreUnlessLabDefect, Inconclusive, ScenarioError } from '../../base/errors.ts';
+import { until } from '../../base/waiting/until.ts';
+import { raftLogOf } from '../assertions/raft-logs.ts';
+import { hit } from './faults.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import type { Trial } from '../trial/trial.ts';
-import { leadingController } from '../trial/who.ts';
+import { followingControllers, leadingController } from '../trial/who.ts';
 
 /** Who asks for a smaller SyncStateSet, all else as it should be, and what the leading controller must answer. */
 export const senders = {
@@ -65,6 +69,25 @@ export class ControllerRequests {
     this.#note(`id ${id} ${request}`, code, due);
   }
 
+  /** Kills the followers, and lets the leader log a request that can never be committed. Kills the leader too. */
+  async leaveUncommittedEntry(): Promise<void> {
+    const trial = this.#trial;
+    await trial.with(ControllerRecord).note();
+    const [leader, followers] = [await leadingController(trial), await followingControllers(trial)];
+    const request = await this.#applyRequest(await nextId(trial), checkCode(Date.now()));
+    await Promise.all(followers.map((server) => hit(trial, server, 'killed')));
+    const { length } = raftLogOf(trial, leader);
+    // Without a majority it gets no response, or a refusal.
+    const asked = trial.ask(leader, request).catch(ignoreUnlessLabDefect);
+    const hasLogged = () => raftLogOf(trial, leader).length > length;
+    const isLogged = await until('the leader logs the request', hasLogged, Boolean, trial.within('quiet')).catch(
+      ignoreUnlessLabDefect,
+    );
+    await hit(trial, leader, 'killed');
+    await asked;
+    if (isLogged === null) throw new Inconclusive(`${leader.name} stepped down before it had logged the request.`);
+  }
+
   /** An operator makes the controllers forget an id of a replica (cleanBrokerMetadata): its oldest, or the one it has now. */
   async removeId(server: PlannedServer, which: 'old' | 'present'): Promise<void> {
     const ids = await idsOf(this.#trial, server);
@@ -104,11 +127,15 @@ export class ControllerRequests {
   }
 
   async #apply(appliedBrokerId: number, registerCheckCode: string): Promise<number> {
+    const request = await this.#applyRequest(appliedBrokerId, registerCheckCode);
+    return (await this.#trial.ask(await leadingController(this.#trial), request)).code;
+  }
+
+  async #applyRequest(appliedBrokerId: number, registerCheckCode: string): Promise<RequestInit> {
     const { request, code } = controllerApplyBrokerId;
     const clusterName = await clusterNameOf(this.#trial);
     const header = { clusterName, brokerName: this.#trial.group, appliedBrokerId, registerCheckCode };
-    const leader = await leadingController(this.#trial);
-    return (await this.#trial.ask(leader, { code, extFields: encodeHeader(request, header) })).code;
+    return { code, extFields: encodeHeader(request, header) };
   }
 
   #note(what: string, code: number, due: number): void {

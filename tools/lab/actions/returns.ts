@@ -1,5 +1,6 @@
 import { appendFileSync } from 'node:fs';
-import { access } from 'node:fs/promises';
+import { access, readdir } from 'node:fs/promises';
+import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { ControllerRecord } from '../assertions/controller-record.ts';
 import { IdentityFile } from '../assertions/identity-file.ts';
@@ -43,6 +44,7 @@ export const ways: Readonly<Record<string, Way>> = {
   ' at another address': { change: move },
   ' without its data': { change: loseData },
   ' without their data': { change: loseData },
+  ' without its messages': { change: (trial, server) => loseStore(trial, server, ['brokerIdentity']) },
   ' without its identity files': { change: (trial, server) => new IdentityFile(trial, server).lose() },
   ' with a peer missing in its file': { change: lackPeer },
   ' with diskMaxUsedSpaceRatio=90 added to its file': { change: addLine },
@@ -102,8 +104,9 @@ async function move({ cluster, observe }: Trial, { name }: PlannedServer): Promi
   observe('moved', address, `${name} listens at ${address}`);
 }
 
-/** A controller keeps its log, a NameServer nothing that it needs. */
+/** A broker loses its store with its identity, a controller its log. A NameServer keeps nothing that it needs. */
 async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
+  if (server.role === 'broker') return await loseStore(trial, server);
   const { cluster } = trial;
   const { controllerStorePath, kvConfigPath } = cluster.configOf(server);
   const data = server.role === 'controller' ? controllerStorePath : kvConfigPath;
@@ -111,6 +114,13 @@ async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
   if (server.role === 'controller') await access(data);
   await removeOwnedAsync(data, 'private');
   if (server.role === 'controller' && cluster.running('controller').length === 0) trial.epochsSinceMs = Date.now();
+}
+
+async function loseStore(trial: Trial, server: PlannedServer, kept: readonly string[] = []): Promise<void> {
+  const store = String(trial.cluster.configOf(server).storePathRootDir);
+  for (const name of await readdir(store))
+    if (!kept.includes(name)) await removeOwnedAsync(path.join(store, name), 'private');
+  trial.wiped.add(server.name);
 }
 
 async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {

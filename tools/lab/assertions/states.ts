@@ -11,6 +11,7 @@ import { areOneGroup, haveNoLeader, knowNobody, refusesToStart, staysAlone } fro
 import { metricsCountEveryReplica } from './controller-metrics.ts';
 import { appendsToSingleQueue } from './copied-queue.ts';
 import { CopiedTables } from './copied-tables.ts';
+import { keepsEpochsInItsFile } from './epoch-file.ts';
 import { ForwardedTimers } from './forwarded-timers.ts';
 import { findsByKeys } from './found-by-key.ts';
 import { GivenUser } from './given-user.ts';
@@ -24,6 +25,8 @@ import { NewTopics } from './new-topics.ts';
 import { refusesOversizedMessage } from './oversized-message.ts';
 import { haveItsTime } from './own-clock.ts';
 import { votesForItselfAlone } from './own-vote.ts';
+import { divergentControllers } from './raft-logs.ts';
+import { assertNone } from '../run/violations.ts';
 import * as logs from './replica-logs.ts';
 import { closedConnectionsLeaveNoThreads, sendsNeedNoRecheck } from './replication-costs.ts';
 import * as set from './sync-state-set.ts';
@@ -81,6 +84,7 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
   'has the same epochs and the same log': logs.becomeEqual,
   'has caught up': (trial) => logs.becomeEqual(trial),
   'has only whole messages in its log': logs.areWhole,
+  'has its epochs in its epoch file': each(keepsEpochsInItsFile),
   'has an epoch list that begins as before': logs.keepTheirEpochs,
   'has an epoch list that ends with the epoch of the master': logs.knowThePresentEpoch,
   "has a log that begins at the first file of the master's log": each((trial, one) => beginsAt(trial, one, 'first')),
@@ -95,6 +99,7 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
 
 const ofControllers: Readonly<Record<string, Holds>> = {
   'forms one group with one leader': areOneGroup,
+  'has the same log': async (trial) => assertNone(await divergentControllers(trial), trial.options.evidenceFolder),
   'has no leader': haveNoLeader,
   'stays out of the group': each(staysAlone),
   'votes once in a term': each(votesForItselfAlone),

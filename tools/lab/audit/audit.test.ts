@@ -8,7 +8,6 @@ import { idsGivenTwice } from './broker-ids.ts';
 import { endedInSync, flappingMaster, flappingSet } from './elected-sets.ts';
 import { KeptLogs } from './kept-logs.ts';
 import { type Change, valuesOf } from './operator-changes.ts';
-import { lastIndexIn } from './raft-logs.ts';
 import { routeGaps } from './route-gaps.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changed-entries.ts';
@@ -160,20 +159,6 @@ test('a lost broker is no member after an election, and nobody joins over and ov
   assert.equal(endedInSync([before, ended, set(9_000, 2, 4, first, second)], group).length, 1);
   assert.equal(flappingSet([set(0, 1, 3), set(600, 1, 104)], group).length, 1);
   assert.equal(flappingSet([set(0, 1, 3), set(9_000, 1, 104), set(9_100, 2, 300)], group).length, 0);
-});
-
-test('the last entry of a DLedger log is known by its index', async () => {
-  await using scratch = await temporaryFolder();
-  const units = Buffer.alloc(32 * 100);
-  for (let index = 0; index < 7; index++) {
-    units.writeInt32BE(1, index * 32);
-    units.writeBigInt64BE(BigInt(index), index * 32 + 16);
-  }
-  const pattern = path.join(scratch.path, 'dledger-*', 'index');
-  assert.equal(lastIndexIn(pattern), -1);
-  mkdirSync(path.join(scratch.path, 'dledger-n0', 'index'), { recursive: true });
-  writeFileSync(path.join(scratch.path, 'dledger-n0', 'index', '0'.repeat(20)), units);
-  assert.equal(lastIndexIn(pattern), 6);
 });
 
 test('a group that elects a master each second is restless, one that loses its masters is not', () => {

@@ -30,7 +30,7 @@ import { ChangedSettings } from './changed-settings.ts';
 import { uncopiedChanges } from './copied-changes.ts';
 import { canCheck, targetsOf } from './declared-capabilities.ts';
 import { answersWithheld } from './late-reader.ts';
-import { laggingControllers } from './raft-logs.ts';
+import { divergentControllers } from '../assertions/raft-logs.ts';
 import { lostReplies } from './replies.ts';
 import { loseRestartedMaster, restartAll } from './restart.ts';
 import { assertedGaps } from './route-gaps.ts';
@@ -97,7 +97,7 @@ export class Audit {
       this.#forgotten(),
       wrongRoutes(this.#trial),
       sleptOn(operator, group, address),
-      ...(canCheck(this.#trial, controllers, 'dledger-index-files') ? [laggingControllers(this.#trial)] : []),
+      ...(canCheck(this.#trial, controllers, 'dledger-index-files') ? [divergentControllers(this.#trial)] : []),
       ...((await this.#hasTopic(address))
         ? [
             unfoundKeys(this.#trial),
@@ -301,12 +301,12 @@ export class Audit {
     );
   }
 
-  /** Brokers whose log is in files that can be looked at. */
+  /** Brokers whose log is in files that can be read, and was not deleted by a step. */
   get #logOwners(): LogOwner[] {
     const owners = this.#trial.replicas.map((server) => ({
       name: server.name,
       commitLog: logFolder(this.#trial, server),
     }));
-    return owners.filter(({ commitLog }) => existsSync(commitLog));
+    return owners.filter(({ name, commitLog }) => existsSync(commitLog) && !this.#trial.wiped.has(name));
   }
 }

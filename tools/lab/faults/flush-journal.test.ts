@@ -17,3 +17,18 @@ test('a power loss keeps what was flushed last, and the size of each file', asyn
   assert.equal(readFileSync(log!, 'latin1'), 'ab\0\0\0\0');
   assert.equal(readFileSync(index!, 'latin1'), 'abcdef');
 });
+
+test('a power loss keeps the durable bytes behind a truncation, and undoes unflushed writes over them', async () => {
+  await using folder = await temporaryFolder();
+  const log = path.join(folder.path, '0'.repeat(20));
+  writeFileSync(`${log}.truncated`, 'abcde');
+  const after = (journal: string) => {
+    writeFileSync(log, 'abXYefg');
+    writeFileSync(journalIn(folder.path), journal);
+    discardUnflushed(folder.path);
+    return readFileSync(log, 'latin1');
+  };
+  const cut = `created ${log}\n5 ${log}\ntruncated ${log}\n2 ${log}\n`;
+  assert.equal(after(`${cut}3 ${log}\n`), 'abXde\0\0');
+  assert.equal(after(`${cut}0 ${log}\ncreated ${log}\n3 ${log}\n`), 'abX\0\0\0\0');
+});

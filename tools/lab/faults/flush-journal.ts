@@ -1,7 +1,9 @@
 // <folder of failpoint orders>/flushed.log   lines of `<position> <file>`: so many bytes of a mapped file are on the disk
+//                                           and lines of `created <file>` and `truncated <file>`
+// <folder of failpoint orders>/<first offset>.truncated   the flushed bytes of a commit log file before its last truncation
 //
-// A JVM appends a line when it creates, flushes, loads or truncates a file. The last line about a file counts.
-import { existsSync, readFileSync, statSync, truncateSync } from 'node:fs';
+// A JVM appends a line when it creates, flushes, loads or truncates a file. The last position of a file counts.
+import { closeSync, existsSync, openSync, readFileSync, statSync, truncateSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { type Failpoint, locationsIn } from './failpoint.ts';
 
@@ -10,25 +12,34 @@ export const flushPoints: readonly string[] = ['flush', 'raft-flush'];
 
 export const journalIn = (folder: string): string => path.join(folder, 'flushed.log');
 
+const copySuffix = '.truncated';
+
 /** Byteman rules that keep the journal. */
 export function journalRules(release: string, folder: string, points: readonly Failpoint[]): string[] {
   const classes = points
     .filter(({ name }) => flushPoints.includes(name))
     .flatMap((point) => locationsIn(release, point).map((location) => location.class));
-  const rule = (className: string, method: string, at: string, condition: string, line: string) =>
-    `RULE journal ${className} ${method}\nCLASS ${className}\nMETHOD ${method}\nAT ${at}\nIF ${condition}
-DO openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("flushed", ${line})\nENDRULE\n`;
+  const rule = (className: string, method: string, at: string, condition: string, line: string, first = '') =>
+    `RULE journal ${className} ${method} ${first.length}\nCLASS ${className}\nMETHOD ${method}\nAT ${at}\nIF ${condition}
+DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("flushed", ${line})\nENDRULE\n`;
   const hasChanged = (position: string) =>
     `!("" + ${position}).equals(link("flushed", $0.getFileName(), "" + ${position}))`;
+  const copy = `${JSON.stringify(`${folder}${path.sep}`)} + $0.getFile().getName() + "${copySuffix}"`;
+  const copyFile = `new java.io.FileInputStream($0.getFileName()).getChannel().transferTo(0, $0.getFlushedPosition(), new java.io.FileOutputStream(${copy}).getChannel()); `;
+  const isLogTruncated = '$1 < $0.getFlushedPosition() && $0.getFile().getParentFile().getName().equals("commitlog")';
+  const truncated = '"truncated " + $0.getFileName()';
   return [...new Set(classes)].flatMap((className) => [
     rule(
       className,
       className.includes('dledger') ? '<init>' : 'init',
       'ENTRY',
       '!(new java.io.File($1)).exists()',
-      '"0 " + $1',
+      '"0 " + $1 + "\\ncreated " + $1',
     ),
     rule(className, 'flush', 'EXIT', hasChanged('$!'), '"" + $! + " " + $0.getFileName()'),
+    ...(className.includes('dledger')
+      ? []
+      : [rule(className, 'setFlushedPosition', 'ENTRY', isLogTruncated, truncated, copyFile)]),
     rule(className, 'setFlushedPosition', 'ENTRY', hasChanged('$1'), '"" + $1 + " " + $0.getFileName()'),
   ]);
 }
@@ -36,14 +47,30 @@ DO openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("flushed"
 /** Logs and queues are named by their first offset. Key indexes are mapped too, but are forced without `flush`. */
 const segmentName = /^\d{20}$/;
 
-/** Overwrites with zeros what the killed JVM had written to its logs and queues and not flushed. */
+/**
+ * Discards what the killed JVM had written to its logs and queues and not flushed. RocketMQ truncates a file by moving its positions, so
+ * the disk still has the old bytes of a commit log behind the cut. Everything else behind the last flush becomes zeros.
+ */
 export function discardUnflushed(folder: string): void {
-  const lines = readFileSync(journalIn(folder), 'utf8').matchAll(/^(\d+) (.+)\n/gm);
+  const journal = readFileSync(journalIn(folder), 'utf8');
+  const lines = journal.matchAll(/^(\d+) (.+)\n/gm);
   const flushed = new Map(Array.from(lines, ([, position, file]) => [file!, Number(position)]));
   for (const [file, position] of flushed) {
     if (!segmentName.test(path.basename(file)) || !existsSync(file)) continue;
     const { size } = statSync(file);
     truncateSync(file, Math.min(position, size));
     truncateSync(file, size);
+    // A file that was deleted and created again has no old bytes.
+    const isSameFile = journal.lastIndexOf(`created ${file}\n`) < journal.lastIndexOf(`truncated ${file}\n`);
+    if (isSameFile) restore(file, position, readFileSync(path.join(folder, path.basename(file) + copySuffix)));
+  }
+}
+
+function restore(file: string, position: number, old: Buffer): void {
+  const descriptor = openSync(file, 'r+');
+  try {
+    writeSync(descriptor, old.subarray(position), 0, undefined, position);
+  } finally {
+    closeSync(descriptor);
   }
 }

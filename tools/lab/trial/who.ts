@@ -53,6 +53,8 @@ const table: Readonly<Record<string, Find>> = {
   'the leading controller': async (trial) => [await leadingController(trial)],
   'a following controller': async (trial) => (await followingControllers(trial)).slice(0, 1),
   'every following controller': followingControllers,
+  'the former leader': formerLeader,
+  'the former followers': (trial) => trial.controllers.filter((server) => !formerLeader(trial).includes(server)),
   'every controller': everyController,
   'the controllers': everyController,
   'the controller': everyController,
@@ -124,6 +126,14 @@ export async function leadingController(trial: Trial): Promise<PlannedServer> {
 export async function followingControllers(trial: Trial): Promise<Servers> {
   const leader = await leadingController(trial);
   return trial.cluster.running('controller').filter((server) => server !== leader);
+}
+
+/** The controller that led when the first fault hit a controller. */
+function formerLeader({ cluster, controllers, faults }: Trial): Servers {
+  const hitMs = faults.all.find(({ server }) => server.role === 'controller')?.atMs ?? 0;
+  const records = cluster.observer.history.filter((event) => event.kind === 'record');
+  const { controller } = records.findLast(({ atMs }) => atMs <= hitMs) ?? {};
+  return controllers.filter(({ name }) => name === controller);
 }
 
 /** After the loss of a master another one, as soon as NameServers list it. */

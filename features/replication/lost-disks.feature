@@ -1,0 +1,48 @@
+Feature: Brokers that lose their disk
+  A broker comes back with an empty store. It may have kept its broker id, which can be stored on another disk.
+
+  Background:
+    Given brokers that wait for every in-sync replica
+    And a group under one controller, with traffic
+
+  @CTL-BRK-14
+  Rule: A broker that lost its disk copies the whole log before it can take over
+
+    @id:slave-loses-disk
+    Scenario Outline: a slave that restarts without its <what> has every message when it takes over
+      When a slave restarts without its <what>
+      Then all replicas have the same epochs and the same log
+      And every replica is in the SyncStateSet
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And no acknowledged message is lost
+
+      Examples:
+        | what     | id       |
+        | data     | data     |
+        | messages | messages |
+
+    @id:master-loses-disk
+    Scenario: a master that restarts without its data becomes a slave, and has every message when it takes over again
+      When the master restarts without its data
+      Then another replica becomes master and accepts writes
+      And all replicas have the same epochs and the same log
+      And every replica is in the SyncStateSet
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And no acknowledged message is lost
+
+  @CTL-CFG-07
+  Rule: A broker that lost its disk does not inherit its place in the SyncStateSet
+
+    @id:in-sync-slave-loses-disk
+    Scenario: a slave that lost its data while it was in the SyncStateSet is not elected
+      Given every controller is killed
+      And the master and a slave are killed together
+      When the killed controllers restart
+      And the slave comes back without its data
+      Then no other replica becomes master
+      When that master comes back as master
+      Then sends are acknowledged
+      And all replicas have the same epochs and the same log
+      And no acknowledged message is lost
