@@ -117,7 +117,7 @@ const testing: readonly SwitchlabCommand[] = [
       ['features/compatibility', 'the compatibility table of old and new releases'],
       ['features/compatibility --target 5.3.3,4.9.7', 'the same, on releases of Apache RocketMQ'],
       ['--target my-target.yaml --tags @CTL-CMP-07', 'one requirement, on a server of your own'],
-      ['features/upgrade/restart.feature:8 --seed 7', 'one scenario, by the file and line that a failure prints'],
+      ['rolling-restart --seed 7', 'one scenario, by the id that a failure prints'],
     ],
   },
   {

@@ -25,7 +25,7 @@ DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("
   const hasChanged = (position: string) =>
     `!("" + ${position}).equals(link("flushed", $0.getFileName(), "" + ${position}))`;
   const copy = `${JSON.stringify(`${folder}${path.sep}`)} + $0.getFile().getName() + "${copySuffix}"`;
-  const copyFile = `new java.io.FileInputStream($0.getFileName()).getChannel().transferTo(0, $0.getFlushedPosition(), new java.io.FileOutputStream(${copy}).getChannel()); `;
+  const copyFile = `(new java.io.FileInputStream($0.getFileName())).getChannel().transferTo(0, $0.getFlushedPosition(), (new java.io.FileOutputStream(${copy})).getChannel()); `;
   const isLogTruncated = '$1 < $0.getFlushedPosition() && $0.getFile().getParentFile().getName().equals("commitlog")';
   const truncated = '"truncated " + $0.getFileName()';
   return [...new Set(classes)].flatMap((className) => [
