@@ -63,7 +63,7 @@ test('without a command it says what there is; an unknown one gets the nearest n
 /** What somebody mistypes, and the help that stands in the message. */
 const mistyped: readonly (readonly [line: string, said: RegExp])[] = [
   ['list plan', /There is no list "plan"\. Did you mean plans\? Lists: plans, /],
-  ['conformance features/typo', /^features\/typo: no such file or folder\./],
+  ['conformance features/typo', /^features\/typo: no such file, folder or scenario id\./],
   [
     'conformance --profile documentd',
     /There is no profile "documentd"\. Did you mean documented\? Profiles: documented, /,

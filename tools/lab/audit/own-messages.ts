@@ -10,6 +10,7 @@ import { withLossContext, withOrigins } from '../assertions/when-lost.ts';
 import { type Evidence, missingMessages } from '../check/checker.ts';
 import type { Attempt, Delivery } from '../check/ledger.ts';
 import { noAcknowledgedLoss } from '../check/messages.ts';
+import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 import { mayBeginApart } from './stored-queues.ts';
 
@@ -31,7 +32,8 @@ export class OwnMessages {
   async served(): Promise<Found> {
     await this.#trial.traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
-    const ledger = await this.#ledger();
+    if (mayBeginApart(this.#trial)) return (await this.stored()) ?? { violations: [] };
+    const ledger = this.#unsettled();
     return await this.#check.judge(ledger, await readUntilComplete(this.#trial, ledger));
   }
 
@@ -50,12 +52,14 @@ export class OwnMessages {
     if (this.#check.isUpToDate) return { violations: [] };
     const read = await readMaster(this.#trial).catch(ignoreUnlessLabDefect);
     if (read === null) return this.#inAnyLog();
-    const ledger = await this.#ledger();
-    const missing = missingMessages({ ...ledger, readable: read.readable });
+    const missingIn = (ledger: Evidence) => missingMessages({ ...ledger, readable: read.readable });
+    const missing = missingIn(this.#unsettled());
     const gone = await certainlyMissing(this.#trial, read, missing);
-    const pending = new Set(missing.map(({ key }) => key)).difference(gone);
-    const inLog = pending.size === 0 ? pending : storedKeys(this.#trial, cluster.server(read.master));
-    if (gone.size === 0 && (inLog === null || !pending.isSubsetOf(inLog))) return this.#inAnyLog();
+    const inLog = missing.length === gone.size ? null : storedKeys(this.#trial, cluster.server(read.master));
+    // After the reads, because the master may be deleting old files.
+    const ledger = await this.#retained(cluster.server(read.master));
+    const pending = new Set(missingIn(ledger).map(({ key }) => key)).difference(gone);
+    if (gone.size === 0 && !pending.isSubsetOf(inLog ?? new Set())) return this.#inAnyLog();
     return await this.#check.judge(
       without(ledger, ({ key }) => pending.has(key)),
       { ...read, gone },
@@ -85,9 +89,9 @@ export class OwnMessages {
   }
 
   /** Leaves out the messages that the settings let the master delete, or never copy. */
-  async #ledger(): Promise<Evidence> {
+  async #retained(master: PlannedServer): Promise<Evidence> {
     if (!mayBeginApart(this.#trial)) return this.#unsettled();
-    const { minOffset } = await logEnds(this.#trial, await this.#trial.master());
+    const { minOffset } = await logEnds(this.#trial, master);
     return without(this.#unsettled(), (row) => physicalOffsetOf(row) < minOffset);
   }
 }

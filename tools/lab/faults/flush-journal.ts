@@ -20,7 +20,7 @@ export function journalRules(release: string, folder: string, points: readonly F
     .filter(({ name }) => flushPoints.includes(name))
     .flatMap((point) => locationsIn(release, point).map((location) => location.class));
   const rule = (className: string, method: string, at: string, condition: string, line: string, first = '') =>
-    `RULE journal ${className} ${method} ${first.length}\nCLASS ${className}\nMETHOD ${method}\nAT ${at}\nIF ${condition}
+    `RULE journal ${className} ${method}${first && ' copy'}\nCLASS ${className}\nMETHOD ${method}\nAT ${at}\nIF ${condition}
 DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("flushed", ${line})\nENDRULE\n`;
   const hasChanged = (position: string) =>
     `!("" + ${position}).equals(link("flushed", $0.getFileName(), "" + ${position}))`;
@@ -28,7 +28,10 @@ DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("
   const copyFile = `(new java.io.FileInputStream($0.getFileName())).getChannel().transferTo(0, $0.getFlushedPosition(), (new java.io.FileOutputStream(${copy})).getChannel()); `;
   const isLogTruncated = '$1 < $0.getFlushedPosition() && $0.getFile().getParentFile().getName().equals("commitlog")';
   const truncated = '"truncated " + $0.getFileName()';
-  return [...new Set(classes)].flatMap((className) => [
+  const truncations = [...new Set(classes)]
+    .filter((name) => !name.includes('dledger'))
+    .map((name) => rule(name, 'setFlushedPosition', 'ENTRY', isLogTruncated, truncated, copyFile));
+  const positions = [...new Set(classes)].flatMap((className) => [
     rule(
       className,
       className.includes('dledger') ? '<init>' : 'init',
@@ -37,11 +40,9 @@ DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("
       '"0 " + $1 + "\\ncreated " + $1',
     ),
     rule(className, 'flush', 'EXIT', hasChanged('$!'), '"" + $! + " " + $0.getFileName()'),
-    ...(className.includes('dledger')
-      ? []
-      : [rule(className, 'setFlushedPosition', 'ENTRY', isLogTruncated, truncated, copyFile)]),
     rule(className, 'setFlushedPosition', 'ENTRY', hasChanged('$1'), '"" + $1 + " " + $0.getFileName()'),
   ]);
+  return [...truncations, ...positions];
 }
 
 /** Logs and queues are named by their first offset. Key indexes are mapped too, but are forced without `flush`. */

@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { test } from 'node:test';
+import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import type { ScenarioResult } from '../report/types.ts';
@@ -7,6 +10,7 @@ import { assessorOf } from './assess-results.ts';
 
 const failed = {
   uri: 'features/example.feature',
+  id: 'idle-failovers',
   line: 1,
   rule: '',
   name: 'the master changes 30 times without a message',
@@ -27,6 +31,9 @@ const failed = {
 
 test("a guest's known issues apply only to the scenarios that it takes part in", async () => {
   await using folder = await temporaryFolder();
+  const evidence = path.join(folder.path, evidenceFolder(failed));
+  mkdirSync(evidence, { recursive: true });
+  writeFileSync(path.join(evidence, 'broker-a-0.conf'), 'enableControllerMode=true');
   const assess = assessorOf(parseTargets('reference', 'apache:5.3.3'));
   const results = [
     { ...failed, tags: ['@mixed'] },

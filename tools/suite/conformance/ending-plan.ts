@@ -1,14 +1,16 @@
 // Endings take seconds, so a run gives them to a subset of its scenarios that covers every setup and every kind of fault. The plan
 // depends only on the selected scenarios, their ids and the seed.
 import { createHash } from 'node:crypto';
+import { PickleStepType } from '@cucumber/messages';
 import { faults } from '../../lab/faults/faults.ts';
 import { type AssignedEnding, type Ending, endingNames, placeKey } from '../../lab/settings/endings.ts';
+import { plural } from '../../lab/trial/plural.ts';
 import { SetupError } from '../../base/errors.ts';
 import type { DefinedScenario } from '../report/scenario-ids.ts';
 import { keyEach } from '../report/scenario-names.ts';
 
 const endingTagPrefix = '@ending:';
-const faultTexts = Object.values(faults).map(({ what }) => what.replace(/^(is|has) /, ''));
+const faultTexts = [...Object.values(faults).map(({ what }) => what), 'restarts'];
 
 interface Candidate {
   readonly scenario: DefinedScenario;
@@ -88,12 +90,13 @@ function groupKindOf({ steps }: DefinedScenario): string {
 }
 
 function settingTraits({ steps }: DefinedScenario, intervals: ReadonlySet<string>): string[] {
-  const given = steps.filter(({ type }) => type === 'Context');
-  const pairs = given.flatMap(({ text, argument }) => [
-    ...(argument?.dataTable?.rows ?? []).map(({ cells }) => cells.map(({ value }) => value)),
-    ...[...text.matchAll(/(\w+)=(\S*)/g)].map((match) => match.slice(1)),
-    ...(text.startsWith('brokers that ') ? [[text]] : []),
-  ]);
+  const given = steps.filter(({ type }) => type === PickleStepType.CONTEXT);
+  const tables = given.flatMap(({ argument }) => argument?.dataTable?.rows ?? []);
+  const pairs = [
+    ...tables.map(({ cells }) => cells.map(({ value }) => value)),
+    ...given.flatMap(({ text }) => Array.from(text.matchAll(/(\w+)=(\S*)/g), (match) => match.slice(1))),
+    ...given.filter(({ text }) => text.startsWith('brokers that ')).map(({ text }) => [text]),
+  ];
   // Another number or text takes the same path through the server.
   return pairs
     .filter(([key]) => !intervals.has(key!))
@@ -103,13 +106,13 @@ function settingTraits({ steps }: DefinedScenario, intervals: ReadonlySet<string
 /** For each fault of a step: whom it hits, and that together with the fault. */
 function faultTraits({ steps }: DefinedScenario): string[] {
   return steps
-    .filter(({ type }) => type !== 'Outcome')
+    .filter(({ type }) => type !== PickleStepType.OUTCOME)
     .flatMap(({ text }) => {
       if (text.startsWith('an operator elects')) return ['election'];
       if (text.startsWith('the network from')) return [text];
-      const fault = faultTexts.find((words) => text.includes(words)) ?? (/\brestarts?\b/.test(text) ? 'restart' : null);
-      if (fault === null) return [];
-      const subject = text.slice(0, text.indexOf(fault));
+      const fault = faultTexts.find((words) => [words, plural(words)].some((one) => text.includes(` ${one}`)));
+      if (fault === undefined) return [];
+      const subject = text.split(` ${fault}`)[0]!.split(` ${plural(fault)}`)[0]!;
       const hit = ['controller', 'NameServer', 'master'].filter((role) => subject.includes(role));
       return (hit.length === 0 ? ['slave'] : hit).flatMap((role) => [role, `${role} ${fault}`]);
     });

@@ -29,8 +29,11 @@ async function check(asked: Partial<Request>): Promise<void> {
 
 /** What somebody asks for in which nothing is, and what the message says to do. */
 const refused: readonly (readonly [asked: Partial<Request>, said: RegExp])[] = [
-  [{ features: ['features/compatability'] }, /no such file or folder\. Did you mean features\/compatibility\?/],
-  [{ features: [table, 'features/typo'] }, /^features\/typo: no such file or folder\./],
+  [
+    { features: ['features/compatability'] },
+    /no such file, folder or scenario id\. Did you mean features\/compatibility\?/,
+  ],
+  [{ features: [table, 'features/typo'] }, /^features\/typo: no such file, folder or scenario id\./],
   [{ features: [`${table}:1`] }, /table\.feature:1: no scenario starts at this line\. Scenarios start at \d+, /],
   [{ tags: 'CTL-CMP-07' }, /tags begin with @\. Write --tags "@CTL-CMP-07"/],
   [{ tags: '@CTL-CMP-007' }, /no scenario has @CTL-CMP-007\. Did you mean @CTL-CMP-07\?/],

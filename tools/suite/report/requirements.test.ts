@@ -126,7 +126,7 @@ test('the data of the project has every family', () => {
   );
   // A report asks for them with each failure.
   assert.equal(readRequirements(), readRequirements());
-  const expected = 'DEP 10, CFG 18, BRK 20, PAR 14, CMP 20, UPG 15, DSN 23, ID 14, OPS 10, PND 4, ACC 3, RIP 5';
+  const expected = 'DEP 10, CFG 18, BRK 21, PAR 14, CMP 20, UPG 15, DSN 23, ID 14, OPS 10, PND 4, ACC 3, RIP 5';
   // Regressions are compared with the known issues in a test of those.
   assert.equal(counts.filter((count) => !count.startsWith('REG')).join(', '), expected);
 });

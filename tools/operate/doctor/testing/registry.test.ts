@@ -27,3 +27,9 @@ test('a requirement or a scenario that does not exist is an error', () => {
   assert.throws(() => references.requirement('CTL-CFG-99'), /CTL-CFG-99/);
   assert.throws(() => references.scenario({ scenario: 'nobody-wrote-it' }), /nobody-wrote-it/);
 });
+
+test('--rules prints every case of every rule', () => {
+  const text = renderRules(references);
+  for (const { id, cases } of rules)
+    for (const { finds } of Object.values(cases)) assert.ok(text.includes(`### ${id}: `) && text.includes(finds));
+});

@@ -1,0 +1,9 @@
+harm: A former leader keeps an entry that was never committed. As the next leader, it decides from another history than the others.
+changes:
+  - file: reference-impl/raft/follower.ts
+    from: |-
+      return wanted && own && sameEntry(wanted, own) ?
+    to: |-
+      return wanted && own && (sameEntry(wanted, own) || own.term < wanted.term) ?
+noticedBy:
+  - former-leader-log-conflicts
