@@ -9,7 +9,7 @@ fixed: 5.1.2
 source:
   - org.apache.rocketmq.broker.schedule.ScheduleMessageService (its constructor starts the timer that saves the offsets in 5.0.0 to 5.1.1; since 5.1.2 start() does)
 avoid:
-  text: Keep a copy of config/delayOffset.json, and check the file before consumers resume.
+  text: Back up config/delayOffset.json, and check the file before consumers resume.
 cause: >-
   Every 10 seconds from the moment it is created, the broker saves the delivery progress of each delay level. While the store is still
   loading, that table is empty, so delayOffset.json is overwritten before it is read.

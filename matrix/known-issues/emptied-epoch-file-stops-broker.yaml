@@ -10,7 +10,9 @@ source:
   - org.apache.rocketmq.common.MixAll#string2File (5.0.0 wrote another file and renamed it; 5.1.0 to 5.5.1 overwrite the file itself)
   - org.apache.rocketmq.common.utils.CheckpointFile#read (uses the .bak file only after an IOException, from 5.0.0 to 5.5.1)
 avoid:
-  text: Copy epochFileCheckpoint.bak over epochFileCheckpoint (storePathEpochFile, by default in the store), then start the broker.
+  text: Check that epochFileCheckpoint.bak is intact (beside storePathEpochFile, by default in the store).
+  procedures:
+    restore-file: If it is
 cause: >-
   The file is truncated before it is rewritten. If the broker finds it empty at startup, it exits with a NumberFormatException and does
   not fall back to the .bak file.

@@ -9,7 +9,10 @@ fixed: 5.1.3
 source:
   - org.apache.rocketmq.store.MappedFileQueue#doLoad (deletes such a file since 5.1.3)
 avoid:
-  text: Check that the last file in store/commitlog has length 0. If so, delete it and start the broker again.
+  text: Check that the last file in store/commitlog has length 0.
+  procedures:
+    remove-empty-log-file: If it has
+    resync-replica: If another replica is master
 cause: >-
   A new file is created first and sized afterwards. After a crash in between, the broker rejects the file because of its length.
 upstream: 6904

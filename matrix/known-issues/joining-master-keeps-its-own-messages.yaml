@@ -10,7 +10,9 @@ fixed: null
 source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate (truncates nothing without epochs, from 5.0.0 to 5.5.1)
 avoid:
-  text: Start the former master first. If a slave has started first, empty the former master's store before it joins.
+  text: Start the former master first.
+  procedures:
+    resync-replica: If a slave has started first, then before the former master joins
 cause: >-
   A log from before controller mode has no epochs, so the joining broker truncates nothing. Its longer log is treated as caught up, and
   it confirms messages that it does not have. They are lost when it is elected.

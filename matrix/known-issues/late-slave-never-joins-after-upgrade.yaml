@@ -11,7 +11,9 @@ source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection.AbstractWriteSocketService#run (looks for an epoch with the requested offset, from 5.0.0 to 5.5.1)
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#changeToMaster (begins the first epoch at the end of the log)
 avoid:
-  text: Let all slaves catch up before you stop the group for the upgrade, or empty the store of a slave that is behind before it starts.
+  text: Let all slaves catch up before you stop the group for the upgrade.
+  procedures:
+    resync-replica: For a slave that was left behind
 cause: >-
   The first epoch of an upgraded master begins where its log ended. A slave with a shorter log requests an earlier offset, which belongs
   to no epoch, and the master sends it nothing but heartbeats.

@@ -10,7 +10,9 @@ source:
   - org.apache.rocketmq.store.MappedFileQueue#deleteExpiredFileByTime (checks only the age of files, never the slaves, from 4.0.0 to 5.5.1)
   - org.apache.rocketmq.store.ha.HAConnection (4.x), DefaultHAConnection and AutoSwitchHAConnection (5.x) send heartbeats only when the requested offset was deleted
 avoid:
-  text: Keep fileReservedTime (72 hours by default) longer than any slave outage, and keep disk usage below diskMaxUsedSpaceRatio. Empty the store of a slave that was offline for longer.
+  text: Keep fileReservedTime (72 hours by default) longer than any slave outage, and keep disk usage below diskMaxUsedSpaceRatio.
+  procedures:
+    resync-replica: For a slave that was offline for longer
 cause: >-
   The master deletes old commit log files without checking its slaves. A slave that requests a deleted offset receives neither data nor
   an error, so it stays connected and replicates nothing.

@@ -10,7 +10,9 @@ source:
   - org.apache.rocketmq.common.ConfigManager#persist (forces the file to disk since 5.3.4)
   - org.apache.rocketmq.common.MixAll#string2File
 avoid:
-  text: Copy the folder store/config to another machine every few minutes, and restore it before the first start after a power loss.
+  text: Back up the folder store/config to another machine every few minutes.
+  procedures:
+    restore-file: For each damaged table, before the first start after a power loss
 cause: >-
   The files in store/config and their .bak copies are rewritten every few seconds, one right after the other, and neither is flushed to
   disk. A power loss can leave both empty, so that the broker starts without this data, or half written, so that it fails to start.

@@ -10,7 +10,8 @@ fixed: 5.5.0
 source:
   - org.apache.rocketmq.remoting.protocol.DataVersion#counter (read by fastjson2 2.0.43 in 5.4.0, which parses it as an int; 5.5.0 comes with 2.0.59)
 avoid:
-  text: Check which file in store/config the exception refers to. Stop the broker, and set a smaller dataVersion.counter in it.
+  text: >-
+    Skip 5.4.0: start the broker on its former release, or on 5.5.0 or later.
 cause: >-
   Each file in store/config has a change counter. 5.4.0 reads these files with a different JSON library, in a version that fails on
   numbers of that size. The timer metrics file changes with every timer message, so it reaches the limit first.

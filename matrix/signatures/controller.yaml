@@ -47,7 +47,8 @@
     - { text: 'Fail to load snapshot from', class: [JRaftControllerStateMachine], releases: '>=5.3.3 <=5.5.0' }
     - { text: 'Fail to save snapshot', class: [JRaftControllerStateMachine], releases: '>=5.3.3 <=5.5.0' }
   cause: The jRaft state machine of this controller failed, and the controller no longer participates in the Raft group.
-  remedy: Fix the disk problem if there is one. While a majority is healthy, restart this controller with an empty controllerStorePath.
+  remedy: >-
+    Fix the disk problem if there is one, and restart this controller. Keep the other controllers running: they have the same data.
   confirm: '`mqadmin getControllerMetaData` against the other controllers shows a leader.'
   follows: [disk-has-no-space]
 
@@ -158,8 +159,8 @@
     The controllers do not know this broker or its group, although the broker has an identity. They have lost their data, or they are not
     the controllers that it registered with.
   remedy: >-
-    Restore controllerStorePath, or point controllerAddr at the original controllers. If the data is permanently lost, follow the doctor's
-    advice for the stores.
+    Point controllerStorePath at the folder with the controllers' data, or controllerAddr at the original controllers. If that data is
+    permanently lost, back up every store of the group, and run `doctor --store` on them.
   confirm: '`mqadmin getSyncStateSet -b <group>` does not list the broker.'
   rules: [D11/stale, D15, D50/controller-left]
 

@@ -198,7 +198,10 @@
   cause: >-
     A DLedger follower's log does not match the entries that the leader sends. After an election, the members compare their logs and repair
     this automatically.
-  remedy: If it continues for minutes, and the other members are healthy, start that follower with an empty store.
+  remedy: No action is needed if it stops.
+  procedures:
+    resync-replica: If it continues for minutes, and the other members are healthy
+  mode: dledger
   confirm: The follower's index in the leader's "watermarks" line does not grow.
   follows: [dledger-disk-full]
 
@@ -221,7 +224,10 @@
     - { text: 'Get null data for', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Get null index for', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
   cause: The DLedger files of this member are damaged or incomplete, for example after a power loss or a manual deletion.
-  remedy: If a majority of the group is healthy, move this member's store away and let it copy from the leader.
+  remedy: Check the disk of this member.
+  procedures:
+    resync-replica: If a majority of the group is healthy
+  mode: dledger
   confirm: The files in dledger-*/data must be consecutive and of the same size.
   follows: [store-file-size]
 

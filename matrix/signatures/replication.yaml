@@ -37,8 +37,10 @@
     The slave {slave|of this broker} has a longer log than its master, which lost or changed its store. The slave replicates nothing, but a
     SYNC_MASTER still returns SEND_OK.
   remedy: >-
-    Save the slave's store: it may have the only copy of older messages. Then start the slave with an empty store, and also restart the
-    master, because it remembers the highest offset that a slave reported.
+    Find out why the master has less: the slave may have the only copy of some messages. The master remembers the highest offset that a
+    slave reported, so restart it after the slave is repaired.
+  procedures:
+    resync-replica: If you can do without the slave's messages
   confirm: '`mqadmin brokerStatus` shows a higher commitLogMaxOffset on the slave than on the master.'
 
 - id: slave-offset-mismatch
@@ -54,9 +56,9 @@
   cause: >-
     The slave's log ends at {slave|one offset}, but the master sent from {master|another}. The slave drops the connection and requests data
     again from the end of its own log.
-  remedy: >-
-    No action is needed if it happened once. If the line repeats, the two logs differ or the master has deleted what the slave needs: move
-    the slave's store away, and start it empty.
+  remedy: No action is needed if it happened once. If the line repeats, the two logs differ or the master has deleted what the slave needs.
+  procedures:
+    resync-replica: In that case
   confirm: Compare commitLogMinOffset and commitLogMaxOffset of both in `mqadmin brokerStatus`.
 
 - id: slave-cannot-append
@@ -202,9 +204,10 @@
   cause: >-
     The slave and its master have no epoch in common, so the slave cannot tell where their logs diverge, and stays out of the SyncStateSet.
     An epoch file was lost or copied, the controllers lost their data, or the slave was offline for longer than the master keeps its log.
-  remedy: >-
-    Check that the master has all acknowledged messages. Then move the slave's commit log, queues and epoch files away, and let it copy
-    from the start.
+  remedy: Check that the master has all acknowledged messages.
+  procedures:
+    resync-replica: If it has
+  mode: controller
   confirm: '`mqadmin getBrokerEpoch` shows both lists. See also the known issue resumed-epoch-loses-its-start.'
   rules: [D11, D50/epochs-left]
   follows: [epoch-entry-missing, epoch-went-back]
@@ -216,7 +219,10 @@
     - { text: 'Failed to truncate slave log to', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'is not align, truncate failed', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
   cause: The slave could not truncate its log to the point that it shares with the master, so it does not replicate.
-  remedy: Check that the master has all acknowledged messages, then rebuild this slave from an empty store.
+  remedy: Check that the master has all acknowledged messages.
+  procedures:
+    resync-replica: If it has
+  mode: controller
   confirm: '`mqadmin getBrokerEpoch` shows different offsets for one epoch.'
   rules: [D11/split]
   follows: [no-common-epoch]
@@ -275,7 +281,11 @@
     - { text: 'Error happen when init epoch entries from epochFile', class: [EpochFileCache], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Error happen when flush epochEntries', class: [EpochFileCache], releases: '>=5.1.4 <=5.5.0' }
   cause: The broker cannot read or write its epoch file.
-  remedy: Point storePathEpochFile at a file, not a folder, that the broker can write. Restore a damaged one from its .bak.
+  remedy: Point storePathEpochFile at a file, not a folder, that the broker can write.
+  procedures:
+    restore-file: If the file is empty and its .bak is intact
+    resync-replica: If it is damaged otherwise, and another broker is master
+  mode: controller
   confirm: '`doctor --store` checks the file.'
   rules: [D11/folder, D11/lost, D11/stops]
   follows: [permission-denied, disk-has-no-space]

@@ -11,8 +11,11 @@
     The broker does not start (exit code 253): the queue file {file|that the line names} has {size|another number of} bytes, and the broker
     is configured for a different size.
   remedy: >-
-    If the other queue files have this size too, set mappedFileSizeConsumeQueue = {size|that size}. Releases up to 4.5.1 spelt the key with
-    one p. If only this file differs, it was truncated. Restore it, or have the queues rebuilt from the commit log.
+    If the other queue files have this size too, set mappedFileSizeConsumeQueue = {size|that size}. Releases up to 4.5.1 spelt the key
+    with one p. If only this file differs, it was truncated.
+  procedures:
+    rebuild-queues: To repair a truncated file
+    resync-replica: If the file is truncated and another replica is intact
   confirm: Compare `ls -l` of the queue files with the setting, or run `doctor --store`.
   rules: [D65, D50/size-left]
 
@@ -29,7 +32,10 @@
     for a different size. The setting changed, or the file was truncated by a full disk or a copy.
   remedy: >-
     If all files in that folder have this size, set mappedFileSizeCommitLog = {size|that size} (for DLedger's files, the size they were
-    created with). If only the last file is shorter, back up the store, then restore that file from a replica or pad it with zeros.
+    created with).
+  procedures:
+    remove-empty-log-file: If the last file has length 0
+    resync-replica: If a file is truncated and another replica is intact
   confirm: Compare `ls -l` of the folder with the setting, or run `doctor --store`.
   rules: [D65, D50/size-left]
 
@@ -93,7 +99,9 @@
   fragments:
     - { text: 'The queue type of topic:', class: [ConsumeQueueStore], releases: '>=5.1.4 <=5.5.0' }
   cause: The store has a queue whose type does not match the topic's attributes in topics.json, so the broker does not start.
-  remedy: Restore the topics.json that belongs to this store.
+  remedy: Find out where this topics.json came from.
+  procedures:
+    restore-file: If you have the one that belongs to this store
   confirm: Compare queue.type of the topic with the folders consumequeue and batchconsumequeue.
 
 - id: store-not-loaded
@@ -370,9 +378,9 @@
   cause: >-
     A record in the commit log is damaged. Recovery truncates the log there, so later messages on this broker are dropped. Directly after a
     crash, it is usually the last, unfinished write.
-  remedy: >-
-    Compare the end of the log with a replica. If the replica has more data, back up this store and let the broker replicate from the other
-    one.
+  remedy: Compare the end of the log with a replica.
+  procedures:
+    resync-replica: If that replica has more data
   confirm: '`mqadmin brokerStatus` shows commitLogMaxOffset of each replica.'
 
 - id: queue-out-of-step
@@ -385,9 +393,10 @@
   cause: >-
     A consume queue does not match the commit log, for example after a crash or a truncation, or because files were deleted or copied
     separately. Consumers can miss messages or get them twice.
-  remedy: >-
-    Stop the broker and back up its store. Then move consumequeue away, create an empty file named abort in the store, and start it, so that
-    the queues are rebuilt.
+  remedy: Fix any problem with the disk first.
+  procedures:
+    rebuild-queues: If consumers miss messages
+    resync-replica: If this broker is a slave, or another replica can take over
   confirm: Compare `mqadmin topicStatus` with a replica.
   follows: [record-damaged, disk-has-no-space, disk-marked-full]
 
@@ -396,7 +405,10 @@
   fragments:
     - { text: '[BUG]The mappedFile queue''s data is damaged', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
   cause: 'The files of the commit log or a queue are not consecutive: one in the middle was deleted, or files of two stores were mixed.'
-  remedy: Restore the missing file, or rebuild this store from a replica.
+  remedy: Check in the line whether the gap is in a consume queue or in the commit log.
+  procedures:
+    rebuild-queues: If it is in a consume queue
+    resync-replica: If another replica is intact
   confirm: The names of consecutive files must differ by exactly the file size.
 
 - id: offset-outside-files
@@ -406,7 +418,9 @@
   cause: >-
     The broker was asked for an offset that is in none of its files. They expired or were deleted, or a consumer or slave has the offset
     of another store.
-  remedy: If it does not stop, reset the offset of that consumer group, or rebuild the slave that requests it.
+  remedy: If it does not stop, and a consumer requests the offset, reset the offset of its group.
+  procedures:
+    resync-replica: If a slave requests it
   confirm: Compare the requested offset with firstOffset and lastOffset in the line.
   follows: [slave-ahead-of-master, ha-port-stranger, store-files-have-gap]
 
@@ -504,7 +518,10 @@
   cause: >-
     The broker was asked to read beyond the written part of a store file. The log was truncated or lost its end, while a queue, an index or
     a slave still refers to the old offset.
-  remedy: No action is needed if it stops after a failover or restart. Otherwise compare the replicas, and have the queues rebuilt.
+  remedy: No action is needed if it stops after a failover or restart. Otherwise compare the replicas.
+  procedures:
+    rebuild-queues: If a queue refers to offsets beyond the log
+    resync-replica: If another replica has more data
   confirm: The position in the line is beyond the end of the log in `mqadmin brokerStatus`.
   follows: [record-damaged, queue-out-of-step, slave-ahead-of-master]
 
@@ -516,7 +533,7 @@
   cause: >-
     The progress of delayed messages in config/delayOffset.json does not match their queue, because messages expired or the file comes from
     another store. Delayed messages can be skipped or repeated.
-  remedy: Keep messages for longer than the longest delay, and move delayOffset.json only together with its store.
+  remedy: Keep messages for longer than the longest delay. A delayOffset.json is valid only for the store that it was written in.
   confirm: Compare delayOffset.json with `mqadmin topicStatus -t SCHEDULE_TOPIC_XXXX`.
   rules: [D81/level]
 
@@ -576,8 +593,8 @@
     - { text: 'Failed to build consume queue in RocksDB', class: [RocksGroupCommitService], releases: '>=5.3.3 <=5.5.0' }
   cause: RocksDB, which holds queues, tables or users of this broker, reported an error.
   remedy: >-
-    Fix the problem that the exception reports, usually with the disk or the limit of open files. For corruption, restore the folder from a
-    replica.
+    Fix the problem that the exception reports, usually with the disk or the limit of open files. Switchlab has no tested repair for a
+    corrupt RocksDB folder.
   confirm: The file LOG in that RocksDB folder has the details.
   rules: [D69]
   follows: [rocksdb-locked, disk-has-no-space, open-files-limit, permission-denied, native-library]

@@ -24,11 +24,11 @@ export const errorHints = {
   PORT_IN_USE: 'Stop the process that holds the port, or choose another one.',
   STORE_LOCKED: 'Another process uses this store. Stop it, or set another storePathRootDir.',
   STORE_CORRUPT:
-    'Nothing was changed. Check the paths and file sizes in the configuration, or restore the file from a replica.',
+    'Nothing was changed. Check the paths and file sizes in the configuration. For a damaged file, see docs/procedures.md.',
   STORE_IS_DLEDGER:
     "A plain broker cannot read a DLedger store. Switchlab's convert command turns it into a plain store and keeps every message.",
   STORE_IS_PLAIN:
-    'A DLedger broker cannot use a plain store. Start with an empty one, or without enableDLegerCommitLog.',
+    'A DLedger broker cannot use a plain store. Set another storePathRootDir, or turn off enableDLegerCommitLog.',
   STORE_READ_ONLY: 'Leave at least one storePathCommitLog folder out of readOnlyCommitLogStorePaths.',
   STORE_CLOSED:
     'The broker was stopped, or its disk is full or has failed. Free some space, then start the broker again.',

@@ -29,7 +29,8 @@ export class ClassicMasterLink {
         reader.feed(chunk, { header: ({ maxOffset }) => void (reported = maxOffset), body() {} });
         // Counted as acknowledged, bytes that only the replica has would be taken for what is stored here next.
         const end = store.writtenOffset;
-        if (reported > end) throw new Error(`the replica is ahead, ${reported} > ${end}: empty its store`);
+        if (reported > end)
+          throw new Error(`the replica is ahead, ${reported} > ${end}: see resync-replica in docs/procedures.md`);
         this.ackOffset = reported;
         if (this.ackOffset >= 0) this.#acknowledged();
         changed(this);

@@ -46,7 +46,7 @@ export class LogSender {
   pump(): void {
     if (this.nextOffset >= this.#store.writtenOffset || this.#link.congested) return;
     if (this.nextOffset < this.#store.minPhyOffset)
-      return this.#link.close(`offset ${this.nextOffset} is deleted here: empty the store of the replica`);
+      return this.#link.close(`offset ${this.nextOffset} is deleted here: see resync-replica in docs/procedures.md`);
     this.#link.together(() => {
       while (!this.#link.congested && this.#sendFrame());
     });

@@ -66,7 +66,7 @@ test('a slave whose log begins behind what it has in common with the master stay
   await controller.elect(three, []);
   await controller.follow(two, three, three.address);
   await until(
-    () => errors.some((text) => text.includes('empty this store')),
+    () => errors.some((text) => text.includes('resync-replica')),
     () => errors,
   );
   assert.ok(two.store.writeable);

@@ -38,7 +38,8 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/base': server('base config client'),
 
   'tools/model/cluster': [...base, ...server('remoting message client admin')],
-  'tools/model/known-issues': base,
+  'tools/model/procedures': base,
+  'tools/model/known-issues': [...base, ...model('procedures')],
   'tools/model/deployment': [...base, ...server('config tls access'), ...model('cluster')],
 
   'tools/lab/check': [...base, ...server('message')],
@@ -74,12 +75,12 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/operate/doctor': [
     ...base,
     ...server('config access'),
-    ...model('cluster deployment known-issues'),
+    ...model('cluster deployment known-issues procedures'),
     ...lab('access'),
   ],
-  'tools/operate/explain': [...base, ...model('deployment known-issues'), ...operate('doctor')],
+  'tools/operate/explain': [...base, ...model('deployment known-issues procedures'), ...operate('doctor')],
   'tools/operate/watch': [...base, ...clients, ...model('cluster deployment'), ...lab('machine')],
-  'tools/operate/upgrade': [...wholeLab, ...server('access'), ...model('deployment'), ...operate('doctor')],
+  'tools/operate/upgrade': [...wholeLab, ...server('access'), ...model('deployment procedures'), ...operate('doctor')],
 
   'tools/cli': [
     ...wholeLab,

@@ -27,4 +27,8 @@ export function changedStoreText(group: string, { address, formerId, id }: Chang
  * the SyncStateSet, and `cleanBrokerMetadata` for its last member drops the group's epochs and leaves the other ids unable to register.
  */
 export const changedStoreRemedy =
-  'Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. If it is the current store, copy the file brokerIdentity from the former store over the one in the current store, start the broker, and never start the former store again.';
+  'Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. Otherwise never start the former store again.';
+
+export const changedStoreProcedures = {
+  'restore-file': 'To give the current store the brokerIdentity of the former one',
+} as const;

@@ -7,6 +7,9 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { must } from '../../base/input/mistakes.ts';
 import { optional, requirement, text, version } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
+import { unknownScope } from '../procedures/instructions.ts';
+import { procedureReferences } from '../procedures/procedure.ts';
+import { withProcedures } from '../procedures/references.ts';
 import { signature, violationSignature } from './signature.ts';
 
 /** What an issue costs at worst, the worst first. */
@@ -89,7 +92,13 @@ const issueFile = z.strictObject({
   /** Where the source shows it, and what bounds the range. */
   source: z.array(text).min(1),
   /** The way around it; with `settings`, those with which it does no harm. */
-  avoid: z.strictObject({ text, settings: z.record(z.string(), scalar).optional() }).nullable(),
+  avoid: z
+    .strictObject({
+      text,
+      settings: z.record(z.string(), scalar).optional(),
+      procedures: procedureReferences.optional(),
+    })
+    .nullable(),
   /** For somebody who reads a log or the source. */
   cause: text,
   references: z.array(z.url()).min(1),
@@ -142,6 +151,11 @@ export function knownIssues(): readonly KnownIssue[] {
     .map((file) => Object.assign(readYaml(path.join(folder, file), issueFile), { id: path.parse(file).name }))
     .sort((a, b) => costOrder(a.harm) - costOrder(b.harm));
   return read;
+}
+
+/** The workaround with the procedures that it refers to; null if there is none. */
+export function workaroundText({ avoid }: KnownIssue): string | null {
+  return avoid && withProcedures(avoid.text, avoid.procedures, unknownScope).remedy;
 }
 
 /** `5.0.0 to 5.1.0`, as people write a range. */

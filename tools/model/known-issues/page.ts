@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { evidenceOf, evidenceText } from './evidence.ts';
-import { type Cost, costs, type KnownIssue, knownIssues, rangeText } from './known-issue.ts';
+import { type Cost, costs, type KnownIssue, knownIssues, rangeText, workaroundText } from './known-issue.ts';
 
 export const pageFile = path.join(projectRoot, 'docs/known-issues.md');
 
@@ -44,7 +44,7 @@ ${kinds.join('\n\n')}
 }
 
 function row(issue: KnownIssue): string {
-  const { title, affected, fixed, hits, avoid, requirement, references, id } = issue;
+  const { title, affected, fixed, hits, requirement, references, id } = issue;
   const isEverywhere = hits.modes.length === Object.keys(modeNames).length;
   const where = isEverywhere ? 'all modes' : hits.modes.map((mode) => modeNames[mode]).join(', ');
   const set = Object.entries(hits.settings).map(
@@ -52,7 +52,7 @@ function row(issue: KnownIssue): string {
   );
   const releases = `${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}`;
   const name = `[${requirement ?? id}](${references[0]})`;
-  return `| ${[releases, `${title} ${name}`, [where, ...set].join('; '), avoid?.text ?? '', evidenceText(evidenceOf(issue))].map(cell).join(' | ')} |`;
+  return `| ${[releases, `${title} ${name}`, [where, ...set].join('; '), workaroundText(issue) ?? '', evidenceText(evidenceOf(issue))].map(cell).join(' | ')} |`;
 }
 
 function cell(text: string): string {

@@ -1,13 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { proceduresFile, proceduresPage } from '../procedures/page.ts';
 import { knownIssuesPage, pageFile } from './page.ts';
 import { headlineFigure, trackRecordFile, trackRecordPage } from './track-record-page.ts';
 
-/** The text of each page that is generated, wholly or in part, from the known issues, by its file. */
+/** The text of each page that is generated, wholly or in part, from the known issues and their procedures, by its file. */
 export function generatedPages(): Map<string, string> {
   return new Map([
     [pageFile, knownIssuesPage()],
+    [proceduresFile, proceduresPage()],
     [trackRecordFile, trackRecordPage()],
     withHeadline('README.md', headlineFigure(' of ')),
     withHeadline('README.zh-CN.md', headlineFigure('/')),

@@ -97,7 +97,7 @@ function filesFor(member: Member, winner: Member, common: number, inPlace: boole
 
 function nothingInCommon({ log }: Member): SetupError {
   return new SetupError(
-    `${log.id} has no entries in common with the other members. Do not convert it. Start it with an empty store, and it will replicate all messages from them.`,
+    `${log.id} has no entries in common with the other members. Do not convert it. Start it with a new, unused storePathRootDir, and it will replicate all messages from them.`,
   );
 }
 

@@ -103,6 +103,6 @@ function assertFits({ path: file, startOffset }: LogFile, expected: number, segm
   if (startOffset === expected) return;
   const missing = String(expected).padStart(20, '0');
   throw new SetupError(
-    `${file} does not follow the previous segment: ${missing} is missing. Restore it, or use the store of another member.`,
+    `${file} does not follow the previous segment: ${missing} is missing. Use the store of another member.`,
   );
 }

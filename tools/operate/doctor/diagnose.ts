@@ -11,6 +11,9 @@ import { legibly } from '../../model/deployment/shown.ts';
 import { withoutSecrets } from '../../base/secrets.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import type { Place } from '../../model/deployment/platforms/workload.ts';
+import { type Instructions, unknownScope } from '../../model/procedures/instructions.ts';
+import { withProcedures } from '../../model/procedures/references.ts';
+import { scopeAt } from './procedure-scope.ts';
 
 /** A broken rule at its place, with everything a reader needs. */
 export interface Finding {
@@ -25,6 +28,8 @@ export interface Finding {
   readonly places: readonly Place[];
   readonly text: string;
   readonly about: Case;
+  /** Those that the remedy names, for the mode and release of the server. */
+  readonly procedures: readonly Instructions[];
   /** What it depends on, as a clause; null if it is certain. */
   readonly assumption: string | null;
   /** The line that the file needs and does not have; null when that is not the matter. */
@@ -71,7 +76,7 @@ function runRules(deployment: Deployment, assumptionOf?: ReturnType<typeof assum
     rule
       .check(deployment)
       .filter(stands)
-      .map((diagnostic) => findingOf(rule, diagnostic, assumptionOf?.(rule, diagnostic), said))
+      .map((diagnostic) => findingOf(rule, diagnostic, assumptionOf?.(rule, diagnostic), said, deployment))
       .filter((finding) => finding.about.harm !== 'now' || lasts(finding, deployment)),
   );
   const hidden = new Set(findings.flatMap(({ about, file }) => (about.hidesFile ? [file] : [])));
@@ -91,11 +96,15 @@ function findingOf(
   diagnostic: Diagnostic,
   assumption: Assumption | undefined,
   said: (text: string) => string,
+  deployment: Deployment,
 ): Finding {
   const { case: caseName, file, line, places = [], lacks = null } = diagnostic;
   const known = rule.cases[caseName];
   assert(known !== undefined, `${rule.id} has no case ${caseName}`);
-  const { remedy = known.remedy, consequence = known.consequence } = diagnostic;
+  const { consequence = known.consequence } = diagnostic;
+  const advice = diagnostic.remedy === undefined ? known : diagnostic;
+  const scope = advice.procedures === undefined ? unknownScope : scopeAt(file.path, deployment);
+  const { remedy, procedures } = withProcedures(advice.remedy!, advice.procedures, scope);
   const certain = { about: { ...known, remedy, consequence }, text: diagnostic.text };
   const { about: raw, text } = assumption === undefined ? certain : qualified(certain.about, certain.text, assumption);
   const about = { ...raw, remedy: said(raw.remedy), consequence: said(raw.consequence) };
@@ -105,6 +114,7 @@ function findingOf(
     caseName,
     ...own,
     about,
+    procedures,
     assumption: assumption === undefined ? null : said(assumption.text),
     lacks,
     follows: null,

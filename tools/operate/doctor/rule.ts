@@ -1,6 +1,7 @@
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { Place, PlacedLine } from '../../model/deployment/platforms/workload.ts';
+import type { ProcedureReferences } from '../../model/procedures/procedure.ts';
 
 /** `error`: something will not work, or loses messages. `warning`: it will one day. `note`: worth knowing. */
 export const severities = ['error', 'warning', 'note'] as const;
@@ -41,7 +42,9 @@ export interface Case {
   readonly finds: string;
   /** What happens because of it. */
   readonly consequence: string;
+  /** It never tells how to change files of a store or a controller: `procedures` does. */
   readonly remedy: string;
+  readonly procedures?: ProcedureReferences | undefined;
   /** The most closely related documented statement. People see it as the explanation, unless the case has a `reason`. */
   readonly requirement?: string;
   /** Address of a page or issue that says so. */
@@ -70,6 +73,8 @@ export interface Diagnostic {
   readonly text: string;
   /** What to do here, when that of the case would do harm. */
   readonly remedy?: string;
+  /** Those of its own `remedy`, which does not inherit the procedures of the case. */
+  readonly procedures?: ProcedureReferences | undefined;
   /** What happens here, when that of the case is too general. */
   readonly consequence?: string;
   /** Where else the same cause is. Diagnostics with the same words are one finding anyway. */

@@ -42,8 +42,9 @@ export async function explain(paths: readonly string[], version: string | null =
   const { problems, unrecognized, formats, unexplained, recognizedFiles } = evidence;
   const timeline = timelineOf(evidence);
   const ranking = rankCauses(evidence, timeline);
-  const findings = await checkConfiguration(files, version, problems);
-  const advised = await Promise.all(ranking.causes.map((cause) => withAdvice(cause, findings)));
+  const configuration = await checkConfiguration(files, version, problems);
+  const { findings } = configuration;
+  const advised = await Promise.all(ranking.causes.map((cause) => withAdvice(cause, configuration)));
   // A cause that the configuration confirms is more likely than any other.
   const isConfirmed = (cause: Diagnosis) => cause.findings.some(({ severity }) => severity === 'error');
   const causes = advised.sort((a, b) => Number(isConfirmed(b)) - Number(isConfirmed(a)));

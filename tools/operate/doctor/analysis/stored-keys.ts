@@ -36,7 +36,7 @@ export function correctOverStore(file: ConfFile, key: string, value: string): st
   if (/^mappedFileSize|^max(HashSlot|Index)Num$/.test(key))
     return `Check the store first: an existing store was created with ${inForce}. In that case, remove the line or set ${key} = ${inForce}, because the broker does not start with a different size. Use ${meant} only for a new store.`;
   if (/^(controllerS|s)torePath/.test(key))
-    return `Check the store first: the data is in ${folderInForce(file, key)}. Set the path to that folder, or move the data while the process is stopped. Use ${meant} only for a new store.`;
+    return `Check the store first: the data is in ${folderInForce(file, key)}. Set the path to that folder. Use ${meant} only for a new store.`;
   if (key === 'messageDelayLevel')
     return `Check the store first: pending delayed messages use the levels ${inForce}. Set ${meant} on every replica once none are pending.`;
   if (/^broker(Cluster)?Name$/.test(key))

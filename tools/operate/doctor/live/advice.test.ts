@@ -33,7 +33,7 @@ test('the operator is not told to wait for a slave that copied nothing between t
     return findingsOf('D54', healthy({ atMs: 6000, brokers, records: recordOf(0) }))[0]!.about.remedy;
   };
   assert.match(remedyWith(6000), /^Wait until/);
-  assert.match(remedyWith(0), /waiting will not help.*empty its store/);
+  assert.match(remedyWith(0), /waiting will not help.*procedure resync-replica/);
 });
 
 test('a running SYNC_MASTER without a slave is told to start it, and no files are mentioned', () => {

@@ -45,6 +45,7 @@ export function renderJson(
         assumption: finding.assumption ?? undefined,
         consequence: about.consequence,
         remedy: remedyOf(finding),
+        procedures: follows === null && finding.procedures.length > 0 ? finding.procedures : undefined,
         requirement: requirement ?? undefined,
         because: requirement === null ? { text: reason, url } : undefined,
         follows: follows === null ? undefined : findings.indexOf(follows),

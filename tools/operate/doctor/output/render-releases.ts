@@ -1,5 +1,5 @@
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { type Cost, costs } from '../../../model/known-issues/known-issue.ts';
+import { type Cost, costs, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import { leastHarmful, type ReleaseHits, releaseText } from '../releases/better-release.ts';
 import type { Hit } from '../releases/known-issues.ts';
 import { tableLines } from '../../../base/text/table.ts';
@@ -53,7 +53,9 @@ function titleOf({ issue }: Hit): string {
 }
 
 function withWorkaround({ issue }: Hit): string {
-  return issue.avoid === null ? titleOf({ issue, files: [] }) : `- ${titleWithEvidence(issue)} ${issue.avoid.text}`;
+  return issue.avoid === null
+    ? titleOf({ issue, files: [] })
+    : `- ${titleWithEvidence(issue)} ${workaroundText(issue)}`;
 }
 
 /** A line for each release: how many issues of each kind, and the worst that the best one lacks. */

@@ -12,6 +12,7 @@ import type { Read } from '../../../model/deployment/read/read-deployment.ts';
 import { basisOf, basisText, type References } from '../references.ts';
 import { type Severity, severities } from '../rule.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
+import { proceduresText } from '../../../model/procedures/instructions.ts';
 
 const colours = { error: 'red', warning: 'yellow', note: 'cyan' } as const;
 /** More places than this are counted, and more consequences. */
@@ -35,6 +36,7 @@ export function renderText(
   const lines = (byCause.get(null) ?? []).flatMap((finding) =>
     renderFinding(finding, byCause.get(finding) ?? [], explained, references, style).concat(''),
   );
+  const procedures = (byCause.get(null) ?? []).flatMap((finding) => finding.procedures);
   const unread = notCheckedLines(leftOut);
   // No mistakes: a rehearsal on that server does not try them.
   const lacks = ownServerLacks(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
@@ -44,6 +46,7 @@ export function renderText(
   const known = findings.some(({ caseName }) => caseName === 'release') ? [] : clusters.flatMap(issuesOf);
   return [
     ...lines,
+    ...proceduresText(procedures, style.columns).flatMap((text) => [text, '']),
     ...unread,
     summary(clusters, findings, leftOut.length),
     coverageText(clusters),

@@ -3,13 +3,14 @@
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
+import type { Scope } from '../../../model/procedures/instructions.ts';
+import { type Remedy, withProcedures } from '../../../model/procedures/references.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { FoundFiles } from '../input/log-files.ts';
 import type { RootCause, Symptom } from './causes.ts';
 import type { Signature } from './signatures.ts';
 
-export interface Diagnosis extends RootCause {
-  readonly remedy: string;
+export interface Diagnosis extends RootCause, Remedy {
   /** Mistakes in the configuration files that produce this signature. */
   readonly findings: readonly Finding[];
 }
@@ -27,26 +28,40 @@ export function filledIn(template: string, values: Readonly<Record<string, strin
   return template.replaceAll(/\{(\w+)\|([^}]*)\}/g, (_, name: string, absent: string) => values[name] ?? absent);
 }
 
-export async function withAdvice(cause: RootCause, all: readonly Finding[]): Promise<Diagnosis> {
+/** What the configuration files beside the logs show. */
+interface Configuration {
+  readonly findings: readonly Finding[];
+  readonly scope: Scope;
+}
+
+export async function withAdvice(cause: RootCause, { findings: all, scope }: Configuration): Promise<Diagnosis> {
   const { signature, match } = cause;
   const findings = all
     .filter(({ severity }) => severity !== 'note')
     .filter(({ rule, caseName }) => signature.rules.some((id) => id === rule.id || id === `${rule.id}/${caseName}`))
     .map((finding) => finding.follows ?? finding);
-  const own = signature.remedy === undefined ? undefined : filledIn(signature.remedy, match.values);
-  const remedy = findings[0]?.about.remedy ?? own ?? (await referencedRemedy(signature));
-  return { ...cause, remedy, findings: [...new Set(findings)] };
+  const [first] = findings;
+  const advice =
+    first === undefined
+      ? await remedyOf(signature, match.values, { ...scope, mode: signature.mode ?? scope.mode })
+      : { remedy: first.about.remedy, procedures: first.procedures };
+  return { ...cause, ...advice, findings: [...new Set(findings)] };
 }
 
-async function referencedRemedy(signature: Signature): Promise<string> {
+async function remedyOf(signature: Signature, values: Readonly<Record<string, string>>, scope: Scope): Promise<Remedy> {
+  if (signature.remedy !== undefined)
+    return withProcedures(filledIn(signature.remedy, values), signature.procedures, scope);
   const issue = issueOf(signature);
   if (issue !== undefined) {
     const upgrade = issue.fixed === null ? 'No release has a fix yet.' : `It is fixed in ${issue.fixed}.`;
-    return issue.avoid === null ? upgrade : `${issue.avoid.text} ${upgrade}`;
+    if (issue.avoid === null) return { remedy: upgrade, procedures: [] };
+    const { remedy, procedures } = withProcedures(issue.avoid.text, issue.avoid.procedures, scope);
+    return { remedy: `${remedy} ${upgrade}`, procedures };
   }
   const [id, name] = signature.rules[0]!.split('/');
   const { rules } = await import('../../doctor/rules/index.ts');
-  return rules.find((rule) => rule.id === id)!.cases[name!]!.remedy;
+  const { remedy, procedures } = rules.find((rule) => rule.id === id)!.cases[name!]!;
+  return withProcedures(remedy, procedures, scope);
 }
 
 /** What the doctor finds in the configuration files beside the logs. A file that it refuses is added to `problems`. */
@@ -54,18 +69,22 @@ export async function checkConfiguration(
   { base, configuration }: FoundFiles,
   version: string | null,
   problems: string[],
-): Promise<Finding[]> {
-  if (configuration.length === 0) return [];
-  const [{ diagnose }, { readDeployment }] = await Promise.all([
+): Promise<Configuration> {
+  const unknown = { findings: [], scope: { mode: null, release: version } };
+  if (configuration.length === 0) return unknown;
+  const [{ diagnose }, { scopeOf }, { readDeployment }] = await Promise.all([
     import('../../doctor/diagnose.ts'),
+    import('../../doctor/procedure-scope.ts'),
     import('../../../model/deployment/read/read-deployment.ts'),
   ]);
   const paths = configuration.map((one) => path.relative(base, one) || '.');
   try {
-    return diagnose(...readDeployment({ base, paths, versions: version === null ? [] : [version] }).clusters);
+    const { clusters } = readDeployment({ base, paths, versions: version === null ? [] : [version] });
+    const { mode, release } = scopeOf(clusters.flatMap(({ brokers }) => brokers));
+    return { findings: diagnose(...clusters), scope: { mode, release: version ?? release } };
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     problems.push(`the configuration files were not checked: ${error.message}`);
-    return [];
+    return unknown;
   }
 }

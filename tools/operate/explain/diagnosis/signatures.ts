@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { text } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
+import { brokerModes, procedureReferences } from '../../../model/procedures/procedure.ts';
 
 /** What a fault does, the worst first. A `notice` needs no action. */
 export const impacts = ['start', 'data', 'outage', 'degraded', 'notice'] as const;
@@ -37,6 +38,10 @@ const signature = z.strictObject({
   cause: text.optional(),
   /** Absent: that of `issue`, or of the first of `rules`. */
   remedy: text.optional(),
+  /** Repairs from matrix/procedures.yaml that complete `remedy`, which itself never tells how to change files of a store. */
+  procedures: procedureReferences.optional(),
+  /** Only brokers in this mode log it. */
+  mode: z.enum(brokerModes).optional(),
   confirm: text,
   /** Cases of the doctor that produce it, such as `D65/other-size`, or whole rules. */
   rules: z.array(z.string().regex(/^D\d+(\/[a-z-]+)?$/)).default([]),

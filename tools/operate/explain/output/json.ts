@@ -14,6 +14,7 @@ export function incidentJson(incident: Incident) {
     causes: causes.map((cause) =>
       Object.assign(symptom(cause), {
         remedy: cause.remedy,
+        procedures: cause.procedures,
         confirm: filledIn(cause.signature.confirm, cause.match.values),
         rules: cause.signature.rules,
         knownIssue: cause.signature.issue ?? null,

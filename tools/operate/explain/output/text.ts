@@ -2,6 +2,7 @@ import { counted } from '../../../base/text/units.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { costs, rangeText } from '../../../model/known-issues/known-issue.ts';
+import { proceduresText } from '../../../model/procedures/instructions.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import { causeText, type Diagnosis, filledIn, issueOf } from '../diagnosis/advice.ts';
 import type { Symptom } from '../diagnosis/causes.ts';
@@ -26,9 +27,12 @@ export function incidentText(incident: Incident): string {
   const hasAnswer = causes.length + groups.length + otherLosses.length > 0;
   const isAnswered = causes.length > 0 || groups.some(hasOutage);
   const noAnswer = incident.recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
+  const detailed = causes.slice(0, detailedMax);
+  const procedures = detailed.flatMap((cause) => cause.procedures);
   const parts = [
     hasAnswer ? '' : noAnswer,
-    ...causes.slice(0, detailedMax).map(diagnosisText),
+    ...detailed.map(diagnosisText),
+    ...proceduresText(procedures, width),
     section('Less likely causes (--json includes their remedies)', causes.slice(detailedMax).map(symptomText)),
     [...groups.map(groupSummary), ...zoneLines(incident)].join('\n'),
     ...timelineSections(incident),

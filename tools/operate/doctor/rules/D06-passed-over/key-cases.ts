@@ -30,8 +30,8 @@ export const keyCases = {
     harm: 'misled',
     finds: 'storePathConsumeQueue, storePathIndex, storeCheckpoint or abortFile set to a custom path',
     consequence: 'These parts of a store are always under storePathRootDir.',
-    remedy:
-      'Check that nothing expects the data there, and remove the lines. To relocate the whole store, stop the broker, move the data and change storePathRootDir.',
+    remedy: 'Check that nothing expects the data there, and remove the lines.',
+    procedures: { 'move-store': 'To relocate the whole store' },
     ...ignored,
   },
   'other-role': {

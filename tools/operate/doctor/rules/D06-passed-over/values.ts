@@ -93,7 +93,7 @@ function variables(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const shaping = open.find(({ key }) => shapesStore(key));
   if (shaping === undefined) return [diagnostic];
   if (!shaping.key.includes('Path')) return [{ ...diagnostic, ...remedyFor(file, shaping.key, '<value>') }];
-  const remedy = `Check the store first. If the server has already written data to that folder, set ${shaping.key} to the folder's absolute path, or stop the server and move the data. Otherwise, choose any absolute path.`;
+  const remedy = `Check the store first. If the server has already written data to that folder, set ${shaping.key} to the folder's absolute path. Otherwise, choose any absolute path.`;
   return [{ ...diagnostic, remedy }];
 }
 

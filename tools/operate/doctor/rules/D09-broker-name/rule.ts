@@ -18,7 +18,7 @@ export const rule: Rule = {
       consequence:
         'The broker logs that the name "in broker metadata is different" and retries forever. Clients do not find it.',
       remedy:
-        'Check whether the store has messages that you need. If so, restore the old name, because they belong to it. To use the new name or join another group, give the broker an empty storePathRootDir.',
+        'Check whether the store has messages that you need. If so, restore the old name, because they belong to it. A broker with another name is a new broker, and needs its own storePathRootDir.',
       requirement: 'CTL-ID-14',
       reason: 'In controller mode, a broker stores its cluster name, broker name and id in the file brokerIdentity.',
       proof: { tag: 'CTL-ID-14', scenario: 'a slave without its identity files gets a new broker id' },

@@ -93,7 +93,7 @@ export const rule: Rule = {
       consequence:
         'The controllers treat two brokers as one replica whose address keeps changing. Either can become master.',
       remedy:
-        'Check which of the two stores is the copy before you start either broker. Remove brokerIdentity from the copy, which then gets a new id. The original must keep its file.',
+        'Check which of the two stores is the copy before you start either broker. Never start a broker on the copy. Give that broker a new, unused storePathRootDir, so that it joins as a new replica with its own id.',
       requirement: 'CTL-ID-13',
       reason: 'Controllers identify a broker by its brokerIdentity file, not by its address.',
       proof: { tag: 'CTL-ID-06', scenario: 'a new broker requests a broker id that is already assigned' },

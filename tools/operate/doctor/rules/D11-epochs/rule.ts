@@ -110,7 +110,8 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'an epoch file that is empty, or does not start with two numbers (--store)',
       consequence: 'The broker exits at start with a NumberFormatException, and does not look at the .bak file.',
-      remedy: 'Check whether the .bak file next to it is intact, and if so, copy it over this file.',
+      remedy: 'Check whether the .bak file next to it is intact.',
+      procedures: { 'restore-file': 'If it is', 'resync-replica': 'If it is not, and another broker is master' },
       link: 'https://github.com/apache/rocketmq/issues/10666',
       proof: 'no scenario damages an epoch file',
     },
@@ -120,8 +121,8 @@ export const rule: Rule = {
       finds: 'an epoch file and its .bak whose entries do not match the recorded count or checksum (--store)',
       consequence:
         "The broker runs without its epochs. It does not compare its log with the master's, and may keep messages that the master does not have.",
-      remedy:
-        'Look for a backup of the file. Without one, give the broker an empty store, which it fills from the master.',
+      remedy: 'Check that another broker of the group is master, and has all acknowledged messages.',
+      procedures: { 'resync-replica': 'If so' },
       reason: 'RocketMQ reads an epoch file either completely or not at all.',
       proof: 'no scenario damages an epoch file',
     },

@@ -54,8 +54,8 @@ export const rule: Rule = {
       harm: 'data',
       finds: 'a controllerStorePath that a reboot or a cleanup job empties',
       consequence: 'If all controllers lose their data, they no longer know any broker, and epochs start again at 1.',
-      remedy:
-        'Check whether the folder has data. If so, stop the controller and move the data to a permanent disk. If you only change the path, the controller starts without its data.',
+      remedy: 'Check whether the folder has data. If you only change the path, the controller starts without it.',
+      procedures: { 'move-controller-data': 'To put the data on a permanent disk' },
       requirement: 'CTL-CFG-05',
       proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },
     },
@@ -73,8 +73,8 @@ export const rule: Rule = {
       finds: 'DledgerController in a path from 5.2.0 on',
       consequence:
         'Documentation and scripts for 5.2.0 and later use DLedgerController. A cleanup step would miss this folder, and without this line the controller starts empty.',
-      remedy:
-        'Check whether the folder has data. If so, leave both unchanged, or stop the controller and rename the folder and the path together.',
+      remedy: 'Check whether the folder has data. If so, you can leave the path unchanged.',
+      procedures: { 'move-controller-data': 'To use another folder' },
       requirement: 'CTL-UPG-09',
       reason: 'The default folder was renamed from DledgerController to DLedgerController in 5.2.0.',
       proof: { tag: 'CTL-CFG-05', scenario: 'the only controller restarts without its data' },

@@ -47,6 +47,7 @@ const cases = Object.fromEntries(
       finds: `a ${role} of ${rangeText(affected)}: ${title}`,
       consequence: `${capital(costs[harm])}. Releases: ${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}. ${capital(evidenceText(evidenceOf(issue)))}.`,
       remedy: avoid?.text ?? 'There is no workaround; use another release.',
+      procedures: avoid?.procedures,
       proof: proof ?? 'the test needs an affected release',
     } as const;
     return [

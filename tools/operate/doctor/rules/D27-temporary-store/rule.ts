@@ -25,8 +25,8 @@ export const rule: Rule = {
       harm: 'service',
       finds: 'a store under /tmp, or another folder that a reboot or a cleanup job empties',
       consequence: "A reboot or the system's cleanup job deletes the messages, topics and consumer offsets.",
-      remedy:
-        'Check whether the store has data. If so, stop the broker and move the whole folder to a permanent disk before you change the path: with an empty folder, the broker starts without its messages.',
+      remedy: 'Check whether the store has data. If you only change the path, the broker starts without its messages.',
+      procedures: { 'move-store': 'To put the store on a permanent disk' },
       reason: 'Systems empty /tmp at a reboot, or delete files there that have not been used for several days.',
       proof: 'no scenario reboots a machine',
     },

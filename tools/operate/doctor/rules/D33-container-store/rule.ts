@@ -36,7 +36,7 @@ function unkept(broker: DockerBroker): Diagnostic[] {
 
 /** With other volumes Docker makes a new container, and the old one goes with all that is in it. */
 function moveTo(store: string): string {
-  return `Check first whether the container has messages that you need. If so, stop it and copy them out with docker cp. Then mount a volume that contains them at ${store}.`;
+  return `Check first whether the container has messages that you need. If so, stop it and back up its whole store with docker cp, because recreating the container deletes it. Then mount a volume that contains the store at ${store}.`;
 }
 
 /** The images of Apache run as this user and this group. */

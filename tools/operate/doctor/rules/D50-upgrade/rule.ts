@@ -58,7 +58,8 @@ export const rule: Rule = {
       finds: 'controller mode without storePathEpochFile in an upgrade from 5.0.0 or 5.1.0 to 5.1.1 or newer',
       consequence:
         "The broker starts without its epochs, which it needs to find where its log diverges from a new master's.",
-      remedy: 'Look for ~/store/epochFileCheckpoint, and move it to the store folder while the broker is stopped.',
+      remedy:
+        'Look for ~/store/epochFileCheckpoint, and set storePathEpochFile to its absolute path before the upgrade.',
       reason: 'From 5.1.1 on the default of storePathEpochFile follows storePathRootDir.',
       proof,
     },

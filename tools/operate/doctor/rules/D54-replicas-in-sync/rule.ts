@@ -1,4 +1,9 @@
-import { changedStoreIn, changedStoreRemedy, changedStoreText } from '../../../../model/cluster/changed-store.ts';
+import {
+  changedStoreIn,
+  changedStoreProcedures,
+  changedStoreRemedy,
+  changedStoreText,
+} from '../../../../model/cluster/changed-store.ts';
 import { evaluate } from '../../../../model/cluster/conditions/conditions.ts';
 import { type BrokerGroup, electableReplicas, groupsOf, lagOf } from '../../../../model/cluster/groups.ts';
 import type { BrokerSnapshot, Snapshot } from '../../../../model/cluster/snapshot.ts';
@@ -39,7 +44,8 @@ function isStalled(snapshot: Snapshot, group: BrokerGroup, slave: BrokerSnapshot
 
 const stalled = {
   remedy:
-    'It replicated nothing between two polls, so waiting will not help. Do not stop the master. If the slave entered controller mode with a shorter log than its master, stop it, empty its store and start it again. Otherwise look for "HAClient" in its log.',
+    'It replicated nothing between two polls, so waiting will not help. Do not stop the master. Look for "HAClient" in the log of the slave.',
+  procedures: { 'resync-replica': 'If the slave entered controller mode with a shorter log than its master' },
 };
 
 export const rule: Rule = {
@@ -66,6 +72,7 @@ export const rule: Rule = {
       consequence:
         'The group accepts no messages, and waiting does not help: controllers elect only members of the SyncStateSet.',
       remedy: changedStoreRemedy,
+      procedures: changedStoreProcedures,
       requirement: 'CTL-DSN-15',
       proof: {
         tag: 'CTL-DSN-15',

@@ -39,7 +39,12 @@ function ofGroup(name: string, releases: ReturnType<typeof byRelease>, files: re
     files.filter((file) => isOf(name, file)),
   )[0];
   if (issue === undefined) return atServer('replicas', oldest![1][0]!, text);
-  return { ...atServer('loses', oldest![1][0]!, text), consequence: issue.title, remedy: issue.avoid?.text ?? finish };
+  return {
+    ...atServer('loses', oldest![1][0]!, text),
+    consequence: issue.title,
+    remedy: issue.avoid?.text ?? finish,
+    procedures: issue.avoid?.procedures,
+  };
 }
 
 const isOf = (name: string, file: ConfFile) => file.role === 'broker' && file.text('brokerName') === name;

@@ -24,7 +24,7 @@ function folders(broker: ConfFile): Diagnostic[] {
 function halfMoved(broker: ConfFile, folder: string): Diagnostic {
   const parent = path.posix.dirname(folder);
   const whole = path.posix.basename(folder) === 'commitlog' ? parent : path.posix.join(parent, 'store');
-  const remedy = `Check the store first, in ~/store. If it has no data, set ${root} = ${whole} here. If it has data, stop the broker and move everything except commitlog to that folder before you add the line.`;
+  const remedy = `Check the store first, in ~/store. If it has no data, set ${root} = ${whole} here. If it has data, set ${root} to the absolute path of ~/store instead.`;
   return { ...at('half-moved', broker, log, `${log} = ${broker.text(log)} without ${root}`), remedy };
 }
 
@@ -82,7 +82,7 @@ export const rule: Rule = {
       consequence:
         'The broker treats its other files as commit log segments and exits with code 253 (from 5.0 on, at its second start): "length not matched message store config value".',
       remedy:
-        'Check the store first. For a new store, remove storePathCommitLog. Otherwise, stop the broker, move the files with 20-digit names into a subfolder named commitlog, and then remove the line.',
+        'Check the store first. For a new store, remove storePathCommitLog. If it has messages, back it up and leave the line: with another path, the broker starts without them. Switchlab has no tested repair for such a store.',
       reason: 'Every file in the commit log folder must be a segment.',
       proof: 'no scenario moves a commit log',
     },
@@ -91,7 +91,7 @@ export const rule: Rule = {
       finds: 'storePathCommitLog without storePathRootDir',
       consequence:
         "Only the commit log is stored at that path. Queues, topics, consumer offsets and the checkpoint stay in ~/store, which may be on another disk, or outside a container's volumes.",
-      remedy: 'Check whether ~/store has data, and move it when you set storePathRootDir.',
+      remedy: 'Check whether ~/store has data. If so, set storePathRootDir to the absolute path of that folder.',
       reason: 'Everything except the commit log is under storePathRootDir.',
       proof: 'the lab gives every broker its own folder',
     },

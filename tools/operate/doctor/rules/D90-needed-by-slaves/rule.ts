@@ -45,8 +45,8 @@ export const rule: Rule = {
       finds: 'fileReservedTime of less than 24 hours in a group with slaves',
       consequence:
         'A slave that was offline for longer may be missing messages that its master has deleted. It then silently stops replicating.',
-      remedy:
-        'Check whether the disks have enough space for fileReservedTime = 72. If not, empty the store of a slave that was offline for longer than fileReservedTime before it starts.',
+      remedy: 'Check whether the disks have enough space for fileReservedTime = 72.',
+      procedures: { 'resync-replica': 'For a slave that was offline for longer than fileReservedTime' },
       reason,
       proof,
     },

@@ -33,8 +33,8 @@ export const rule: Rule = {
       harm: 'start',
       finds: 'a table in the config folder that is damaged, along with its .bak (--store)',
       consequence: 'The broker exits at start with code 253, and prints nothing.',
-      remedy:
-        "Check for a readable copy in a backup or in another replica's store, and replace the file with it. Otherwise move the file and its .bak away: the broker starts, and the table's contents are lost.",
+      remedy: "Check for a readable copy in a backup or in another replica's store.",
+      procedures: { 'restore-file': 'If there is one' },
     },
     emptied: {
       ...like,
@@ -43,8 +43,8 @@ export const rule: Rule = {
       finds: 'a damaged or empty table without a .bak (--store)',
       consequence:
         'The broker starts with an empty table. Topics, groups or offsets are lost, and nothing is printed to the console.',
-      remedy:
-        "Check for a readable copy in a backup or in another replica's store, and replace the file with it before the broker starts.",
+      remedy: "Check for a readable copy in a backup or in another replica's store before the broker starts.",
+      procedures: { 'restore-file': 'If there is one' },
     },
     older: {
       ...like,
@@ -52,6 +52,7 @@ export const rule: Rule = {
       finds: 'a damaged, empty or missing table with a readable .bak (--store)',
       consequence: 'The broker uses the .bak file. Later changes are lost, usually those of the last few seconds.',
       remedy: 'Check whether a newer copy exists. If not, let the broker start: it rewrites the table.',
+      procedures: { 'restore-file': 'If there is one' },
     },
   },
   check: ({ brokers }) => brokers.flatMap(findProblems),

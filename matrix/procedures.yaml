@@ -1,0 +1,113 @@
+# The only advice that changes files of a store or a controller. Signatures, known issues and the doctor's rules refer to it by name.
+# tools/model/procedures/procedure.ts documents the keys. procedures.long.test.ts runs each procedure on everything in `testedOn`.
+
+rebuild-queues:
+  title: Rebuild the consume queues from the commit log
+  testedOn:
+    fixed-roles: [4.9.7, 5.3.3, 5.5.1]
+  before:
+    - text: Check that the broker keeps its queues in files (storeType is not set, or is default), and does not use tiered storage.
+    - text: Note the offsets that `mqadmin topicStatus` shows for your topics. Stop the broker.
+  commands:
+    - run: ls -d "$STORE/lock" "$STORE/commitlog"
+    # After an unclean stop, recovery starts at the file that the checkpoint covers, and skips all older messages.
+    - run: rm -rf "$STORE/consumequeue" "$STORE/checkpoint"
+    - run: touch "$STORE/abort"
+  settings:
+    # The default of 10 limits recovery to the newest files.
+    - { set: { commitLogRecoverMaxNum: 1000000 }, releases: '>=5.4.0' }
+  after:
+    - text: Start the broker. It reads its whole commit log first, and discards everything after a damaged record.
+    - text: >-
+        Before clients return, compare the offsets again. If messages are missing, stop the broker and go back to the backup. A queue whose
+        messages have all expired restarts at offset 0, so reset the offsets of its consumer groups.
+
+resync-replica:
+  title: Discard a replica's messages, and replicate them again from the master
+  testedOn:
+    fixed-roles: [4.9.7, 5.3.3, 5.5.1]
+    controller: [5.3.3, 5.5.1]
+    dledger: [4.9.7, 5.3.3, 5.5.1]
+  variables:
+    # An empty slave with a fixed role copies only the master's newest file. One that has the oldest file continues from there.
+    OLDEST: { text: "a copy of the oldest file in the master's commitlog folder, under its own name", modes: [fixed-roles] }
+  before:
+    - text: Check that another broker is master and has every message that you need. Messages that only this replica has remain only in the backup.
+    - { text: Check that a majority of the group runs without this member., modes: [dledger] }
+    - text: Check that no storePath setting of this replica points outside its store. Stop the replica.
+    - { text: 'Wait until `mqadmin getSyncStateSet` no longer lists it as in sync, or it could be elected without messages.', modes: [controller] }
+  commands:
+    - { run: 'ls -d "$STORE/lock" "$STORE/commitlog" "${OLDEST:?}"', modes: [fixed-roles] }
+    - { run: ls -d "$STORE/lock" "$STORE/commitlog", modes: [controller] }
+    - { run: ls -d "$STORE/lock" "$STORE"/dledger-*/data, modes: [dledger] }
+    - run: find "$STORE/" -mindepth 1 -maxdepth 1 ! -name config ! -name brokerIdentity ! -name lost+found -exec rm -r {} +
+    # These describe the timer log, which the previous command deletes.
+    - run: rm -f "$STORE"/config/timercheck "$STORE"/config/timermetrics*
+    - { run: mkdir "$STORE/commitlog" && cp "$OLDEST" "$STORE/commitlog/" && touch "$STORE/abort", modes: [fixed-roles] }
+  settings:
+    - { set: { syncFromLastFile: false }, modes: [controller] }
+  after:
+    - text: Start the replica. Keep the master running until `mqadmin brokerStatus` shows the same commitLogMaxOffset for both.
+
+restore-file:
+  title: Replace a table in config, the epoch file or brokerIdentity with an intact copy
+  testedOn:
+    fixed-roles: [4.9.7, 5.3.3, 5.5.1]
+    controller: [5.3.3, 5.5.1]
+    dledger: [4.9.7, 5.3.3, 5.5.1]
+  variables:
+    FILE: { text: 'the file to replace, relative to the store, such as config/topics.json' }
+    COPY: { text: the intact copy }
+  before:
+    - text: Find the copy. A table can come from another replica of the group or from a backup; changes since that copy are lost.
+    - { text: "The epoch file can come only from its own .bak file, and brokerIdentity only from another store of this same broker.", modes: [controller] }
+    - text: Stop the broker.
+  commands:
+    - run: ls -d "$STORE/lock"
+    - run: grep -q . "${COPY:?}"
+    - run: cp "$COPY" "$STORE/${FILE:?}"
+  after:
+    - text: Start the broker.
+
+remove-empty-log-file:
+  title: Remove a commit log file of length 0
+  testedOn:
+    fixed-roles: [4.9.7]
+  before:
+    - text: Check with `ls -l` that only the last file in the commitlog folder has length 0, and that the broker is stopped.
+  commands:
+    - run: LAST=$(ls "$STORE/commitlog" | tail -n 1)
+    - run: test ! -s "$STORE/commitlog/$LAST"
+    - run: rm "$STORE/commitlog/$LAST"
+  after:
+    - text: Start the broker.
+
+move-store:
+  title: Move a broker's store to another folder
+  testedOn:
+    fixed-roles: [4.9.7, 5.3.3, 5.5.1]
+    controller: [5.3.3, 5.5.1]
+    dledger: [4.9.7, 5.3.3, 5.5.1]
+  keepsOriginal: true
+  before:
+    - text: Check that the commit log and, in controller mode, epochFileCheckpoint and brokerIdentity are inside the store. Stop the broker.
+  commands:
+    - { run: ls -d "$NEW/commitlog", modes: [fixed-roles, controller] }
+    - { run: ls -d "$NEW"/dledger-*/data, modes: [dledger] }
+  settings:
+    - set: { storePathRootDir: $NEW, storePathCommitLog: $NEW/commitlog }
+  after:
+    - text: Correct any other setting that names the old folder, and start the broker. Never start a broker on the old folder again.
+
+move-controller-data:
+  title: Move a controller's data to another folder
+  server: controller
+  testedOn:
+    controller: [5.3.3, 5.5.1]
+  keepsOriginal: true
+  before:
+    - text: Check that controllerType is not set, or is DLedger. Stop this controller only.
+  settings:
+    - set: { controllerStorePath: $NEW }
+  after:
+    - text: Start the controller. Never start a controller on the old folder again.

@@ -1,0 +1,105 @@
+// Advice that changes files of a store or a controller must be a reference to a tested procedure. This test finds it in prose.
+// Upgrade plans are not searched: a rehearsal runs their steps.
+import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { parse } from 'yaml';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { knownIssues } from '../known-issues/known-issue.ts';
+import { procedureIds } from './procedure.ts';
+
+const clauseStart = String.raw`(?:^|[.:;,|] |\b(?:and|or|then|otherwise) )`;
+const verb = '(?:delete|remove|move|rename|empty|clear|wipe|restore|copy|replace|overwrite|edit|pad|truncate|rebuild)';
+const data = String.raw`(?:stores?\b(?! (?:settings|paths))|the data\b|(?<!(?:from|to) the )(?<=(?:that|the|this|missing|whole) )(?:file|folder)\b|consumequeue|commit ?log|\w*checkpoint|epoch files?|brokerIdentity|controllerStorePath|\.bak|(?:topics|subscriptionGroup|\w+Offset)\.json|abort\b|the (?:queues|slave)\b)`;
+const patterns = [
+  new RegExp(String.raw`${clauseStart}${verb} (?:[^\s.,;:]+ ){0,3}(?:\S*/|\W)?${data}`, 'i'),
+  new RegExp(
+    String.raw`${clauseStart}(?:start|restart|give|rebuild) [^.]{0,40}\b(?:empty (?:store|controllerStorePath)|it empty)`,
+    'i',
+  ),
+  /\b(?:queues rebuilt|(?:copy|restore) it (?:over|from)|file named abort|delete it and start|dataVersion\.counter in)/i,
+];
+
+/** Matches that are no advice about a store. */
+const harmless = new Set([
+  'tools/operate/convert/room.ts: or replace the old store',
+  'tools/operate/doctor/rules/D95-tables/rule.ts: or empty table without a .bak',
+  'docs/errors.md: or move the folder',
+  'docs/follow.md: or clear stores',
+  'docs/upgrade.md: . Copy that folder',
+]);
+
+function fileAdviceIn(text: string): string[] {
+  return patterns.flatMap((pattern) => pattern.exec(text)?.[0] ?? []);
+}
+
+const filesOf = (...globs: string[]) => globSync(globs, { cwd: projectRoot });
+const textOf = (file: string) => readFileSync(path.join(projectRoot, file), 'utf8');
+
+type Prose = readonly [place: string, text: string];
+
+function signatureProse(): Prose[] {
+  return filesOf('matrix/signatures/*.yaml').flatMap((file) => {
+    const all = parse(textOf(file)) as { id: string; remedy?: string; confirm: string }[];
+    return all.map(({ id, remedy = '', confirm }): Prose => [id, `${remedy} ${confirm}`]);
+  });
+}
+
+/** String literals of the code that advises operators. */
+function codeProse(): Prose[] {
+  const files = filesOf(
+    'tools/operate/{doctor,explain,watch,convert}/**/*.ts',
+    'tools/operate/upgrade/follow/*.ts',
+    'tools/model/cluster/*.ts',
+    'reference-impl/{ha/*,store/*,base/errors}.ts',
+  ).filter((file) => !/\.(?:test|fixture)\.ts$/.test(file));
+  return files.flatMap((file) => {
+    const code = textOf(file).replaceAll(/^\s*(?:\/\/|\/?\*).*/gm, '');
+    return [...code.matchAll(/(['"`])((?:\\.|(?!\1).)*)\1/g)].map((match): Prose => [file, match[2]!]);
+  });
+}
+
+/** Pages that describe upgrade plans, or are generated from what is searched already, are left out. */
+function pageProse(): Prose[] {
+  const pages = filesOf('docs/{concepts,doctor,errors,explain,follow,limits,upgrade,watch}.md', 'README.md');
+  return pages.flatMap((file) =>
+    textOf(file)
+      .split(/\n\n|\n(?=[|-])/)
+      .map((text): Prose => [file, text.replaceAll('\n', ' ')]),
+  );
+}
+
+test('no remedy tells in prose how to change files of a store or a controller', () => {
+  const issues = knownIssues().map(({ id, avoid }): Prose => [id, avoid?.text ?? '']);
+  const found = [...signatureProse(), ...issues, ...codeProse(), ...pageProse()].flatMap(([place, text]) =>
+    fileAdviceIn(text).map((advice) => `${place}: ${advice}`),
+  );
+  assert.deepEqual(
+    found.filter((one) => !harmless.has(one)),
+    [],
+    'Refer to a procedure of matrix/procedures.yaml instead.',
+  );
+});
+
+test('the search recognizes typical advice about files', () => {
+  for (const text of [
+    'Stop the broker and back up its store. Then move consumequeue away.',
+    'Otherwise compare the replicas, and have the queues rebuilt.',
+    'If the others are healthy, start that follower with an empty store.',
+    'While a majority is healthy, restart this controller with an empty controllerStorePath.',
+    'If it never gets in sync: stop it, empty its store and start it again.',
+    'Copy epochFileCheckpoint.bak over epochFileCheckpoint.',
+    'Remove brokerIdentity from the copy.',
+    'Restore the topics.json that belongs to this store.',
+    'Stop the controller and move the data to a permanent disk.',
+    'Delete `store/checkpoint`.',
+  ])
+    assert.notDeepEqual(fileAdviceIn(text), [], text);
+});
+
+test("the server's messages name only procedures that exist", () => {
+  const named = codeProse().flatMap(([, text]) => /see (\S+) in docs\/procedures\.md/.exec(text)?.[1] ?? []);
+  assert.ok(named.length > 0);
+  for (const id of named) assert.ok((procedureIds as readonly string[]).includes(id), id);
+});

@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { instructionsFor, proceduresText, unknownScope } from './instructions.ts';
+import { brokerModes, procedureIds, procedureNamed, procedureReferences } from './procedure.ts';
+import { withProcedures } from './references.ts';
+
+test('a procedure exists only for its tested modes, and its printed commands begin with a copy of the data', () => {
+  for (const id of procedureIds)
+    for (const mode of brokerModes) {
+      const instructions = instructionsFor(id, { mode, release: null });
+      assert.equal(instructions !== null, mode in procedureNamed(id).testedOn, `${id} in ${mode}`);
+      if (instructions === null) continue;
+      const { script } = instructions.scripts[0]!;
+      assert.match(script, /^mkdir "\$\{(BACKUP|NEW):\?\}" && cp -aL "\$\{STORE:\?\}\/\." "\$\1" &&\n/);
+      // Whatever is known of the broker, the output has the script that the long test runs.
+      for (const printed of proceduresText([instructions, instructionsFor(id, unknownScope)!], 60))
+        assert.ok(printed.replaceAll(/^ +/gm, '').includes(script), `${id} in ${mode}`);
+    }
+});
+
+test('a remedy says for which modes a procedure holds, or that none holds for the known mode', () => {
+  const remedy = (mode: 'dledger' | 'fixed-roles' | null) =>
+    withProcedures('Look.', { 'rebuild-queues': 'If so' }, { mode, release: null }).remedy;
+  assert.equal(remedy('fixed-roles'), 'Look. If so, follow the procedure rebuild-queues (docs/procedures.md).');
+  assert.match(remedy(null), /rebuild-queues \(docs\/procedures\.md, tested for fixed roles\)/);
+  assert.equal(remedy('dledger'), 'Look. Switchlab has no tested repair of these files for DLedger mode.');
+});
+
+test('a setting is given only for the releases that need it', () => {
+  const conditions = (release: string | null) =>
+    instructionsFor('rebuild-queues', { mode: 'fixed-roles', release })!.settings.map(({ condition }) => condition);
+  assert.deepEqual(['5.3.3', '5.4.0', null].map(conditions), [[], [''], ['On releases >=5.4.0 only: ']]);
+});
+
+test('a reference to an unknown procedure is rejected', () => {
+  assert.equal(procedureReferences.safeParse({ 'rebuild-queue': 'If so' }).success, false);
+});

@@ -1,0 +1,126 @@
+// A procedure as it is given to one operator: only the parts for their mode and release, as values and as text.
+import { satisfies } from 'semver';
+import { wrap } from '../../base/text/wrap.ts';
+import {
+  type BrokerMode,
+  type Limits,
+  type Procedure,
+  type ProcedureId,
+  procedureNamed,
+  testedModes,
+} from './procedure.ts';
+
+/** What is known of the server to repair. Null: unknown. */
+export interface Scope {
+  readonly mode: BrokerMode | null;
+  readonly release: string | null;
+}
+
+export const unknownScope: Scope = { mode: null, release: null };
+
+export interface Instructions {
+  readonly id: ProcedureId;
+  readonly title: string;
+  /** Only the mode of the scope, if that is known. */
+  readonly testedOn: Procedure['testedOn'];
+  readonly before: readonly string[];
+  /** The meaning of each shell variable. */
+  readonly variables: Readonly<Record<string, string>>;
+  /** One script for each set of modes that share it. */
+  readonly scripts: readonly { readonly modes: readonly BrokerMode[]; readonly script: string }[];
+  /** `condition` is empty if the settings are always needed. */
+  readonly settings: readonly { readonly condition: string; readonly set: Procedure['settings'][number]['set'] }[];
+  readonly after: readonly string[];
+}
+
+const modeNames: Readonly<Record<BrokerMode, string>> = {
+  'fixed-roles': 'fixed roles',
+  controller: 'controller mode',
+  dledger: 'DLedger mode',
+};
+
+const inWords = new Intl.ListFormat('en-GB');
+
+/** The last output of a script in which every command succeeded. */
+export const finished = 'finished';
+
+/** Null if the procedure was not tested in the mode of the scope. */
+export function instructionsFor(id: ProcedureId, { mode, release }: Scope): Instructions | null {
+  const procedure = procedureNamed(id);
+  const modes = testedModes(procedure).filter((one) => mode === null || one === mode);
+  if (modes.length === 0) return null;
+  const applies = (part: Limits) =>
+    (part.modes?.some((one) => modes.includes(one)) ?? true) &&
+    (part.releases === undefined || release === null || satisfies(release, part.releases));
+  const conditionOf = (part: Limits) =>
+    (part.modes === undefined || modes.length === 1 ? '' : `For ${modesText(part.modes)} only: `) +
+    (part.releases === undefined || release !== null ? '' : `On releases ${part.releases} only: `);
+  const textOf = (part: Limits & { readonly text: string }) => conditionOf(part) + part.text;
+  const own = Object.entries(procedure.variables).filter(([, part]) => applies(part));
+  return {
+    id,
+    title: procedure.title,
+    testedOn: Object.fromEntries(modes.map((one) => [one, procedure.testedOn[one]])),
+    before: procedure.before.filter(applies).map(textOf),
+    variables: { ...copyVariables(procedure), ...Object.fromEntries(own.map(([name, part]) => [name, textOf(part)])) },
+    scripts: [...Map.groupBy(modes, (one) => scriptOf(procedure, one))].map(([script, same]) => {
+      return { modes: same, script };
+    }),
+    settings: procedure.settings.filter(applies).map((part) => ({ condition: conditionOf(part), set: part.set })),
+    after: procedure.after.filter(applies).map(textOf),
+  };
+}
+
+/** The text of each distinct procedure. */
+export function proceduresText(all: readonly Instructions[], columns: number): string[] {
+  return [...new Set(all.map((instructions) => instructionsText(instructions, columns)))];
+}
+
+/** Numbered steps. Prose is wrapped at `columns`; commands are never wrapped, so that they can be pasted. */
+function instructionsText(instructions: Instructions, columns: number): string {
+  const { id, title, testedOn, before, variables, scripts, settings, after } = instructions;
+  const prose = (text: string, indent = '   ') => wrap(text, columns - indent.length, indent);
+  const scriptLines = scripts.flatMap(({ modes, script }) =>
+    (scripts.length === 1 ? [] : [`   For ${modesText(modes)}:`]).concat(script.replaceAll(/^/gm, '     ')),
+  );
+  const steps = [
+    ...before.map((text) => prose(text)),
+    [
+      prose('In a shell of the user that runs the server, set these variables:'),
+      ...Object.entries(variables).map(([name, text]) => `     ${name.padEnd(7)}${prose(text, ' '.repeat(12))}`),
+    ].join('\n'),
+    [prose(`Run these commands. Continue only if they print "${finished}".`), ...scriptLines].join('\n'),
+    ...settings.map(({ condition, set }) => {
+      const lines = Object.entries(set).map(([key, value]) => `     ${key}=${value}`);
+      const hasVariable = Object.values(set).some((value) => String(value).includes('$'));
+      const text = `${condition}Set this in the configuration file${hasVariable ? ', with the value of the variable' : ''}:`;
+      return [prose(text), ...lines].join('\n');
+    }),
+    ...after.map((text) => prose(text)),
+  ];
+  const tested = Object.entries(testedOn).map(([mode, all]) => `${modeNames[mode as BrokerMode]} (${all.join(', ')})`);
+  return [
+    prose(`Procedure ${id}: ${title}. Tested only for ${inWords.format(tested)}.`, ''),
+    ...steps.map((step, i) => `${i + 1}. ${step}`),
+  ].join('\n');
+}
+
+export function modesText(modes: readonly BrokerMode[]): string {
+  return inWords.format(modes.map((mode) => modeNames[mode]));
+}
+
+function copyVariables({ server, keepsOriginal }: Procedure): Record<string, string> {
+  const STORE =
+    server === 'broker' ? "the broker's store (storePathRootDir)" : "the controller's folder (controllerStorePath)";
+  return keepsOriginal
+    ? { STORE: `${STORE}, which stays unchanged as the backup`, NEW: 'the new folder, which must not exist yet' }
+    : { STORE, BACKUP: 'a folder outside the store that does not exist yet, with room for all of it' };
+}
+
+/** The copy is not part of the data, so no procedure can omit it. `mkdir` keeps a second attempt from overwriting the backup. */
+function scriptOf({ keepsOriginal, commands }: Procedure, mode: BrokerMode): string {
+  const target = keepsOriginal ? 'NEW' : 'BACKUP';
+  const copy = `mkdir "\${${target}:?}" && cp -aL "\${STORE:?}/." "$${target}"`;
+  const own = commands.filter(({ modes }) => modes?.includes(mode) ?? true).map(({ run }) => run);
+  return [copy, ...own, `echo ${finished}`].join(' &&\n');
+}

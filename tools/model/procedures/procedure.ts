@@ -1,0 +1,66 @@
+// matrix/procedures.yaml: the tested procedures that change files of a store or a controller.
+import path from 'node:path';
+import { validRange } from 'semver';
+import { z } from 'zod';
+import { text, version } from '../../base/input/settings-file.ts';
+import { readYaml } from '../../base/input/yaml-file.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+
+export const procedureIds = [
+  'rebuild-queues',
+  'resync-replica',
+  'restore-file',
+  'remove-empty-log-file',
+  'move-store',
+  'move-controller-data',
+] as const;
+export type ProcedureId = (typeof procedureIds)[number];
+
+/** How a broker gets its role. A master without slaves has a fixed role. */
+export const brokerModes = ['fixed-roles', 'controller', 'dledger'] as const;
+export type BrokerMode = (typeof brokerModes)[number];
+
+/** The procedures that a remedy refers to, each with the condition for using it: `If a replica has more data`. */
+export const procedureReferences = z.partialRecord(z.enum(procedureIds), text);
+export type ProcedureReferences = Readonly<z.output<typeof procedureReferences>>;
+
+/** Limits a part of a procedure. Default: every mode, every release. */
+const limits = z.strictObject({
+  modes: z.array(z.enum(brokerModes)).min(1).optional(),
+  releases: text.refine((range) => validRange(range) !== null).optional(),
+});
+export type Limits = z.output<typeof limits>;
+
+const instruction = limits.extend({ text });
+
+const procedure = z.strictObject({
+  title: text,
+  server: z.enum(['broker', 'controller']).default('broker'),
+  /** The releases on which it is tested, by mode. It is offered for these modes only. */
+  testedOn: z.partialRecord(z.enum(brokerModes), z.array(version).min(1)),
+  /** The data is copied to `$NEW`, and the untouched original is the backup. Default: it is copied to `$BACKUP`. */
+  keepsOriginal: z.literal(true).optional(),
+  /** Shell variables that the operator sets, besides `STORE` and the target of the copy. */
+  variables: z.record(z.string().regex(/^[A-Z]+$/), instruction).default({}),
+  before: z.array(instruction).min(1),
+  /** POSIX shell commands that follow the copy. Each runs only if the previous one succeeded. */
+  commands: z.array(limits.omit({ releases: true }).extend({ run: text })).default([]),
+  /** Changes of the configuration file. Values can contain the variables. */
+  settings: z
+    .array(limits.extend({ set: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])) }))
+    .default([]),
+  after: z.array(instruction).min(1),
+});
+
+export type Procedure = { readonly id: ProcedureId } & Readonly<z.output<typeof procedure>>;
+
+let read: Readonly<Record<ProcedureId, z.output<typeof procedure>>> | undefined;
+
+export function procedureNamed(id: ProcedureId): Procedure {
+  read ??= readYaml(path.join(projectRoot, 'matrix/procedures.yaml'), z.record(z.enum(procedureIds), procedure));
+  return { id, ...read[id] };
+}
+
+export function testedModes({ testedOn }: Procedure): BrokerMode[] {
+  return brokerModes.filter((mode) => mode in testedOn);
+}

@@ -1,0 +1,96 @@
+// Runs the printed commands of every procedure on each mode and release in its `testedOn`, and reads every message afterwards.
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { execa } from 'execa';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { missingTools } from '../../lab/machine/tools-present.ts';
+import { FilledGroup } from './group.fixture.ts';
+import { finished, instructionsFor } from './instructions.ts';
+import { brokerModes, type ProcedureId, procedureIds, procedureNamed } from './procedure.ts';
+import { type Subject, type Trial, trials } from './trials.fixture.ts';
+
+const missing = await missingTools('java', 'mvn');
+const skip = missing.length > 0 && `needs ${missing.join(', ')}`;
+
+type NamedTrial = Trial & { readonly id: ProcedureId };
+
+for (const mode of brokerModes) {
+  const releasesOf = (id: ProcedureId) => procedureNamed(id).testedOn[mode] ?? [];
+  for (const release of new Set(procedureIds.flatMap(releasesOf))) {
+    const ids = (Object.keys(trials) as ProcedureId[]).filter((id) => releasesOf(id).includes(release));
+    test(`${mode} ${release}: every message is readable after ${ids.join(', ')}`, { skip }, async () => {
+      const all = ids.flatMap((id) => {
+        const own = trials[id].filter(({ only = mode }) => only === mode);
+        assert.ok(own.length > 0, `${id} has no trial`);
+        return own.map((trial): NamedTrial => Object.assign({ id }, trial));
+      });
+      // The logs are kept if the test fails.
+      const evidence = path.join(projectRoot, 'test-results', `test-procedures-${mode}-${release}-${process.pid}`);
+      {
+        await using scratch = await temporaryFolder();
+        await using group = await FilledGroup.start(mode, release, evidence);
+        await group.fill();
+        await group.assertReadable();
+        const alone = all.filter(({ isAlone }) => isAlone);
+        for (const round of [all.filter(({ isAlone }) => !isAlone), ...alone.map((trial) => [trial])]) {
+          await repair(group, release, round, scratch.path);
+          await group.assertReadable();
+          // A broker that has lost track of its queues gives new messages the offsets of old ones.
+          await group.send(8);
+          await group.assertReadable();
+        }
+      }
+      rmSync(evidence, { recursive: true });
+    });
+  }
+}
+
+/** Stops the servers that the trials need, runs the trials, and starts the servers again. */
+async function repair(
+  group: FilledGroup,
+  release: string,
+  round: readonly NamedTrial[],
+  folder: string,
+): Promise<void> {
+  const master = await group.master();
+  const slave = group.brokers.find((name) => name !== master)!;
+  const servers = { slave, master, controller: 'controller-0' };
+  const stopsMaster = round.some(({ on }) => on === 'master');
+  await group.stop(slave);
+  if (stopsMaster) await group.stop(master);
+  if (stopsMaster && group.mode !== 'dledger') group.expireOldestFile();
+  for (const trial of round) {
+    const server = servers[trial.on];
+    await group.stop(server);
+    const { config } = group.cluster.prepared(server);
+    const store = String(trial.on === 'controller' ? config.controllerStorePath : config.storePathRootDir);
+    // The space shows whether the commands quote their variables.
+    const scratch = mkdtempSync(path.join(folder, `${trial.id} `));
+    await follow(trial, release, { group, server, store, peer: server === master ? slave : master, scratch });
+    if (trial.on === 'controller') await group.start(server);
+  }
+  await group.start(...group.brokers);
+}
+
+/** Does what the operator is told to do. */
+async function follow(trial: NamedTrial, release: string, subject: Subject): Promise<void> {
+  const { group, server, store, scratch } = subject;
+  const { variables, scripts, settings } = instructionsFor(trial.id, { mode: group.mode, release })!;
+  const values: Record<string, string> = {
+    STORE: store,
+    BACKUP: path.join(scratch, 'backup'),
+    ...(await trial.prepare(subject)),
+  };
+  const env = Object.fromEntries(Object.keys(variables).map((name) => [name, values[name]]));
+  const { stdout } = await execa('sh', ['-c', scripts[0]!.script], { env, cwd: scratch });
+  assert.equal(stdout.split('\n').at(-1), finished);
+  const prepared = group.cluster.prepared(server);
+  const lines = settings
+    .flatMap(({ set }) => Object.entries(set))
+    .map(([key, value]) => [key, String(value).replaceAll(/\$([A-Z]+)/g, (_, name: string) => env[name]!)]);
+  prepared.reconfigure({ config: { ...prepared.config, ...Object.fromEntries(lines) } });
+  await trial.check?.(subject);
+}

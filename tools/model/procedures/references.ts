@@ -1,0 +1,29 @@
+// Turns the references of a remedy into the procedures that are offered, and into sentences.
+import { type Instructions, instructionsFor, modesText, type Scope } from './instructions.ts';
+import { type ProcedureId, procedureNamed, type ProcedureReferences, testedModes } from './procedure.ts';
+
+export const proceduresPageName = 'docs/procedures.md';
+
+/** For advice that only controller mode needs. */
+export const controllerScope: Scope = { mode: 'controller', release: null };
+
+export interface Remedy {
+  /** With one sentence for each procedure. */
+  readonly remedy: string;
+  readonly procedures: readonly Instructions[];
+}
+
+/** Completes a remedy with those of its procedures that were tested in the mode of `scope`. */
+export function withProcedures(text: string, references: ProcedureReferences | undefined, scope: Scope): Remedy {
+  const ids = Object.keys(references ?? {}) as ProcedureId[];
+  const procedures = ids.flatMap((id) => instructionsFor(id, scope) ?? []);
+  const sentences = procedures.map(({ id }) => procedureSentence(references![id]!, id, scope));
+  const none = ids.length > 0 && procedures.length === 0;
+  const untested = none ? [`Switchlab has no tested repair of these files for ${modesText([scope.mode!])}.`] : [];
+  return { remedy: [text, ...sentences, ...untested].join(' '), procedures };
+}
+
+function procedureSentence(condition: string, id: ProcedureId, { mode }: Scope): string {
+  const modes = mode === null ? `, tested for ${modesText(testedModes(procedureNamed(id)))}` : '';
+  return `${condition}, follow the procedure ${id} (${proceduresPageName}${modes}).`;
+}

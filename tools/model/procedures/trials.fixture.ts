@@ -1,0 +1,112 @@
+// The damage that each procedure is tested on.
+import assert from 'node:assert/strict';
+import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { execa } from 'execa';
+import { until } from '../../base/waiting/until.ts';
+import type { FilledGroup } from './group.fixture.ts';
+import type { BrokerMode, ProcedureId } from './procedure.ts';
+
+export interface Subject {
+  readonly group: FilledGroup;
+  /** The stopped server to repair, and its data. */
+  readonly server: string;
+  readonly store: string;
+  /** Another broker of the group: the master, if the server is a slave. */
+  readonly peer: string;
+  /** An empty folder. */
+  readonly scratch: string;
+}
+
+export interface Trial {
+  readonly on: 'controller' | 'master' | 'slave';
+  /** Default: every mode of the procedure. */
+  readonly only?: BrokerMode;
+  /** It would hide the failure of another trial, so it gets its own restart. The others share one. */
+  readonly isAlone?: true;
+  /** Damages the data, and returns the values of the procedure's own variables. */
+  prepare(subject: Subject): Promise<Record<string, string>> | Record<string, string>;
+  /** Runs after the commands. */
+  check?(subject: Subject): Promise<void>;
+}
+
+const move = {
+  prepare: ({ scratch }: Subject) => ({ NEW: path.join(scratch, 'new') }),
+  // Replication would hide an incomplete copy. The old folder is then renamed, so that the server cannot use it.
+  async check({ store, scratch }: Subject) {
+    await execa('diff', ['-r', store, path.join(scratch, 'new')]);
+    renameSync(store, `${store}-old`);
+  },
+};
+
+/** In the order in which they run. */
+export const trials: Readonly<Record<ProcedureId, readonly Trial[]>> = {
+  'move-controller-data': [{ on: 'controller', ...move }],
+  'restore-file': [
+    { on: 'master', only: 'controller', prepare: registerWithNewId },
+    {
+      on: 'master',
+      prepare({ group, store, peer }) {
+        const FILE = 'config/topics.json';
+        for (const name of [FILE, `${FILE}.bak`]) writeFileSync(path.join(store, name), '{"topicConfigTable":{"ord');
+        return { FILE, COPY: path.join(group.store(peer), FILE) };
+      },
+    },
+    {
+      on: 'slave',
+      only: 'controller',
+      // A crash while the file is rewritten leaves it empty, and its previous contents in the .bak file.
+      prepare({ store }) {
+        const file = path.join(store, 'epochFileCheckpoint');
+        copyFileSync(file, `${file}.bak`);
+        writeFileSync(file, '');
+        return { FILE: 'epochFileCheckpoint', COPY: `${file}.bak` };
+      },
+    },
+  ],
+  'rebuild-queues': [
+    {
+      on: 'master',
+      prepare({ store }) {
+        rmSync(path.join(store, 'consumequeue/orders/1'), { recursive: true });
+        return {};
+      },
+    },
+  ],
+  'remove-empty-log-file': [
+    {
+      on: 'slave',
+      prepare({ group, server }) {
+        const last = group.logFiles(server).at(-1)!;
+        const next = String(Number(path.basename(last)) + statSync(last).size).padStart(20, '0');
+        writeFileSync(path.join(path.dirname(last), next), '');
+        return {};
+      },
+    },
+  ],
+  'move-store': [{ on: 'slave', ...move }],
+  'resync-replica': [
+    {
+      on: 'slave',
+      isAlone: true,
+      prepare({ group, server, peer }): Record<string, string> {
+        rmSync(group.logFiles(server)[3]!);
+        return group.mode === 'fixed-roles' ? { OLDEST: group.logFiles(peer)[0]! } : {};
+      },
+    },
+  ],
+};
+
+/** The only member of the SyncStateSet starts without its brokerIdentity, and gets an id that the controllers never elect. */
+async function registerWithNewId({ group, server, store, scratch }: Subject): Promise<Record<string, string>> {
+  const [file, former] = [path.join(store, 'brokerIdentity'), path.join(scratch, 'brokerIdentity')];
+  renameSync(file, former);
+  const process = group.cluster.process(server);
+  await process.start();
+  await until('the broker gets a new id', async () => existsSync(file) && statSync(file).size > 0, Boolean, {
+    deadlineMs: 60_000,
+  });
+  await process.kill();
+  assert.notDeepEqual(readFileSync(file), readFileSync(former));
+  return { FILE: 'brokerIdentity', COPY: former };
+}

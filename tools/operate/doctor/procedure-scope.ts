@@ -1,0 +1,31 @@
+import type { ConfFile } from '../../model/deployment/conf-file.ts';
+import { type Deployment, inControllerMode } from '../../model/deployment/deployment.ts';
+import type { Scope } from '../../model/procedures/instructions.ts';
+import type { BrokerMode } from '../../model/procedures/procedure.ts';
+
+/** The scope of the servers that a file configures. For any other place, that of all brokers. */
+export function scopeAt(path: string, { brokers, controllers }: Deployment): Scope {
+  const own = [...brokers, ...controllers].filter((file) => file.path === path);
+  return scopeOf(own.length > 0 ? own : brokers);
+}
+
+/** The mode and the release that these servers share. A release that the doctor only assumes is unknown. */
+export function scopeOf(files: readonly ConfFile[]): Scope {
+  return {
+    mode: shared(files.map(modeOf)),
+    release: shared(files.map(({ facts, version }) => (facts.versionGiven ? version : null))),
+  };
+}
+
+function modeOf(file: ConfFile): BrokerMode | null {
+  if (file.role !== 'broker') return 'controller';
+  const isDledger = file.flag('enableDLegerCommitLog');
+  if (inControllerMode(file)) return isDledger ? null : 'controller';
+  if (isDledger) return 'dledger';
+  // A part of a file shows that a mode is on, but not that it is off.
+  return file.facts.isPartial ? null : 'fixed-roles';
+}
+
+function shared<T>(values: readonly (T | null)[]): T | null {
+  return new Set(values).size === 1 ? values[0]! : null;
+}

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { cpSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { signatures } from '../diagnosis/signatures.ts';
+import { explain } from '../explain.ts';
+import { incidentJson } from '../output/json.ts';
+import { incidentText } from '../output/text.ts';
+
+const logs = path.join(import.meta.dirname, 'cases/queue-out-of-step');
+
+test('queues that do not match the log are rebuilt without the checkpoint, after a backup', async () => {
+  const text = incidentText(await explain([logs], '5.3.3'));
+  assert.match(text, /^Likely cause: A consume queue does not match the commit log/);
+  assert.match(text, /Procedure rebuild-queues: [^.]+\. Tested only for fixed roles /);
+  assert.match(text, /cp -aL .*\n.*\n +rm -rf "\$STORE\/consumequeue" "\$STORE\/checkpoint" &&/);
+  assert.doesNotMatch(text, /commitLogRecoverMaxNum/);
+  assert.match(incidentText(await explain([logs], '5.5.1')), /commitLogRecoverMaxNum=/);
+});
+
+for (const [setting, offered] of [
+  ['brokerRole=ASYNC_MASTER', ['rebuild-queues: fixed-roles', 'resync-replica: fixed-roles']],
+  ['enableControllerMode=true', ['resync-replica: controller']],
+  ['enableDLegerCommitLog=true', ['resync-replica: dledger']],
+] as const)
+  test(`with ${setting} beside the logs, only the procedures of that mode are offered`, async () => {
+    await using folder = await temporaryFolder();
+    cpSync(logs, folder.path, { recursive: true });
+    writeFileSync(path.join(folder.path, 'broker.conf'), `brokerName=broker-a\n${setting}\n`);
+    const { procedures } = incidentJson(await explain([folder.path], '5.3.3')).causes[0]!;
+    assert.deepEqual(
+      procedures.map(({ id, testedOn }) => `${id}: ${Object.keys(testedOn).join(', ')}`),
+      offered,
+    );
+  });
+
+test('a signature with procedures has the remedy that they complete', () => {
+  for (const { id, remedy, procedures } of signatures())
+    assert.ok(procedures === undefined || remedy !== undefined, id);
+});
