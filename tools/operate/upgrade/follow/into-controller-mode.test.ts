@@ -130,7 +130,7 @@ test('a master that enters controller mode on an empty store must hand its broke
   cluster.emptyStore('broker-a-0');
   assert.match(
     poll().join('\n'),
-    /empty or older store.* copy the file brokerIdentity from the wrong store into the old/,
+    /empty or older store.* brokerIdentity of the wrong one, follow the procedure restore-file/,
   );
 });
 
@@ -140,7 +140,7 @@ test('a master that has registered from two stores gets that remedy, and no othe
     const records = recordWithNewId(runbook.servers.find(({ name }) => name === 'broker-a-0')!.address, isAlive);
     const lines = Array.from({ length: 30 }, () => tracker.update({ ...cluster.poll(), records }));
     const text = lines.flatMap((own) => own.map((line) => line.text)).join('\n');
-    assert.equal(/broker id 2 now.* former id 1\..* copy the file brokerIdentity/.test(text), isAlive);
+    assert.equal(/broker id 2 now.* former id 1\..* procedure restore-file/.test(text), isAlive);
     assert.equal(text.includes("Check the broker's controllerAddr"), !isAlive);
   }
 });

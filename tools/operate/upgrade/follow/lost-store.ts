@@ -1,6 +1,11 @@
 import { lt, valid } from 'semver';
 import { durationText } from '../../../base/text/units.ts';
-import { changedStoreIn, changedStoreRemedy, changedStoreText } from '../../../model/cluster/changed-store.ts';
+import {
+  changedStoreIn,
+  changedStoreProcedures,
+  changedStoreRemedy,
+  changedStoreText,
+} from '../../../model/cluster/changed-store.ts';
 import {
   type BrokerSnapshot,
   brokerNamed,
@@ -8,6 +13,7 @@ import {
   isEnabled,
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
+import { controllerScope, withProcedures } from '../../../model/procedures/references.ts';
 import { groupLedBy } from './expected-state.ts';
 import { event, type Line } from './line.ts';
 import { type Restart, skipping } from './live-guarantees.ts';
@@ -89,7 +95,10 @@ export function lostStore(name: string, restart: Restart & { readonly restartedL
 /** The first store to register becomes master, and from 5.1.1 on the controllers know it by an id that is kept in that store. */
 function identityAdvice(broker: BrokerSnapshot): string {
   if (!isElected(broker) || (valid(broker.release) !== null && lt(broker.release!, '5.1.1'))) return '';
-  return ' Before that start, run mqadmin getSyncStateSet. If this broker is the only InSyncReplica, the controllers elect only the broker id of the wrong store: copy the file brokerIdentity from the wrong store into the old one, start no other broker of the group first, and never start the wrong store again. Messages that it has acknowledged since this restart are only in the wrong store.';
+  const text =
+    ' Before that start, run mqadmin getSyncStateSet. If this broker is the only InSyncReplica, the controllers elect only the broker id of the wrong store: start no other broker of the group first, and never start the wrong store again. Messages that it has acknowledged since this restart are only in the wrong store.';
+  const references = { 'restore-file': 'To give the old store the brokerIdentity of the wrong one' };
+  return withProcedures(text, references, controllerScope).remedy;
 }
 
 /** Whether a restarted broker cannot be elected, because it registered from another store before. */
@@ -98,5 +107,6 @@ export function changedStore(name: string, { now }: Restart): Line[] {
   const record = broker && now.records?.get(broker.brokerName);
   const changed = record === undefined ? null : changedStoreIn(record);
   if (broker === undefined || changed?.address !== broker.address) return [];
-  return [event(`Waiting will not help. ${changedStoreText(broker.brokerName, changed)}. ${changedStoreRemedy}`)];
+  const { remedy } = withProcedures(changedStoreRemedy, changedStoreProcedures, controllerScope);
+  return [event(`Waiting will not help. ${changedStoreText(broker.brokerName, changed)}. ${remedy}`)];
 }

@@ -59,7 +59,7 @@ test('a slave that never gets in sync gets a remedy after two minutes, and --bac
   cluster.behind.add('broker-a-s');
   run(startSlave);
   assert.doesNotMatch(polls(24), /^After/m);
-  assert.match(polls(1), /^This condition is still not met after 2 min 00 s: .* empty its store/);
+  assert.match(polls(1), /^This condition is still not met after 2 min 00 s: .* procedure resync-replica/);
   const [warning, first] = rollback(runbook, tracker.progress);
   assert.match(warning!, /^WARNING: A rollback can lose messages/);
   assert.match(first!, /^Undo step 13:\n.*\n {4}sh bin\/mqshutdown broker\n {2}Continue when /);

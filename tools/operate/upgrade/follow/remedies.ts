@@ -1,4 +1,5 @@
 import { durationText } from '../../../base/text/units.ts';
+import { controllerScope, withProcedures } from '../../../model/procedures/references.ts';
 import { event, type Line } from './line.ts';
 import { meaningOf, type Requirement, type Result } from './step-conditions.ts';
 
@@ -16,8 +17,11 @@ const remedies: Partial<Record<Requirement['condition'], string>> = {
   aligned:
     'Start the stopped brokers again on the old release (follow --back prints how), and stop them only when the logs end at the same offset. A slave that enters controller mode with a shorter log never gets in sync.',
   'caught up': 'Search the slave\'s log for "HAClient", and check that it can reach its master\'s HA port.',
-  'in the SyncStateSet':
-    'Do not stop the master. If the slave entered controller mode with a shorter log, it never gets in sync: stop it, empty its store and start it again. Otherwise search its log for "HAClient".',
+  'in the SyncStateSet': withProcedures(
+    'Do not stop the master. Search the log of the slave for "HAClient".',
+    { 'resync-replica': 'A slave that entered controller mode with a shorter log never gets in sync. In that case' },
+    controllerScope,
+  ).remedy,
   'read from slaves': "Set slaveReadEnable=true in the slave's configuration, and restart it.",
 };
 
