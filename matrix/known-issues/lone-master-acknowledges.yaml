@@ -12,7 +12,10 @@ source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#removeConnection (changed in 5.4.0; the same in 5.5.1)
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (waits for no slave when the local set has one member)
 avoid:
-  text: Set minInSyncReplicas=2 on every broker. A master without slaves then refuses new sends. It still acknowledges the sends that were already waiting when the slave was lost (for at most slaveTimeout).
+  text: >-
+    Set minInSyncReplicas=2 on every broker; a group of two brokers then refuses writes after a failover until its second replica is back,
+    so add a third replica. A master without slaves refuses new sends, but still acknowledges those that were already waiting when the
+    slave was lost (for at most slaveTimeout).
   settings: { minInSyncReplicas: 2 }
 cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the

@@ -10,7 +10,10 @@ source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#maybeExpandInSyncStateSet (since 5.1.1 the master remembers the set that it has asked for)
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer
 avoid:
-  text: In a group of two brokers, set minInSyncReplicas=2 and allAckInSyncStateSet=true. A master that believes it has no slave then refuses sends.
+  text: >-
+    For a pair, set minInSyncReplicas=2 and allAckInSyncStateSet=true; a group of two brokers then refuses writes after a failover until
+    its second replica is back, so add a third replica and upgrade to a fixed release. A master that believes it has no slave refuses
+    sends.
 cause: >-
   The master asks the controllers to add a slave to the SyncStateSet, and keeps using the old set until they respond. If the response is
   lost, the controllers may elect that slave, while the master has acknowledged messages without it.

@@ -22,6 +22,7 @@ export function isSynchronous({ replicas, target }: GroupSettings): boolean {
 }
 
 export function waitsForSlave(config: Settings, target: Pick<Target, 'release'>): boolean {
+  if (adaptsToSlaves(config, target) && Number(config.inSyncReplicas) > 1) return true;
   if (rolesBy(config) !== 'elected') return replicasNeeded(config, target, 2) > 1;
   return isOn(config.allAckInSyncStateSet) || Number(config.inSyncReplicas) > 1;
 }
@@ -39,8 +40,18 @@ export function replicasNeeded(config: Settings, { release }: Pick<Target, 'rele
       return Math.max(count('minInSyncReplicas'), isOn(config.allAckInSyncStateSet) ? 1 : count('inSyncReplicas'));
     default:
       if (roleOf(config) !== 'SYNC_MASTER') return 1;
-      return release === 'old' ? 2 : count('inSyncReplicas');
+      if (release === 'old') return 2;
+      return count(adaptsToSlaves(config, { release }) ? 'minInSyncReplicas' : 'inSyncReplicas');
   }
+}
+
+/**
+ * How many replicas have a message at least when it is acknowledged. In controller mode, `minInSyncReplicas` counts the members of
+ * the SyncStateSet, and only `allAckInSyncStateSet` makes the master wait for them (CommitLog#asyncPutMessage).
+ */
+export function copiesGuaranteed(config: Settings, target: Pick<Target, 'release'>, size: number): number {
+  if (rolesBy(config) !== 'elected') return replicasNeeded(config, target, size);
+  return Number(isOn(config.allAckInSyncStateSet) ? config.minInSyncReplicas : config.inSyncReplicas) || 1;
 }
 
 /**
@@ -76,6 +87,12 @@ export function minimumInSync({ rocketmq }: Target): { readonly replicas: number
       satisfies(rocketmq, affected),
   );
   return issue === undefined ? null : { replicas: Number(issue.avoid!.settings!.minInSyncReplicas), issue };
+}
+
+/** Such a master waits only for the slaves that are in sync, down to `minInSyncReplicas` brokers (CommitLog#calcNeedAckNums). */
+function adaptsToSlaves(config: Settings, { release }: Pick<Target, 'release'>): boolean {
+  const isSyncMaster = release === 'new' && rolesBy(config) === 'fixed' && roleOf(config) === 'SYNC_MASTER';
+  return isSyncMaster && isOn(config.enableSlaveActingMaster) && isOn(config.enableAutoInSyncReplicas);
 }
 
 /** Learners neither become master nor count for an acknowledgement. */

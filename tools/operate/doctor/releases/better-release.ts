@@ -7,6 +7,7 @@ import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { costs, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
+import { pairCost } from '../analysis/pair-cost.ts';
 import { isServer } from '../place-text.ts';
 import { asRelease, type Hit, hitsOf } from './known-issues.ts';
 
@@ -18,6 +19,8 @@ export interface ReleaseHits {
   readonly hits: readonly Hit[];
   /** Settings with which some of them do no harm. */
   readonly settings: Settings;
+  /** The number of brokers that can be in sync in the smallest group in controller mode; Infinity without such a group. */
+  readonly fewestReplicas: number;
 }
 
 /**
@@ -29,19 +32,32 @@ export function laterReleases(deployment: Deployment, from: string): ReleaseHits
   // The list lacks old releases, which are no choice any more; somebody may still run one.
   const later = listed.includes(from) || !tabledReleases.includes(from) ? listed : [...listed, from];
   const switches = deployment.switchingBrokers.length > 0;
+  const fewestReplicas = fewestReplicasOf(deployment);
   return later.flatMap((version) => {
     const read = asRelease(deployment, version);
     if (switches && read.switchingBrokers.length === 0) return [];
     const hits = hitsOf(read);
     const settings = Object.assign({}, ...hits.map(({ issue }) => issue.avoid?.settings)) as Settings;
-    return [{ version, hits, settings }];
+    return [{ version, hits, settings, fewestReplicas }];
   });
 }
 
-/** `5.5.1 with minInSyncReplicas = 2` */
-export function releaseText({ version, settings }: ReleaseHits): string {
+function fewestReplicasOf({ groups, switchingBrokers }: Deployment): number {
+  const electable = switchingBrokers.filter((broker) => !broker.flag('asyncLearner'));
+  return Math.min(
+    ...groups
+      .map(({ replicas }) => replicas.filter((one) => electable.includes(one)).length)
+      .filter((size) => size > 0),
+  );
+}
+
+/** `5.5.1 with minInSyncReplicas = 2`, and what that setting costs a group without a spare replica. */
+export function releaseText({ version, settings, fewestReplicas }: ReleaseHits): string {
   const set = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);
-  return set.length === 0 ? version : `${version} with ${set.join(' and ')}`;
+  if (set.length === 0) return version;
+  const text = `${version} with ${set.join(' and ')}`;
+  if (fewestReplicas > Number(settings.minInSyncReplicas ?? 0)) return text;
+  return `${text} (${fewestReplicas === 1 ? `a single broker refuses all writes with that setting; ${pairCost}` : pairCost})`;
 }
 
 /** Which release to take in place of `version`: the only place that names one. */

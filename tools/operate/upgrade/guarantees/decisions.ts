@@ -1,5 +1,6 @@
 import type { Target } from '../../../lab/targets/target.ts';
 import { minimumInSync } from '../../../lab/upgrade/synchronous-replication.ts';
+import { pairCost } from '../../doctor/analysis/pair-cost.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { terms } from './guarantees.ts';
@@ -41,13 +42,17 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
     return 'Consumers receive no messages while a group has no master. Set slaveReadEnable=true on every replica, or accept that.';
   if (guarantee === 'slaveReads')
     return 'Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.';
+  if (guarantee === 'flush' && after === 'SYNC_FLUSH')
+    return 'Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.';
   if (guarantee !== 'copies' || !file.flag('enableControllerMode'))
     return `No step restores it. Check ${terms[guarantee].settings}, or accept the change.`;
+  if (!file.flag('allAckInSyncStateSet'))
+    return `Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Set inSyncReplicas=${before} on every replica, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
   const risk = `A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : ` ${to.rocketmq} has a known issue: ${issue.title}`}`;
   return replicas > Number(before)
     ? `${risk} Set minInSyncReplicas=${before} on every replica, or accept the risk.`
-    : `${risk} minInSyncReplicas=${before} on every replica prevents that, but then the group accepts no writes after a failover until its other broker is back. Set it, add a replica, or accept the risk.`;
+    : `${risk} minInSyncReplicas=${before} on every replica prevents that, but ${replicas === 2 ? pairCost : 'the group then refuses writes while any replica is down, so add a replica'}. Set it, or accept the risk.`;
 }
 
 /** @param changes those of one group */

@@ -50,3 +50,25 @@ test('a difference that no step restores is an open decision', async () => {
     /^Decide before you begin, for a: reading from slaves is allowed now, and refused after the upgrade\./,
   );
 });
+
+test('only replicas that the master waits for count as copies', () => {
+  const copies = (lines: string) => of('5.3.3', lines).copies;
+  assert.equal(copies('enableControllerMode=true minInSyncReplicas=2'), '1');
+  assert.equal(copies('enableControllerMode=true minInSyncReplicas=2 allAckInSyncStateSet=true'), '2');
+  assert.equal(copies('enableControllerMode=true inSyncReplicas=2'), '2');
+  assert.equal(copies('enableControllerMode=true inSyncReplicas=2 allAckInSyncStateSet=true'), '1');
+  const adaptive = 'brokerRole=SYNC_MASTER inSyncReplicas=2 enableAutoInSyncReplicas=true';
+  assert.equal(copies(adaptive), '2');
+  assert.equal(copies(`${adaptive} enableSlaveActingMaster=true`), '1');
+  assert.equal(copies(`${adaptive} enableSlaveActingMaster=true minInSyncReplicas=2`), '2');
+  assert.equal(of('4.9.7', `${adaptive} enableSlaveActingMaster=true`).copies, '2');
+});
+
+test('SYNC_FLUSH has no effect with DLedger, and takes effect when the group leaves it', () => {
+  const before = of('4.9.7', 'enableDLegerCommitLog=true flushDiskType=SYNC_FLUSH');
+  const after = of('5.3.3', 'enableControllerMode=true flushDiskType=SYNC_FLUSH');
+  assert.deepEqual(
+    differences(before, [], after).filter(({ guarantee }) => guarantee === 'flush'),
+    [{ guarantee: 'flush', before: 'ASYNC_FLUSH', after: 'SYNC_FLUSH' }],
+  );
+});

@@ -4,7 +4,7 @@ import { accessControlOf } from '../../../model/deployment/access-control.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { portsOf } from '../../../model/deployment/ports.ts';
 import { isConfiguredMaster, rolesBy } from '../../../lab/upgrade/site.ts';
-import { replicasNeeded, waitsForSlave } from '../../../lab/upgrade/synchronous-replication.ts';
+import { copiesGuaranteed, waitsForSlave } from '../../../lab/upgrade/synchronous-replication.ts';
 
 /** What a broker guarantees. These names and the values of `guaranteesOf` are stored in `steps.json` and `progress.json`. */
 export const guarantee = z.enum([
@@ -29,7 +29,7 @@ export const terms: Readonly<Record<Guarantee, { readonly title: string; readonl
   replication: { title: 'replication', settings: 'brokerRole, inSyncReplicas and allAckInSyncStateSet' },
   copies: {
     title: 'the minimum number of copies of an acknowledged message',
-    settings: 'inSyncReplicas and minInSyncReplicas',
+    settings: 'inSyncReplicas, minInSyncReplicas, allAckInSyncStateSet and enableAutoInSyncReplicas',
   },
   flush: { title: 'flushing', settings: 'flushDiskType' },
   access: { title: 'access', settings: 'aclEnable, or from 5.3.3 on authenticationEnabled and authorizationEnabled' },
@@ -63,9 +63,10 @@ export function guaranteesOf({ file, replicas, javaOptions }: Broker): Guarantee
   return {
     ...(canLead && {
       replication: replicas > 1 && waitsForSlave(config, file) ? 'synchronous' : 'asynchronous',
-      copies: String(Math.min(replicas, replicasNeeded(config, file, replicas))),
+      copies: String(Math.min(replicas, copiesGuaranteed(config, file, replicas))),
     }),
-    flush: file.text('flushDiskType'),
+    // DLedgerCommitLog flushes in the background, whatever flushDiskType says.
+    flush: rolesBy(config) === 'dledger' ? 'ASYNC_FLUSH' : file.text('flushDiskType'),
     access: accessOf(file),
     data: dataOf(file),
     ports: portsOf(file)

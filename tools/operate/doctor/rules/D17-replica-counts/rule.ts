@@ -57,7 +57,8 @@ export const rule: Rule = {
       harm: 'advice',
       finds: 'minInSyncReplicas equal to the number of replicas',
       consequence: 'While one replica is down, the group refuses every message.',
-      remedy: 'Keep it if that is intended; otherwise lower it by one.',
+      remedy:
+        'Keep it if that is intended; otherwise add a replica. Lowering it by one also keeps the group writable, but weakens its protection against data loss.',
       requirement: 'CTL-BRK-19',
       proof: { tag: 'CTL-BRK-19', scenario: 'sends are refused after a slave is killed, minInSyncReplicas=2' },
     },

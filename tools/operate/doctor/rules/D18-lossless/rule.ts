@@ -3,6 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type BrokerGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { endpoint, isLoopback, sameName } from '../../../../model/deployment/host.ts';
+import { pairCost } from '../../analysis/pair-cost.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const allAck = 'allAckInSyncStateSet';
@@ -166,7 +167,7 @@ export const rule: Rule = {
       finds: 'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, not on loopback',
       consequence:
         'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
-      remedy: 'Set flushDiskType = SYNC_FLUSH, or set minInSyncReplicas = 2 and run a spare replica.',
+      remedy: `Set flushDiskType = SYNC_FLUSH, or set minInSyncReplicas = 2 (${pairCost}).`,
       requirement: 'CTL-PAR-10',
       proof:
         'a power failure cannot be simulated on one machine; CTL-RIP-03 shows that a master without slaves acknowledges messages',
