@@ -47,7 +47,9 @@ resync-replica:
   settings:
     - { set: { syncFromLastFile: false }, modes: [controller] }
   after:
-    - text: Start the replica. Keep the master running until `mqadmin brokerStatus` shows the same commitLogMaxOffset for both.
+    - text: Start the replica.
+    - { text: 'If the group is idle, send a message: only then does the leader notice that the member is empty.', modes: [dledger] }
+    - text: Keep the master running until `mqadmin brokerStatus` shows the same commitLogMaxOffset for both.
 
 restore-file:
   title: Replace a table in config, the epoch file or brokerIdentity with an intact copy

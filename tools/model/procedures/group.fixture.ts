@@ -18,7 +18,7 @@ import { drainAs } from '../../lab/traffic/drain.ts';
 import type { BrokerMode } from './procedure.ts';
 
 const [group, topic] = ['broker-a', 'orders'];
-const fileBytes = 128 * 1024;
+const fileBytes = 64 * 1024;
 const profile = readProfile('tuned');
 const waiting = { deadlineMs: profile.deadlines.online };
 /** Recovery trusts the checkpoint only for files that are this much older. */
@@ -28,6 +28,8 @@ const config = {
   mappedFileSizeCommitLog: fileBytes,
   slaveReadEnable: true,
   allAckInSyncStateSet: true,
+  // No trial depends on quick failure detection, and a busy machine must not cause an election.
+  controllerHeartBeatTimeoutMills: 10_000,
   // The checkpoint advances at these intervals.
   flushCommitLogThoroughInterval: 500,
   flushConsumeQueueThoroughInterval: 500,
@@ -70,7 +72,9 @@ export class FilledGroup implements AsyncDisposable {
       controllers: [],
       brokers: [{ group, release, roles, replicas: mode === 'dledger' ? 3 : 2, guests: [], config }],
     };
-    const options = { targets, profile, seed: 0, toxiproxyUrl: null, evidenceFolder };
+    // A slave with a fixed role copies topics shortly after its start, and then only once a minute, so `fill` starts it.
+    const heldBack = mode === 'fixed-roles' ? [`${group}-1`] : [];
+    const options = { targets, profile, seed: 0, toxiproxyUrl: null, evidenceFolder, heldBack };
     return new FilledGroup(await Cluster.start(topology, options), mode);
   }
 
@@ -100,12 +104,12 @@ export class FilledGroup implements AsyncDisposable {
 
   /** Writes about 16 files, and then single messages until the master's checkpoint covers those files. */
   async fill(): Promise<void> {
-    await this.#online();
     await this.#client.createTopic(topic);
+    await this.start(...this.brokers);
     // An empty slave with a fixed role starts at the master's newest file, so it must connect during the first one.
     await this.send(1);
     await this.assertReadable();
-    await this.send(600);
+    await this.send(300);
     const [filledMs, master] = [Date.now(), await this.master()];
     const checkpointMs = async () => {
       await this.send(1);
@@ -151,14 +155,16 @@ export class FilledGroup implements AsyncDisposable {
     }
   }
 
-  /** In controller mode, a slave also leaves the SyncStateSet before this resolves. */
-  async stop(server: string): Promise<void> {
-    const process = this.cluster.process(server);
-    if (process.state !== 'running') return;
-    const isSlave = this.mode === 'controller' && this.brokers.includes(server) && server !== (await this.master());
-    await process.stop(profile.deadlines.stop);
+  async stop(...servers: string[]): Promise<void> {
+    const running = servers.map((name) => this.cluster.process(name)).filter(({ state }) => state === 'running');
+    await Promise.all(running.map((process) => process.stop(profile.deadlines.stop)));
+  }
+
+  /** Stops a slave in controller mode, and waits until it cannot be elected. */
+  async leaveSyncStateSet(slave: string): Promise<void> {
+    await this.stop(slave);
     const members = async () => (await this.cluster.stateOf(group)).syncStateSet;
-    if (isSlave) await until(`${server} is out of sync`, members, (set) => set?.includes(server) === false, waiting);
+    await until(`${slave} is out of sync`, members, (set) => set?.includes(slave) === false, waiting);
   }
 
   async start(...servers: string[]): Promise<void> {

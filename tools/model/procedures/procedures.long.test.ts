@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { test } from 'node:test';
+import { describe, test } from 'node:test';
 import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { missingTools } from '../../lab/machine/tools-present.ts';
 import { FilledGroup } from './group.fixture.ts';
 import { finished, instructionsFor } from './instructions.ts';
-import { brokerModes, type ProcedureId, procedureIds, procedureNamed } from './procedure.ts';
+import { type BrokerMode, brokerModes, type ProcedureId, procedureIds, procedureNamed } from './procedure.ts';
 import { type Subject, type Trial, trials } from './trials.fixture.ts';
 
 const missing = await missingTools('java', 'mvn');
@@ -17,34 +17,48 @@ const skip = missing.length > 0 && `needs ${missing.join(', ')}`;
 
 type NamedTrial = Trial & { readonly id: ProcedureId };
 
-for (const mode of brokerModes) {
-  const releasesOf = (id: ProcedureId) => procedureNamed(id).testedOn[mode] ?? [];
-  for (const release of new Set(procedureIds.flatMap(releasesOf))) {
-    const ids = (Object.keys(trials) as ProcedureId[]).filter((id) => releasesOf(id).includes(release));
-    test(`${mode} ${release}: every message is readable after ${ids.join(', ')}`, { skip }, async () => {
-      const all = ids.flatMap((id) => {
-        const own = trials[id].filter(({ only = mode }) => only === mode);
-        assert.ok(own.length > 0, `${id} has no trial`);
-        return own.map((trial): NamedTrial => Object.assign({ id }, trial));
+// A group mostly waits for its servers to start and stop, so two run at a time.
+describe('every message is readable after the procedures', { skip, concurrency: 2 }, () => {
+  for (const mode of brokerModes) {
+    const releasesOf = (id: ProcedureId) => procedureNamed(id).testedOn[mode] ?? [];
+    for (const release of new Set(procedureIds.flatMap(releasesOf))) {
+      const ids = (Object.keys(trials) as ProcedureId[]).filter((id) => releasesOf(id).includes(release));
+      test(`${mode} ${release}: ${ids.join(', ')}`, async () => {
+        // The logs are kept if the test fails.
+        const evidence = path.join(projectRoot, 'test-results', `test-procedures-${mode}-${release}-${process.pid}`);
+        await tryOn(mode, release, roundsOf(ids, mode), evidence);
+        rmSync(evidence, { recursive: true });
       });
-      // The logs are kept if the test fails.
-      const evidence = path.join(projectRoot, 'test-results', `test-procedures-${mode}-${release}-${process.pid}`);
-      {
-        await using scratch = await temporaryFolder();
-        await using group = await FilledGroup.start(mode, release, evidence);
-        await group.fill();
-        await group.assertReadable();
-        const alone = all.filter(({ isAlone }) => isAlone);
-        for (const round of [all.filter(({ isAlone }) => !isAlone), ...alone.map((trial) => [trial])]) {
-          await repair(group, release, round, scratch.path);
-          await group.assertReadable();
-          // A broker that has lost track of its queues gives new messages the offsets of old ones.
-          await group.send(8);
-          await group.assertReadable();
-        }
-      }
-      rmSync(evidence, { recursive: true });
-    });
+    }
+  }
+});
+
+/** The trials of these procedures. Those of one round share a restart. */
+function roundsOf(ids: readonly ProcedureId[], mode: BrokerMode): NamedTrial[][] {
+  const all = ids.flatMap((id) => {
+    const own = trials[id].filter(({ only = mode }) => only === mode);
+    assert.ok(own.length > 0, `${id} has no trial`);
+    return own.map((trial): NamedTrial => Object.assign({ id }, trial));
+  });
+  return [all.filter(({ isAlone }) => !isAlone), ...all.filter(({ isAlone }) => isAlone).map((trial) => [trial])];
+}
+
+async function tryOn(
+  mode: BrokerMode,
+  release: string,
+  rounds: readonly NamedTrial[][],
+  evidence: string,
+): Promise<void> {
+  await using scratch = await temporaryFolder();
+  await using group = await FilledGroup.start(mode, release, evidence);
+  await group.fill();
+  await group.assertReadable();
+  for (const round of rounds) {
+    await repair(group, release, round, scratch.path);
+    await group.assertReadable();
+    // A broker that has lost track of its queues gives new messages the offsets of old ones.
+    await group.send(8);
+    await group.assertReadable();
   }
 }
 
@@ -59,8 +73,8 @@ async function repair(
   const slave = group.brokers.find((name) => name !== master)!;
   const servers = { slave, master, controller: 'controller-0' };
   const stopsMaster = round.some(({ on }) => on === 'master');
-  await group.stop(slave);
-  if (stopsMaster) await group.stop(master);
+  if (group.mode === 'controller') await group.leaveSyncStateSet(slave);
+  await group.stop(slave, ...(stopsMaster ? [master] : []));
   if (stopsMaster && group.mode !== 'dledger') group.expireOldestFile();
   for (const trial of round) {
     const server = servers[trial.on];
@@ -73,6 +87,8 @@ async function repair(
     if (trial.on === 'controller') await group.start(server);
   }
   await group.start(...group.brokers);
+  // As resync-replica says, an idle DLedger leader does not notice an empty follower.
+  if (group.mode === 'dledger') await group.send(1);
 }
 
 /** Does what the operator is told to do. */
