@@ -37,8 +37,8 @@
     The slave {slave|of this broker} has a longer log than its master, which lost or changed its store. The slave replicates nothing, but a
     SYNC_MASTER still returns SEND_OK.
   remedy: >-
-    Find out why the master has less: the slave may have the only copy of some messages. The master remembers the highest offset that a
-    slave reported, so restart it after the slave is repaired.
+    Find out why the master has less: the slave may have the only copy of some messages. After the slave is repaired,
+    restart the master, because it remembers the highest offset that a slave reported.
   procedures:
     resync-replica: If you can do without the slave's messages
   confirm: '`mqadmin brokerStatus` shows a higher commitLogMaxOffset on the slave than on the master.'

@@ -147,7 +147,7 @@ export class FilledGroup implements AsyncDisposable {
           this.#operator,
           { topic, brokerName: group, address, consumer: 'reader' },
         );
-        const bodies = new Map(rows);
+        const bodies = new Map<string, string>(rows);
         return this.#acknowledged.filter(({ place, body }) => bodies.get(place) === body).length;
       };
       const { length } = this.#acknowledged;

@@ -209,7 +209,7 @@
   arguments: [--version, 5.1.4, --store, 'stock-2.conf=83-store-of-another-group/store']
   at: ['stock-2.conf:2']
   cause: 'brokerName = stock, but .*brokerIdentity contains returns'
-  do: 'empty storePathRootDir'
+  do: 'its own storePathRootDir'
   also: ['is different', 'placeholder not replaced: brokerIP1 = xxxx']
   never: [is also announced by]
 84-nameservers-on-one-machine:
