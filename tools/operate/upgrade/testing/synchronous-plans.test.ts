@@ -104,7 +104,10 @@ test('minInSyncReplicas is set only where the release needs it, and for a pair t
   }
   const { settings, warnings } = await planOn(plan, { replicas: 2, to: '5.5.1' });
   assert.deepEqual(settings, ['allAckInSyncStateSet=true']);
-  assert.match(warnings, /^Decide before you begin, for a: .* 5\.5\.1 has a known issue.* add a replica/);
+  assert.match(
+    warnings,
+    /^Decide before you begin, for a: .* 5\.5\.1 has a known issue.* refuses writes after a failover[^.]* add a third replica/,
+  );
 });
 
 test('a value of the user stays, with a warning if it makes the group less safe', async () => {
