@@ -20,7 +20,7 @@ import type { BrokerMode } from './procedure.ts';
 const [group, topic] = ['broker-a', 'orders'];
 const fileBytes = 64 * 1024;
 const profile = readProfile('tuned');
-const waiting = { deadlineMs: profile.deadlines.online };
+const waiting = { deadlineMs: 90_000 };
 /** Recovery trusts the checkpoint only for files that are this much older. */
 const checkpointMarginMs = 3000;
 
