@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { aroundSteps, type AroundSteps } from '../runbook/around-steps.ts';
-import { type DoctorNote, doctorNotes, notShownByOurs, type UserFiles } from './doctor-notes.ts';
+import { type DoctorNote, doctorNotes, notShownByOurs } from './doctor-notes.ts';
+import type { Rehearsal } from './rehearsal.ts';
 import type { ResolvedRequest } from './request.ts';
 import { notesOf, notRehearsedNotes } from './notes.ts';
 import { type ReleaseAdvice, releaseAdviceFor } from './release-advice.ts';
@@ -17,11 +18,11 @@ export interface Assessment extends AroundSteps, ReleaseAdvice {
 
 /** Assesses the upgrade, and writes the user's files as the plan leaves them into `new-conf`. */
 export function assess(
-  files: UserFiles,
+  { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
   { settings, leftOut }: Pick<ResolvedRequest, 'settings' | 'leftOut'>,
   argv: readonly string[],
 ): Assessment {
-  const { plan, from, to, access, tls, evidenceFolder, shown } = settings;
+  const { plan, from, to, access, evidenceFolder, shown } = settings;
   const found = doctorNotes(files);
   const doctors = (time: DoctorNote['when']) => found.flatMap(({ when, text }) => (when === time ? [text] : []));
   const newConf = path.join(evidenceFolder, 'new-conf');
@@ -32,7 +33,7 @@ export function assess(
     ...notRehearsedNotes(settings),
     ...notShownByOurs(files),
     ...(access?.notes ?? []),
-    ...(tls?.notes ?? []),
+    ...tlsNotes,
     ...writeNewFiles(files, newConf, shown),
     ...writeNewDeployment(files, newConf, shown),
     ...doctors('after'),

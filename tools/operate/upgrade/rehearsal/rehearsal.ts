@@ -1,4 +1,5 @@
 import { mkdirSync } from 'node:fs';
+import path from 'node:path';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { ConditionFailure, NotYet, SetupError } from '../../../base/errors.ts';
@@ -14,7 +15,8 @@ import type { Violation } from '../../../lab/check/ledger.ts';
 import { UpgradeAudit } from '../../../lab/upgrade/upgrade-audit.ts';
 import { type MessageCheck, UpgradeLoad } from '../../../lab/upgrade/upgrade-load.ts';
 import type { SiteAccess } from '../site/access/site-access.ts';
-import type { SiteTls } from '../site/tls/site-tls.ts';
+import { siteTlsOf } from '../site/tls/site-tls.ts';
+import { userFolder } from '../../../base/paths/user-folder.ts';
 import { notStarted } from './not-started.ts';
 import { keptOf, type OwnLogKept } from '../stores/own-messages.ts';
 import { type PendingKept, pendingKept } from '../stores/pending-kept.ts';
@@ -44,7 +46,6 @@ export interface RehearsalOptions {
   readonly shown: (place: string) => string;
   readonly overrides: Settings;
   readonly access?: SiteAccess;
-  readonly tls?: SiteTls;
   /** Files beside those of the servers, such as accounts. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[];
   readonly showTheLoss: boolean;
@@ -88,6 +89,8 @@ const messagesPerSecond = 100;
 
 /** A user's upgrade on copies of their stores: prepared, run and checked. The originals are only read. */
 export class Rehearsal implements AsyncDisposable {
+  /** Where the TLS of the rehearsal differs from the user's. */
+  readonly tlsNotes: readonly string[];
   readonly #options: RehearsalOptions;
   readonly #userSite: UserSite;
   readonly #resources: AsyncDisposableStack;
@@ -95,7 +98,8 @@ export class Rehearsal implements AsyncDisposable {
   readonly #ending = new AbortController();
   #script: ScriptStep[] | undefined;
 
-  private constructor(options: RehearsalOptions, userSite: UserSite, resources: AsyncDisposableStack) {
+  private constructor(options: RehearsalOptions, userSite: UserSite, resources: AsyncDisposableStack, tlsNotes: readonly string[]) {
+    this.tlsNotes = tlsNotes;
     this.#options = options;
     this.#userSite = userSite;
     this.#resources = resources;
@@ -108,8 +112,9 @@ export class Rehearsal implements AsyncDisposable {
     createScratch(options.folder);
     mkdirSync(options.evidenceFolder, { recursive: true });
     resources.defer(() => removeOwnedAsync(options.folder, 'private'));
-    const userSite = resources.use(await prepareUserSite({ ...options, profile: readProfile(options.profile) }));
-    return new Rehearsal(options, userSite, resources.move());
+    const tls = siteTlsOf(options.servers, userFolder(), path.join(options.folder, 'tls'));
+    const userSite = resources.use(await prepareUserSite({ ...options, tls, profile: readProfile(options.profile) }));
+    return new Rehearsal(options, userSite, resources.move(), tls.notes);
   }
 
   get changes(): ReadonlyMap<Server, readonly Change[]> {

@@ -80,7 +80,7 @@ export async function rehearse(
     },
   });
   assertStoppedAlone(rehearsal.files);
-  const assessment = assess(rehearsal.files, resolved, request.argv);
+  const assessment = assess(rehearsal, resolved, request.argv);
   const { dangers, decisions, advice, ownServer, fixFirst } = assessment;
   const open = [...dangers, ...decisions].map(displayed);
   const onRelease = [

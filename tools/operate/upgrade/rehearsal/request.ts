@@ -25,7 +25,6 @@ import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
 import { settleTargets } from '../../../lab/targets/settle-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
-import { siteTlsOf } from '../site/tls/site-tls.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 
 /** The options of `rehearse`. */
@@ -161,7 +160,6 @@ export async function resolveRequest(
     folder,
     evidenceFolder,
     access: siteAccessOf({ servers, overrides, stores, tools, auxiliaryFiles, base }),
-    tls: siteTlsOf(servers, base, path.join(folder, 'tls')),
     shown: (place: string) => path.relative(base, place),
   };
   const introduction = [...(running.origin === null ? [] : [running.origin]), plan.about, ...why];

@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict';
+import { globSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import type { RehearseArguments } from '../rehearsal/request.ts';
+import { dryRun, dryRunOf, outputsWith } from './dry-run.fixture.ts';
+
+const elected = { from: 'reference:new', goal: 'restart' };
+
+/** What is asked of each site. A site that is not listed gets a rolling restart. */
+const asked: Readonly<Record<string, Partial<RehearseArguments>>> = {
+  'configs/samples/production-4.9': { goal: 'new-release' },
+  'golden/acl/samples/acl1-4.9.7': { goal: 'access-control' },
+};
+
+const inProject = (pattern: string) => globSync(pattern, { cwd: projectRoot }).toSorted();
+const sites = [
+  inProject('configs/samples/*.conf'),
+  ...[...inProject('configs/samples/*/'), ...inProject('golden/*/samples/*/')].map((folder) => [folder]),
+];
+
+test('the samples and golden sites are found', () => {
+  for (const site of [...Object.keys(asked), 'golden/acl/samples/tls-5.3.3']) assert.ok(sites.flat().includes(site));
+});
+
+for (const paths of sites)
+  test(`${paths.join(' ')} has a dry run that leaves no temporary file`, async () => {
+    const { written } = await dryRun(
+      paths.map((name) => path.join(projectRoot, name)),
+      asked[paths[0]!] ?? elected,
+    );
+    assert.match(String(written.get('runbook.md')), /Stop /);
+    assert.deepEqual(
+      [...written.keys()].filter((name) => name.startsWith('site-')),
+      [],
+    );
+  });
+
+test('a start script with TLS options has a dry run, and its key password is not kept', async () => {
+  const run = await dryRunOf(
+    {
+      'broker.conf': 'brokerName=a\nbrokerIP1=10.0.0.1\nnamesrvAddr=10.0.0.9:9876\n',
+      'start.sh':
+        'export JAVA_OPT_EXT=-Dtls.server.keyPassword=EXAMPLE\nsh /opt/mq/bin/mqbroker -c /etc/broker.conf &\n',
+    },
+    { plan: 'fixed-roles' },
+  );
+  assert.deepEqual(outputsWith(run, 'EXAMPLE'), []);
+});
