@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { propertiesText } from './text/properties-text.ts';
-import { blanked, blankedValue, blankedWithComments } from './secrets.ts';
+import { blanked, blankedValue, quotableLine } from './secrets.ts';
 
 const key = 'innerClientAuthenticationCredentials';
 const values = [
@@ -52,8 +52,22 @@ test('patterns catch secrets that have no key of their own', () => {
   for (const line of lines) assert.doesNotMatch(blanked(line), /hidden/, line);
 });
 
-test('a comment that mentions a secret is masked, and other comments stay', () => {
-  const text =
-    '#password for admin: hidden\n! hidden is the token\n# 管理员密码 hidden\n#ossSecretKey=hidden\n# the master\n';
-  assert.equal(blankedWithComments(text), '#***\n! ***\n# ***\n#ossSecretKey=***\n# the master\n');
+test('a log line is cut where a secret without a clear end begins, and other lines stay', () => {
+  const lines = [
+    'Authorization: Bearer hidden',
+    'header Bearer hidden',
+    'mqadmin updateAclConfig --accessKey a --secretKey hidden',
+    'mqadmin updateAclConfig -a a -s hidden',
+    'mqadmin createUser -u a -p hidden',
+    '密码：hidden',
+    'password=my hidden',
+    '{"Authorization":"Basic hidden"}',
+    'apiKey="hidden"',
+    'redis://:hidden@cache',
+    'http://me:p@hidden@proxy',
+    '-Dagent.authentication=hidden',
+  ];
+  for (const line of lines) assert.match(quotableLine(`failed: ${line}`), /^failed: (?!.*hidden).*\*{4}/, line);
+  for (const line of ['No accessKey is configured', 'mqadmin clusterList -n mq:9876'])
+    assert.equal(quotableLine(line), line);
 });

@@ -13,6 +13,17 @@ export function isSecret(key: string): boolean {
   return secretKey.test(key);
 }
 
+const chineseWords = '密[码碼钥鑰]|口令|[秘私][钥鑰]|令牌|凭[证据]';
+const secretWord = new RegExp(
+  String.raw`${secretKey.source}|${chineseWords}|pass(?:phrase)?(?![a-z])|(?:api|access|private|license)[ _.-]?key|(?<![a-z])(?:[as]k|pw|bearer|login|auth)(?![a-z])|auth(?:entic|oriz)ation\s*[:=]|://[^\s/]*@`,
+  'i',
+);
+
+/** Whether a text speaks of a secret anywhere. It errs towards yes, so use it to leave a text out, not to mask one. */
+export function mentionsSecret(text: string): boolean {
+  return secretWord.test(text);
+}
+
 /** The value of one setting as it may be kept and shown. */
 export function blankedValue(key: string, value: string): string {
   if (!isSecret(key)) return blanked(value);
@@ -28,15 +39,6 @@ export function blanked(text: string): string {
       `${start}${key}${separator}${blankedProperty(key, value)}`,
   );
   return blankedFields(byKey);
-}
-
-/** The same for a properties file that a person wrote: a comment in free words that mentions a secret is masked as a whole. */
-export function blankedWithComments(text: string): string {
-  const withoutComments = text.replaceAll(/^([ \t]*[#!]+[ \t]*)(.*)$/gm, (whole, mark: string, words: string) => {
-    const key = /^([\w.-]+)[ \t]*=/.exec(words)?.[1] ?? '';
-    return !isSecret(key) && (isSecret(words) || /密码|口令|密钥|秘钥/.test(words)) ? `${mark}${blank}` : whole;
-  });
-  return blanked(withoutComments);
 }
 
 /** A secret in a properties file, also one that is commented out, with its continuation lines. */
@@ -89,7 +91,7 @@ const fieldName = String.raw`(?:password|passwd|pwd|secret\w*|accesskey|token|pr
 const quotedValue = String.raw`(?<escape>[/\\]*)(?<quote>["'“”])(?<inner>.*?)(?=(?<!\\)\k<escape>(?:\k<quote>|[“”])|$)`;
 const field = new RegExp(String.raw`(?<name>${fieldName})(?:${quotedValue}|(?<bare>[^\s,;}]+))`, 'gim');
 /** `http://user:password@host` */
-const passwordInUrl = /(:\/\/[^\s/:@]+:)[^\s/@]+(?=@)/g;
+const passwordInUrl = /(:\/\/[^\s/:@]*:)[^\s/]+(?=@)/g;
 
 /** Free text with the values of secret fields masked, however their line is damaged: `"password":"***"`. */
 export function blankedFields(text: string, mask = blank): string {
@@ -106,4 +108,25 @@ export const mask = '****';
 /** A sentence without passwords and secret keys, however their line is damaged: `"password":"****"`. */
 export function withoutSecrets(sentence: string): string {
   return blankedFields(sentence, mask);
+}
+
+/** What introduces a secret whose end nothing marks: a field that is not masked between quotes, a header, an option, or the arguments of a command. */
+const openSecret = new RegExp(
+  [
+    String.raw`(?:pass(?:word|wd|phrase)?|pwd|secret\w*|(?:api|access|private)[_-]?key|(?<![a-z])sk|token|credentials?|authorization|authentication|cookie)["'\\]*\s*[:=：＝](?!\s*[/\\]*["'“”]\*{4})`,
+    String.raw`(?:${chineseWords})\s*[:=：＝是为 ]`,
+    String.raw`(?<!\S)--?[\w-]*(?:pass(?:word|wd)?|secret[\w-]*|token|key)(?=\s)`,
+    String.raw`\bbearer(?=\s)`,
+    String.raw`\b(?:mqadmin|curl|login|(?:create|update)(?:User|AclConfig))\b.*?\s-[psu](?=\s)`,
+  ].join('|'),
+  'i',
+);
+
+/** A line of a log as it may be quoted. It is cut where a secret without a clear end begins. */
+export function quotableLine(line: string): string {
+  const masked = withoutSecrets(line);
+  const found = openSecret.exec(masked);
+  if (found === null) return masked;
+  const end = found.index + found[0].length;
+  return `${masked.slice(0, end)}${/^\s?/.exec(masked.slice(end))![0]}${mask}`;
 }

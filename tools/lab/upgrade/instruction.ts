@@ -14,6 +14,8 @@ const commandPart = z.strictObject({
   /** Where that path is unknown: a file, as it was given to the rehearsal, whose folder on the host it is. */
   beside: z.string().optional(),
   env: z.record(z.string(), z.string()).optional(),
+  /** Variables that it needs from the operator's shell. Their values may be secret, so they are not recorded. */
+  inherits: z.array(z.string()).optional(),
   /** File that takes its standard output. */
   output: z.string().optional(),
   /** Commands that must follow without delay, whatever its exit code. */
@@ -26,7 +28,7 @@ const editPart = z.strictObject({
   kind: z.literal('edit'),
   /** As it was given to the rehearsal; of a new file, its path on the host. */
   file: z.string(),
-  /** Whole lines, numbered as in the given file. `before` is null in a new file. */
+  /** Numbered as in the given file. `…` stands for unchanged text that is left out. `before` is null in a new file. */
   lines: z.array(z.strictObject({ line: z.number().int(), before: z.string().nullable(), after: z.string() })),
 });
 

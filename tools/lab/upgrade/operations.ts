@@ -35,6 +35,10 @@ export interface Operations {
   conf(isSwitched: boolean): ConfPlace;
   /** Follows each edit of the configuration, where the server reads a copy of that file. */
   readonly publishConf?: readonly Part[];
+  /** Delivers edits of the configuration when no restart follows them. */
+  readonly applyConf?: readonly Part[];
+  /** Whether the platform starts the server again as soon as `stop` has ended it. */
+  restartsAtOnce?(state: ServerState): boolean;
   /** Absent: the server runs on the host itself, and its paths are those of the host. */
   hostPath?(folder: string): HostPath;
 }

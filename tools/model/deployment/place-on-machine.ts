@@ -10,11 +10,16 @@ export interface Kept {
 
 /** Null when a folder of a container goes with it. */
 export function placeOnMachine(folder: string, mounts: readonly Mount[]): Kept | null {
-  const above = mounts.filter(({ target }) => isBelow(folder, target));
-  const mount = above.toSorted((a, b) => b.target.length - a.target.length)[0];
+  const mount = mountAbove(folder, mounts);
   if (mount === undefined || mount.kind === 'scratch') return null;
   const { source, target } = mount;
   return { mount, source: source === '' ? '' : path.posix.join(source, path.posix.relative(target, folder)) };
+}
+
+/** The innermost mount that has a folder. */
+export function mountAbove(folder: string, mounts: readonly Mount[]): Mount | undefined {
+  const above = mounts.filter(({ target }) => isBelow(folder, target));
+  return above.toSorted((a, b) => b.target.length - a.target.length)[0];
 }
 
 export function isBelow(inner: string, outer: string): boolean {

@@ -119,6 +119,8 @@ export interface DockerFacts {
   readonly subnets?: readonly Subnet[];
   /** A published port is known only where the containers are started. */
   readonly hasUnresolvedPorts: boolean;
+  /** `docker run --rm`: stopping the container removes it, with its anonymous volumes. */
+  readonly isRemovedOnStop?: boolean;
   /** Part of the command that Docker Compose drops without a message. */
   readonly dropped: string;
   readonly reads: ConfReading;
@@ -169,8 +171,10 @@ export interface Pods {
   readonly container?: string;
   /** `terminationGracePeriodSeconds`; absent: the default. */
   readonly graceSeconds?: number;
-  /** A recreated pod runs on the same node. Absent: the operator decides. */
-  readonly keepsNode?: boolean;
+  /** A recreated pod runs on the same node. */
+  readonly keepsNode: boolean;
+  /** Where `whenScaled: Delete` is written: scaling down deletes the claims of `volumeClaimTemplates`. */
+  readonly deletesClaims?: Place;
   /** Where the number of pods is written, else where the resource begins. */
   readonly size: Place;
   /** Their names, where they are known before they run: those of a StatefulSet. */
@@ -234,6 +238,10 @@ export interface Mount extends Place {
   readonly owner?: FolderOwner;
   /** The container cannot write there. */
   readonly isReadOnly?: boolean;
+  /** It is a claim from `volumeClaimTemplates`. */
+  readonly isClaimOfSet?: boolean;
+  /** A recreated pod may get another one: an inline CSI volume, or a folder that is named after the pod. */
+  readonly isPerPod?: boolean;
   /** All pods of a workload have this same volume. */
   readonly isShared?: boolean;
 }

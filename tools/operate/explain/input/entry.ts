@@ -1,4 +1,4 @@
-import { withoutSecrets } from '../../../base/secrets.ts';
+import { quotableLine } from '../../../base/secrets.ts';
 import type { Hit, Located } from '../diagnosis/matcher.ts';
 import type { Signature } from '../diagnosis/signatures.ts';
 import type { Evidence, Occurrences, Place } from './evidence.ts';
@@ -20,7 +20,7 @@ export function ownCopy(part: string): string {
 }
 
 export function placeOf(file: string, line: number, text: string): Place {
-  return { file, line, text: ownCopy(withoutSecrets(text.slice(0, quotedMax)).trim()) };
+  return { file, line, text: ownCopy(quotableLine(text.slice(0, quotedMax)).trim()) };
 }
 
 /** The current entry of a log: a line with the stack trace that follows it. One object serves all entries of a stream. */

@@ -128,11 +128,10 @@ test('a call of Compose keeps its folder, variables and options, and one that is
   assert.deepEqual(await startBy('cd /srv/mq\nexport DATA="/a b"\ndocker-compose --env-file prod.env -p x up -d\n'), [
     "cd /srv/mq && DATA='/a b' docker-compose --env-file prod.env -p x up -d --no-deps broker-a",
   ]);
-  for (const script of [
-    '\ndocker compose -p "$1" up -d',
-    'export DB_PASSWORD=x\ndocker compose up',
-    '. ./env\ndocker compose up',
-  ])
+  assert.deepEqual(await startBy('export DB_PASSWORD=x\nA=y docker compose up'), [
+    'DB_PASSWORD="${DB_PASSWORD?}" A="${A?}" docker compose up -d --no-deps broker-a',
+  ]);
+  for (const script of ['\ndocker compose -p "$1" up -d', '. ./env\ndocker compose up'])
     assert.deepEqual(await startBy(script), ['How is Compose called in up.sh:2']);
 });
 

@@ -6,6 +6,7 @@ import type { Server } from '../site/server.ts';
 import { containerRelease, imageIn, runnableImage } from './release-edits.ts';
 import { fromUser } from '../../../base/paths/user-folder.ts';
 import { hasInternalName } from './containers.ts';
+import { isPlainVariable } from './plain-values.ts';
 import { runScript } from './script.ts';
 import { withSharedRelease } from './file-edits.ts';
 
@@ -109,9 +110,20 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
       ],
     };
   }
+  const env = Object.entries(call.env).filter(([name, value]) => isPlainVariable(name, value));
+  const inherits = Object.keys(call.env).filter((name) => !isPlainVariable(name, call.env[name]!));
+  const exportFirst =
+    inherits.length === 0
+      ? []
+      : [
+          prose(
+            `The runbook does not repeat the value of ${inherits.join(', ')}. Set it in your shell as ${call.script!.path} does.`,
+          ),
+        ];
   const place = {
     ...(call.folder === null ? { beside: call.beside } : { folder: call.folder }),
-    ...(Object.keys(call.env).length > 0 && { env: { ...call.env } }),
+    ...(env.length > 0 && { env: Object.fromEntries(env) }),
+    ...(inherits.length > 0 && { inherits }),
   };
   const compose = (...[first, ...rest]: string[][]) =>
     command(server.machine, [...call.argv, ...first!], {
@@ -134,14 +146,15 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
       ? 'No script shows how Compose is called, so its defaults are assumed'
       : `The Compose call is taken from ${call.script.path}:${call.script.line}`;
   const verify = [
+    ...exportFirst,
     prose(
       `${origin}. This must list the running containers. If it does not, rehearse again with the script that starts them:`,
     ),
     { ...compose(['ps']), readOnly: true },
   ];
   return {
-    stop: [stop, ...(joins ? [compose(['rm', '-f', service])] : [])],
-    start: [compose(['up', '-d', '--no-deps', service])],
+    stop: [...exportFirst, stop, ...(joins ? [compose(['rm', '-f', service])] : [])],
+    start: [...exportFirst, compose(['up', '-d', '--no-deps', service])],
     verify: [{ kind: 'verify', parts: verify }],
     questions: [],
   };
@@ -156,8 +169,13 @@ function runCommands(server: Server, { joins }: PlatformContext): Commands {
       ? docker(['stop', name])
       : docker(['exec', name, ...inside], { followedBy: [['docker', 'stop', '-t', stopTimeout, name]] });
   const { parts, questions } = runScript(server, workload, {});
-  const remove = docker(['rm', name]);
-  return { stop: joins ? [stop, remove] : [stop], start: joins ? parts : [remove, ...parts], verify: [], questions };
+  const remove = workload.docker!.isRemovedOnStop ? [] : [docker(['rm', name])];
+  return {
+    stop: joins ? [stop, ...remove] : [stop],
+    start: joins ? parts : [...remove, ...parts],
+    verify: [],
+    questions,
+  };
 }
 
 /** The network in which the addresses of all servers resolve: a command about one server also names the NameServers. */

@@ -1,7 +1,7 @@
 import { type FileEdit, type Part, prose } from '../../../lab/upgrade/instruction.ts';
 import type { Platform } from './platform.ts';
 import type { Server } from '../site/server.ts';
-import { blank, blanked } from '../../../base/secrets.ts';
+import { excerpt, omitted } from './excerpt.ts';
 
 /** The lines in which two versions of a file differ; none if they are equal. Both have the same number of lines. */
 export function editBetween(file: string, before: string, after: string): FileEdit[] {
@@ -13,28 +13,29 @@ export function editBetween(file: string, before: string, after: string): FileEd
 }
 
 export function newFile(file: string, lines: readonly string[]): FileEdit {
-  return masked({ kind: 'edit', file, lines: lines.map((after, i) => ({ line: i + 1, before: null, after })) });
+  return { kind: 'edit', file, lines: lines.map((after, i) => ({ line: i + 1, before: null, after })) };
 }
 
-/** The edits as the runbook shows them: reversed for the old release, and without secrets. */
+/** The edits as the runbook shows them: reversed for the old release, and without unrelated values. */
 export function editsFor(release: 'old' | 'new', edits: readonly FileEdit[]): Part[] {
-  const directed = edits.map((edit) =>
-    release === 'new'
-      ? edit
-      : { ...edit, lines: edit.lines.map(({ line, before, after }) => ({ line, before: after, after: before! })) },
+  const shown = edits.map(({ kind, file, lines }) => ({
+    kind,
+    file,
+    lines: lines.map(({ line, before, after }) => {
+      const [old, next] = excerpt(before!, after);
+      return release === 'new' ? { line, before: old, after: next } : { line, before: next, after: old };
+    }),
+  }));
+  const isAbridged = shown.some(({ lines }) => lines.some(({ after }) => after.includes(omitted)));
+  const note = prose(
+    `Change only the words that differ. ${omitted} stands for other text of the line, which stays as it is.`,
   );
-  const shown = directed.map(masked);
-  const hasSecrets = JSON.stringify(shown) !== JSON.stringify(directed);
-  return [...shown, ...(hasSecrets ? [prose(`Keep your own values where the diff has ${blank}.`)] : [])];
+  return [...shown, ...(isAbridged ? [note] : [])];
 }
 
-function masked(edit: FileEdit): FileEdit {
-  const lines = edit.lines.map(({ line, before, after }) => ({
-    line,
-    before: before && blanked(before),
-    after: blanked(after),
-  }));
-  return { ...edit, lines };
+/** The names of a few servers, or the number of many. */
+export function othersText(others: readonly Server[]): string {
+  return others.length > 3 ? `${others.length} other servers` : others.map(({ name }) => name).join(', ');
 }
 
 /**
@@ -43,9 +44,8 @@ function masked(edit: FileEdit): FileEdit {
  */
 export function withSharedRelease<P extends Platform>(platform: P, others: readonly Server[]): P {
   if (others.length === 0) return platform;
-  const names = others.length > 3 ? `${others.length} other servers` : others.map(({ name }) => name).join(', ');
   const shared = prose(
-    `These lines also apply to ${names}, from their next start on. If you have already changed them, leave them as they are.`,
+    `These lines also apply to ${othersText(others)}, from their next start on. If you have already changed them, leave them as they are.`,
   );
   return {
     ...platform,

@@ -82,11 +82,11 @@ test('no start command is printed for a script whose call is unknown, or without
   }
 });
 
-test('a secret in an edited line is masked', async () => {
+test('an edited line is shown without its other values', async () => {
   const { partsOf } = await startedBy(
     'start.sh',
     'JAVA_OPT=-Dtls.keyPassword=hidden sh /opt/mq/bin/mqbroker -c /etc/broker-a.conf &',
   );
-  assert.match(editsAmong(partsOf('upgrade', 'broker-a')).join(), /keyPassword=\*\*\* sh \/opt\/mq-5\.3\.3/);
+  assert.match(editsAmong(partsOf('upgrade', 'broker-a')).join(), /:1 … \/opt\/mq-5\.3\.3\/bin\/mqbroker -c /);
   assert.doesNotMatch(JSON.stringify(partsOf('upgrade', 'broker-a')), /hidden/);
 });

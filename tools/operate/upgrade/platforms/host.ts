@@ -3,7 +3,8 @@ import { command, type Command, manual, prose } from '../../../lab/upgrade/instr
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { type Installation, installationOf, type Launch, newHomeOf, relocated } from './launch.ts';
-import { confOf, hasAccessControl, type Platform, type PlatformContext, type Task } from './platform.ts';
+import { carryOver } from './carry-over.ts';
+import { confOf, type Platform, type PlatformContext, type Task } from './platform.ts';
 import { isLoopback } from '../../../model/deployment/host.ts';
 import type { Server } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -114,7 +115,7 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
     conf: (isSwitched) => confOf(server, server.file.facts.within == null ? (isSwitched ? next : old).conf : null),
     tasks: (isUpgraded) => [
       ...(isUpgraded || context.joins ? [install(server, newHome, context)] : []),
-      ...(isUpgraded && !context.joins ? [carryOver(server, homes)] : []),
+      ...(isUpgraded && !context.joins ? [carryOver(server, homes, onHost(context.servers, host))] : []),
       ...(context.joins
         ? [
             {
@@ -199,45 +200,4 @@ export function install({ machine }: Server, home: string | null, { from, to }: 
       ...(changesJava ? keepJava : []),
     ],
   };
-}
-
-const accountFiles = ['plain_acl.yml', 'acl/plain_acl.yml', 'tools.yml'];
-
-function carryOver(server: Server, homes: { readonly old: string; readonly new: string } | null): Task {
-  const run = (...args: string[]) => command(server.machine, args);
-  const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
-  const samples = "The new release comes with Apache's published sample accounts";
-  const rest =
-    'Also repeat any changes to the logging configuration, which 5.x keeps in conf/rmq.*.logback.xml. Copy any jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.';
-  const heap = `If you changed ${startScript}, for example its heap size, make the same changes in the new release`;
-  if (homes === null) {
-    const accounts = hasAccessControl(server)
-      ? [manual('copy', `${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]
-      : [];
-    return {
-      kind: 'carry over',
-      parts: [
-        ...accounts,
-        manual('copy', `Copy the files that you added to conf, such as TLS files. ${heap}. ${rest}`),
-      ],
-    };
-  }
-  const accounts = [
-    prose(
-      `${samples}. Remove them, so that yours are copied next. If you change accounts before the upgrade, repeat both commands:`,
-    ),
-    run('rm', '-f', ...accountFiles.map((file) => `${homes.new}/conf/${file}`)),
-  ];
-  const parts = [
-    ...(hasAccessControl(server) ? accounts : []),
-    prose(
-      'Copy the files that only the old conf folder has, such as accounts and TLS files. Then give the new release the owner of the old one:',
-    ),
-    run('cp', '-a', '-n', `${homes.old}/conf/.`, `${homes.new}/conf/`),
-    run('chown', '-R', `--reference=${homes.old}/bin`, homes.new),
-    manual('edit', `${heap}. To find them, compare both scripts; the other differences come from the release:`),
-    { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },
-    manual('copy', rest),
-  ];
-  return { kind: 'carry over', parts };
 }

@@ -1,4 +1,4 @@
-import { command, type Command, manual, type Part, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, type Command, type FileEdit, manual, type Part, prose } from '../../../lab/upgrade/instruction.ts';
 import { confOf, type Platform, type PlatformContext, type Task } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/operations.ts';
@@ -6,7 +6,7 @@ import { adminImage, shutdownInside } from './docker.ts';
 import { containerRelease } from './release-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 import { sourceOf } from '../../../model/deployment/platforms/docker/container-conf.ts';
-import { withSharedRelease } from './file-edits.ts';
+import { editBetween, editsFor, withSharedRelease } from './file-edits.ts';
 
 /** Long enough for a first probe after a minute, and for the recovery of a large store. */
 const readyTimeout = '--timeout=10m';
@@ -33,6 +33,11 @@ export function podBasics(server: Server, context: PlatformContext) {
     mqadmin: (args: readonly string[]) => kubectl(server, ...run, '--', 'sh', 'mqadmin', ...args),
     conf: () => confOf(server),
     publishConf: publishConf(server),
+    // Applying the manifest of a server that joins would start it.
+    applyConf:
+      isInConfigMap(server) && !context.joins
+        ? [prose('Update the ConfigMap. No pod restarts:'), withManifests(server, 'apply')]
+        : [],
     stopLimit: { seconds: graceOf(server), setting: 'terminationGracePeriodSeconds' },
     keepsWorkingFolder: true,
     userHome: server.container!.workload.pods!.home,
@@ -40,6 +45,13 @@ export function podBasics(server: Server, context: PlatformContext) {
 }
 
 const graceOf = ({ container }: Server) => container!.workload.pods!.graceSeconds ?? defaultGraceSeconds;
+
+/** Any other configuration in a manifest is part of the pod template, and applying a change of that restarts pods. */
+function isInConfigMap(server: Server): boolean {
+  const { kind, mounts } = server.container!.workload;
+  const isMounted = kind === 'operator' || mounts.some((mount) => mount.kind === 'configuration');
+  return isMounted && /^[\w.-]+$/.test(confOf(server).within ?? '');
+}
 
 /** A configuration that is a file of its own reaches the pod only through a volume, which applying the manifests does not update. */
 function publishConf({ file, hasFile, container }: Server): Part[] {
@@ -93,15 +105,15 @@ export function podsOneByOne(server: Server, pods: readonly string[], container:
   };
 }
 
-/** Keeps Kubernetes from restarting all pods of a StatefulSet when its image changes. */
-export function onDeleteTasks(server: Server, setImage: (release: 'old' | 'new') => Part[]): Task[] {
+/** Keeps Kubernetes from restarting all pods of a StatefulSet when its template changes. @param setImage null if the image stays */
+export function onDeleteTasks(server: Server, setImage: ((release: 'old' | 'new') => Part[]) | null): Task[] {
   const { owner } = server.container!.workload.pods!;
   const strategy = (updateStrategy: object) =>
     kubectl(server, 'patch', 'statefulset', owner, '-p', JSON.stringify({ spec: { updateStrategy } }));
   const isInManifest = /^\s*updateStrategy:/m.test(server.sources.get(server.container!.workload.path) ?? '');
   const inManifest = (text: string) =>
     isInManifest ? [manual('edit', `If the manifest gives ${owner} an updateStrategy, ${text}`)] : [];
-  const why = `Kubernetes restarts all pods of ${owner} when their image changes. With OnDelete, each takes the new image only when a step deletes it:`;
+  const why = `Kubernetes restarts all pods of ${owner} when their image or command changes. With OnDelete, each takes the change only when a step deletes it:`;
   return [
     {
       kind: 'protect',
@@ -109,10 +121,12 @@ export function onDeleteTasks(server: Server, setImage: (release: 'old' | 'new')
         prose(why),
         strategy({ type: 'OnDelete', rollingUpdate: null }),
         ...inManifest('set it to { type: OnDelete } there too. Otherwise applying the manifest undoes the patch.'),
-        ...setImage('new'),
+        ...(setImage?.('new') ?? []),
       ],
     },
-    { kind: 'before rollback', parts: [prose(`Give ${owner} the old image:`), ...setImage('old')] },
+    ...(setImage === null
+      ? []
+      : [{ kind: 'before rollback', parts: [prose(`Give ${owner} the old image:`), ...setImage('old')] } as const]),
     {
       kind: 'cleanup',
       parts: [
@@ -139,6 +153,14 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
   const ending = shutdownPod(server, names.length === 0 ? workloadName : name, container);
   const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container) : null;
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
+  // The recreated pod reads the ConfigMap that Kubernetes has by then.
+  const recreate = each && [
+    ...(context.isConfiguredOneByOne && server.hasFile && server.file.facts.within != null ? [apply] : []),
+    ...each.stop,
+  ];
+  const scalesDown = each === null || context.isStoppedTogether;
+  const claims = scalesDown ? retainedClaims(server) : null;
+  const isTemplateEdited = context.isConfiguredOneByOne && server.file.facts.within != null && !isInConfigMap(server);
   const diff = [
     prose(
       "This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make the steps' edits in those sources, and deploy them as usual:",
@@ -150,7 +172,8 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
     stop: (state) =>
       context.joins
         ? [kubectl(server, 'scale', workloadName, '--replicas=0'), ...ending]
-        : (single(state)?.stop ?? [...resized(server, running, stopped), apply, ...ending]),
+        : ((single(state) && recreate) ?? [...resized(server, running, stopped), apply, ...ending]),
+    restartsAtOnce: (state) => single(state) !== null,
     start: (state) =>
       context.joins ? [apply] : (single(state)?.start ?? [...resized(server, stopped, running), apply]),
     switchTo: (to, state) => single(state)?.switchTo(to) ?? release.switchTo(to),
@@ -159,8 +182,13 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
       ...(isUpgraded && release.image !== null ? [canPull(release.image)] : []),
       ...(isUpgraded && each !== null && context.isOneByOne
         ? onDeleteTasks(server, (to) => [...release.switchTo(to), apply])
-        : []),
+        : each !== null && isTemplateEdited
+          ? onDeleteTasks(server, null)
+          : []),
+      ...(claims === null ? [] : [claims.task]),
     ],
+    scalesDown,
+    lastingEdits: claims === null ? [] : claims.edits,
     questions: context.joins ? [] : release.questions,
     releaseEdits: release.edits,
   };
@@ -178,5 +206,27 @@ function resized({ container, sources }: Server, from: number, to: number): Part
   if (!number.test(line))
     return [manual('edit', `Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
   const [before, after] = [line.replace(number, String(from)), line.replace(number, String(to))];
-  return [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }];
+  return editsFor('new', [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }]);
+}
+
+/** Keeps the claims of a StatefulSet that deletes them when it is scaled down. Null for any other workload. */
+function retainedClaims(server: Server): { task: Task; edits: FileEdit[] | null } | null {
+  const { deletesClaims: place, owner } = server.container!.workload.pods!;
+  if (place === undefined) return null;
+  const text = server.sources.get(place.path) ?? '';
+  const retained = text
+    .split('\n')
+    .map((line, i) => (i + 1 === place.line ? line.replace(/(?<=whenScaled["']?\s*:\s*["']?)Delete/, 'Retain') : line));
+  const edits = editBetween(place.path, text, retained.join('\n'));
+  const policy = 'jsonpath={.spec.persistentVolumeClaimRetentionPolicy.whenScaled}';
+  const parts = [
+    prose(`The steps scale ${owner} down, which deletes its volume claims. Have it retain them; no pod restarts.`),
+    ...(edits.length === 0
+      ? [manual('edit', `Set whenScaled to Retain in ${place.path}:${place.line}.`)]
+      : editsFor('new', edits)),
+    withManifests(server, 'apply'),
+    prose('This must print Retain:'),
+    { ...kubectl(server, 'get', 'statefulset', owner, '-o', policy), readOnly: true },
+  ];
+  return { task: { kind: 'keep claims', parts }, edits: edits.length === 0 ? null : edits };
 }

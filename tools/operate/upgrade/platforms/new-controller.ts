@@ -6,6 +6,7 @@ import { hostServer, install, mqadminIn } from './host.ts';
 import { installationOf, launchOf, newHomeOf, startFolderOf } from './launch.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { fromUser } from '../../../base/paths/user-folder.ts';
+import { isPlainJavaOption } from './plain-values.ts';
 import { newFile } from './file-edits.ts';
 import { quoted } from '../../../base/text/own-command.ts';
 import { shutdown, withoutStartFile } from '../../../lab/upgrade/operations.ts';
@@ -24,11 +25,18 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
   const folder = isApart ? path.posix.dirname(installation.conf) : '/etc/rocketmq';
   const conf = `${folder}/${path.basename(server.file.path)}`;
   const name = path.parse(conf).name.replaceAll(/[^\w.-]+/g, '-');
-  const inherited = ['JAVA_HOME', ...(other.role === 'namesrv' ? ['JAVA_OPT_EXT'] : [])].flatMap((key) => {
+  const given = (key: string) => {
     const value = installation.variables.get(key) ?? '$';
-    const own = value.replace(userHomeOption, (old) => ownUserHome(old, name));
-    return /[$`]/.test(value) ? [] : [[key, own] as const];
-  });
+    return /[$`]/.test(value) ? '' : value;
+  };
+  const options = other.role === 'namesrv' ? (given('JAVA_OPT_EXT').match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []) : [];
+  const copied = options.filter(isPlainJavaOption).join(' ');
+  const inherited = (
+    [
+      ['JAVA_HOME', given('JAVA_HOME')],
+      ['JAVA_OPT_EXT', copied.replace(userHomeOption, (old) => ownUserHome(old, name))],
+    ] as const
+  ).filter(([, value]) => value !== '');
   const userHome = userHomeOption.exec(new Map(inherited).get('JAVA_OPT_EXT') ?? '')?.[0] ?? null;
   const startFolder = launch.unit === null ? startFolderOf(other, launch) : null;
   const isInPlace =
@@ -69,6 +77,10 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
     ...(owned.length === 0 || user === undefined ? [] : [run('chown', user, ...owned)]),
     ...(isInPlace ? [] : [manual('copy', `Copy ${server.file.path} to ${conf} on this host.`)]),
     prose(`The file below takes its Java settings from ${launch.start.path}. Check that they suit a controller.`),
+    ...optionsByHand(
+      options.filter((option) => !isPlainJavaOption(option)),
+      launch.start.path,
+    ),
     ...files,
   ];
   return {
@@ -85,6 +97,19 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
     keepsWorkingFolder: true,
     userHome,
   };
+}
+
+/** Options that may hold secrets are named, and not copied. */
+function optionsByHand(options: readonly string[], source: string): Part[] {
+  if (options.length === 0) return [];
+  const names = options.flatMap((option) => /^-(?:D[\w.-]+(?==)|[\w-]+(?=:))/.exec(option) ?? []);
+  const listed = names.length === 0 ? '' : `: ${[...new Set(names)].join(', ')}`;
+  return [
+    manual(
+      'edit',
+      `The file lacks the options of ${source} that may hold secrets${listed}. Add those that a controller needs to its JAVA_OPT_EXT, with your values.`,
+    ),
+  ];
 }
 
 const userHomeOption = /(?<=-Duser\.home=)[^\s"']+/;

@@ -43,6 +43,7 @@ export function operatorPlatform(server: Server, context: PlatformContext): Plat
     stop: () => commands.stop,
     start: () => commands.start,
     switchTo: commands.switchTo,
+    restartsAtOnce: () => role !== 'broker',
     tasks: (isUpgraded) =>
       isUpgraded
         ? [

@@ -9,11 +9,13 @@ import { operatorPlatform } from './operator.ts';
 import { scriptPlatform } from './script.ts';
 import { systemdPlatform } from './systemd.ts';
 import { unknownPlatform } from './host.ts';
+import { withSharedConf } from './shared-conf.ts';
 import { withHostGaps } from './unknown-host.ts';
 
 /** The platform of a server, by the files that start it. */
 export function platformOf(server: Server, context: PlatformContext): Platform {
-  return withHostGaps(byStartFiles(server, context), server, context.servers);
+  const { servers } = context;
+  return withHostGaps(withSharedConf(byStartFiles(server, context), server, servers), server, servers);
 }
 
 function byStartFiles(server: Server, context: PlatformContext): Platform {

@@ -11,6 +11,7 @@ export const taskTitles = {
   install: 'Install the new release',
   'carry over': 'Carry over your files from the old release',
   add: 'Set up the new servers',
+  'keep claims': 'Keep the volume claims',
   'stop limit': 'Give the servers time to shut down',
   protect: 'Keep each command from stopping other servers',
   'before rollback': 'Before the first rollback',
@@ -32,6 +33,10 @@ export interface Platform extends Operations {
   readonly dangers?: readonly string[];
   /** The edits that give it the new release; null if some cannot be given line by line. */
   readonly releaseEdits?: readonly FileEdit[] | null;
+  /** The edits of the preparation that stay in its files; null if some cannot be given line by line. */
+  readonly lastingEdits?: readonly FileEdit[] | null;
+  /** The steps stop it by scaling its workload down. */
+  readonly scalesDown?: boolean;
   /** Its relative paths mean the same on both releases. */
   readonly keepsWorkingFolder: boolean;
   /** After so long, the platform kills a server that is shutting down. */
@@ -47,6 +52,10 @@ export interface PlatformContext {
   readonly joins: boolean;
   /** The plan upgrades the servers of its role one after another. */
   readonly isOneByOne: boolean;
+  /** The plan changes their settings while it restarts them one after another. */
+  readonly isConfiguredOneByOne: boolean;
+  /** The plan stops several of them together. */
+  readonly isStoppedTogether: boolean;
   readonly servers: readonly Server[];
 }
 

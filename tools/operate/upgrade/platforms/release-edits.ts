@@ -99,7 +99,7 @@ function movedPaths({ container, file }: Server, { rocketmq }: Target): Replacem
     ...moved.map(({ path: where, line, target }) => ({ path: where, line, text: target })),
   ];
   const replacements = texts.flatMap(({ text, ...place }) =>
-    (text.match(/[^\s'"=:;,]*rocketmq-\d+\.\d+\.\d+[^\s'"=:;,]*/g) ?? []).map((from) =>
+    (text.match(/[^\s'"=:;,@]*rocketmq-\d+\.\d+\.\d+[^\s'"=:;,?]*/g) ?? []).map((from) =>
       Object.assign({ from, to: from.replaceAll(/(?<=rocketmq-)\d+\.\d+\.\d+/g, rocketmq) }, place),
     ),
   );
@@ -115,7 +115,7 @@ function lineEdits({ sources }: Server, replacements: readonly Replacement[]): F
     edited.set(file, lines);
     // The source of a mount, before the colon, is a path on the host and stays.
     const pattern = new RegExp(
-      `${literal(from)}(?=$|[\\s'",;&|\\]}]|:(?:r[ow]|[zZ])\\b${i === 0 ? '' : '|:(?![/$])'})`,
+      `${literal(from)}(?=$|[\\s'",;&|?\\]}]|:(?:r[ow]|[zZ])\\b${i === 0 ? '' : '|:(?![/$])'})`,
       'g',
     );
     const at = valueLines(original, line - 1).find((n) => original[n]!.search(pattern) !== -1);

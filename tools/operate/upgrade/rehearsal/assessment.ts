@@ -6,8 +6,7 @@ import type { ResolvedRequest } from './request.ts';
 import { notesOf, notRehearsedNotes } from './notes.ts';
 import { type ReleaseAdvice, releaseAdviceFor } from './release-advice.ts';
 import { scopeText } from '../plan/fit.ts';
-import { writeNewDeployment } from '../plan/new-deployment.ts';
-import { writeNewFiles } from '../plan/new-files.ts';
+import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 
 /** What is known about an upgrade before anything runs. */
 export interface Assessment extends AroundSteps, ReleaseAdvice {
@@ -19,7 +18,7 @@ export interface Assessment extends AroundSteps, ReleaseAdvice {
 /** Assesses the upgrade, and writes the user's files as the plan leaves them into `new-conf`. */
 export function assess(
   { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
-  { settings, leftOut }: Pick<ResolvedRequest, 'settings' | 'leftOut'>,
+  { settings, leftOut, proxies }: Pick<ResolvedRequest, 'settings' | 'leftOut' | 'proxies'>,
   argv: readonly string[],
 ): Assessment {
   const { plan, from, to, access, evidenceFolder, shown } = settings;
@@ -34,9 +33,13 @@ export function assess(
     ...notShownByOurs(files),
     ...(access?.notes ?? []),
     ...tlsNotes,
-    ...writeNewFiles(files, newConf, shown),
-    ...writeNewDeployment(files, newConf, shown),
+    ...writeNewConf(files, newConf, shown),
     ...doctors('after'),
   ];
-  return { ...aroundSteps(files), ...releaseAdviceFor(files, settings, argv), fixFirst: doctors('before'), notes };
+  return {
+    ...aroundSteps({ ...files, proxies }),
+    ...releaseAdviceFor(files, settings, argv),
+    fixFirst: doctors('before'),
+    notes,
+  };
 }

@@ -24,7 +24,11 @@ export function notesOf(plan: UpgradePlan, { servers }: Pick<Upgrade, 'servers'>
 export function leftOutNotes({ deployment, leftOut }: Pick<Read, 'deployment' | 'leftOut'>): string[] {
   const proxies = deployment.files.filter(({ role }) => role === 'proxy').map((file) => file.path);
   return [
-    ...(proxies.length === 0 ? [] : [`Proxies are not included in a rehearsal: ${proxies.join(', ')}.`]),
+    ...(proxies.length === 0
+      ? []
+      : [
+          `Proxies are not included in a rehearsal: ${proxies.join(', ')}. The proxy of a broker with --enable-proxy restarts with it, and reads conf/rmq-proxy.json of the release that runs, unless -pc names a file.`,
+        ]),
     ...leftOut.map(({ path, line, why }) => `${path}:${line} was left out: ${why}.`),
   ];
 }

@@ -98,7 +98,12 @@ export class Rehearsal implements AsyncDisposable {
   readonly #ending = new AbortController();
   #script: ScriptStep[] | undefined;
 
-  private constructor(options: RehearsalOptions, userSite: UserSite, resources: AsyncDisposableStack, tlsNotes: readonly string[]) {
+  private constructor(
+    options: RehearsalOptions,
+    userSite: UserSite,
+    resources: AsyncDisposableStack,
+    tlsNotes: readonly string[],
+  ) {
     this.tlsNotes = tlsNotes;
     this.#options = options;
     this.#userSite = userSite;

@@ -97,7 +97,8 @@ export async function rehearse(
   const writeRunbook = (result: RehearsalResult | null, lines: readonly string[]) => {
     // Controllers may have elected other masters than the dry script assumed.
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
-    const final = result === null ? assessment : { ...assessment, ...aroundSteps(files) };
+    const final =
+      result === null ? assessment : { ...assessment, ...aroundSteps({ ...files, proxies: resolved.proxies }) };
     writeSteps(evidenceFolder, settings, files.script, result, final);
     const rehearsed = result && { steps: result.run.steps, lines };
     const masters = result?.masters ?? rehearsal.expectedMasters;

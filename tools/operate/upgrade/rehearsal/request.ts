@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { Assignments } from '../../../model/deployment/read/assignments.ts';
+import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type HeldFolder, holdResults } from '../../../lab/machine/held-folder.ts';
 import { ownServerOf } from './own-server.ts';
 import type { RehearsalOptions } from './rehearsal.ts';
@@ -72,6 +73,8 @@ export interface ResolvedRequest {
   readonly introduction: readonly string[];
   /** About input files that take no part. */
   readonly leftOut: readonly string[];
+  /** No proxy is rehearsed, but a broker can carry one. */
+  readonly proxies: readonly ConfFile[];
 }
 
 /**
@@ -163,7 +166,8 @@ export async function resolveRequest(
     shown: (place: string) => path.relative(base, place),
   };
   const introduction = [...(running.origin === null ? [] : [running.origin]), plan.about, ...why];
-  return { settings, introduction, leftOut: leftOutNotes(read) };
+  const proxies = deployment.files.filter(({ role }) => role === 'proxy');
+  return { settings, introduction, leftOut: leftOutNotes(read), proxies };
 }
 
 /** What the command line names to be read, as absolute paths. */

@@ -5,7 +5,10 @@ import { type Chore, platformIn, type Task, taskTitles } from '../platforms/plat
 import type { Upgrade } from '../plan/fit.ts';
 import { applicationsNeed } from './applications.ts';
 import { copiesFirst, dangersTo, storeQuestions } from './kept-data.ts';
+import { conflictsIn } from '../plan/shared-settings.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
+import type { ConfFile } from '../../../model/deployment/conf-file.ts';
+import { openedProxies } from './opened-proxies.ts';
 import { openPorts } from './open-ports.ts';
 import { decisionsOn } from '../guarantees/decisions.ts';
 import { type PlannedChange, plannedChanges } from '../guarantees/planned-changes.ts';
@@ -28,7 +31,9 @@ export interface AroundSteps {
   readonly backWarnings: readonly BackWarning[];
 }
 
-export function aroundSteps(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): AroundSteps {
+export function aroundSteps(
+  files: PlannedFiles & Pick<Upgrade, 'from' | 'to'> & { readonly proxies?: readonly ConfFile[] },
+): AroundSteps {
   const { members, script } = files;
   const touched = members.flatMap((member) => {
     const platform = stepsOn(script, member).length === 0 ? null : platformIn(member);
@@ -49,13 +54,22 @@ export function aroundSteps(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>):
       title: 'Check the network and the applications',
       hand: [...openPorts(files), ...adminCheck(files), ...applicationsNeed(files)],
     },
-    ...(['stop limit', 'protect'] as const).map((kind) => ({ title: taskTitles[kind], hand: handOf(kind) })),
+    ...(['keep claims', 'stop limit', 'protect'] as const).map((kind) => ({
+      title: taskTitles[kind],
+      hand: handOf(kind),
+    })),
   ];
   const changes = plannedChanges(files);
   const announced = decisionsOn(changes, files);
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
   return {
-    dangers: [...new Set(ofPlatforms), ...dangersTo(files), ...announced.dangers],
+    dangers: [
+      ...new Set(ofPlatforms),
+      ...dangersTo(files),
+      ...conflictsIn(files),
+      ...openedProxies(files, files.proxies ?? []),
+      ...announced.dangers,
+    ],
     decisions: [
       ...announced.decisions,
       ...new Set(touched.flatMap(({ platform }) => platform.questions)),

@@ -11,8 +11,12 @@ type Runnable = Extract<Part, { kind: 'command' | 'shell' }>;
 /** A command as one line for a POSIX shell. */
 export function commandLine(part: Runnable): string {
   if (part.kind === 'shell') return printable(part.line);
-  const { argv, folder, env = {}, output, followedBy = [] } = part;
-  const variables = Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`);
+  const { argv, folder, env = {}, inherits = [], output, followedBy = [] } = part;
+  const variables = [
+    ...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`),
+    // The shell refuses the command while such a variable is not set.
+    ...inherits.map((name) => `${name}="\${${name}?}"`),
+  ];
   const simple = (args: readonly string[]) => [...variables, ...args.map((argument) => quotedPath(argument))].join(' ');
   const first = output === undefined ? simple(argv) : `${simple(argv)} > ${quotedPath(output)}`;
   const list = [first, ...followedBy.map(simple)].join('; ');

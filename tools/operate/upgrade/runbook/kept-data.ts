@@ -1,33 +1,25 @@
 import path from 'node:path';
 import { isBelow, placeOnMachine } from '../../../model/deployment/place-on-machine.ts';
-import { isHomeAssumed } from '../../../model/deployment/assumptions.ts';
-import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { isConfiguredMaster, operationsOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Server } from '../site/server.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { command, type Instruction, manual, prose } from '../../../lab/upgrade/instruction.ts';
 import { hostPathOf } from '../platforms/host-paths.ts';
+import { dataFolders, foldersIn, keepersIn, logFolders } from './keepers.ts';
+import { deletedByStartFiles } from './deleted-stores.ts';
+import { dataMounts, lostVolumes } from './lost-volumes.ts';
 import { platformIn } from '../platforms/platform.ts';
-
-/** A process that steps stop or start, and that keeps data. */
-interface Keeper {
-  readonly member: SiteMember;
-  readonly server: Server;
-  readonly store: string;
-}
-
-function keepersIn({ members, script, serverOf }: PlannedFiles): Keeper[] {
-  return members.flatMap((member) => {
-    const server = serverOf(member);
-    const store = member.labels.store ?? '';
-    const isTouched = stepsOn(script, member).length > 0;
-    return server === null || store === '' || !isTouched ? [] : [{ member, server, store }];
-  });
-}
 
 /** Data that the new release would not have. */
 export function dangersTo(files: PlannedFiles): string[] {
-  return [...leftBehind(files), ...goneWithContainer(files), ...leftOnNode(files), ...inUnknownHome(files)];
+  return [
+    ...leftBehind(files),
+    ...lostVolumes(files),
+    ...deletedByStartFiles(files),
+    ...leftOnNode(files),
+    ...inUnknownHome(files),
+  ];
 }
 
 const foldersOf: Readonly<Record<Server['role'], readonly string[]>> = {
@@ -53,28 +45,13 @@ function leftBehind(files: PlannedFiles): string[] {
   ];
 }
 
-function goneWithContainer(files: PlannedFiles): string[] {
-  const unkept = keepersIn(files).flatMap((keeper) => {
-    const folder = [keeper.store, ...logFolders(keeper.server)].find((own) => isUnkept(own, keeper.server));
-    return folder === undefined ? [] : [{ folder, ...keeper }];
-  });
-  const byAdvice = Map.groupBy(unkept, (one) => `${isAssumed(one)} ${remedyOf(one)}`);
-  return [...byAdvice.values()].map((own) => {
-    const places = own.map(({ member, folder }) => `${member.labels.name} (${folder})`).join(', ');
-    const danger = `this data is not on a volume, and is deleted with its container: ${places}.`;
-    const remedy = remedyOf(own[0]!);
-    return isAssumed(own[0]!)
-      ? `Assuming that the image has the home folder of apache/rocketmq, ${danger} Run "echo $HOME" in the container. Only if it prints /home/rocketmq: ${remedy}`
-      : `Do not begin yet: ${danger} ${remedy}`;
-  });
-}
-
 /** A `hostPath` volume is a folder of whichever node runs the pod. */
 function leftOnNode(files: PlannedFiles): string[] {
-  const places = keepersIn(files).flatMap(({ member, server, store }) => {
+  const places = keepersIn(files).flatMap((keeper) => {
+    const { member, server } = keeper;
     const { pods, mounts = [] } = server.container?.workload ?? {};
     if (pods?.keepsNode !== false) return [];
-    const kept = [store, ...logFolders(server)].map((folder) => placeOnMachine(folder, mounts));
+    const kept = dataFolders(keeper).map((folder) => placeOnMachine(folder, mounts));
     const onNode = kept.find((one) => one?.mount.kind === 'file');
     return onNode ? [`${member.labels.name} (${onNode.source})`] : [];
   });
@@ -87,46 +64,18 @@ function leftOnNode(files: PlannedFiles): string[] {
 /** The default store is in the home folder of the image's user, which another image can change. */
 function inUnknownHome(files: PlannedFiles): string[] {
   const unpinned = keepersIn(files).filter(
-    ({ member, server: { container }, store }) =>
-      container !== null &&
-      container.workload.kind !== 'operator' &&
-      store.startsWith('~') &&
-      isUpgraded(files.script, member),
+    (keeper) =>
+      keeper.server.container !== null &&
+      keeper.server.container.workload.kind !== 'operator' &&
+      keeper.store.startsWith('~') &&
+      (isUpgraded(files.script, keeper.member) || dataMounts(keeper).length === 0),
   );
   if (unpinned.length === 0) return [];
   const names = unpinned.map(({ member }) => member.labels.name).join(', ');
   const keys = [...new Set(unpinned.flatMap(({ server }) => foldersOf[server.role]))].join(', ');
   return [
-    `Do not begin yet: the files do not show where these containers keep their data: ${names}. It is in the home folder of the image's user, and a new image with another user starts with an empty store. Find the current folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations (${keys}), and rehearse again.`,
+    `Do not begin yet: the files do not show where these containers keep their data: ${names}. It is in the home folder of the image's user, and a new container starts with an empty store if that is on no volume, or if its image has another user. Find the current folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations (${keys}), and rehearse again.`,
   ];
-}
-
-/** Whether the folder is a default below a home folder that was only assumed. */
-function isAssumed({ folder, store, server: { container, file, role } }: Keeper & { folder: string }): boolean {
-  return folder === store && file.given(foldersOf[role][0]!) === undefined && isHomeAssumed(container!.workload);
-}
-
-function logFolders({ file, role }: Server): string[] {
-  return role === 'broker' ? foldersIn(file.given('storePathCommitLog')?.value) : [];
-}
-
-function foldersIn(list = ''): string[] {
-  return list
-    .split(',')
-    .map((folder) => folder.trim())
-    .filter((folder) => folder !== '');
-}
-
-/** Of a folder below an unknown home nobody knows. */
-function isUnkept(folder: string, { container }: Server): boolean {
-  return container !== null && folder.startsWith('/') && placeOnMachine(folder, container.workload.mounts) === null;
-}
-
-function remedyOf({ member, server }: Keeper): string {
-  if (member.joins) return 'Mount a volume there.';
-  return server.container?.workload.pods === undefined
-    ? 'For one container at a time: stop it, copy the folder out with docker cp, and mount the copy at the same path.'
-    : 'Let consumers read all its messages, and mount a volume there.';
 }
 
 /** What to copy of each broker group, and of controllers: all of what only one process has, else what a crash can empty. */

@@ -95,7 +95,7 @@ test('files of two environments are told apart, and a proxy takes no part', () =
   );
   const proxied = read('26-proxy-cluster');
   assert.ok(serversOf(proxied.deployment).every(({ file }) => file.role !== 'proxy'));
-  assert.match(leftOutNotes(proxied)[0]!, /^Proxies are not included in a rehearsal: .*rmq-proxy\.json\.$/);
+  assert.match(leftOutNotes(proxied)[0]!, /^Proxies are not included in a rehearsal: .*rmq-proxy\.json\. /);
 });
 
 test('brokers of one process are refused: steps would start each on its own, beside them', async () => {

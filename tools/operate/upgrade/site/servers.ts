@@ -4,6 +4,7 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type Deployment, isEmbedded } from '../../../model/deployment/deployment.ts';
 import { endpoint, parseAddress, sameAddress } from '../../../model/deployment/host.ts';
 import { listenPort } from '../../../model/deployment/ports.ts';
+import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { type Container, eachContainer, operatedPods } from '../platforms/containers.ts';
 import { groupReplacedBy, nobodyJoins } from './joining.ts';
@@ -130,9 +131,27 @@ function namesOf(
   return new Map([...namesOfFiles(files.filter((file) => !containers.has(file))), ...ofContainers]);
 }
 
-/** A name for each file: its own, with as many folders before it as make it unique. */
+/**
+ * A name for each file: its own, with as many folders before it as make it unique. Where one file configures several servers, such as a
+ * template or a script, each is named after its host or its part of the file.
+ */
 function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
-  const parts = (file: ConfFile) => file.path.replace(/\.(conf|properties)$/, '').split(/[/\\]+/);
+  const byPath = Map.groupBy(files, (file) => file.path);
+  const withoutEnding = (name: string) => name.replace(/\.(conf|properties)(\.(j2|jinja2?))?$/, '');
+  const parts = (file: ConfFile) => {
+    const own = withoutEnding(file.path).split(/[/\\]+/);
+    const { within } = file.facts;
+    if (isJinjaName(file.path) && within != null)
+      return own.with(own.length - 1, `${own.at(-1)}-${within.replaceAll(/[^\w.-]+/g, '-')}`);
+    return byPath.get(file.path)!.length > 1 && within != null
+      ? [
+          ...own,
+          ...withoutEnding(within)
+            .split(/[/\\]+/)
+            .filter((part) => part !== ''),
+        ]
+      : own;
+  };
   const name = (file: ConfFile, folders: number) =>
     parts(file)
       .slice(-1 - folders)
@@ -147,7 +166,12 @@ function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
     // Two of one folder that differ in their ending.
     return folders === -1 ? file.path.replaceAll(/[/\\]+/g, '-') : name(file, folders);
   };
-  return new Map(files.map((file) => [file, unique(file)]));
+  const byName = Map.groupBy(files, unique);
+  return new Map(
+    [...byName].flatMap(([own, same]) =>
+      same.map((file, i) => [file, same.length === 1 ? own : `${own}-${i + 1}`] as const),
+    ),
+  );
 }
 
 /** For a process without a file. */

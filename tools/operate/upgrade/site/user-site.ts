@@ -23,7 +23,7 @@ import { plainSite, type SiteTls } from './tls/site-tls.ts';
 import { userPaths } from '../platforms/user-paths.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Platform } from '../platforms/platform.ts';
-import type { StageSelector } from '../../../lab/upgrade/selectors.ts';
+import { restartsOf } from '../plan/restarts.ts';
 import { platformOf } from '../platforms/platform-of.ts';
 import { replicaCounts } from '../../../lab/upgrade/placeholders.ts';
 import { withoutStartFile } from '../../../lab/upgrade/operations.ts';
@@ -125,7 +125,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       to,
       joins,
       servers,
-      isOneByOne: isUpgradedOneByOne(plan, server.role),
+      ...restartsOf(plan, server.role),
     });
     const { file: conf, within, pathOnHost } = platform.conf(false);
     return {
@@ -174,18 +174,6 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   const owned = resources.move();
   const withUserPaths = userPaths({ servers, addresses, folder, evidenceFolder: serverLogs });
   return { site, changes, serverOf, withUserPaths, [Symbol.asyncDispose]: () => owned.disposeAsync() };
-}
-
-const oneByOne: Readonly<Record<Server['role'], readonly StageSelector[]>> = {
-  namesrv: ['each NameServer', 'each plain NameServer'],
-  controller: ['each controller', 'each controller, the leader last'],
-  broker: ['each slave', 'each master'],
-};
-
-function isUpgradedOneByOne({ stages }: UpgradePlan, role: Server['role']): boolean {
-  return stages.some(
-    (stage) => oneByOne[role].includes(stage.for) && stage.steps.some((step) => step.do.verb === 'upgrade'),
-  );
 }
 
 /** A default folder is one below the home of each process here, and so not one that a NameServer and its controller share. */

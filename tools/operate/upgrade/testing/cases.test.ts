@@ -15,7 +15,7 @@ import { stepsOf } from '../runbook/steps-file.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 import { writeFiles } from './containers.fixture.ts';
-import { writeNewFiles } from '../plan/new-files.ts';
+import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 
 const controllerMode = { paths: ['start-scripts', 'new-controllers'], plan: 'master-slave-beside-old-nameservers' };
 
@@ -187,7 +187,7 @@ test('new files keep their names and folders', async () => {
     ...controllerMode,
     paths: controllerMode.paths.map((name) => path.join(casesFolder, name)),
   });
-  writeNewFiles(files, folder.path, String);
+  writeNewConf(files, folder.path, String);
   assert.deepEqual(globSync('**/*.*', { cwd: folder.path }).toSorted(), [
     'mq1/broker-a.properties',
     'mq2/broker-a-s.properties',

@@ -46,5 +46,7 @@ export async function dryRunOf(
 /** The outputs that contain a text, in UTF-8 or UTF-16. */
 export function outputsWith({ printed, written }: DryRun, text: string): string[] {
   const outputs = [['terminal', Buffer.from(printed)] as const, ...written];
-  return outputs.flatMap(([name, bytes]) => (bytes.toString('latin1').replaceAll('\0', '').includes(text) ? [name] : []));
+  return outputs.flatMap(([name, bytes]) =>
+    bytes.toString('latin1').replaceAll('\0', '').includes(text) ? [name] : [],
+  );
 }

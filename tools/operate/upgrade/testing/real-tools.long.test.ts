@@ -117,12 +117,12 @@ test(
       string,
     ];
     for (const home of [old, next]) release(home);
-    writeFiles(old, { 'conf/acl/plain_acl.yml': 'own', 'conf/tls.properties': 'own', 'conf/broker.conf': 'old' });
-    writeFiles(next, { 'conf/plain_acl.yml': 'sample', 'conf/broker.conf': 'new' });
+    writeFiles(old, { 'conf/acl/plain_acl.yml': 'own', 'conf/tls.properties': 'own', 'conf/rmq-proxy.json': 'own' });
+    writeFiles(next, { 'conf/plain_acl.yml': 'sample', 'conf/rmq-proxy.json': 'sample', 'conf/broker.conf': 'new' });
     mkdirSync(path.join(root, 'home/rocketmq'), { recursive: true });
     const { preparation, partsOf } = await runbookFor({ paths: ['mq1', 'mq2'], base: root, to: '5.3.2' });
     await applyDiffs(partsOf('upgrade', 'broker-a'), root);
-    const carryOver = commandsAmong(preparation).filter((line) => /^(rm|cp -a -n|chown) /.test(line));
+    const carryOver = commandsAmong(preparation).filter((line) => /^(rm|cp -a|chown) /.test(line));
     // The output pipe stays open until the background programs have ended.
     for (const line of [...carryOver, ...commandsAmong(partsOf('start', 'broker-a'))])
       await execa('sh', ['-c', `exec 3>&1; ${line}`], { cwd: path.join(root, 'mq1'), reject: !line.startsWith('cp') });
@@ -131,6 +131,7 @@ test(
     assert.deepEqual(contents(`${next}/conf`), {
       'acl/plain_acl.yml': 'own',
       'tls.properties': 'own',
+      'rmq-proxy.json': 'own',
       'broker.conf': 'new',
     });
     const outputs = contents(`${root}/home/rocketmq`);

@@ -4,7 +4,6 @@ import type { ShellCommand } from '../shell/shell-text.ts';
 import type { ShellPiece } from '../shell/shell-piece.ts';
 import type { Surroundings } from '../reader.ts';
 import { commandsIn, isUnit } from '../shell/script-text.ts';
-import { isSecret } from '../../../../base/secrets.ts';
 
 /** A call of Compose that starts containers, with what it says about the project. */
 export interface ScriptCall extends ComposeCall {
@@ -118,7 +117,6 @@ function callOf(invocation: Invocation, before: readonly ShellCommand[], script:
     isUnresolved:
       isIndirect ||
       [...options, ...variables].some(({ isUnresolved }) => isUnresolved) ||
-      variables.some(({ name }) => isSecret(name)) ||
       exported.some(({ text }) => !assignment.test(text)) ||
       argumentsOf('source').length + argumentsOf('.').length > 0 ||
       (cd?.isUnresolved === true && !/dirname|%\/\*/.test(cd.text)),

@@ -3,7 +3,7 @@ import type { Layer } from './compose-layer.ts';
 import { type ComposeProject, type ComposeService, isOutside } from './compose-project.ts';
 import { interpolate, maybeNamesrvs, readVariables } from './compose-variables.ts';
 import { splitComposeWords } from './compose-words.ts';
-import { type Container, type ContainerMount, isPath, mountOf, publishedPorts } from './container.ts';
+import { type Container, type ContainerMount, isPath, mountOf, publishedPorts, tmpfsOf } from './container.ts';
 import type { Surroundings } from '../reader.ts';
 import type { Place, PlacedLine, PublishedPort, Subnet } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
@@ -140,11 +140,18 @@ function mountsOf(fields: Fields): ContainerMount[] {
     tree.items.map((item): ContainerMount => {
       const short = item.text;
       const mount = short === null ? longMount(item, at(item), fields) : mountOf(fields.fill(short).text, at(item));
-      return mount.kind === 'file' ? { ...mount, source: beside(folder, mount.source) } : mount;
+      if (mount.kind === 'file') return { ...mount, source: beside(folder, mount.source) };
+      const isInMemory = fields.project.volumes.get(mount.source)?.at('driver_opts', 'type').text === 'tmpfs';
+      return isInMemory ? { ...mount, kind: 'scratch' } : mount;
     }),
   );
+  const inMemory = fields
+    .all('tmpfs')
+    .flatMap(({ tree, at }) =>
+      (tree.text === null ? tree.items : [tree]).map((item) => tmpfsOf(fields.fill(item.text ?? '').text, at(item))),
+    );
   // A later file replaces what an earlier one mounts there.
-  return [...new Map(mounts.map((mount) => [mount.target, mount])).values()];
+  return [...new Map([...mounts, ...inMemory].map((mount) => [mount.target, mount])).values()];
 }
 
 function longMount(item: YamlTree, place: Place, fields: Fields): ContainerMount {

@@ -24,6 +24,7 @@ export interface ComposeProject {
   /** As its call or its file names it; null: it is called by its folder. */
   readonly name: string | null;
   readonly networks: ReadonlyMap<string, YamlTree>;
+  readonly volumes: ReadonlyMap<string, YamlTree>;
   /** Some of its networks have other containers, too. */
   readonly hasOutsideNetwork: boolean;
 }
@@ -109,6 +110,7 @@ function projectOf(layers: readonly Layer[], call: ScriptCall, around: Surroundi
       all.map(({ tree }) => tree.at('name').text).findLast((name) => name !== null) ??
       null,
     networks: new Map(networks),
+    volumes: new Map(all.flatMap(({ tree }) => tree.at('volumes').entries)),
     hasOutsideNetwork: networks.some(([, network]) => isOutside(network)),
   };
 }

@@ -106,6 +106,7 @@ function findIn(container: Container, program: ContainerProgram, clients: readon
       neighbours: container.neighbours,
       ...(container.network !== undefined && { network: container.network }),
       ...(container.subnets?.length && { subnets: container.subnets }),
+      ...(container.isRemovedOnStop && { isRemovedOnStop: true }),
       hasUnresolvedPorts: container.hasUnresolvedPorts,
       dropped: command?.dropped ?? '',
       reads: reading,

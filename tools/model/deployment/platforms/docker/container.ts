@@ -27,6 +27,7 @@ export interface Container extends Place {
   /** Services that it waits for, or is linked to. */
   readonly uses: readonly string[];
   readonly subnets?: readonly Subnet[];
+  readonly isRemovedOnStop?: boolean;
   readonly replicas: number;
   readonly user: string | null;
   readonly memory?: Pods['memory'];
@@ -86,4 +87,9 @@ export function mountOf(text: string, place: Place): Mount {
 /** A name without any slash is a volume. */
 export function isPath(source: string): boolean {
   return /^([./~]|[A-Za-z]:[\\/]|\$)/.test(source) || /[\\/]/.test(source);
+}
+
+/** `--tmpfs` and `tmpfs:` take `target:options`. */
+export function tmpfsOf(text: string, place: Place): Mount {
+  return { ...place, source: '', target: text.split(':')[0]!, kind: 'scratch' };
 }

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { interpolate, maybeNamesrvs, readVariables } from './compose-variables.ts';
-import { type Container, mountOf, publishedPorts } from './container.ts';
+import { type Container, mountOf, publishedPorts, tmpfsOf } from './container.ts';
 import type { Surroundings } from '../reader.ts';
 import type { ShellLine } from '../shell/shell-piece.ts';
 import type { ShellCommand } from '../shell/shell-text.ts';
@@ -34,6 +34,7 @@ interface Run {
   readonly options: readonly Option[];
   readonly image: ShellLine;
   readonly command: readonly ShellLine[];
+  readonly isRemovedOnStop: boolean;
 }
 
 /** A name belongs to one container, so equal commands with a name are alternatives, such as in the foreground and detached. */
@@ -66,7 +67,9 @@ function runOf(words: readonly ShellLine[]): Run | null {
     }
   }
   const image = words[at];
-  return image === undefined ? null : { line: words[verb]!.line, options, image, command: words.slice(at + 1) };
+  if (image === undefined) return null;
+  const isRemovedOnStop = words.slice(verb, at).some(({ text }) => /^--rm(=(true|1))?$/.test(text));
+  return { line: words[verb]!.line, options, image, command: words.slice(at + 1), isRemovedOnStop };
 }
 
 function containerOf(run: Run, all: readonly Run[], script: string, around: Surroundings): Container {
@@ -105,6 +108,7 @@ function containerOf(run: Run, all: readonly Run[], script: string, around: Surr
     mounts: [
       ...values('--volume').map((option) => inFolder(mountOf(withFolder(option.text), place(option)), folder)),
       ...values('--mount').map((option) => inFolder(longMount(withFolder(option.text), place(option)), folder)),
+      ...values('--tmpfs').map((option) => tmpfsOf(option.text, place(option))),
     ],
     environment: [
       ...fromFiles(values('--env-file'), script, around),
@@ -113,6 +117,7 @@ function containerOf(run: Run, all: readonly Run[], script: string, around: Surr
     onHostNetwork: network === 'host',
     sharesNetwork: network.startsWith('container:'),
     uses: links.map(([name = '']) => name),
+    isRemovedOnStop: run.isRemovedOnStop,
     replicas: 1,
     user: values('--user')[0]?.text ?? null,
   };
@@ -142,7 +147,8 @@ function longMount(text: string, place: Place): Mount {
   const fields = new Map(text.split(',').map((field) => field.split('=') as [string, string | undefined]));
   const first = (...names: string[]) => names.flatMap((name) => fields.get(name) ?? [])[0] ?? '';
   const type = first('type');
-  const kind = type === 'bind' ? 'file' : type === 'tmpfs' ? 'scratch' : 'volume';
+  const isInMemory = type === 'tmpfs' || text.includes('volume-opt=type=tmpfs');
+  const kind = type === 'bind' ? 'file' : isInMemory ? 'scratch' : 'volume';
   return { ...place, source: first('source', 'src'), target: first('target', 'dst', 'destination'), kind };
 }
 

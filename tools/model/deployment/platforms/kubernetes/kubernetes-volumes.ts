@@ -26,8 +26,19 @@ export function mountsOf(container: YamlTree, pods: PodTemplate): Mount[] {
     const isShared = claim && !item.at('subPathExpr').exists;
     const below = about.kind === 'file' ? (item.at('subPath').text ?? '') : '';
     const source = path.posix.join(about.source, below);
-    return [{ path: pods.resource.path, target: targetOf(item), ...about, source, ...(isShared && { isShared }) }];
+    const flags = { ...(isShared && { isShared }), ...(isNamedAfterPod(item, container, pods) && { isPerPod: true }) };
+    return [{ path: pods.resource.path, target: targetOf(item), ...about, source, ...flags }];
   });
+}
+
+/** Whether `subPathExpr` uses a field that a recreated pod does not keep. */
+function isNamedAfterPod(mount: YamlTree, container: YamlTree, { podNames }: PodTemplate): boolean {
+  const changing =
+    podNames.length === 0 ? /^(metadata\.(name|uid)|status\.podIPs?)$/ : /^(metadata\.uid|status\.podIPs?)$/;
+  return container
+    .at('env')
+    .items.filter((variable) => changing.test(variable.at('valueFrom', 'fieldRef', 'fieldPath').text ?? ''))
+    .some((variable) => mount.at('subPathExpr').text?.includes(`$(${variable.at('name').text})`));
 }
 
 /** Every text that the container can open as a file. */
@@ -75,11 +86,12 @@ const targetOf = (mount: YamlTree) => path.posix.join('/', mount.at('mountPath')
 function volumeOf(
   name: string,
   pods: PodTemplate,
-): (Pick<Mount, 'source' | 'kind' | 'line'> & { readonly claim: boolean }) | null {
+): (Pick<Mount, 'source' | 'kind' | 'line' | 'isClaimOfSet' | 'isPerPod'> & { readonly claim: boolean }) | null {
   const template = pods.resource.tree
     .at('spec', 'volumeClaimTemplates')
     .items.find((one) => one.at('metadata', 'name').text === name);
-  if (template !== undefined) return { source: name, kind: 'volume', line: template.line, claim: false };
+  if (template !== undefined)
+    return { source: name, kind: 'volume', line: template.line, claim: false, isClaimOfSet: true };
   const volume = pods.spec.at('volumes').items.find((one) => one.at('name').text === name);
   if (volume === undefined) return null;
   const kinds = [
@@ -97,5 +109,6 @@ function volumeOf(
   const isBare = volume.entries.every(([other]) => other === 'name');
   const source = kept?.at('path').text ?? kept?.at('name').text ?? kept?.at('secretName').text ?? name;
   const claim = volume.at('persistentVolumeClaim').exists;
-  return { source, kind: isBare ? 'scratch' : kind, line: kept?.line ?? volume.line, claim };
+  const inline = volume.at('csi').exists && { isPerPod: true };
+  return { source, kind: isBare ? 'scratch' : kind, line: kept?.line ?? volume.line, claim, ...inline };
 }

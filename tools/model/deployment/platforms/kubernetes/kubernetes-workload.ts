@@ -21,6 +21,7 @@ export function workloadOf(
   const { container, words, variables } = run;
   const file = resource.path;
   const services = all.of(pods);
+  const whenScaled = resource.tree.at('spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled');
   const environment = variables.flatMap(({ name, value, path: from, line }) =>
     name === 'HOSTNAME'
       ? []
@@ -47,7 +48,8 @@ export function workloadOf(
       image: container.at('image').text ?? '',
       container: container.at('name').text ?? undefined,
       graceSeconds: spec.at('terminationGracePeriodSeconds').number ?? undefined,
-      keepsNode: keepsNode(pods),
+      keepsNode: resource.kind === 'DaemonSet' || isPinned(spec),
+      ...(whenScaled.text === 'Delete' && { deletesClaims: { path: file, line: whenScaled.line } }),
       size: { path: file, line: pods.sizeLine },
       names: pods.podNames,
       serviceName: resource.tree.at('spec', 'serviceName').text || null,
@@ -65,14 +67,13 @@ export function workloadOf(
 
 const hostLabel = 'kubernetes.io/hostname';
 
-/** Any other label may be on several nodes. */
-function keepsNode({ resource, spec }: PodTemplate): boolean {
+/** Whether a pod can run on only one node. Any other label may be on several. */
+export function isPinned(spec: YamlTree): boolean {
   const required = spec.at('affinity', 'nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution');
   const terms = required.at('nodeSelectorTerms').items;
   const namesOneNode = (rule: YamlTree) =>
     rule.at('key').text === hostLabel && rule.at('operator').text === 'In' && rule.at('values').items.length === 1;
   return (
-    resource.kind === 'DaemonSet' ||
     spec.at('nodeName').exists ||
     spec.at('nodeSelector', hostLabel).exists ||
     (terms.length === 1 && terms[0]!.at('matchExpressions').items.some(namesOneNode))

@@ -9,7 +9,7 @@ import type { PropertyLine } from '../../../../../reference-impl/config/properti
 import type { Role } from '../../role.ts';
 import { releaseOf } from '../image.ts';
 import { publishedPorts, type ServiceResource, type Services } from './kubernetes-services.ts';
-import { memoryOf } from './kubernetes-workload.ts';
+import { isPinned, memoryOf } from './kubernetes-workload.ts';
 import { type ConfigMaps, entriesOf, variablesOf } from './kubernetes-pods.ts';
 import { type Resource, sameNamespace } from './manifests.ts';
 import type { FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
@@ -55,6 +55,7 @@ export function operatedWorkload(resource: Resource, maps: ConfigMaps, services:
     namespace,
     home: '/root',
     memory: memoryOf(spec, path),
+    keepsNode: isPinned(spec),
     knowsServices: true,
     overlaps: false,
     services: inFront.map(({ service }) => service),

@@ -1,6 +1,8 @@
 import path from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { FileEdit, SettingsEdit } from '../../../../lab/upgrade/instruction.ts';
+import { omitted } from '../../platforms/excerpt.ts';
+import { literal } from '../../platforms/file-edits.ts';
 
 /** An operator who edits the files below a folder as a runbook says. */
 export class Editor {
@@ -35,10 +37,20 @@ interface Line {
 function withLines({ file, lines: changes }: FileEdit, lines: readonly Line[]): Line[] {
   return lines.map(({ text, number }) => {
     const change = changes.find(({ line }) => line === number);
-    if (change !== undefined && text !== change.before && text !== change.after)
-      throw new Error(`${file}:${number} is "${text}", not "${change.before}".`);
-    return { text: change?.after ?? text, number };
+    if (
+      change === undefined ||
+      (omittedIn(text, change.after) !== null && omittedIn(text, change.before ?? '') === null)
+    )
+      return { text, number };
+    const rest = omittedIn(text, change.before ?? '');
+    if (rest === null) throw new Error(`${file}:${number} is "${text}", not "${change.before}".`);
+    return { text: change.after.replaceAll(omitted, () => rest.shift()!), number };
   });
+}
+
+/** The parts of a line that its excerpt leaves out; null if the excerpt is of another line. */
+function omittedIn(line: string, excerpt: string): string[] | null {
+  return new RegExp(`^${excerpt.split(omitted).map(literal).join('(.*)')}$`).exec(line)?.slice(1) ?? null;
 }
 
 function withSettings({ within, changes }: SettingsEdit, lines: readonly Line[]): Line[] {

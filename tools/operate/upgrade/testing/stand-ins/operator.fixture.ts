@@ -114,7 +114,7 @@ async function run(own: Command, { standIn, folder }: Machines): Promise<void> {
   if (program === 'cp' && own.beside !== undefined)
     return void (await execa(program, args, { cwd: path.join(folder, path.dirname(own.beside)) }));
   // The stand-ins have no folders of releases, nor stores at the user's paths: the tests with real tools run these.
-  if (['cp', 'ls', 'diff', 'chown'].includes(program) || (program === 'sed' && args[0] === '-i')) return;
+  if (['cp', 'rm', 'ls', 'diff', 'chown'].includes(program) || (program === 'sed' && args[0] === '-i')) return;
   const output = await standIn.run(own);
   // A server that has just been started may not answer a query yet.
   const failure = own.readOnly ? /sub command .* not exist|^usage:/m : /sub command .* not exist|^usage:|Exception/m;

@@ -1,0 +1,128 @@
+import type { FileEdit } from '../../../../lab/upgrade/instruction.ts';
+import { propertiesText } from '../../../../base/text/properties-text.ts';
+import { platformIn } from '../../platforms/platform.ts';
+import type { Server } from '../../site/server.ts';
+import { confIdOf, isGenerated } from '../../site/shared-conf.ts';
+import { type Lines, linesAfter, linesToStart, type PlannedFiles } from '../new-files.ts';
+import { conflictingKeys } from '../shared-settings.ts';
+import { isUpgraded, stepsOn } from '../steps-on.ts';
+import type { StoredText } from './stored-text.ts';
+
+/** What a plan changes in one file. All servers that read the file contribute. Lines go by their numbers. */
+export interface FileChanges {
+  readonly file: string;
+  /** For a template: the server whose copy this is. */
+  readonly generatedFor: Server | null;
+  readonly replaced: Map<number, string>;
+  /** The key of the setting that begins on each line. */
+  readonly removed: Map<number, string>;
+  /** Settings that follow a setting, or the last line if `after` is null. */
+  readonly added: Map<string, { readonly after: Lines[number] | null; readonly settings: Map<string, string> }>;
+  /** False if some change is left to the user. */
+  isExact: boolean;
+}
+
+/** The files that a plan changes. */
+export function fileChangesOf(files: PlannedFiles): FileChanges[] {
+  const { members, script, serverOf } = files;
+  const conflicts = conflictingKeys(files);
+  const all = new Map<string, FileChanges>();
+  const of = (file: string, generatedFor: Server | null = null) => {
+    const id = JSON.stringify([file, generatedFor?.name]);
+    if (!all.has(id))
+      all.set(id, { file, generatedFor, replaced: new Map(), removed: new Map(), added: new Map(), isExact: true });
+    return all.get(id)!;
+  };
+  const edit = (file: string, edits: readonly FileEdit[] | null = []) => {
+    if (edits === null) of(file).isExact = false;
+    for (const { file: edited, lines } of edits ?? [])
+      for (const { line, after } of lines) {
+        const changes = of(edited);
+        // Two servers on one line each have an edit that lacks the other's.
+        changes.isExact &&= (changes.replaced.get(line) ?? after) === after;
+        changes.replaced.set(line, after);
+      }
+  };
+  for (const member of members) {
+    const server = serverOf(member);
+    if (server === null || stepsOn(script, member).length === 0) continue;
+    const workload = server.container?.workload;
+    if (workload !== undefined && workload.kind !== 'operator' && !member.joins) {
+      if (isUpgraded(script, member)) edit(workload.path, platformIn(member)!.releaseEdits);
+      edit(workload.path, platformIn(member)!.lastingEdits);
+    }
+    // A manifest is compared after the last step. A configuration is installed before its server starts.
+    const linesOf = workload?.pods !== undefined && server.file.facts.within != null ? linesAfter : linesToStart;
+    const { removed, added } = differences(server.file.facts.pairs, linesOf(script, member, server.file));
+    if (!server.hasFile || removed.length + added.length === 0) continue;
+    const changes = of(server.file.path, isGenerated(server) ? server : null);
+    changes.isExact &&= !conflicts.has(confIdOf(server)) && workload?.kind !== 'operator';
+    changeSettings(changes, server, removed, added);
+  }
+  return [...all.values()];
+}
+
+/** A key that is set to the value that it has is no change. */
+function differences(old: Lines, lines: Lines): { removed: Lines; added: Lines } {
+  const textOf = (some: Lines, key: string) =>
+    JSON.stringify(some.filter((line) => line.key === key).map(({ value }) => value));
+  const isChanged = ({ key }: Lines[number]) => textOf(old, key) !== textOf(lines, key);
+  return {
+    removed: old.filter((line) => !lines.includes(line) && isChanged(line)),
+    added: lines.filter((line) => !old.includes(line) && isChanged(line)),
+  };
+}
+
+function changeSettings(changes: FileChanges, server: Server, removed: Lines, added: Lines): void {
+  const { path, pairs, within, isPartial } = server.file.facts;
+  const isHere = (pair: Lines[number]) => (pair.path ?? path) === path;
+  const own = pairs.filter(isHere);
+  const isWhole = within == null || isGenerated(server);
+  // A command line can add namesrvAddr to the settings.
+  const after = isWhole ? null : own.findLast(({ key }) => key !== 'namesrvAddr');
+  if (after === undefined || !removed.every(isHere)) return void (changes.isExact = false);
+  for (const { line, key } of removed) changes.removed.set(line, key);
+  const id = confIdOf(server);
+  if (!changes.added.has(id)) changes.added.set(id, { after, settings: new Map() });
+  for (const { key, value } of added) changes.added.get(id)!.settings.set(key, value);
+  if (isGenerated(server)) changes.isExact &&= isPartial !== true && !own.some(({ isUnresolved }) => isUnresolved);
+}
+
+/** The lines of the changed file; null if a setting does not have a line of its own, as in a quoted YAML string. */
+export function changedLines(text: StoredText, changes: FileChanges): string[] | null {
+  const lines = [...text.lines];
+  const replace = (number: number, content: string) => {
+    lines[number - 1] = content + /[\r\n]*$/.exec(lines[number - 1]!)![0];
+  };
+  /** Index after the last continuation line of a setting; null if it is not where it was read. */
+  const endOf = (number: number, key: string) => {
+    if (text.lines[number - 1]?.trimStart().startsWith(key) !== true) return null;
+    let end = number;
+    while (end < lines.length && /(?<!\\)(\\\\)*\\[\r\n]+$/.test(text.lines[end - 1]!)) end++;
+    return end;
+  };
+  for (const [number, after] of changes.replaced) {
+    if (number > lines.length) return null;
+    replace(number, text.restored(after, lines[number - 1]!));
+  }
+  for (const { line, key, value } of changes.generatedFor?.file.facts.pairs ?? []) {
+    if (!lines[line - 1]!.includes('{{')) continue;
+    // The encoding in which Ansible writes other characters is unknown.
+    if (/[^ -~]/.test(value) || endOf(line, key) !== line) return null;
+    replace(line, `${key}=${value}`);
+  }
+  for (const [number, key] of changes.removed) {
+    const end = endOf(number, key);
+    if (end === null) return null;
+    lines.fill('', number - 1, end);
+  }
+  for (const { after, settings } of changes.added.values()) {
+    const end = after === null ? lines.length : endOf(after.line, after.key);
+    if (end === null) return null;
+    const indent = after === null ? '' : /^[ \t]*/.exec(text.lines[after.line - 1]!)![0];
+    const more = propertiesText(Object.fromEntries(settings)).replaceAll(/(.*)\n/g, `${indent}$1${text.lineEnd}`);
+    const last = lines[end - 1] ?? '';
+    lines[Math.max(end - 1, 0)] = last + (/[^\r\n]$/.test(last) ? text.lineEnd : '') + more;
+  }
+  return lines;
+}

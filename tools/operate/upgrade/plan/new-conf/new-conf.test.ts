@@ -1,0 +1,170 @@
+import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { temporaryFolder } from '../../../../lab/machine/folders.ts';
+import { parseOneTarget } from '../../../../lab/targets/targets.ts';
+import { composeFiles, electedFiles, kubernetesFiles, writeFiles } from '../../testing/containers.fixture.ts';
+import { plannedFor } from '../../testing/planned.fixture.ts';
+import { sampleServers } from '../../testing/samples.fixture.ts';
+import { writeNewConf } from './new-conf.ts';
+
+type Site = Record<string, string | Buffer>;
+
+/** What is written for a user with these files, and what is said of it. */
+async function written(files: Site, plan = 'fixed-roles', from?: string, to?: string) {
+  await using folder = await temporaryFolder();
+  const [given, next] = [path.join(folder.path, 'site'), path.join(folder.path, 'new')];
+  writeFiles(given, files);
+  const release = (rocketmq?: string) => (rocketmq ? { ...parseOneTarget('reference:new'), rocketmq } : undefined);
+  const upgrade = await plannedFor(sampleServers([given]), plan, release(to), release(from));
+  const notes = writeNewConf(upgrade, next, (place) => path.relative(folder.path, place));
+  const names = globSync('**/*.*', { cwd: next }).toSorted();
+  const contents = new Map(names.map((name) => [name, readFileSync(path.join(next, name))]));
+  const bytes = (name: string) => contents.get(name);
+  return {
+    notes: notes.join('\n').replaceAll(`${given}/`, ''),
+    names,
+    bytes,
+    text: (name: string) => String(bytes(name)),
+  };
+}
+
+const broker = (id: number, more = '') =>
+  `# the store has its own disk\nbrokerName=a\nbrokerId=${id}\nbrokerRole=${id === 0 ? 'ASYNC_MASTER' : 'SLAVE'}\nbrokerIP1=10.0.0.${id + 1}\nnamesrvAddr=10.0.0.9:9876\n${more}`;
+const pair = (more = '') => ({ 'm.conf': broker(0), 's.conf': broker(1, more) });
+
+test('only changed files are written, with their comments, without replaced lines, and with added ones', async () => {
+  const { names, text, notes } = await written(pair('slaveReadEnable=\\\n  false\ndeleteWhen=04'));
+  assert.deepEqual(names, ['s.conf']);
+  assert.equal(text('s.conf'), broker(1, 'deleteWhen=04\nslaveReadEnable=true\n'));
+  assert.match(notes, /^The updated versions of your configuration files are in new\. Install [^\n]*$/);
+  assert.deepEqual((await written(pair('slaveReadEnable=true\n'))).names, []);
+});
+
+test('what the plan does not know in a new file is to be completed', async () => {
+  const files = {
+    'namesrv.conf':
+      'enableControllerInNamesrv=true\ncontrollerDLegerPeers=n0-10.0.0.1:9878\ncontrollerDLegerSelfId=n0\n',
+    'broker.conf':
+      'brokerName=a\nbrokerIP1=10.0.0.2\nnamesrvAddr=10.0.0.1:9876\nenableControllerMode=true\ncontrollerAddr=10.0.0.1:9878\n',
+  };
+  const { text, notes } = await written(files, 'elected-roles', '5.1.4');
+  assert.match(text('namesrv.conf'), /^controllerStorePath=~\/DledgerController$/m);
+  assert.match(notes, /Replace ~ in them with the user's home folder\.$/);
+});
+
+test('a Compose file gets the images and paths of the new release, and nothing else changes', async () => {
+  const old = composeFiles['compose.yaml']!.replaceAll('/rocketmq/broker.conf', '/rocketmq/rocketmq-4.9.7/b.conf');
+  const { notes, text } = await written({ ...composeFiles, 'compose.yaml': old });
+  assert.equal(text('compose.yaml'), old.replaceAll('4.9.7', '5.3.3'));
+  assert.match(notes, /^The final versions of your Compose files are in new\. Compare/);
+});
+
+const manifest = kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=true', 'slaveReadEnable=false');
+
+test('a manifest has the settings of its ConfigMap changed, and is the only file', async () => {
+  const { notes, names, text } = await written({ 'mq.yaml': manifest });
+  assert.deepEqual(names, ['mq.yaml']);
+  assert.match(notes, /^The final versions of your manifests are in new\. Compare/);
+  assert.match(text('mq.yaml'), /broker-a\.conf: \|\n(?: {4}.*\n)* {4}slaveReadEnable=false\n/);
+  assert.match(
+    text('mq.yaml'),
+    /broker-a-s\.conf: \|\n(?: {4}(?!slaveReadEnable=false).*\n)* {4}slaveReadEnable=true\n---/,
+  );
+  assert.match(text('mq.yaml'), /image: apache\/rocketmq:5\.3\.3/);
+});
+
+test('a text that several pods read gets each setting once', async () => {
+  const files = {
+    'mq.yaml': electedFiles()['mq.yaml']!.replace('replicas: 2', 'replicas: 3').replace('5.1.0', '5.3.3'),
+  };
+  const { names, text } = await written(files, 'elected-roles', '5.3.3', '5.5.0');
+  assert.deepEqual(names, ['mq.yaml']);
+  assert.equal(text('mq.yaml').match(/minInSyncReplicas=2/g)?.length, 1);
+});
+
+test('each host of a template gets its own file', async () => {
+  const hosts = [0, 1, 2, 3].map(
+    (i) => `10.0.0.${i + 1} group=g${i >> 1} id=${i & 1} role=${i & 1 ? 'SLAVE' : 'SYNC_MASTER'}`,
+  );
+  const { names, text } = await written({
+    hosts: `[brokers]\n${hosts.join('\n')}\n`,
+    'broker.conf.j2': 'brokerName={{ group }}\nbrokerId={{ id }}\nbrokerRole={{ role }}\nnamesrvAddr=10.0.0.9:9876\n',
+  });
+  assert.deepEqual(
+    names,
+    [1, 2, 3, 4].map((n) => `broker-10.0.0.${n}.conf`),
+  );
+  assert.deepEqual(
+    names.map((name) => text(name).split('\n').slice(0, 2).join(' ')),
+    ['g0 brokerId=0', 'g0 brokerId=1', 'g1 brokerId=0', 'g1 brokerId=1'].map((own) => `brokerName=${own}`),
+  );
+  assert.match(text(names[0]!), /^inSyncReplicas=2$/m);
+});
+
+test('a file whose changes are not all exact is named, and not written', async () => {
+  const unknownTag = composeFiles['compose.yaml']!.replaceAll('rocketmq:4.9.7', 'rocketmq:stable');
+  const quoted = manifest.replace(
+    /(?<=broker-a-s\.conf: )\|\n((?: {4}.*\n)+)/,
+    (_, own: string) => `${JSON.stringify(own.replaceAll(' ', ''))}\n`,
+  );
+  const sites: Site[] = [{ ...composeFiles, 'compose.yaml': unknownTag }, { 'mq.yaml': quoted }];
+  for (const files of sites) {
+    const { names, notes } = await written(files);
+    assert.deepEqual(names, []);
+    assert.match(
+      notes,
+      /^These files have no updated copy, because they have changes that only the steps describe: \w+\.yaml\./,
+    );
+  }
+});
+
+test('a file that may contain a secret is named, and neither copied nor masked', async () => {
+  const compose = (more: string) => ({
+    ...composeFiles,
+    'compose.yaml': composeFiles['compose.yaml']!.replace('  broker-a:\n', `${more}\n  broker-a:\n`),
+  });
+  const gbk = Buffer.concat([Buffer.from(`${broker(1)}# `), Buffer.from('c3dcc2eb', 'hex'), Buffer.from(' x\n')]);
+  const sites: Site[] = [
+    pair('initAuthenticationUser={"username":"a","password":"x"}\n'),
+    pair('ossSignature=x\n'),
+    pair('metricsGrpcExporterTarget=https://me:x@otel:4317\n'),
+    { ...pair(), 's.conf': gbk },
+    compose('    environment: { LICENCE: x }'),
+    compose('    environment: [JAVA_OPT_EXT=-Dagent.id=x]'),
+    compose('    healthcheck: { test: check -a x }'),
+    compose('  cache: { image: "redis:7" }'),
+    { 'mq.yaml': manifest.replace('data:\n', 'data:\n  db.ini: |\n    root=x\n') },
+  ];
+  for (const files of sites) {
+    const { names, notes } = await written(files);
+    assert.deepEqual(names, [], JSON.stringify(files));
+    assert.match(notes, /^These files have no updated copy, because they may contain secrets: \w+\.\w+\./);
+  }
+  const secured = { 'mq.yaml': kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=', 'aclEnable=') };
+  assert.deepEqual((await written(secured, 'fixed-roles-to-users')).names, []);
+});
+
+const crlf = (text: string) => text.replaceAll('\n', '\r\n');
+/** 生产 in GBK, and a character whose second byte is a backslash. */
+const inGbk = (text: string) => Buffer.from(text.replaceAll('生产', '\xc9\xfa\x95\x5c\xb2\xfa'), 'latin1');
+const forms: Readonly<Record<string, (text: string) => Buffer>> = {
+  CRLF: (text) => Buffer.from(crlf(text)),
+  'UTF-8 with a BOM': (text) => Buffer.from(`\ufeff${text}`),
+  GBK: (text) => inGbk(crlf(text)),
+  'UTF-16LE': (text) => Buffer.from(`\ufeff${crlf(text)}`, 'utf16le'),
+  'UTF-16BE': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
+};
+
+test('a copy keeps the encoding and the line ends of its file', async () => {
+  const yaml = `# 生产\n${manifest.replaceAll(':4.9.7', ':4.9.7 # 生产')}`;
+  const expected = (await written({ 'mq.yaml': yaml })).text('mq.yaml');
+  for (const [name, saved] of Object.entries(forms))
+    assert.deepEqual((await written({ 'mq.yaml': saved(yaml) })).bytes('mq.yaml'), saved(expected), name);
+  // RocketMQ cannot read a configuration in UTF-16.
+  for (const saved of [forms.CRLF!, forms.GBK!, (text: string) => Buffer.from(text.replaceAll('\n', '\r'))]) {
+    const { bytes } = await written({ ...pair(), 's.conf': saved(broker(1, '# 生产\nslaveReadEnable=false\n')) });
+    assert.deepEqual(bytes('s.conf'), saved(broker(1, '# 生产\nslaveReadEnable=true\n')));
+  }
+});

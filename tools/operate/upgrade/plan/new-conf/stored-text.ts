@@ -1,0 +1,38 @@
+import { isUtf8 } from 'node:buffer';
+import { decoded, encodingOf } from '../../../../base/input/decoded.ts';
+
+/** A text file whose lines can be changed while every other byte stays. */
+export interface StoredText {
+  /** Each with its line end. In an encoding other than Unicode, such as GBK, a character is a byte. */
+  readonly lines: readonly string[];
+  /** The line end for new lines. */
+  readonly lineEnd: string;
+  /** As its author sees it. A file that is not Unicode is read as GBK. */
+  readonly readable: string;
+  /** A line that was edited as UTF-8, with the original bytes in place of its other characters. */
+  restored(edited: string, original: string): string;
+  /** The file with these lines, in its encoding and with its byte order mark. */
+  encode(lines: readonly string[]): Buffer;
+}
+
+const nonAscii = /[^\0-\x7f]+/g;
+
+export function storedText(bytes: Buffer): StoredText {
+  const unicode = encodingOf(bytes);
+  const markSize = unicode !== 'utf-8' ? 2 : bytes.toString('latin1', 0, 3) === '\xef\xbb\xbf' ? 3 : 0;
+  const isUnicode = unicode !== 'utf-8' || isUtf8(bytes);
+  const text = isUnicode ? decoded(bytes) : bytes.toString('latin1', markSize);
+  return {
+    lines: text.match(/[^\r\n]*(?:\r\n?|\n)|[^\r\n]+/g) ?? [],
+    lineEnd: /\r\n?|\n/.exec(text)?.[0] ?? '\n',
+    readable: isUnicode ? text : new TextDecoder('gbk').decode(bytes),
+    restored(edited, original) {
+      const runs = original.match(nonAscii) ?? [];
+      return isUnicode ? edited : edited.replaceAll(nonAscii, (run) => runs.shift() ?? run);
+    },
+    encode(lines) {
+      const body = Buffer.from(lines.join(''), unicode !== 'utf-8' ? 'utf16le' : isUnicode ? 'utf8' : 'latin1');
+      return Buffer.concat([bytes.subarray(0, markSize), unicode === 'utf-16be' ? body.swap16() : body]);
+    },
+  };
+}

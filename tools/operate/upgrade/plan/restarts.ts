@@ -1,0 +1,46 @@
+import type { Verb } from '../../../lab/upgrade/action.ts';
+import type { PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import type { StageSelector, StepSelector } from '../../../lab/upgrade/selectors.ts';
+import type { PlatformContext } from '../platforms/platform.ts';
+import type { Server } from '../site/server.ts';
+
+type Role = Server['role'];
+
+/** The roles that a stage can be run for one at a time. A NameServer can carry a controller. */
+const rolesOfStage: Readonly<Record<StageSelector, readonly Role[]>> = {
+  once: [],
+  'each group': [],
+  'each joining group': [],
+  'each NameServer': ['namesrv'],
+  'each plain NameServer': ['namesrv'],
+  'each controller': ['controller', 'namesrv'],
+  'each controller, the leader last': ['controller', 'namesrv'],
+  'each joining controller': ['controller'],
+  'each slave': ['broker'],
+  'each master': ['broker'],
+};
+
+/** Any other selector names brokers. */
+const rolesOfStep: Readonly<Partial<Record<StepSelector, readonly Role[]>>> = {
+  everything: ['namesrv', 'controller', 'broker'],
+  NameServers: ['namesrv'],
+  controllers: ['controller', 'namesrv'],
+  'joining controllers': ['controller'],
+};
+
+/** How a plan restarts the servers of a role. */
+export function restartsOf(
+  { stages }: UpgradePlan,
+  role: Role,
+): Pick<PlatformContext, 'isOneByOne' | 'isConfiguredOneByOne' | 'isStoppedTogether'> {
+  const oneByOne = stages.flatMap((stage) => (rolesOfStage[stage.for].includes(role) ? stage.steps : []));
+  const together = stages
+    .flatMap((stage) => (rolesOfStage[stage.for].length === 0 ? stage.steps : []))
+    .filter(({ on }) => (rolesOfStep[on] ?? ['broker']).includes(role));
+  const has = (steps: readonly PlanStep[], ...verbs: Verb[]) => steps.some((step) => verbs.includes(step.do.verb));
+  return {
+    isOneByOne: has(oneByOne, 'upgrade'),
+    isConfiguredOneByOne: has([...oneByOne, ...together], 'set', 'unset', 'keep synchronous') && has(oneByOne, 'stop'),
+    isStoppedTogether: has(together, 'stop'),
+  };
+}

@@ -1,0 +1,34 @@
+import { confIdOf } from '../site/shared-conf.ts';
+import { linesToStart, type PlannedFiles } from './new-files.ts';
+import { stepsOn } from './steps-on.ts';
+
+/** Keys for which the plan needs different values in a configuration that several servers read. */
+export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Map<string, string[]> {
+  const readers = members.flatMap((member) => {
+    const server = serverOf(member);
+    if (server === null || stepsOn(script, member).length === 0) return [];
+    const old = server.file.facts.pairs;
+    const lines = linesToStart(script, member, server.file);
+    const removed = old.filter(({ key }) => !lines.some((line) => line.key === key));
+    const set = lines.filter((line) => !old.includes(line));
+    const changes = [...set, ...removed.map(({ key }) => ({ key, value: null }))];
+    return [{ id: confIdOf(server), changes }];
+  });
+  const conflicts = [...Map.groupBy(readers, ({ id }) => id)].map(([id, own]): [string, string[]] => {
+    const byKey = Map.groupBy(
+      own.flatMap(({ changes }) => changes),
+      ({ key }) => key,
+    );
+    return [id, [...byKey].flatMap(([key, same]) => (same.some(({ value }) => value !== same[0]!.value) ? [key] : []))];
+  });
+  return new Map(conflicts.filter(([, keys]) => keys.length > 0));
+}
+
+/** The dangers that those conflicts are. */
+export function conflictsIn(files: PlannedFiles): string[] {
+  const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
+  return [...conflictingKeys(files)].map(([id, keys]) => {
+    const own = servers.filter((server) => confIdOf(server) === id);
+    return `Do not begin yet: ${own.map(({ name }) => name).join(', ')} read one configuration in ${own[0]!.file.path}, but need different values of ${keys.join(', ')}. Give each server its own, and rehearse again.`;
+  });
+}

@@ -1,0 +1,46 @@
+import { isPlainText, wordSeparator } from './plain-values.ts';
+
+/** Stands for unchanged text that a diff leaves out. */
+export const omitted = '…';
+
+type Pair = readonly [before: string, after: string];
+
+/** Separates the parts of a mount, a class path or a URL. */
+const partSeparator = /(@(?!sha256:)|:(?=[/$])|\?)/;
+
+/** Two versions of a line, with the words that differ. The text between those words is shown only if it is known to be harmless. */
+export function excerpt(before: string, after: string): Pair {
+  const pieces = aligned(before.split(wordSeparator), after.split(wordSeparator)).flatMap((words) =>
+    words[0] === words[1] ? [words] : aligned(words[0].split(partSeparator), words[1].split(partSeparator)),
+  );
+  const shown: Pair[] = [];
+  let unchanged = '';
+  for (const piece of pieces) {
+    if (piece[0] === piece[1]) unchanged += piece[0];
+    else {
+      // The name of the variable that changes is no value.
+      const [, text = unchanged, name = ''] = /^((?:.*[\s"'])?)(\w+=["']?)$/s.exec(unchanged) ?? [];
+      const own = abridged(text) + name;
+      shown.push([own, own], piece);
+      unchanged = '';
+    }
+  }
+  const end = abridged(unchanged);
+  return [shown.map(([text]) => text).join('') + end, shown.map(([, text]) => text).join('') + end];
+}
+
+function abridged(text: string): string {
+  return isPlainText(text) ? text : `${/^\s*/.exec(text)![0]}${omitted}${/\s$/.test(text) ? ' ' : ''}`;
+}
+
+/** Pairs the items by position. If the lists differ in length, all between their common beginning and end is one pair. */
+function aligned(old: readonly string[], next: readonly string[]): Pair[] {
+  if (old.length === next.length) return old.map((item, i) => [item, next[i]!]);
+  const most = Math.min(old.length, next.length);
+  let [head, tail] = [0, 0];
+  while (head < most - 1 && old[head] === next[head]) head++;
+  while (head + tail < most - 1 && old.at(-1 - tail) === next.at(-1 - tail)) tail++;
+  const middle = (items: readonly string[]) => items.slice(head, items.length - tail).join('');
+  const same = (items: readonly string[]): Pair => [items.join(''), items.join('')];
+  return [same(old.slice(0, head)), [middle(old), middle(next)], same(old.slice(old.length - tail))];
+}

@@ -1,0 +1,25 @@
+import { prose } from '../../../lab/upgrade/instruction.ts';
+import type { Server } from '../site/server.ts';
+import { isGenerated, sharingConf } from '../site/shared-conf.ts';
+import { othersText } from './file-edits.ts';
+import type { Platform } from './platform.ts';
+
+/** The operations of a server whose configuration comes from a file that also configures others. */
+export function withSharedConf(platform: Platform, server: Server, servers: readonly Server[]): Platform {
+  if (isGenerated(server)) {
+    const file = server.file.path;
+    const question = `Who updates the template ${file}? The steps edit the file that it generated on each host, and the next run of the playbook undoes that. Do not run the playbook until the template and the inventory generate the new settings for every host.`;
+    return {
+      ...platform,
+      conf: () => ({ file, within: 'the file generated from the template', pathOnHost: null }),
+      publishConf: [prose('Do not change the template yet: other hosts may need other settings.')],
+      questions: [...platform.questions, question],
+    };
+  }
+  const others = sharingConf(server, servers);
+  if (others.length === 0) return platform;
+  const shared = prose(
+    `This configuration also applies to ${othersText(others)}, from their next start on. If you have already made this change, leave it as it is.`,
+  );
+  return { ...platform, publishConf: [shared, ...(platform.publishConf ?? [])] };
+}

@@ -1,0 +1,39 @@
+import path from 'node:path';
+import type { SiteMember } from '../../../lab/upgrade/site.ts';
+import type { PlannedFiles } from '../plan/new-files.ts';
+import { stepsOn } from '../plan/steps-on.ts';
+import type { Server } from '../site/server.ts';
+
+/** A process that steps stop or start, and that keeps data. */
+export interface Keeper {
+  readonly member: SiteMember;
+  readonly server: Server;
+  readonly store: string;
+}
+
+export function keepersIn({ members, script, serverOf }: PlannedFiles): Keeper[] {
+  return members.flatMap((member) => {
+    const server = serverOf(member);
+    const store = member.labels.store ?? '';
+    const isTouched = stepsOn(script, member).length > 0;
+    return server === null || store === '' || !isTouched ? [] : [{ member, server, store }];
+  });
+}
+
+/** The store, and what the configuration places outside of it. */
+export function dataFolders({ server, store }: Keeper): string[] {
+  const keys = ['storePathDLedgerCommitLog', 'storePathEpochFile', 'storePathBrokerIdentity'];
+  const others = keys.flatMap((key) => foldersIn(server.file.given(key)?.value));
+  return [store, ...logFolders(server), ...others].map((folder) => path.posix.normalize(folder));
+}
+
+export function logFolders({ file, role }: Server): string[] {
+  return role === 'broker' ? foldersIn(file.given('storePathCommitLog')?.value) : [];
+}
+
+export function foldersIn(list = ''): string[] {
+  return list
+    .split(',')
+    .map((folder) => folder.trim())
+    .filter((folder) => folder !== '');
+}

@@ -1,0 +1,128 @@
+// Every way in which stopping or replacing a container loses its data.
+
+import path from 'node:path';
+import { isHomeAssumed } from '../../../model/deployment/assumptions.ts';
+import { isBelow, mountAbove } from '../../../model/deployment/place-on-machine.ts';
+import type { Mount } from '../../../model/deployment/platforms/workload.ts';
+import type { PlannedFiles } from '../plan/new-files.ts';
+import { isUpgraded } from '../plan/steps-on.ts';
+import { platformIn } from '../platforms/platform.ts';
+import { dataFolders, type Keeper, keepersIn } from './keepers.ts';
+
+const unmounted = 'this data is not on a volume, and is deleted with its container';
+const drain = 'Let consumers read all its messages, and mount a volume there.';
+const nameVolume =
+  "Find the volume's name with docker inspect, and write it in front of the path, as in -v NAME:/path.";
+
+/** What happens to the data, and what prevents it. */
+const losses = {
+  'in container': [
+    unmounted,
+    'For one container at a time: stop it, copy the folder out with docker cp, and mount the copy at the same path.',
+  ],
+  'in pod': [unmounted, drain],
+  'gone at stop': [
+    'this data is in memory or in a container with --rm, and is deleted as soon as the container stops',
+    `Do not stop it yet. ${drain}`,
+  ],
+  relative: [
+    "this data is at a relative path, below the image's working folder, which no volume keeps across images",
+    'Find the folder in the container, put it on a volume, and write its absolute path into the configuration.',
+  ],
+  anonymous: ['this data is on an anonymous volume, and the new container gets another, empty one', nameVolume],
+  'anonymous, removed': [
+    'this data is on an anonymous volume, which Docker deletes when it stops a container with --rm',
+    `Before you stop it, keep the volume in use with docker create --volumes-from CONTAINER IMAGE. ${nameVolume}`,
+  ],
+  'computed source': [
+    'the name of this volume or host folder depends on the release or on each run of the script, so the new container may get an empty one',
+    'Write the name that docker inspect shows for the running container into the file.',
+  ],
+  'per pod': [
+    'this data is on an inline CSI volume or in a folder that is named after its pod, and a recreated pod may get an empty one',
+    'Let consumers read all its messages, and mount a volume claim there, without such a subPathExpr.',
+  ],
+  'claim deleted': [
+    'the steps scale down a StatefulSet with whenScaled: Delete, which deletes the volume claim with this data',
+    'Set whenScaled to Retain and apply the manifest first, as the preparation shows.',
+  ],
+} as const;
+
+type Loss = keyof typeof losses;
+
+/** The dangers to the data of containers. */
+export function lostVolumes(files: PlannedFiles): string[] {
+  const found = keepersIn(files).flatMap((keeper) => {
+    if (keeper.server.container === null) return [];
+    const isSwitched = isUpgraded(files.script, keeper.member);
+    const lost = dataPlaces(keeper).flatMap(({ folder, mount }) => {
+      const loss = lossOf(folder, mount, keeper, isSwitched);
+      return loss === null ? [] : [{ folder, loss, keeper, isAssumed: isAssumed(folder, keeper) }];
+    });
+    return [...Map.groupBy(lost, ({ loss }) => loss).values()].map(([first]) => first!);
+  });
+  const byAdvice = Map.groupBy(found, (one) => `${one.isAssumed} ${one.keeper.member.joins} ${one.loss}`);
+  return [...byAdvice.values()].map((own) => {
+    const { loss, keeper, isAssumed: isGuess } = own[0]!;
+    const places = own.map((one) => `${one.keeper.member.labels.name} (${one.folder})`).join(', ');
+    const danger = `${losses[loss][0]}: ${places}.`;
+    const remedy =
+      keeper.member.joins && loss !== 'claim deleted' ? 'Mount a persistent volume there.' : losses[loss][1];
+    return isGuess
+      ? `Assuming that the image has the home folder of apache/rocketmq, ${danger} Run "echo $HOME" in the container. Only if it prints /home/rocketmq: ${remedy}`
+      : `Do not begin yet: ${danger} ${remedy}`;
+  });
+}
+
+/** The mounts that have data of a container. */
+export function dataMounts(keeper: Keeper): Mount[] {
+  return dataPlaces(keeper).flatMap(({ mount }) => mount ?? []);
+}
+
+/** Each data folder with its mount, and each mount inside of one. Below an unknown home, only the name of a mount shows the store. */
+function dataPlaces(keeper: Keeper): { folder: string; mount: Mount | undefined }[] {
+  const { mounts = [] } = keeper.server.container?.workload ?? {};
+  const placed = (mount: Mount) => ({ folder: mount.target, mount });
+  return dataFolders(keeper).flatMap((folder) => {
+    if (folder.startsWith('~'))
+      return mounts.filter(({ target }) => `${target}/`.includes(`${folder.slice(1)}/`)).map(placed);
+    const inside = mounts.filter(({ target }) => target !== folder && isBelow(target, folder));
+    return [{ folder, mount: mountAbove(folder, mounts) }].concat(inside.map(placed));
+  });
+}
+
+function lossOf(folder: string, mount: Mount | undefined, keeper: Keeper, isSwitched: boolean): Loss | null {
+  const { pods, docker } = keeper.server.container!.workload;
+  if (!path.posix.isAbsolute(folder)) return folder.includes('$') ? null : 'relative';
+  if (pods !== undefined) {
+    if (mount === undefined || mount.kind === 'scratch') return 'in pod';
+    if (mount.isPerPod) return 'per pod';
+    const isDeleted = mount.isClaimOfSet && pods.deletesClaims !== undefined && platformIn(keeper.member)!.scalesDown;
+    return isDeleted ? 'claim deleted' : null;
+  }
+  const { compose, isRemovedOnStop } = docker!;
+  if (mount === undefined) return isRemovedOnStop ? 'gone at stop' : 'in container';
+  if (mount.kind === 'scratch') return 'gone at stop';
+  // Compose gives a recreated container the anonymous volumes of the old one.
+  if (mount.source === '') return compose !== undefined ? null : isRemovedOnStop ? 'anonymous, removed' : 'anonymous';
+  return compose === undefined && isComputed(mount, keeper, isSwitched) ? 'computed source' : null;
+}
+
+/** Whether a script derives the source of a mount from the time, from chance, or from the variable that names the image. */
+function isComputed({ path: file, line, source }: Mount, { server }: Keeper, isSwitched: boolean): boolean {
+  if (/(\$\(|`)\s*(date|mktemp|uuidgen)|\$\{?(RANDOM|\$)/.test(source)) return true;
+  const { imageAt } = server.container!.workload;
+  const lines = server.sources.get(file)?.split('\n') ?? [];
+  const variable = /\S*rocketmq\S*:\$\{?(\w+)/.exec(lines[(imageAt?.line ?? 0) - 1] ?? '')?.[1];
+  return (
+    isSwitched &&
+    variable !== undefined &&
+    new RegExp(String.raw`\$\{?${variable}\b\S*(:/|,(target|dst|destination)=)`).test(lines[line - 1] ?? '')
+  );
+}
+
+/** Whether the folder is a default below a home folder that was only assumed. */
+function isAssumed(folder: string, { store, server: { container, file, role } }: Keeper): boolean {
+  const key = role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
+  return folder === store && file.given(key) === undefined && isHomeAssumed(container!.workload);
+}

@@ -1,0 +1,28 @@
+import { ConfFile } from '../../../model/deployment/conf-file.ts';
+import type { Upgrade } from '../plan/fit.ts';
+import type { PlannedFiles } from '../plan/new-files.ts';
+import { isUpgraded } from '../plan/steps-on.ts';
+import type { Server } from '../site/server.ts';
+
+/** Proxies inside of brokers whose access control the new release no longer has, although their file is carried over. */
+export function openedProxies(
+  { members, script, serverOf, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>,
+  proxies: readonly ConfFile[],
+): string[] {
+  const isChecking = ({ facts }: ConfFile, version: string | null) => {
+    const read = new ConfFile({ ...facts, version: version ?? facts.version });
+    return ['enableACL', 'authenticationEnabled'].some((key) => read.given(key) !== undefined && read.flag(key));
+  };
+  const opened = proxies.filter((proxy) => isChecking(proxy, from.rocketmq) && !isChecking(proxy, to.rocketmq));
+  if (opened.length === 0 || !members.some((member) => isUpgraded(script, member) && hasProxy(serverOf(member))))
+    return [];
+  return [
+    `Do not begin yet: ${to.rocketmq} ignores enableACL in ${[...new Set(opened.map(({ path }) => path))].join(', ')}, so the proxy of an upgraded broker would accept gRPC clients without an account. Set authenticationEnabled and authorizationEnabled, with their providers, in the file that the new release reads.`,
+  ];
+}
+
+function hasProxy(server: Server | null): boolean {
+  const start =
+    server?.container?.workload.command?.words.join(' ') ?? server?.sources.get(server.file.facts.start?.path ?? '');
+  return server?.role === 'broker' && start?.includes('--enable-proxy') === true;
+}
