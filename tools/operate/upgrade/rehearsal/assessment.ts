@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { aroundSteps, type AroundSteps } from '../runbook/around-steps.ts';
-import { type DoctorNote, doctorNotes, notShownByOurs, type UserFiles } from './doctor-notes.ts';
+import { type DoctorNote, doctorNotes, notShownByOurs } from './doctor-notes.ts';
+import type { Rehearsal } from './rehearsal.ts';
 import type { ResolvedRequest } from './request.ts';
 import { notesOf, notRehearsedNotes } from './notes.ts';
 import { type ReleaseAdvice, releaseAdviceFor } from './release-advice.ts';
 import { scopeText } from '../plan/fit.ts';
-import { writeNewDeployment } from '../plan/new-deployment.ts';
-import { writeNewFiles } from '../plan/new-files.ts';
+import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 
 /** What is known about an upgrade before anything runs. */
 export interface Assessment extends AroundSteps, ReleaseAdvice {
@@ -17,11 +17,11 @@ export interface Assessment extends AroundSteps, ReleaseAdvice {
 
 /** Assesses the upgrade, and writes the user's files as the plan leaves them into `new-conf`. */
 export function assess(
-  files: UserFiles,
-  { settings, leftOut }: Pick<ResolvedRequest, 'settings' | 'leftOut'>,
+  { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
+  { settings, leftOut, proxies }: Pick<ResolvedRequest, 'settings' | 'leftOut' | 'proxies'>,
   argv: readonly string[],
 ): Assessment {
-  const { plan, from, to, access, tls, evidenceFolder, shown } = settings;
+  const { plan, from, to, access, evidenceFolder, shown } = settings;
   const found = doctorNotes(files);
   const doctors = (time: DoctorNote['when']) => found.flatMap(({ when, text }) => (when === time ? [text] : []));
   const newConf = path.join(evidenceFolder, 'new-conf');
@@ -32,10 +32,14 @@ export function assess(
     ...notRehearsedNotes(settings),
     ...notShownByOurs(files),
     ...(access?.notes ?? []),
-    ...(tls?.notes ?? []),
-    ...writeNewFiles(files, newConf, shown),
-    ...writeNewDeployment(files, newConf, shown),
+    ...tlsNotes,
+    ...writeNewConf(files, newConf, shown),
     ...doctors('after'),
   ];
-  return { ...aroundSteps(files), ...releaseAdviceFor(files, settings, argv), fixFirst: doctors('before'), notes };
+  return {
+    ...aroundSteps({ ...files, proxies }),
+    ...releaseAdviceFor(files, settings, argv),
+    fixFirst: doctors('before'),
+    notes,
+  };
 }

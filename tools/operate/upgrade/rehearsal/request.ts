@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { Assignments } from '../../../model/deployment/read/assignments.ts';
+import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type HeldFolder, holdResults } from '../../../lab/machine/held-folder.ts';
 import { ownServerOf } from './own-server.ts';
 import type { RehearsalOptions } from './rehearsal.ts';
@@ -25,7 +26,6 @@ import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
 import { settleTargets } from '../../../lab/targets/settle-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
-import { siteTlsOf } from '../site/tls/site-tls.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 
 /** The options of `rehearse`. */
@@ -73,6 +73,8 @@ export interface ResolvedRequest {
   readonly introduction: readonly string[];
   /** About input files that take no part. */
   readonly leftOut: readonly string[];
+  /** No proxy is rehearsed, but a broker can carry one. */
+  readonly proxies: readonly ConfFile[];
 }
 
 /**
@@ -161,11 +163,11 @@ export async function resolveRequest(
     folder,
     evidenceFolder,
     access: siteAccessOf({ servers, overrides, stores, tools, auxiliaryFiles, base }),
-    tls: siteTlsOf(servers, base, path.join(folder, 'tls')),
     shown: (place: string) => path.relative(base, place),
   };
   const introduction = [...(running.origin === null ? [] : [running.origin]), plan.about, ...why];
-  return { settings, introduction, leftOut: leftOutNotes(read) };
+  const proxies = deployment.files.filter(({ role }) => role === 'proxy');
+  return { settings, introduction, leftOut: leftOutNotes(read), proxies };
 }
 
 /** What the command line names to be read, as absolute paths. */
