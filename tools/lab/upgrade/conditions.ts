@@ -130,7 +130,8 @@ function all(members: readonly SiteMember[], holds: (member: SiteMember) => bool
 }
 
 function resultOf(condition: ClusterCondition, snapshot: Snapshot, scope: Scope): CheckResult {
-  return resultWith(evaluate(condition, snapshot, scope).reasons.join('; '));
+  const { value, reasons } = evaluate(condition, snapshot, scope);
+  return value === 'yes' ? resultWith('') : { holds: false, seen: reasons.join('; ') };
 }
 
 /** The observer knows only whether a process runs, so the members' readiness probes complete its snapshot. */
@@ -169,7 +170,9 @@ async function caughtUp({ site, groups, memory }: ConditionContext): Promise<Che
   };
   const replicated = groups.filter((group) => slavesOf(site, group).length > 0);
   const brokers = (await Promise.all(replicated.map(replicasOf))).flat();
-  return resultOf('caught up', { ...snapshot, brokers }, { groups: replicated });
+  if (replicated.length === 0) return resultWith('');
+  // The roles are those given above, so no NameServer or controller has to confirm them.
+  return resultOf('caught up', { ...snapshot, namesrvs: [], controllers: [], brokers }, { groups: replicated });
 }
 
 async function alignment(condition: 'aligned' | 'not aligned', context: ConditionContext): Promise<CheckResult> {

@@ -3,8 +3,8 @@ import { RefusedError } from '../../../reference-impl/client/refused.ts';
 
 /** Why a server does not respond. */
 export type Unreachable =
-  /** Nothing listens at its address, or the lab knows that its process has ended. */
-  | { readonly kind: 'stopped' }
+  /** Nothing listens at its address, or the lab knows that its process has ended. `evidence` is any other reason to be sure of that. */
+  | { readonly kind: 'stopped'; readonly evidence?: string }
   /** It accepts connections: it is frozen, overloaded, or starting. */
   | { readonly kind: 'timeout' }
   /** The lab knows that its process runs, and its readiness probe fails. */
@@ -24,9 +24,16 @@ const texts = {
 
 /** The predicate of a sentence about the server. */
 export function unreachableText(unreachable: Unreachable): string {
+  if (unreachable.kind === 'stopped' && unreachable.evidence !== undefined)
+    return `is not running (${unreachable.evidence})`;
   return unreachable.kind === 'no-route'
     ? `cannot be reached from this machine: ${unreachable.detail}`
     : texts[unreachable.kind];
+}
+
+/** A server that is unreachable in any other way may be running. */
+export function isStopped({ unreachable }: { readonly unreachable: Unreachable | null }): boolean {
+  return unreachable?.kind === 'stopped';
 }
 
 export function isOutOfReach({ unreachable }: { readonly unreachable: Unreachable | null }): boolean {

@@ -7,7 +7,7 @@ export interface Scope {
   readonly groups?: readonly string[];
   /** The snapshot that `caught up` and `written` compare with. Default: the current one. */
   readonly earlier?: Snapshot;
-  /** The group's record that rows about changes compare with. Default: the current one. */
+  /** The group's record that rows about changes compare with. They are unknown without it. */
   readonly earlierRecord?: ReplicasInfo;
   /** The id that `same broker id` expects. */
   readonly brokerId?: number;

@@ -1,12 +1,13 @@
 import { allOf, type Answer, final, no, type Scope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
+import { accountedFor, everyNamesrvReported, masterKnown, noRecords } from './known.ts';
 import * as leader from './leader-conditions.ts';
 import * as listing from './listing-conditions.ts';
 import { aligned, caughtUp, notAligned, notWritten, written } from './log-conditions.ts';
 import * as recorded from './record-conditions.ts';
 import { routedAsMaster, sameRoutes, writesForbidden } from './route-conditions.ts';
-import { allServers, brokerNamed, responds, serverNamed, type Snapshot } from '../snapshot.ts';
-import { unreachableText } from '../unreachable.ts';
+import { allServers, brokerNamed, isElected, responds, serverNamed, type Snapshot } from '../snapshot.ts';
+import { isStopped, unreachableText } from '../unreachable.ts';
 
 /** The parts of a snapshot that cost the lab's observer requests. */
 export type Source = 'listings' | 'routes' | 'records' | 'leaders';
@@ -23,7 +24,13 @@ const eachGroup =
   (now, scope) =>
     allOf((scope.groups ?? []).map((name) => check(now, groupOf(now, name), scope)));
 
-/** Every condition on a running cluster. Those that plan files can name have the same name there. */
+/** The sources of a group's master. */
+const roles = ['listings', 'records'] as const;
+
+/**
+ * Every condition on a running cluster. Those that plan files can name have the same name there. None may answer yes because data is
+ * missing or a server is unreachable: see `known.ts`.
+ */
 const conditions = {
   serves: { reads: [], check: eachServer(serves) },
   stopped: { reads: [], check: eachServer(stopped) },
@@ -37,7 +44,7 @@ const conditions = {
   'listed as only slave': { reads: ['listings'], check: eachGroup(listing.listedAsOnlySlave) },
   'routed as master': { reads: ['routes'], check: eachGroup(routedAsMaster) },
   'same routes': { reads: ['routes'], check: sameRoutes },
-  'has master': { reads: ['listings', 'records'], check: eachGroup(hasMaster) },
+  'has master': { reads: roles, check: eachGroup(hasMaster) },
   elected: { reads: ['records'], check: eachGroup(recorded.elected) },
   'master elected': { reads: ['records'], check: eachGroup((now, group) => recorded.elected(now, group, {})) },
   'another elected': { reads: ['records'], check: eachGroup(recorded.anotherElected) },
@@ -47,7 +54,7 @@ const conditions = {
   'SyncStateSet changed': { reads: ['records'], check: eachGroup(recorded.setChanged) },
   'outside the SyncStateSet': { reads: ['records'], check: eachGroup(recorded.outsideTheSet) },
   'in the SyncStateSet': { reads: ['records'], check: eachServer(inSyncStateSet) },
-  'has successor': { reads: ['listings', 'records', 'leaders'], check: eachServer(hasSuccessor) },
+  'has successor': { reads: ['records', 'leaders'], check: eachServer(hasSuccessor) },
   'group unknown': { reads: ['records'], check: eachGroup(recorded.groupUnknown) },
   'counts as alive': { reads: ['records'], check: eachGroup(recorded.countsAsAlive) },
   'counts as dead': { reads: ['records'], check: eachGroup(recorded.countsAsDead) },
@@ -61,18 +68,24 @@ const conditions = {
   'no leader': { reads: ['leaders'], check: leader.noLeader },
   'outside the group': { reads: ['leaders'], check: eachServer(leader.outsideTheGroup) },
   'writes forbidden': { reads: ['routes'], check: writesForbidden },
-  'read from slaves': { reads: ['listings'], check: eachGroup(slavesServeReads) },
+  'read from slaves': { reads: roles, check: eachGroup(slavesServeReads) },
   aligned: { reads: [], check: eachGroup(aligned) },
   'not aligned': { reads: [], check: notAligned },
-  'caught up': { reads: ['listings'], check: eachGroup(caughtUp) },
-  written: { reads: ['listings'], check: eachGroup(written) },
-  'not written': { reads: ['listings'], check: eachGroup(notWritten) },
+  'caught up': { reads: roles, check: eachGroup(caughtUp) },
+  written: { reads: roles, check: eachGroup(written) },
+  'not written': { reads: roles, check: eachGroup(notWritten) },
 } satisfies Record<string, { readonly reads: readonly Source[]; readonly check: Check }>;
 
 export type ClusterCondition = keyof typeof conditions;
 
+export const clusterConditions = Object.keys(conditions) as readonly ClusterCondition[];
+
 export function evaluate(condition: ClusterCondition, snapshot: Snapshot, scope: Scope = {}): Answer {
-  return conditions[condition].check(snapshot, scope);
+  const answer = conditions[condition].check(snapshot, scope);
+  if (answer.value !== 'yes') return answer;
+  const absent = (scope.servers ?? []).filter((name) => serverNamed(snapshot, name) === undefined);
+  if (absent.length > 0) return unknown(...absent.map((name) => `${name} is not known to the cluster`));
+  return allServers(snapshot).length === 0 ? unknown('no server is known') : yes;
 }
 
 export function sourcesOf(condition: ClusterCondition): readonly Source[] {
@@ -91,8 +104,12 @@ function serves(now: Snapshot, name: string): Answer {
 
 function stopped(now: Snapshot, name: string): Answer {
   const server = serverNamed(now, name);
-  if (responds(server)) return no(`${name} is still running`);
-  return server?.unreachable?.kind === 'timeout' ? no(`${name} ${unreachableText(server.unreachable)}`) : yes;
+  if (server === undefined) return unknown(`${name} is not known to the cluster`);
+  if (server.unreachable === null) return no(`${name} is still running`);
+  if (isStopped(server)) return yes;
+  const isRunning = server.unreachable.kind === 'timeout' || server.unreachable.kind === 'unready';
+  const reason = `${name} ${unreachableText(server.unreachable)}`;
+  return isRunning ? no(reason) : unknown(`${reason}, and may still be running`);
 }
 
 function anotherServes(now: Snapshot, { servers = [] }: Scope): Answer {
@@ -101,41 +118,54 @@ function anotherServes(now: Snapshot, { servers = [] }: Scope): Answer {
   return others.some(responds) ? yes : no('no other server of its kind responds');
 }
 
-function hasMaster(now: Snapshot, { name, master, record, listings }: BrokerGroup): Answer {
-  if (master !== undefined) return serves(now, master.name);
-  return record === undefined && listings.length === 0
-    ? listing.everyNamesrvReported(now)
-    : no(`${name} has no master`);
+function hasMaster(now: Snapshot, group: BrokerGroup): Answer {
+  const { name, master, record, listings } = group;
+  if (master !== undefined) return allOf([serves(now, master.name), masterKnown(now, group)]);
+  return record === undefined && listings.length === 0 ? everyNamesrvReported(now) : no(`${name} has no master`);
 }
 
 /** Controllers keep a dead replica in the set for a while, and a dead master until they have a successor. Neither counts. */
 function inSyncStateSet(now: Snapshot, name: string): Answer {
   const broker = brokerNamed(now, name);
   if (broker === undefined || !responds(broker)) return serves(now, name);
-  if (now.records === null) return recorded.noRecords;
+  if (now.records === null) return noRecords;
   const record = now.records.get(broker.brokerName);
   const isMember = record?.inSyncReplicas.some(({ brokerAddress, alive }) => brokerAddress === broker.address && alive);
   return isMember && record?.masterAddress ? yes : no(`${name} is not in the SyncStateSet of ${broker.brokerName}`);
 }
 
-/** If this server is a master under controllers and has slaves, one of them could take over now. */
+/** For a broker in controller mode: the controllers have a leader, and if it is a master with slaves, one of them could take over. */
 function hasSuccessor(now: Snapshot, name: string): Answer {
-  const group = groupOf(now, brokerNamed(now, name)?.brokerName ?? '');
-  if (group.master?.name !== name) return yes;
-  const leaders = leader.leadersIn(now);
-  if (leaders.length > 0 && leaders.every((address) => address === null))
-    return no('the controllers have no leader, so they could not elect another master');
-  const others = group.replicas.filter((replica) => replica.name !== name);
-  if (group.record === undefined || others.length === 0) return yes;
-  if (others.some((other) => inSyncStateSet(now, other.name).value === 'yes')) return yes;
-  return no(`no other replica of ${group.name} is in the SyncStateSet, so none could take over from ${name}`);
+  const broker = brokerNamed(now, name);
+  if (broker === undefined || broker.release?.startsWith('4.')) return yes;
+  if (broker.settings === null) return unknown(`${name} has not reported whether it is in controller mode`);
+  if (!isElected(broker)) return yes;
+  if (now.records === null) return withoutLeader(now);
+  const { name: group, record, replicas } = groupOf(now, broker.brokerName);
+  if (record === undefined) return unknown(`no controller leader reports the SyncStateSet of ${group}`);
+  if (!record.masterAddress) return no(`the controllers report no master of ${group}`);
+  if (record.masterAddress !== broker.address) return yes;
+  const others = replicas.filter((replica) => replica !== broker);
+  const isAlone =
+    others.length === 0 && recorded.replicasIn(record).every((one) => one.brokerAddress === broker.address);
+  if (isAlone || others.some((other) => inSyncStateSet(now, other.name).value === 'yes')) return yes;
+  return no(`no other replica of ${group} is in the SyncStateSet, so none could take over from ${name}`);
+}
+
+function withoutLeader(now: Snapshot): Answer {
+  if (leader.noLeader(now).value !== 'yes') return noRecords;
+  const cause = now.controllers.some(responds) ? 'the controllers have no leader' : 'no controller is running';
+  return no(`${cause}, so no other master could be elected`);
 }
 
 /** From 5.0.0 on, a slave refuses consumers unless `slaveReadEnable` is set. */
-function slavesServeReads(_: Snapshot, { replicas, master }: BrokerGroup): Answer {
-  const slaves = replicas.filter((broker) => broker !== master && responds(broker));
+function slavesServeReads(now: Snapshot, group: BrokerGroup): Answer {
+  if (group.replicas.length === 0) return unknown(`no broker of ${group.name} is known`);
+  const slaves = group.replicas.filter((broker) => broker !== group.master);
+  const known = allOf([masterKnown(now, group), accountedFor(slaves)]);
+  if (known.value !== 'yes') return known;
   return allOf(
-    slaves.map(({ name, release, settings }) => {
+    slaves.filter(responds).map(({ name, release, settings }) => {
       const value = settings?.get('slaveReadEnable');
       if (value === 'true' || release?.startsWith('4.')) return yes;
       if (value === undefined) return final(unknown(`${name} has not reported slaveReadEnable`));

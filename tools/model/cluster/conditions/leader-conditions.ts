@@ -1,8 +1,9 @@
 // The rows of `conditions.ts` about the leader of the controllers.
 import type { ControllerMetadata } from '../../../../reference-impl/client/controller-calls.ts';
-import { type Answer, no, type Scope, unknown, yes } from './answer.ts';
+import { type Answer, no, type Scope, unknown } from './answer.ts';
 import { addressNamed, type ControllerSnapshot, responds, type Snapshot } from '../snapshot.ts';
 import { isOutOfReach } from '../unreachable.ts';
+import { accountedFor } from './known.ts';
 
 export function leadersIn({ controllers }: Snapshot): (string | null)[] {
   return controllers.flatMap(({ metadata }) => (metadata === null ? [] : [metadata.controllerLeaderAddress]));
@@ -18,18 +19,23 @@ export function led(now: Snapshot, { servers }: Scope): Answer {
   const leader = now.controllers.find(({ address }) => leaders.has(address));
   if (leader?.unreachable?.kind === 'stopped')
     return no(`the controllers still follow ${leader.name}, which is not running`);
-  if (servers === undefined || servers.includes(leader?.name ?? '')) return yes;
-  return no(`the leader is ${leader?.name ?? [...leaders][0]}`);
+  if (servers !== undefined && !servers.includes(leader?.name ?? ''))
+    return no(`the leader is ${leader?.name ?? [...leaders][0]}`);
+  // The leader can be in the snapshot under another of its addresses.
+  if (leader === undefined && !now.controllers.some(({ metadata }) => metadata?.isLeader))
+    return unknown(`the leader ${[...leaders][0]} has not responded`);
+  return accountedFor(now.controllers);
 }
 
 type Reporting = ControllerSnapshot & { readonly metadata: ControllerMetadata };
 
-/** Unknown until every running controller has reported its leader. The reasons for `no` are the reports of all of them. */
+/** Unknown until every controller that may be running has reported its leader. The reasons for `no` are the reports of all of them. */
 function byRunning({ controllers }: Snapshot, holds: (running: readonly Reporting[]) => boolean): Answer {
+  if (controllers.length === 0) return unknown('no controller is known');
   const mute = controllers.filter((one) => responds(one) && one.metadata === null);
   if (mute.length > 0) return unknown(...mute.map(({ name }) => `${name} has not reported its leader`));
   const running = controllers.filter((one): one is Reporting => responds(one));
-  if (holds(running)) return yes;
+  if (holds(running)) return accountedFor(controllers);
   return running.length === 0 ? no('no controller responds') : no(...running.map(reportText));
 }
 

@@ -1,23 +1,8 @@
 // The rows of `conditions.ts` about the brokers that NameServers list.
-import { allOf, type Answer, no, type Scope, unknown, yes } from './answer.ts';
+import { allOf, type Answer, no, type Scope, yes } from './answer.ts';
 import type { BrokerGroup, Listing } from '../groups.ts';
 import { addressNamed, responds, type Snapshot } from '../snapshot.ts';
-import { isOutOfReach, unreachableText } from '../unreachable.ts';
-
-/** Unknown while a NameServer that clients may be using has not returned its list. */
-export function everyNamesrvReported({ namesrvs, unchecked }: Snapshot): Answer {
-  const running = namesrvs.filter((one) => one.unreachable?.kind !== 'stopped' && !isOutOfReach(one));
-  if (running.length === 0) return unknown('no NameServer is running');
-  return allOf(
-    running.map(({ address, groups, unreachable }) => {
-      if (groups !== null) return yes;
-      if (unreachable !== null) return unknown(`${address} ${unreachableText(unreachable)}`);
-      return unknown(
-        unchecked.find(({ subject }) => subject === address)?.reason ?? `${address} has not listed its brokers`,
-      );
-    }),
-  );
-}
+import { accountedFor, everyNamesrvReported } from './known.ts';
 
 /** A group that is entirely stopped and unlisted, such as one that has not joined yet, lacks nothing. */
 export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup): Answer {
@@ -33,7 +18,7 @@ export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup)
         .map((one) => `${namesrv} does not list ${one.name}`),
     ];
   });
-  return problems.length > 0 ? no(...problems) : everyNamesrvReported(now);
+  return problems.length > 0 ? no(...problems) : allOf([everyNamesrvReported(now), accountedFor(replicas)]);
 }
 
 export function notOnline(now: Snapshot, { name, listings }: BrokerGroup): Answer {

@@ -3,12 +3,14 @@ import { secondsText } from '../../../base/text/units.ts';
 import { allOf, type Answer, final, no, type Scope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
 import { brokerNamed, type BrokerSnapshot, responds, type Snapshot } from '../snapshot.ts';
+import { isStopped } from '../unreachable.ts';
+import { accountedFor, masterKnown } from './known.ts';
 
-/** A running broker must have reported its offset in this poll. A stopped one keeps the last that it reported. */
+/** A broker that may be running must have reported its offset in this poll. A stopped one keeps the last that it reported. */
 function hasLogEnd({ atMs }: Snapshot, broker: BrokerSnapshot): Answer {
   const missing = unknown(`${broker.name} has not reported where its commit log ends`);
   if (broker.logEnd?.atMs === atMs) return yes;
-  if (responds(broker) || broker.unreachable?.kind === 'timeout') return missing;
+  if (!isStopped(broker)) return missing;
   return broker.logEnd === null ? final(missing) : yes;
 }
 
@@ -23,11 +25,12 @@ export function aligned(now: Snapshot, { name, replicas }: BrokerGroup, { server
     ...absent.map((server) => final(unknown(`${server} has not reported where its commit log ends`))),
   ]);
   if (known.value !== 'yes') return known;
+  if (replicas.length === 0) return unknown(`no broker of ${name} is known`);
   const end = Math.max(...replicas.map(({ logEnd }) => logEnd!.offset));
   const behind = replicas.filter(({ logEnd }) => logEnd!.offset < end);
   if (behind.length === 0) return yes;
   const answer = no(`the commit logs of ${name} differ: ${endsText(replicas)}`);
-  return behind.every(responds) ? answer : final(answer);
+  return behind.some(isStopped) ? final(answer) : answer;
 }
 
 export function notAligned(now: Snapshot, { groups = [] }: Scope): Answer {
@@ -37,23 +40,27 @@ export function notAligned(now: Snapshot, { groups = [] }: Scope): Answer {
   return answer.value === 'no' ? yes : no(endsText(all.flatMap(({ replicas }) => replicas)));
 }
 
-function withMaster(now: Snapshot, { name, master }: BrokerGroup, check: (master: BrokerSnapshot) => Answer): Answer {
+function withMaster(now: Snapshot, group: BrokerGroup, check: (master: BrokerSnapshot) => Answer): Answer {
+  const { name, master } = group;
   if (master === undefined || !responds(master)) return no(`${name} has no master that responds`);
   const known = hasLogEnd(now, master);
-  return known.value === 'yes' ? check(master) : known;
+  return known.value === 'yes' ? allOf([check(master), masterKnown(now, group)]) : known;
 }
 
-const offsetIn = (earlier: Snapshot | undefined, { name, logEnd }: BrokerSnapshot) =>
-  ((earlier && brokerNamed(earlier, name)?.logEnd) ?? logEnd!).offset;
+/** The current offset, unless the broker reported one in the earlier poll itself: an older one would be too easy to reach. */
+function offsetIn(earlier: Snapshot | undefined, { name, logEnd }: BrokerSnapshot): number {
+  const then = earlier && brokerNamed(earlier, name)?.logEnd;
+  return then && then.atMs === earlier.atMs ? then.offset : logEnd!.offset;
+}
 
 /** Compares with the master's earlier offset, because under load the logs never end at the same offset for long. */
 export function caughtUp(now: Snapshot, group: BrokerGroup, { earlier }: Scope): Answer {
   return withMaster(now, group, (master) => {
     const wanted = Math.min(offsetIn(earlier, master), master.logEnd!.offset);
-    const slaves = group.replicas.filter((broker) => broker !== master && responds(broker));
+    const slaves = group.replicas.filter((broker) => broker !== master && !isStopped(broker));
     return allOf(
       slaves.map((slave) => {
-        const known = hasLogEnd(now, slave);
+        const known = responds(slave) ? hasLogEnd(now, slave) : accountedFor([slave]);
         if (known.value !== 'yes') return known;
         return slave.logEnd!.offset >= wanted
           ? yes

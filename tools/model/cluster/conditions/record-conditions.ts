@@ -3,8 +3,7 @@ import type { ReplicaIdentity } from '../../../../reference-impl/client/controll
 import { type Answer, no, type Scope, unknown, yes } from './answer.ts';
 import type { BrokerGroup } from '../groups.ts';
 import { addressNamed, type ReplicasInfo, type Snapshot } from '../snapshot.ts';
-
-export const noRecords = unknown('no controller leader reports the SyncStateSets');
+import { accountedFor, noRecords } from './known.ts';
 
 /** @param scope without `servers`, any master will do */
 export function elected({ records }: Snapshot, { name, record, master }: BrokerGroup, { servers }: Scope): Answer {
@@ -15,15 +14,15 @@ export function elected({ records }: Snapshot, { name, record, master }: BrokerG
   return no(`the controllers report ${actual} as master of ${name}, not ${servers.join(' or ')}`);
 }
 
-export function groupUnknown({ records }: Snapshot, { name, record }: BrokerGroup): Answer {
+export function groupUnknown({ records, controllers }: Snapshot, { name, record }: BrokerGroup): Answer {
   if (records === null) return noRecords;
   const count = record === undefined ? 0 : record.inSyncReplicas.length + record.notInSyncReplicas.length;
-  return count === 0 ? yes : no(`the controllers know ${count} of the brokers of ${name}`);
+  // Several clusters can each have their own leader.
+  return count === 0 ? accountedFor(controllers) : no(`the controllers know ${count} of the brokers of ${name}`);
 }
 
 interface Subject {
   readonly record: ReplicasInfo;
-  readonly earlier: ReplicasInfo;
   /** Of the scope's servers. */
   readonly addresses: readonly string[];
   readonly brokerId?: number;
@@ -32,11 +31,11 @@ interface Subject {
 /** A condition that is unknown without a record. The reason for `no` is the record itself. */
 const ofRecord =
   (holds: (subject: Subject) => boolean, text: (record: ReplicasInfo) => string = rolesText) =>
-  (now: Snapshot, { name, record }: BrokerGroup, { servers = [], earlierRecord, brokerId }: Scope): Answer => {
+  (now: Snapshot, { name, record }: BrokerGroup, { servers = [], brokerId }: Scope): Answer => {
     if (now.records === null) return noRecords;
     if (record === undefined) return unknown(`the controllers do not know the group ${name}`);
     const addresses = servers.map((server) => addressNamed(now, server));
-    return holds({ record, earlier: earlierRecord ?? record, addresses, brokerId }) ? yes : no(text(record));
+    return holds({ record, addresses, brokerId }) ? yes : no(text(record));
   };
 
 function rolesText({ masterAddress, masterEpoch, inSyncReplicas, syncStateSetEpoch }: ReplicasInfo): string {
@@ -102,19 +101,26 @@ export const sameBrokerId = ofRecord(
   idsText,
 );
 
-const hasSameMaster = ({ record, earlier }: Subject) =>
+/** A condition on the changes since the scope's `earlierRecord`. */
+const sinceEarlier =
+  (holds: (record: ReplicasInfo, earlier: ReplicasInfo) => boolean) =>
+  (now: Snapshot, group: BrokerGroup, { earlierRecord }: Scope): Answer =>
+    earlierRecord === undefined
+      ? unknown(`there is no earlier record of ${group.name}`)
+      : ofRecord(({ record }) => holds(record, earlierRecord))(now, group, {});
+
+const hasSameMaster = (record: ReplicasInfo, earlier: ReplicasInfo) =>
   record.masterBrokerId === earlier.masterBrokerId && record.masterEpoch === earlier.masterEpoch;
 
-export const sameMaster = ofRecord(hasSameMaster);
-export const masterChanged = ofRecord(
-  ({ record, earlier }) => record.masterBrokerId !== null && record.masterBrokerId !== earlier.masterBrokerId,
+export const sameMaster = sinceEarlier(hasSameMaster);
+export const masterChanged = sinceEarlier(
+  (record, earlier) => record.masterBrokerId !== null && record.masterBrokerId !== earlier.masterBrokerId,
 );
-export const setChanged = ofRecord(({ record, earlier }) => record.syncStateSetEpoch > earlier.syncStateSetEpoch);
+export const setChanged = sinceEarlier((record, earlier) => record.syncStateSetEpoch > earlier.syncStateSetEpoch);
 
 /** The master and its epoch are the same, and so is the SyncStateSet unless it has a larger epoch. */
-export const recordKept = ofRecord((subject) => {
-  const { record, earlier } = subject;
+export const recordKept = sinceEarlier((record, earlier) => {
   const isSameSet =
     record.syncStateSetEpoch === earlier.syncStateSetEpoch && memberIds(record).join() === memberIds(earlier).join();
-  return hasSameMaster(subject) && (isSameSet || record.syncStateSetEpoch > earlier.syncStateSetEpoch);
+  return hasSameMaster(record, earlier) && (isSameSet || record.syncStateSetEpoch > earlier.syncStateSetEpoch);
 });

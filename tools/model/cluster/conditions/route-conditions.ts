@@ -2,6 +2,7 @@
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
 import { allOf, type Answer, no, type Scope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, listingOf } from '../groups.ts';
+import { accountedFor } from './known.ts';
 import { listingText } from './listing-conditions.ts';
 import { addressNamed, responds, serverNamed, type Snapshot, takesWrites, writable } from '../snapshot.ts';
 
@@ -13,11 +14,13 @@ interface Route {
   readonly data: TopicRouteData | undefined;
 }
 
-/** Unknown until every running NameServer has returned its routes. */
+/** Unknown until every NameServer that may be running has returned its routes. */
 function withRoutes({ namesrvs }: Snapshot, check: (routes: readonly Route[]) => Answer): Answer {
+  const known = accountedFor(namesrvs);
+  if (known.value !== 'yes') return known;
   const running = namesrvs.filter(responds);
   if (running.length === 0) return unknown('no NameServer is running');
-  const missing = running.filter(({ routes }) => !routes);
+  const missing = running.filter(({ routes }) => !routes?.size);
   if (missing.length > 0) return unknown(...missing.map(({ address }) => `${address} has not returned its routes`));
   return check(
     running.flatMap(({ address, routes }) =>
@@ -54,7 +57,7 @@ export function routedAsMaster(now: Snapshot, { name }: BrokerGroup, { servers =
  * @param scope without `groups`, no group may have a writable queue
  */
 export function writesForbidden(now: Snapshot, { servers = [], groups }: Scope): Answer {
-  if (now.namesrvs.every(({ routes }) => routes === undefined))
+  if (servers.length > 0 && now.namesrvs.every(({ routes }) => routes === undefined))
     return allOf(servers.map((name) => lacksWritePermission(now, name)));
   return withKnownRoutes(now, (routes) =>
     allOf(
@@ -68,9 +71,10 @@ export function writesForbidden(now: Snapshot, { servers = [], groups }: Scope):
 }
 
 function lacksWritePermission(now: Snapshot, name: string): Answer {
-  const isWritable = takesWrites(serverNamed(now, name));
+  const broker = serverNamed(now, name);
+  const isWritable = takesWrites(broker);
   if (isWritable === null) return unknown(`${name} has not reported its brokerPermission`);
-  return isWritable ? no(`${name} accepts writes`) : yes;
+  return isWritable ? no(`${name} accepts writes`) : accountedFor([broker!]);
 }
 
 export function sameRoutes(now: Snapshot): Answer {
