@@ -28,6 +28,8 @@ export interface ReaderOptions {
   readonly namesrvAddrs: readonly string[];
   /** Controllers to poll even if no broker names them yet. */
   readonly controllerAddrs?: readonly string[];
+  /** Brokers to poll even if no NameServer lists them. */
+  readonly brokers?: readonly Pick<ListedBroker, 'address' | 'brokerName'>[];
   /** Groups to ask the controllers about even if no NameServer lists them: a broker registers only once its group has a master. */
   readonly groups?: readonly string[];
   readonly detail: Detail;
@@ -66,7 +68,13 @@ export class ClusterReader {
       brokerName,
       brokerId: null,
     }));
-    const unlisted = await this.#readBrokers(remembered, found);
+    const named = (this.#options.brokers ?? []).map(({ address, brokerName }) => ({
+      address,
+      cluster: '',
+      brokerName,
+      brokerId: null,
+    }));
+    const unlisted = await this.#readBrokers([...remembered, ...named], found);
     const known = [...listed, ...unlisted];
     const controllers = await this.#readControllers(known);
     const records = await this.#readRecords(controllers, known);

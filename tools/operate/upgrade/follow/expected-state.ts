@@ -1,6 +1,7 @@
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { groupOf } from '../../../model/cluster/groups.ts';
 import { brokerNamed, responds, serverNamed, type Snapshot, takesWrites } from '../../../model/cluster/snapshot.ts';
+import { isStopped } from '../../../model/cluster/unreachable.ts';
 
 export type Step = StepsFile['steps'][number];
 
@@ -50,12 +51,12 @@ export function expectedAfter({ servers, steps }: StepsFile, number: number): Ex
  */
 export function stepShownBy(runbook: StepsFile, done: number, now: Snapshot): number | null {
   const before = expectedAfter(runbook, done);
-  // A server that times out may be starting, stopping or busy.
-  if (
-    matches(before, now) ||
-    [...before.keys()].some((name) => serverNamed(now, name)?.unreachable?.kind === 'timeout')
-  )
-    return null;
+  // A server that neither responds nor has stopped may be starting, stopping, busy or cut off.
+  const isClear = (name: string) => {
+    const server = serverNamed(now, name);
+    return server !== undefined && (responds(server) || isStopped(server));
+  };
+  if (matches(before, now) || ![...before.keys()].every(isClear)) return null;
   const later = runbook.steps.slice(done).map(({ number }) => number);
   const earlier = [0, ...runbook.steps.slice(0, done).map(({ number }) => number)].slice(0, -1).reverse();
   const isThere = (number: number) => {

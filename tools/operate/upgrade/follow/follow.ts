@@ -11,7 +11,7 @@ import { UpgradeTracker } from './tracker.ts';
 import type { Line } from './line.ts';
 import { canBe } from './expected-state.ts';
 import type { Progress } from './progress.ts';
-import { ServerNames } from './server-names.ts';
+import { hasContainers, ServerNames } from './server-names.ts';
 
 export interface FollowOptions {
   readonly client: ReadOnlyClient;
@@ -37,7 +37,11 @@ export interface FollowOptions {
 export async function follow(options: FollowOptions): Promise<Progress> {
   const { client, namesrvAddrs, runbook, signal, announce, say, save, everyMs = 5000 } = options;
   const controllerAddrs = runbook.servers.filter(({ role }) => role === 'controller').map(({ address }) => address);
-  const reader = new ClusterReader({ client, namesrvAddrs, controllerAddrs, detail: 'progress', announce });
+  // Only a refused connection shows that an unlisted broker has stopped. Containers have no fixed address to try.
+  const brokers = (hasContainers(runbook) ? [] : runbook.servers).flatMap(({ address, group }) =>
+    group === null ? [] : [{ address, brokerName: group }],
+  );
+  const reader = new ClusterReader({ client, namesrvAddrs, controllerAddrs, brokers, detail: 'progress', announce });
   const names = new ServerNames(runbook, announce);
   const tracker = new UpgradeTracker(runbook, options.progress, options.quietMs);
   let pause = new AbortController();
@@ -47,7 +51,8 @@ export async function follow(options: FollowOptions): Promise<Progress> {
   });
   options.keyboard?.on('close', () => (tracker.isInteractive = false));
   let previous: Snapshot | null = null;
-  while (!tracker.isOver && !signal.aborted) {
+  const isFinished = () => tracker.isOver || tracker.isLeftToOperator;
+  while (!isFinished() && !signal.aborted) {
     const { progress } = tracker;
     const now = await names.apply(await reader.poll(), progress.done);
     if (previous === null) assertSameCluster(runbook, now);
@@ -58,7 +63,7 @@ export async function follow(options: FollowOptions): Promise<Progress> {
     for (const line of tracker.update(now)) say(now.atMs, line);
     if (tracker.progress !== progress) save(tracker.progress);
     pause = new AbortController();
-    if (!tracker.isOver)
+    if (!isFinished())
       await delay(everyMs, undefined, { signal: AbortSignal.any([signal, pause.signal]) }).catch(() => undefined);
   }
   return tracker.progress;

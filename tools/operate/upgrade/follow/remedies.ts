@@ -18,10 +18,13 @@ const remedies: Partial<Record<Requirement['condition'], string>> = {
   'caught up': 'Search the slave\'s log for "HAClient", and check that it can reach its master\'s HA port.',
   'in the SyncStateSet':
     'Do not stop the master. If the slave entered controller mode with a shorter log, it never gets in sync: stop it, empty its store and start it again. Otherwise search its log for "HAClient".',
+  'has successor':
+    'Do not stop the broker. More than half of the controllers must be running, and a master needs another replica in the SyncStateSet.',
   'read from slaves': "Set slaveReadEnable=true in the slave's configuration, and restart it.",
 };
 
 const otherwise = 'Read the logs of these servers.';
+const whenUnknown = 'Check that this machine can reach these servers, and read their logs.';
 const waysOut = 'follow --back prints the rollback; follow --done skips a step that you have verified yourself.';
 
 /** Advice for the blocking conditions that waiting will not resolve. */
@@ -30,7 +33,7 @@ export function remediesFor(blocking: readonly Result[], waitedMs: number): Line
   if (hopeless !== undefined) return [event(`Waiting will not help. ${remedies[hopeless.condition] ?? otherwise}`)];
   const [first] = blocking;
   if (first === undefined || waitedMs < patienceMs) return [];
-  const remedy = first.answer.value === 'no' ? (remedies[first.condition] ?? otherwise) : otherwise;
+  const remedy = first.answer.value === 'no' ? (remedies[first.condition] ?? otherwise) : whenUnknown;
   return [
     event(
       `This condition is still not met after ${durationText(patienceMs)}: ${meaningOf(first)}. ${remedy} ${waysOut}`,

@@ -27,7 +27,7 @@ export class ServerNames {
   /** @param announce receives each match that does not rest on the runbook's address */
   constructor(runbook: StepsFile, announce: (line: string) => void) {
     [this.#runbook, this.#announce] = [runbook, announce];
-    this.#hasContainers = runbook.steps.some(({ hand }) => hostsOf(hand).includes(null));
+    this.#hasContainers = hasContainers(runbook);
   }
 
   /** @param done the number of the last completed step */
@@ -116,6 +116,8 @@ export class ServerNames {
     return byId[order.indexOf(planned)];
   }
 }
+
+export const hasContainers = ({ steps }: StepsFile): boolean => steps.some(({ hand }) => hostsOf(hand).includes(null));
 
 const groupNameOf = (server: ServerSnapshot) =>
   server.role === 'broker' ? (server as BrokerSnapshot).brokerName : null;

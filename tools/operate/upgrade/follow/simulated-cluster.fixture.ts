@@ -13,6 +13,7 @@ import {
   type ServerSnapshot,
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
+import type { Unreachable } from '../../../model/cluster/unreachable.ts';
 
 interface Process {
   runs: boolean;
@@ -28,8 +29,10 @@ interface Process {
 export class SimulatedCluster {
   /** Replicas that run and have not caught up. */
   readonly behind = new Set<string>();
-  /** Servers that run and do not answer in time. */
-  readonly late = new Set<string>();
+  /** Servers that run and do not respond to `follow`. */
+  readonly unreachable = new Map<string, Unreachable>();
+  /** How a request to a stopped server fails. */
+  whenStopped: Unreachable = { kind: 'stopped' };
   /** Servers that report no release, as Apache's standalone controllers. */
   readonly withoutRelease = new Set<string>();
   /** Groups that store one more message although their writes are forbidden. */
@@ -107,11 +110,7 @@ export class SimulatedCluster {
     const addressOf = (name: string) => servers.find((one) => one.name === name)!.address;
     const common = ({ name, role, address }: ServerIdentity): ServerSnapshot => {
       const { runs, release } = this.#processes.get(name)!;
-      const unreachable = runs
-        ? this.late.has(name)
-          ? ({ kind: 'timeout' } as const)
-          : null
-        : ({ kind: 'stopped' } as const);
+      const unreachable = runs ? (this.unreachable.get(name) ?? null) : this.whenStopped;
       return {
         name,
         role,

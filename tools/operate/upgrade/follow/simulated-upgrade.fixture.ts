@@ -39,6 +39,16 @@ export function begin(
   return { tracker, cluster, poll, typeUpTo };
 }
 
+export const controllerNames: readonly string[] = ['c1', 'c2', 'c3'];
+
+/** The cluster of a runbook in controller mode that has no step for the controllers. */
+export function withControllers(runbook: StepsFile): SimulatedCluster {
+  const controllers = controllerNames.map((name) => {
+    return { name, role: 'controller', group: null, address: `${name}:9878`, runs: true, release: runbook.to } as const;
+  });
+  return new SimulatedCluster({ ...runbook, servers: [...controllers, ...runbook.servers] });
+}
+
 /** Number of the step that does this to a server. */
 export function numberOf({ steps }: StepsFile, verb: string, name: string): number {
   return steps.find((step) => step.verb === verb && step.servers.includes(name))!.number;

@@ -34,7 +34,23 @@ function rowFor(condition: Requirement['condition']): ClusterCondition | null {
 }
 
 /** Whether read-only requests can decide a condition. */
-export const isObservable = (condition: Condition): boolean => rowFor(condition) !== null;
+const isObservable = (condition: Condition): boolean => rowFor(condition) !== null;
+
+/** Whether a poll shows that a step is done. A `check` step carries manual work, and its condition holds before that work, too. */
+export function hasVisibleEffect(step: Step): boolean {
+  return isCommand(step) || (step.verb === 'wait' && step.condition !== null && isObservable(step.condition));
+}
+
+/**
+ * The steps among `passed` for which nothing but the operator's word shows that they were done. An edit is not among them if its servers
+ * have been started since, because the checks after a restart cover it.
+ */
+export function unproven(passed: readonly Step[]): Step[] {
+  const isStarted = (name: string, { number }: Step) =>
+    passed.some((later) => later.number > number && later.verb === 'start' && later.servers.includes(name));
+  const isApplied = (step: Step) => step.condition === null && step.servers.every((name) => isStarted(name, step));
+  return passed.filter((step) => !hasVisibleEffect(step) && !isApplied(step));
+}
 
 export function check(requirement: Requirement, observation: Observation): Result {
   return { ...requirement, answer: answerTo(requirement, observation) };
@@ -70,7 +86,8 @@ export function meaningOf({ condition }: Requirement): string {
 }
 
 export function preconditions(runbook: StepsFile, step: Step): Requirement[] {
-  const own = step.before.map((condition) => ({ condition, step }));
+  const checked = step.verb === 'check' && step.condition !== null ? [step.condition] : [];
+  const own = [...step.before, ...checked].map((condition) => ({ condition, step }));
   return step.verb === 'stop' ? [...own, { condition: 'has successor', step }, ...standingWaits(runbook, step)] : own;
 }
 

@@ -32,6 +32,17 @@ export function offer(
   return texts.map((text) => ({ kind: 'next', text }));
 }
 
+export function confirmation({ number }: Step): Line {
+  return { kind: 'next', text: `Press Enter when step ${number} is done: follow cannot observe it.` };
+}
+
+export function passedStep({ number }: Step): Line {
+  return {
+    kind: 'waits',
+    text: `A later step was run, but follow cannot tell whether step ${number} was. If not, do it now.`,
+  };
+}
+
 /** Repeats what the runbook says against beginning. */
 export function warningLines({ warnings = [] }: StepsFile): Line[] {
   return warnings.map((warning) => ({ kind: 'waits', text: `The runbook warns: ${warning}` }));

@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { readRunbook } from './read-runbook.ts';
 
-type Name = 'into-controller-mode' | 'fixed-roles' | 'kubernetes';
+type Name = 'into-controller-mode' | 'fixed-roles' | 'kubernetes' | 'to-users';
 
 /** Runbook folders as 186b806a wrote them, for one NameServer, a master and a slave of 4.9.7. */
 export const storedFolder = (name: Name): string => path.join(import.meta.dirname, 'stored/186b806a', name);

@@ -75,7 +75,9 @@ test('a server that answers late is not taken for one that was stopped', () => {
   const first = begin(runbook);
   first.typeUpTo(numberOf(runbook, 'stop', 'broker-a-1') - 1);
   const { tracker, cluster, poll } = begin(runbook, first.tracker.progress, first.cluster);
-  cluster.late.add('broker-a-1');
+  cluster.unreachable.set('broker-a-1', { kind: 'timeout' });
+  assert.match(poll().join('\n'), /^Cannot tell yet whether step 16 is done: broker-a-1 accepts connections/);
+  cluster.unreachable.clear();
   assert.match(poll().join('\n'), /^Step 16 of /);
   assert.deepEqual(tracker.progress.events, []);
 });

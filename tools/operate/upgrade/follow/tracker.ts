@@ -6,20 +6,22 @@ import { event, type Line } from './line.ts';
 import { notCompared, withBaseline } from './live-guarantees.ts';
 import { RestartedLogs } from './lost-store.ts';
 import type { Progress } from './progress.ts';
+import { Reachability } from './reachability.ts';
 import { remediesFor } from './remedies.ts';
 import {
   blocks,
   check,
+  hasVisibleEffect,
   isManual,
-  isObservable,
   type Observation,
   postconditions,
   preconditions,
   reasonsText,
   type Requirement,
   type Result,
+  unproven,
 } from './step-conditions.ts';
-import { completion, offer, verificationLines, warningLines } from './step-lines.ts';
+import { completion, confirmation, offer, passedStep, verificationLines, warningLines } from './step-lines.ts';
 
 /** Steps whose effect no poll can observe, such as edits of files, together with the next step that has one. */
 export interface Batch {
@@ -36,6 +38,8 @@ type State = {
   readonly begun: Snapshot;
   /** When it was first offered; null: not yet. */
   readonly offeredMs: number | null;
+  /** Since when a server that the batch stops has neither responded nor been known to have stopped. */
+  readonly silentSinceMs?: number;
 } & (
   | { readonly phase: 'blocked'; readonly unmet: readonly Result[]; readonly sinceMs: number }
   | { readonly phase: 'ready' }
@@ -61,6 +65,7 @@ export class UpgradeTracker {
   #printed = new Map<string, { readonly text: string; readonly atMs: number }>();
   /** The group that each broker was master of when it last responded. */
   readonly #led = new Map<string, string | null>();
+  readonly #reachability: Reachability;
   readonly #restartedLogs = new RestartedLogs();
   /** The operator can confirm steps that no poll can observe, so these are offered one at a time. */
   isInteractive = false;
@@ -69,9 +74,12 @@ export class UpgradeTracker {
   #unconfirmed: number | null = null;
   /** When steps were confirmed, by their numbers. A confirmation is followed by a poll at once. */
   readonly #confirmedMs = new Map<number, number>();
+  /** Manual steps that the cluster has passed without a confirmation. They come before any other step. */
+  #passed: Step[] = [];
 
   constructor(runbook: StepsFile, progress: Progress, quietMs = defaultQuietMs) {
     [this.#runbook, this.#progress, this.#quietMs] = [runbook, progress, quietMs];
+    this.#reachability = new Reachability(runbook);
   }
 
   get progress(): Progress {
@@ -79,27 +87,41 @@ export class UpgradeTracker {
   }
 
   get isOver(): boolean {
-    return this.#progress.done === this.#runbook.steps.length;
+    return this.#progress.done === this.#runbook.steps.length && this.#passed.length === 0;
+  }
+
+  /** Only steps that no poll can observe remain. They have been shown, and nobody can confirm them. */
+  get isLeftToOperator(): boolean {
+    const left = this.#runbook.steps.slice(this.#progress.done);
+    return !this.isInteractive && this.#state?.phase === 'ready' && !left.some(hasVisibleEffect);
   }
 
   /** The operator has done the step that was offered. Returns whether one was waiting for that. */
   confirm(): boolean {
     if (this.#unconfirmed === null) return false;
-    [this.#confirmed, this.#unconfirmed] = [this.#unconfirmed, null];
+    if (this.#passed.shift() === undefined) this.#confirmed = this.#unconfirmed;
+    this.#unconfirmed = null;
     return true;
   }
 
   /** Takes the next snapshot, and returns the messages that are new. */
-  update(now: Snapshot): Line[] {
+  update(polled: Snapshot): Line[] {
+    const { now, notices } = this.#reachability.apply(polled, this.#progress.done);
     if (this.#confirmed > 0 && !this.#confirmedMs.has(this.#confirmed))
       this.#confirmedMs.set(this.#confirmed, now.atMs);
-    const lines = [...(this.#previous === null ? warningLines(this.#runbook) : []), ...this.#resynchronize(now)];
+    const lines = [
+      ...(this.#previous === null ? warningLines(this.#runbook) : []),
+      ...notices,
+      ...this.#resynchronize(now),
+    ];
     const isFirst = this.#previous === null && this.#progress.done === 0;
     this.#progress = withBaseline(this.#runbook, this.#progress, now, isFirst);
     this.#restartedLogs.update(now);
     this.#unconfirmed = null;
     for (const broker of now.brokers) if (responds(broker)) this.#led.set(broker.name, groupLedBy(broker.name, now));
     while (!this.isOver) {
+      lines.push(...this.#catchUp(now));
+      if (this.#passed.length > 0 || this.isOver) break;
       lines.push(...this.#transition(batchAfter(this.#runbook, this.#progress.done), now));
       if (this.#state !== null) break;
     }
@@ -111,15 +133,42 @@ export class UpgradeTracker {
     return fresh;
   }
 
+  /** Shows the manual steps that were passed: one at a time where the operator can confirm them. */
+  #catchUp(now: Snapshot): Line[] {
+    const lines = (step: Step) => [passedStep(step), ...offer(this.#runbook, [step], () => [], now)];
+    if (!this.isInteractive) return this.#passed.splice(0).flatMap(lines);
+    const [first] = this.#passed;
+    if (first === undefined) return [];
+    this.#unconfirmed = first.number;
+    return [...lines(first), confirmation(first)];
+  }
+
   #transition(batch: Batch, now: Snapshot): Line[] {
     const state = (this.#state ??= { phase: 'blocked', begun: now, offeredMs: null, unmet: [], sinceMs: now.atMs });
     if (state.phase === 'verifying') return this.#verify(batch, { ...state, polls: state.polls + 1 }, now);
-    if (!this.#wasExecuted(batch, now)) return this.#prepare(batch, state, now);
+    if (!this.#wasExecuted(batch, now)) return this.#awaitStop(batch, state, now) ?? this.#prepare(batch, state, now);
     const unmet = state.phase === 'blocked' && isCommand(batch.last) ? state.unmet : [];
     const warning = `Step ${batch.last.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`;
     const { begun, offeredMs } = state;
     const verifying = { phase: 'verifying', begun, offeredMs, executed: now, polls: 0 } as const;
     return [...(unmet.length === 0 ? [] : [event(warning)]), ...this.#verify(batch, verifying, now)];
+  }
+
+  /**
+   * A server that is due to stop and does not respond may be shutting down, or may be cut off. Its preconditions are unknown in both cases,
+   * so the phase stays as it was. Null: there is no such server.
+   */
+  #awaitStop(batch: Batch, state: State, now: Snapshot): Line[] | null {
+    const { last } = batch;
+    const servers = last.servers.filter((name) => !responds(serverNamed(now, name)));
+    if (last.verb !== 'stop' || servers.length === 0) return null;
+    const { silentSinceMs = now.atMs } = state;
+    this.#state = { ...state, silentSinceMs };
+    const unmet = this.#check([{ condition: 'stopped', step: { ...last, servers } }], now);
+    return [
+      ...unexpectedStops(this.#position(batch, now, [])),
+      ...waiting(`Cannot tell yet whether step ${last.number} is done`, unmet, now.atMs - silentSinceMs),
+    ];
   }
 
   /** Offers the batch if its preconditions hold, and otherwise says what is missing. */
@@ -143,11 +192,12 @@ export class UpgradeTracker {
     const manual = (step: Step) => this.#check(preconditions(this.#runbook, step), now).filter(isManual);
     if (this.#needsConfirmation(batch)) {
       this.#unconfirmed = next!.number;
-      const prompt = `Press Enter when step ${next!.number} is done: follow cannot observe it.`;
-      return [...offer(this.#runbook, [next!], manual, now), { kind: 'next', text: prompt }];
+      return [...offer(this.#runbook, [next!], manual, now), confirmation(next!)];
     }
+    const rest = `follow cannot observe the remaining work. When it is done, run follow --done ${batch.last.number}.`;
     return [
       ...offer(this.#runbook, [next!, ...later], manual, now),
+      ...(hasVisibleEffect(batch.last) ? [] : [{ kind: 'next', text: rest } as const]),
       ...waiting(`Waiting for step ${batch.last.number}`, awaited, now.atMs - offeredMs),
     ];
   }
@@ -157,7 +207,7 @@ export class UpgradeTracker {
   }
 
   #needsConfirmation(batch: Batch): boolean {
-    return this.isInteractive && this.#remaining(batch).length > 1;
+    return this.isInteractive && !this.#remaining(batch).every(hasVisibleEffect);
   }
 
   #verify(batch: Batch, state: State & { phase: 'verifying' }, now: Snapshot): Line[] {
@@ -193,11 +243,8 @@ export class UpgradeTracker {
     const manual = [...this.#check(steps.flatMap(waitOf), now), ...after].filter(isManual);
     this.#progress = { ...kept, done: kept.done + steps.length, times: [...kept.times, ...own] };
     this.#state = null;
-    if (!hasVisibleEffect(last))
-      return [
-        ...offer(this.#runbook, this.#remaining(batch), () => [], now),
-        { kind: 'next', text: 'follow cannot observe these last steps.' },
-      ];
+    // Without a terminal, an offer of the batch has shown all of its steps.
+    if (this.isInteractive || offeredMs === null) this.#passed.push(...unproven(this.#remaining(batch)));
     return [
       ...notCompared(this.#runbook, last, kept.baseline ?? [], now),
       completion(this.#runbook, last, shownMs === undefined ? null : now.atMs - shownMs, manual, now),
@@ -207,13 +254,15 @@ export class UpgradeTracker {
   /** Moves to another step if the cluster shows that the upgrade is there, as after an interruption. */
   #resynchronize(now: Snapshot): Line[] {
     const { done } = this.#progress;
-    if (this.isOver || this.#state?.phase === 'verifying') return [];
+    if (done === this.#runbook.steps.length || this.#state?.phase === 'verifying') return [];
     const batch = batchAfter(this.#runbook, done);
     // A step that is run during a wait is a deviation, not progress.
     if (isCommand(batch.last) ? this.#wasExecuted(batch, now) : this.#previous !== null) return [];
     const shown = stepShownBy(this.#runbook, done, now);
     if (shown === null) return [];
     const unmet = this.#state?.phase === 'blocked' && shown > done ? this.#state.unmet : [];
+    const skipped = unproven(this.#runbook.steps.slice(Math.max(done, this.#confirmed), shown));
+    this.#passed = [...this.#passed.filter(({ number }) => number <= shown), ...skipped];
     this.#state = null;
     this.#confirmed = 0;
     this.#confirmedMs.clear();
@@ -228,14 +277,15 @@ export class UpgradeTracker {
     const { steps, last } = batch;
     const { verb, servers } = last;
     const hasStopped = (name: string) =>
-      !this.#check([{ condition: 'stopped', step: { ...last, servers: [name] } }], now).some(blocks);
+      this.#check([{ condition: 'stopped', step: { ...last, servers: [name] } }], now)[0]!.answer.value === 'yes';
     if (verb === 'stop') return servers.some(hasStopped);
     if (verb === 'start') return servers.some((name) => responds(serverNamed(now, name)));
     if (verb in permissions) return servers.some((name) => takesWrites(serverNamed(now, name)) === permissions[verb]);
+    if (!hasVisibleEffect(last)) return this.#remaining(batch).length === 0;
     if (this.#needsConfirmation(batch)) return false;
     // The other steps of the batch must have been offered before its wait can end.
     const isOffered = steps.length === 1 || this.#state?.phase === 'ready';
-    return last.condition === null || (isOffered && !this.#check(waitOf(last), now).some(blocks));
+    return isOffered && !this.#check(waitOf(last), now).some(blocks);
   }
 
   #check(requirements: readonly Requirement[], now: Snapshot): Result[] {
@@ -284,9 +334,8 @@ export function batchAfter({ steps }: StepsFile, done: number): Batch {
   return { steps: own, last: own.at(-1)! };
 }
 
-const hasVisibleEffect = (step: Step) => isCommand(step) || (step.condition !== null && isObservable(step.condition));
-
-const waitOf = (step: Step): Requirement[] => (step.condition === null ? [] : [{ condition: step.condition, step }]);
+const waitOf = (step: Step): Requirement[] =>
+  step.verb === 'wait' && step.condition !== null ? [{ condition: step.condition, step }] : [];
 
 function waiting(prefix: string, unmet: readonly Result[], waitedMs: number): Line[] {
   if (unmet.length === 0) return [];

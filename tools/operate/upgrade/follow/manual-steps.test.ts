@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { StepsFile } from '../runbook/steps-file.ts';
+import { sampleServers } from '../testing/samples.fixture.ts';
+import { isCommand } from './expected-state.ts';
+import { atTheBeginning } from './progress.ts';
+import { begin, runbookFor, withControllers } from './simulated-upgrade.fixture.ts';
+import { storedRunbook } from './stored.fixture.ts';
+
+const secured = (sample: string) => sampleServers([`../../golden/acl/samples/${sample}`]);
+const runbooks: Readonly<Record<string, StepsFile>> = {
+  'fixed-roles-to-users': await runbookFor(secured('acl1-4.9.7'), 'fixed-roles-to-users', '4.9.7'),
+  'elected-roles-to-users': await runbookFor(secured('acl1-5.3.2'), 'elected-roles-to-users', '5.3.2'),
+  'a runbook of 186b806a': storedRunbook('to-users'),
+};
+const times = (count: number, poll: () => string[]) => Array.from({ length: count }, poll).flat().join('\n');
+const shows = (printed: string, number: number) => new RegExp(`^Step ${number} of `, 'm').test(printed);
+const checksIn = ({ steps }: StepsFile) => steps.filter(({ verb }) => verb === 'check').map(({ number }) => number);
+
+for (const [name, runbook] of Object.entries(runbooks)) {
+  const start = () => begin(runbook, atTheBeginning, name.startsWith('elected') ? withControllers(runbook) : undefined);
+
+  test(`${name}: on a terminal, every manual step is shown and waits for Enter`, () => {
+    const { cluster, poll, tracker } = start();
+    tracker.isInteractive = true;
+    assert.ok(checksIn(runbook).length >= 4);
+    for (const step of runbook.steps) {
+      const printed = times(4, poll);
+      if (step.condition === 'elected') assert.equal(tracker.progress.done, step.number);
+      else assert.ok(tracker.progress.done < step.number, `step ${step.number} was skipped`);
+      cluster.type(step);
+      if (isCommand(step) || step.condition === 'elected') continue;
+      assert.ok(shows(printed, step.number) && !shows(printed, step.number + 1), printed);
+      assert.ok(tracker.confirm());
+    }
+    poll();
+    assert.ok(tracker.isOver);
+    assert.deepEqual(tracker.progress.events, []);
+  });
+
+  test(`${name}: without a terminal, every manual step is shown, and the last ones are left open`, () => {
+    const { cluster, poll, tracker } = start();
+    let printed = '';
+    for (const step of runbook.steps) {
+      printed += `\n${times(4, poll)}`;
+      assert.ok(step.condition === 'elected' || shows(printed, step.number), `step ${step.number} was not shown`);
+      cluster.type(step);
+    }
+    assert.deepEqual([tracker.isOver, tracker.isLeftToOperator], [false, true]);
+    assert.match(printed, new RegExp(`follow --done ${runbook.steps.length}\\b`));
+  });
+}
+
+test('manual steps that the cluster has passed are still shown, and confirmed, before the next step', () => {
+  const runbook = runbooks['fixed-roles-to-users']!;
+  const [first, second] = checksIn(runbook) as [number, number];
+  // In the first case follow sees the stop happen, and in the second it starts afterwards.
+  for (const done of [first - 1, 0])
+    for (const isInteractive of [true, false]) {
+      const { cluster, poll, tracker } = begin(runbook, { ...atTheBeginning, done });
+      tracker.isInteractive = isInteractive;
+      for (const step of runbook.steps.slice(0, second + 1)) cluster.type(step);
+      for (const number of isInteractive ? [first, second] : []) {
+        const printed = times(3, poll);
+        assert.ok(shows(printed, number) && !shows(printed, second + 2), printed);
+        assert.ok(tracker.confirm());
+      }
+      const printed = times(3, poll);
+      assert.ok(
+        shows(printed, second + 2) && (isInteractive || (shows(printed, first) && shows(printed, second))),
+        printed,
+      );
+    }
+});

@@ -1,0 +1,113 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Snapshot } from '../../../model/cluster/snapshot.ts';
+import { namesrvWith } from '../../../model/cluster/snapshot.fixture.ts';
+import type { Unreachable } from '../../../model/cluster/unreachable.ts';
+import { sampleServers } from '../testing/samples.fixture.ts';
+import { atTheBeginning } from './progress.ts';
+import { begin, controllerNames, numberOf, runbookFor, withControllers } from './simulated-upgrade.fixture.ts';
+import { storedRunbook } from './stored.fixture.ts';
+
+const noRoute: Unreachable = { kind: 'no-route', detail: 'connect EHOSTUNREACH' };
+const failures: readonly Unreachable[] = [noRoute, { kind: 'closed' }, { kind: 'wrong-protocol' }];
+const kubernetes = storedRunbook('kubernetes');
+const times = (count: number, poll: () => string[]) => Array.from({ length: count }, poll).flat().join('\n');
+
+test('a master is not offered to stop while the controllers are dead or unreachable', async () => {
+  const servers = sampleServers(['production']);
+  const runbook = await runbookFor(servers, 'rolling-restart', '5.3.3');
+  const stop = numberOf(runbook, 'stop', 'broker-a-0');
+  for (const isDead of [true, false]) {
+    const cluster = withControllers(runbook);
+    const { poll, typeUpTo } = begin(runbook, atTheBeginning, cluster);
+    typeUpTo(stop - 1);
+    for (const name of controllerNames)
+      if (isDead) cluster.stop(name);
+      else cluster.unreachable.set(name, noRoute);
+    const printed = times(10, poll);
+    assert.match(printed, new RegExp(`^Do not run step ${stop} yet: no controller`));
+    assert.doesNotMatch(printed, /^Step \d+ of/m);
+    cluster.unreachable.clear();
+    for (const name of controllerNames) cluster.start(name);
+    assert.match(poll().join('\n'), new RegExp(`^Step ${stop} of`));
+  }
+});
+
+for (const failure of failures)
+  test(`a listed broker is not taken for a stopped one, however long it fails with ${failure.kind}`, () => {
+    for (const runbook of [kubernetes, storedRunbook('fixed-roles')]) {
+      const { cluster, poll, tracker, typeUpTo } = begin(runbook);
+      typeUpTo(7);
+      cluster.unreachable.set(runbook.steps[7]!.servers[0]!, failure);
+      times(30, poll);
+      assert.equal(tracker.progress.done, 7);
+      cluster.unreachable.clear();
+      assert.match(poll().join('\n'), /^Step 8 of/);
+    }
+  });
+
+test('an unreachable broker does not make follow skip to the step that stops it', () => {
+  const { cluster, poll } = begin(kubernetes);
+  for (const step of kubernetes.steps.slice(0, 3)) cluster.type(step);
+  cluster.unreachable.set('broker-a-slave-0', noRoute);
+  assert.doesNotMatch(times(5, poll), /step 4 was run/);
+  cluster.unreachable.clear();
+  assert.match(times(5, poll), /^The cluster shows that step 3 was run/m);
+});
+
+test('one failed poll of a NameServer does not end the step that stops it', () => {
+  const { cluster, poll, tracker } = begin(kubernetes);
+  poll();
+  cluster.unreachable.set('namesrv', noRoute);
+  poll();
+  cluster.unreachable.clear();
+  poll();
+  assert.equal(tracker.progress.done, 0);
+});
+
+for (const failure of failures)
+  test(`an upgrade finishes where stopped pods vanish and fail with ${failure.kind}`, () => {
+    const { cluster, poll, tracker } = begin(kubernetes);
+    cluster.whenStopped = failure;
+    let printed = times(1, poll);
+    for (const step of kubernetes.steps) {
+      cluster.type(step);
+      printed += `\n${times(4, poll)}`;
+    }
+    assert.ok(tracker.isOver, printed);
+    assert.deepEqual(tracker.progress.events, []);
+    assert.equal(printed.match(/^Assuming that \S+ has stopped: .* Verify that it has exited\.$/gm)?.length, 3);
+  });
+
+test('a pod that refuses connections and then vanishes stays stopped', () => {
+  const { cluster, poll, typeUpTo } = begin(kubernetes);
+  typeUpTo(4);
+  cluster.whenStopped = noRoute;
+  assert.equal(times(5, poll), '');
+});
+
+test('after an interruption, a pod that nobody lists counts as stopped unless a listed broker could be that pod', () => {
+  for (const isRenamed of [false, true]) {
+    const { cluster, tracker } = begin(kubernetes, { ...atTheBeginning, done: 3 });
+    for (const step of kubernetes.steps.slice(0, isRenamed ? 3 : 4)) cluster.type(step);
+    const undiscovered = ({ brokers: [slave, master], ...rest }: Snapshot): Snapshot => {
+      return { ...rest, brokers: isRenamed ? [{ ...slave!, name: slave!.address }, master!] : [master!] };
+    };
+    for (let i = 0; i < 4; i++) tracker.update(undiscovered(cluster.poll()));
+    assert.equal(tracker.progress.done, isRenamed ? 3 : 4);
+  }
+});
+
+test('a NameServer outside the runbook is ignored, with a notice, only if it has never been reachable', () => {
+  for (const hasResponded of [false, true]) {
+    const { cluster, tracker } = begin(kubernetes);
+    const poll = (isReachable: boolean) => {
+      const now = cluster.poll();
+      const facts = isReachable ? { groups: now.namesrvs[0]!.groups } : { groups: null, unreachable: noRoute };
+      const lines = tracker.update({ ...now, namesrvs: [...now.namesrvs, namesrvWith([], facts)] });
+      return lines.map(({ text }) => text).join('\n');
+    };
+    if (hasResponded) poll(true);
+    assert.match(poll(false), hasResponded ? /^Do not run step 1 yet/ : /^Not checked: 10\.0\.0\.9:9876 .*\nStep 1 of/);
+  }
+});
