@@ -107,7 +107,7 @@ stages:
           - >-
             Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with
             the mqadmin command updateAcl and the actions Sub,Get. Users and rules are not replicated, so repeat this on
-            every broker. To list the current rules:
+            every broker. This must then list Get for each of these users:
           - { read: [mqadmin, listAcl, -b, '{address}'] }
   - title: Migrate each master
     for: each master

@@ -81,8 +81,8 @@ stages:
         requirement: CTL-UPG-07
         hand:
           - >-
-            Wait until no consumer group has a backlog on {group}, or until its oldest message is older than any consumer needs:
-          - { read: [mqadmin, consumerProgress, -n, '{namesrvs}'] }
+            Wait until no consumer group has a backlog on {name}, or until its oldest message is older than any consumer needs:
+          - { read: [mqadmin, brokerConsumeStats, -b, '{address}'] }
       - do: stop
         on: replicas
         requirement: CTL-UPG-07

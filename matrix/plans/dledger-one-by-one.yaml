@@ -59,7 +59,7 @@ stages:
         hand:
           - 'Start {name}:'
           - { use: start }
-          - 'Its commitLogMaxOffset must come close to that of the other replicas:'
+          - 'Its commitLogMaxOffset must reach the value that the leader showed a moment earlier:'
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
         rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }
   - title: Upgrade each leader

@@ -34,6 +34,8 @@ stages:
           - { use: back up conf }
           - 'Forbid writes to {name}, since any replica can become the leader:'
           - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '4'] }
+          - 'Save the consumer offsets of {name}. You will compare them before you allow writes again:'
+          - { read: [mqadmin, brokerConsumeStats, -b, '{address}'] }
         rollback:
           do: allow writes
           hand:
@@ -156,8 +158,10 @@ stages:
         before: [online]
         after: [acknowledged]
         hand:
-          - 'Check that every consumer group resumes from its previous offset:'
-          - { read: [mqadmin, consumerProgress, -n, '{namesrvs}'] }
+          - >-
+            Check that {name} lists every row that you saved when you forbade writes, with a Consumer Offset that is at least
+            as high:
+          - { read: [mqadmin, brokerConsumeStats, -b, '{address}'] }
           - 'Allow writes to {name}:'
           - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
           - 'Check that {conf} also has brokerPermission=6, because the broker may be unable to write to this file.'

@@ -128,7 +128,10 @@ stages:
         hand:
           - >-
             Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for two minutes. This shows that
-            its master accepts its requests, which a slave sends once a minute.
+            its master accepts its requests, which a slave sends once a minute. Then compare the consumer offsets of
+            {master.name} with those of {name}:
+          - { read: [mqadmin, brokerConsumeStats, -b, '{master.address}'] }
+          - { read: [mqadmin, brokerConsumeStats, -b, '{address}'] }
       - &rights
         do: { check: serves }
         requirement: CTL-ACC-02
@@ -136,7 +139,7 @@ stages:
           - >-
             Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with
             the mqadmin command updateAcl and the actions Sub,Get. Users and rules are not replicated, so repeat this on
-            every broker. To list the current rules:
+            every broker. This must then list Get for each of these users:
           - { read: [mqadmin, listAcl, -b, '{address}'] }
   - title: Upgrade each master
     for: each master
@@ -173,7 +176,10 @@ stages:
         hand:
           - >-
             Wait until the broker.log of {name} has had no new "SyncTopicConfig Exception" for two minutes. This shows that
-            its master accepts its requests, which a slave sends once a minute.
+            its master accepts its requests, which a slave sends once a minute. Then compare the consumer offsets of
+            {master.name} with those of {name}:
+          - { read: [mqadmin, brokerConsumeStats, -b, '{master.address}'] }
+          - { read: [mqadmin, brokerConsumeStats, -b, '{address}'] }
       - *rights
   - title: Finish the migration
     for: once

@@ -69,7 +69,7 @@ stages:
         rollback:
           do: { wait: caught up }
           hand:
-            - 'Wait until commitLogMaxOffset of {name} is close to that of the other replicas of {group}:'
+            - 'Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:'
             - { read: [mqadmin, brokerStatus, -b, '{address}'] }
       - do: stop
         on: slaves

@@ -26,7 +26,7 @@ export const waitMs = readProfile('documented').deadlines.online;
 /** The servers that a condition of a step is about, and the commands that ask them. */
 interface Subject {
   readonly names: string;
-  readonly addresses: string;
+  readonly addresses: readonly string[];
   readonly groups: string;
   /** The same with a noun: `group broker-a`. */
   readonly named: string;
@@ -39,12 +39,18 @@ interface Subject {
   readonly clusterList: () => Command[];
   /** Asks each server of the step whether it answers. */
   readonly probes: () => Command[];
+  /** The same for the other running servers of their role. */
+  readonly probesOfOthers: () => Command[];
   readonly statusOfOwn: () => Command[];
   readonly statusOfReplicas: () => Command[];
   readonly routes: () => Command[];
   readonly syncStateSets: () => Command[];
   readonly leaders: () => Command[];
-  readonly backlog: () => Command[];
+  /**
+   * Asks each running replica for its own offsets. `consumerProgress` cannot replace this: it asks only masters, and prints a backlog
+   * of 0 when a request fails, as every request of a 5.x mqadmin to a 4.x broker does.
+   */
+  readonly consumerOffsets: () => Command[];
 }
 
 type Row = readonly [expected: string, commands?: readonly Command[], remedy?: string];
@@ -74,9 +80,9 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     clusterList(),
     `${readLog} If a broker is missing from the list, check its namesrvAddr.`,
   ],
-  'another serves': ({ names, clusterList }) => [
-    `Another server of the same kind as ${names} is running.`,
-    clusterList(),
+  'another serves': ({ names, probesOfOthers }) => [
+    `Another server of the same kind as ${names} responds to mqadmin without an error.`,
+    probesOfOthers(),
   ],
   'writes forbidden': ({ groups, routes }) => [
     `The route of ${groups} has "perm":4.`,
@@ -92,9 +98,9 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     `If producers are sending, InTPS is above 0 for ${named}. The producers' logs show no new errors.`,
     clusterList(),
   ],
-  drained: ({ backlog }) => [
-    'Diff is 0 for every consumer group.',
-    backlog(),
+  drained: ({ groups, consumerOffsets }) => [
+    `Every replica of ${groups} prints "Diff Total: 0". The total does not include delayed messages that are not due yet, broadcasting consumers, or a topic that a consumer group has never read on this broker or no longer subscribes to.`,
+    consumerOffsets(),
     'Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.',
   ],
   aligned: ({ groups, statusOfReplicas }) => [
@@ -105,36 +111,43 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     replication,
   ],
   'caught up': ({ named, statusOfReplicas }) => [
-    `In ${named}, the commitLogMaxOffset of each running slave is close to the master's.`,
+    `In ${named}, each running slave reaches the commitLogMaxOffset that the master showed a moment earlier.`,
     statusOfReplicas(),
     replication,
   ],
-  'offsets copied': ({ backlog }) => [
-    'The slaves have copied the consumer offsets, which they do once a minute.',
-    backlog(),
+  'offsets copied': ({ named, consumerOffsets }) => [
+    `In ${named}, each running slave lists the rows that the master listed a minute earlier, with a Consumer Offset that is at least as high.`,
+    consumerOffsets(),
   ],
   'read from slaves': ({ named }) => [
     `In ${named}, the configuration file of each slave on 5.x has slaveReadEnable=true.`,
   ],
   elected: ({ addresses, syncStateSets }) => [
-    `MasterAddr is ${addresses}.`,
+    `MasterAddr is ${addresses.join(' or ')}.`,
     syncStateSets(),
     `Start no other broker of the group. ${election} If its address is listed under two broker ids, it has run on two stores. ${changedStoreRemedy}`,
   ],
-  'master elected': ({ groups, syncStateSets }) => [`${groups} has a MasterAddr.`, syncStateSets(), election],
+  'master elected': ({ groups, syncStateSets }) => [
+    `The MasterAddr of ${groups} is an address, not null.`,
+    syncStateSets(),
+    election,
+  ],
   'in the SyncStateSet': ({ addresses, syncStateSets }) => [
-    `${addresses} is listed as InSyncReplica.`,
+    `${addresses.join(', ')} is listed as InSyncReplica (not NotInSyncReplica), with alive=true.`,
     syncStateSets(),
     replication,
   ],
   led: ({ leaders, readLog }) => [
-    'Each running controller reports the same ControllerLeaderAddress.',
+    'Each running controller reports the same ControllerLeaderAddress. It is the address of a running controller, not null.',
     leaders(),
     `A majority of the controllers must be running and able to reach each other. ${readLog}`,
   ],
   'no learner': ({ names }) => [`The configuration of ${names} does not have asyncLearner=true.`],
   'does not serve': ({ names }) => [`${names} has exited, or its log ends with an error.`],
-  'group unknown': ({ groups, syncStateSets }) => [`No replica of ${groups} is listed.`, syncStateSets()],
+  'group unknown': ({ groups, syncStateSets }) => [
+    `mqadmin getSyncStateSet prints no replica of ${groups}, and no error.`,
+    syncStateSets(),
+  ],
   'topics known': ({ names }) => [
     `config/topics.json and config/subscriptionGroup.json in the store of ${names} have all topics and consumer groups.`,
   ],
@@ -180,12 +193,18 @@ export function checkerFor({ members, script }: Pick<PlannedFiles, 'members' | '
     const replicas = groups.flatMap((group) => byGroup.get(group) ?? []);
     const status = (member: SiteMember) => ask('brokerStatus', '-b', addressOf(member));
     const metadata = (address: string) => ask('getControllerMetaData', '-a', address);
+    const probe = (member: SiteMember) => {
+      if (member.role === 'broker') return status(member);
+      return member.role === 'controller' ? metadata(addressOf(member)) : ask('clusterList', '-n', addressOf(member));
+    };
+    const isRunning = (member: SiteMember) =>
+      (lastSteps(step)(member)?.action.verb ?? (member.joins ? 'stop' : 'start')) === 'start';
     const controller = controllers.split(';').find((address) => address !== addressOf(first)) ?? controllers;
     const isBroker = step.members.every(({ role }) => role === 'broker');
     const logs = new Set(step.members.map((member) => `${platformIn(member)?.userHome ?? '~'}/logs/rocketmqlogs`));
     const subject: Subject = {
       names: step.members.map(({ labels, name }) => labels.name ?? name).join(', '),
-      addresses: step.members.map(addressOf).join(', '),
+      addresses: step.members.map(addressOf),
       groups: step.groups.length > groupsMax ? 'each group' : groups.join(', '),
       named:
         step.groups.length > groupsMax ? 'each group' : `group${groups.length === 1 ? '' : 's'} ${listText(groups)}`,
@@ -200,21 +219,17 @@ export function checkerFor({ members, script }: Pick<PlannedFiles, 'members' | '
           first.role === 'namesrv' && step.action.verb === 'start' ? addressOf(first) : namesrvs,
         ),
       ],
-      probes: () =>
-        step.members.map((member) =>
-          ({
-            broker: status,
-            controller: () => metadata(addressOf(member)),
-            namesrv: () => ask('clusterList', '-n', addressOf(member)),
-          })[member.role](member),
-        ),
+      probes: () => step.members.map(probe),
+      probesOfOthers: () =>
+        members.filter((one) => one.role === first.role && !step.members.includes(one) && isRunning(one)).map(probe),
       statusOfOwn: () => step.members.map(status),
       statusOfReplicas: () => replicas.filter((member) => !isStopped(member)).map(status),
       // Each broker has a topic that is named after its group.
       routes: () => groups.map((group) => ask('topicRoute', '-n', namesrvs, '-t', group)),
       syncStateSets: () => groups.map((group) => ask('getSyncStateSet', '-a', controller, '-b', group)),
       leaders: () => controllers.split(';').map(metadata),
-      backlog: () => [ask('consumerProgress', '-n', namesrvs)],
+      consumerOffsets: () =>
+        replicas.filter((one) => !isStopped(one)).map((one) => ask('brokerConsumeStats', '-b', addressOf(one))),
     };
     return conditions.map((condition) => {
       const [expected, commands = [], remedy = subject.readLog] = rows[condition]?.(subject) ?? [

@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict';
+import type { Cluster } from '../../../../lab/cluster/cluster.ts';
+import { addressOf, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
+import { type Claim, type Console, expectations } from './expectations.fixture.ts';
+import type { PrintedCheck } from './printed-checks.fixture.ts';
+import type { Mqadmin, Output } from './stock-mqadmin.fixture.ts';
+
+export interface Group {
+  readonly name: string;
+  readonly isDledger: boolean;
+  readonly master: PlannedServer;
+  readonly slave: PlannedServer;
+}
+
+/** `not met`: the command works, and shows something else. `error`: the command fails. */
+type Outcome = 'met' | 'not met' | 'error';
+
+/** The expected outcome of each claim in one state of the cluster. */
+type Outcomes = Partial<Record<Claim, Outcome>>;
+
+/** They wait more than they compute. */
+const parallelChecks = 3;
+
+/** Runs printed checks against a cluster. In each state, a command runs only once for all checks that print it. */
+export class CheckRunner {
+  readonly #cluster: Cluster;
+  readonly #checks: readonly PrintedCheck[];
+  readonly #mqadmins: ReadonlyMap<string, Mqadmin>;
+  readonly #outputs = new Map<string, Promise<Output>>();
+  readonly #seen = new Map<PrintedCheck, Set<boolean>>();
+  readonly #wrong: string[] = [];
+  /** The state whose output an operator has noted. */
+  notedIn = '';
+
+  constructor(cluster: Cluster, checks: readonly PrintedCheck[], mqadmins: ReadonlyMap<string, Mqadmin>) {
+    [this.#cluster, this.#checks, this.#mqadmins] = [cluster, checks, mqadmins];
+  }
+
+  get commandCount(): number {
+    return this.#outputs.size;
+  }
+
+  async expect(state: string, groups: readonly Group[], outcomes: Outcomes): Promise<void> {
+    const queue = this.#checks.values();
+    const work = async () => {
+      for (const check of queue) {
+        const expected = outcomes[check.claim as Claim];
+        const group = groups.find(({ isDledger }) => isDledger === check.isDledger)!;
+        if (expected !== undefined) await this.#run(state, check, group, expected);
+      }
+    };
+    await Promise.all(Array.from({ length: parallelChecks }, work));
+  }
+
+  /** Every outcome was the expected one, and every check was both met and not met. */
+  assertComplete(): void {
+    assert.ok(this.#wrong.length === 0, this.#wrong.join('\n\n'));
+    assert.deepEqual(
+      this.#checks.filter((check) => this.#seen.get(check)?.size !== 2),
+      [],
+    );
+  }
+
+  async #run(state: string, check: PrintedCheck, group: Group, expected: Outcome): Promise<void> {
+    const outputs: Output[] = [];
+    const cluster = this.#cluster;
+    const namesrv = cluster.plan.servers.find(
+      ({ role, name }) => role === 'namesrv' && cluster.prepared(name).target.rocketmq === check.namesrv,
+    );
+    const controllers = cluster.running('controller').map(addressOf);
+    const run: Console['run'] = async (address, which) => {
+      const values: Record<string, string | undefined> = {
+        '{group}': group.name,
+        '{namesrv}': namesrv && addressOf(namesrv),
+        '{broker}': address ?? addressOf(group.slave),
+        '{controller}':
+          address ?? (check.claim.endsWith('serves') ? cluster.addresses('controller') : controllers).at(-1),
+      };
+      const args = check.args.map((text) => values[text] ?? text);
+      const key = JSON.stringify([which === 'noted' ? this.notedIn : state, which === 'again', check.mqadmin, args]);
+      if (!this.#outputs.has(key)) this.#outputs.set(key, this.#mqadmins.get(check.mqadmin)!(args));
+      const output = await this.#outputs.get(key)!;
+      outputs.push(output);
+      return output.error === null ? output.stdout : null;
+    };
+    const [master, slave] = [addressOf(group.master), addressOf(group.slave)];
+    const { isMet } = expectations[check.claim as Claim];
+    const holds = await isMet({ group: group.name, release: check.release, master, slave, controllers, run });
+    const outcome = holds ? 'met' : outputs.some(({ error }) => error !== null) ? 'error' : 'not met';
+    this.#seen.set(check, (this.#seen.get(check) ?? new Set<boolean>()).add(holds));
+    if (outcome === expected) return;
+    const printed = outputs.map(({ stdout, error }) => (error ?? stdout).slice(0, 3000)).join('\n');
+    this.#wrong.push(`${state}: ${outcome} instead of ${expected}: ${JSON.stringify(check)}\n${printed}`);
+  }
+}

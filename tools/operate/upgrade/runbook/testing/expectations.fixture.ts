@@ -1,0 +1,136 @@
+// How an operator compares the output of each check with the runbook's expectation.
+
+/** The servers of one broker group, by address, and a way to run the printed command against them. */
+export interface Console {
+  readonly group: string;
+  readonly release: string;
+  readonly master: string;
+  readonly slave: string;
+  /** Those that are running. */
+  readonly controllers: readonly string[];
+  /**
+   * The standard output of the command; null if the command failed.
+   * @param address replaces the broker or controller in the command. Default: the slave, or the last controller
+   * @param run `again`: a second run, after the first; `noted`: the run in the first state of the cluster
+   */
+  run(address?: string, run?: 'again' | 'noted'): Promise<string | null>;
+}
+
+interface Expectation {
+  /** The commands that it can read. */
+  readonly commands: readonly string[];
+  readonly isMet: (console: Console) => Promise<boolean>;
+}
+
+export const user = 'billing';
+
+const brokerStatus = 'brokerStatus -b {broker}';
+const consumeStats = 'brokerConsumeStats -b {broker}';
+const clusterList = 'clusterList -n {namesrv}';
+const metadata = 'getControllerMetaData -a {controller}';
+const syncStateSet = 'getSyncStateSet -a {controller} -b {group}';
+
+const rowsOf = (output: string | null) => (output ?? '').split('\n').map((line) => line.trim().split(/\s+/));
+const field = (output: string | null, name: string) =>
+  rowsOf(output)
+    .find(([first]) => first === name)
+    ?.at(-1);
+const logEnd = (output: string | null) => Number(field(output, 'commitLogMaxOffset'));
+const isAddress = (text: string | undefined) => /:\d+$/.test(text ?? '');
+
+/** The Consumer Offset of each row of `brokerConsumeStats`, by topic, group and queue. */
+function consumerOffsets(output: string | null): Map<string, number> {
+  const rows = rowsOf(output).filter((row) => /^\d+$/.test(row[5] ?? ''));
+  return new Map(rows.map(([topic, group, , queue, , offset]) => [`${topic} ${group} ${queue}`, Number(offset)]));
+}
+
+function hasOffsetsOf(wanted: string | null, output: string | null): boolean {
+  const [expected, actual] = [consumerOffsets(wanted), consumerOffsets(output)];
+  return expected.size > 0 && [...expected].every(([queue, offset]) => (actual.get(queue) ?? -1) >= offset);
+}
+
+const listed = async ({ group, run }: Console) => rowsOf(await run()).filter(([, name]) => name === group);
+
+async function responds({ run, release }: Console): Promise<boolean> {
+  const output = await run();
+  if (output?.includes('#Cluster Name') || output?.includes('#ControllerGroup')) return true;
+  return field(output, 'brokerVersionDesc') === `V${release.replaceAll('.', '_')}`;
+}
+
+/** By the claim of a check. */
+export const expectations = {
+  serves: { commands: [brokerStatus, metadata, clusterList], isMet: responds },
+  'another serves': { commands: [metadata, clusterList], isMet: responds },
+  online: {
+    commands: [clusterList],
+    async isMet(console) {
+      const ids = new Map((await listed(console)).map(([, , id, address]) => [address, id]));
+      return ids.get(console.master) === '0' && ids.has(console.slave);
+    },
+  },
+  acknowledged: {
+    commands: [clusterList],
+    isMet: async (console) => (await listed(console)).some((row) => Number.parseFloat(row[5]!) > 0),
+  },
+  'writes forbidden': {
+    commands: ['topicRoute -n {namesrv} -t {group}'],
+    isMet: async ({ run }) => (await run())?.includes('"perm":4') === true,
+  },
+  'not written': {
+    commands: [brokerStatus],
+    isMet: async ({ run, master }) => logEnd(await run(master)) === logEnd(await run(master, 'again')),
+  },
+  aligned: {
+    commands: [brokerStatus],
+    isMet: async ({ run, master, slave }) => logEnd(await run(master)) === logEnd(await run(slave)),
+  },
+  'caught up': {
+    commands: [brokerStatus],
+    isMet: async ({ run, master, slave }) => logEnd(await run(master)) <= logEnd(await run(slave)),
+  },
+  drained: {
+    commands: [consumeStats],
+    isMet: async ({ run, master, slave }) =>
+      [await run(master), await run(slave)].every((output) => /^Diff Total: 0$/m.test(output ?? '')),
+  },
+  'offsets copied': {
+    commands: [consumeStats],
+    isMet: async ({ run, master, slave }) => hasOffsetsOf(await run(master), await run(slave)),
+  },
+  'offsets kept': {
+    commands: [consumeStats],
+    isMet: async ({ run, master }) => hasOffsetsOf(await run(master, 'noted'), await run(master)),
+  },
+  elected: { commands: [syncStateSet], isMet: async ({ run, master }) => field(await run(), '#MasterAddr') === master },
+  'master elected': {
+    commands: [syncStateSet],
+    isMet: async ({ run }) => isAddress(field(await run(), '#MasterAddr')),
+  },
+  'in the SyncStateSet': {
+    commands: [syncStateSet],
+    isMet: async ({ run, slave }) =>
+      ((await run()) ?? '')
+        .split('\n')
+        .some((line) => line.startsWith('InSyncReplica') && line.includes(slave) && line.includes('alive=true')),
+  },
+  'group unknown': { commands: [syncStateSet], isMet: async ({ run }) => (await run())?.includes('Replica') === false },
+  led: {
+    commands: [metadata],
+    async isMet({ run, controllers }) {
+      const outputs = await Promise.all(controllers.map((address) => run(address)));
+      const [leader, ...others] = new Set(outputs.map((output) => field(output, '#ControllerLeaderAddress')));
+      return others.length === 0 && controllers.includes(leader!);
+    },
+  },
+  'user listed': {
+    commands: ['listUser -b {broker}'],
+    isMet: async ({ run, master }) => field(await run(master), user) !== undefined,
+  },
+  'permission listed': {
+    commands: ['listAcl -b {broker}'],
+    isMet: async ({ run, master }) =>
+      rowsOf(await run(master)).some((row) => row[0] === `User:${user}` && /\bGet\b/.test(row.join(' '))),
+  },
+} satisfies Record<string, Expectation>;
+
+export type Claim = keyof typeof expectations;
