@@ -62,10 +62,7 @@ const complete = fc
   .record({
     brokers: fc.array(broker, { minLength: 2, maxLength: 3 }),
     namesrvs: fc.array(namesrv, { minLength: 1, maxLength: 2 }),
-    controllers: fc.oneof(
-      three(controller),
-      three(controller.map((one) => ({ ...one, leader: null as number | null }))),
-    ),
+    controllers: fc.oneof(three(controller), three(fc.record({ runs, leader: fc.constant<number | null>(null) }))),
     known: fc.option(record, { freq: 5 }),
     hasRoutes: mostly(true, false),
   })

@@ -47,7 +47,7 @@ for (const [name, runbook] of Object.entries(runbooks)) {
       cluster.type(step);
     }
     assert.deepEqual([tracker.isOver, tracker.isLeftToOperator], [false, true]);
-    assert.match(printed, new RegExp(`follow --done ${runbook.steps.length}\\b`));
+    assert.match(printed, new RegExp(`again with --done ${runbook.steps.length}\\b`));
   });
 }
 

@@ -18,6 +18,13 @@ import type { Line } from './line.ts';
 /** Consecutive polls that must fail. NameServers and controllers need more, because no other server reports on them. */
 const failuresLeast = { broker: 2, namesrv: 3, controller: 3 };
 
+const evidences = {
+  refused: 'it refused connections, and has been unreachable since',
+  unlisted: 'it is unreachable, and no NameServer lists it',
+  undiscovered: 'no NameServer lists it',
+  due: 'the runbook has it stopped at this point, and it is unreachable while other servers respond',
+};
+
 interface History {
   readonly hasResponded: boolean;
   /** Consecutive polls that failed as they do for a vanished container. */
@@ -44,57 +51,57 @@ export class Reachability {
    * @param done the number of the last completed step
    */
   apply(polled: Snapshot, done: number): { readonly now: Snapshot; readonly notices: Line[] } {
-    const notices: string[] = [];
     const due = this.#dueToBeDown(done);
-    const assume = <S extends ServerSnapshot>(server: S, evidence: string): S => {
-      // Earlier pods of a broker stay in the snapshot under their addresses.
-      if (this.#isPlanned(server))
-        notices.push(`Assuming that ${server.name} has stopped: ${evidence}. Verify that it has exited.`);
-      return stoppedBy(server, evidence);
-    };
-    const settle = <S extends ServerSnapshot>(server: S, evidence: string | null): S[] => {
-      const key = `${server.role} ${server.address}`;
-      const before = this.#histories.get(key) ?? { hasResponded: false, failures: 0, evidence: null };
-      const hasResponded = before.hasResponded || responds(server);
-      if (!mayHaveVanished(server)) {
-        const refused = isStopped(server) ? 'it refused connections, and has been unreachable since' : null;
-        this.#histories.set(key, { hasResponded, failures: 0, evidence: refused });
-        return [server];
-      }
-      const failures = before.failures + 1;
-      const kept = isRegistered(polled, server) ? null : before.evidence;
-      const found = kept ?? (failures >= failuresLeast[server.role] ? evidence : null);
-      this.#histories.set(key, { hasResponded, failures, evidence: found });
-      if (found !== null) return [kept === null ? assume(server, found) : stoppedBy(server, found)];
-      if (hasResponded || server.role === 'broker' || !isOutOfReach(server) || this.#isPlanned(server)) return [server];
-      notices.push(`Not checked: ${server.name} ${unreachableText(server.unreachable!)}. follow continues without it.`);
-      return [];
-    };
     const canReachOthers = allServers(polled).some(responds);
-    const inTurn = <S extends ServerSnapshot>(server: S) =>
-      settle(
-        server,
-        due.has(server.name) && canReachOthers
-          ? 'it is due to be stopped, and is unreachable while other servers respond'
-          : null,
-      );
+    const byTurn = <S extends ServerSnapshot>(server: S) =>
+      this.#update(polled, server, due.has(server.name) && canReachOthers ? evidences.due : null);
+    const [namesrvs, controllers] = [polled.namesrvs.map(byTurn), polled.controllers.map(byTurn)];
+    const hidden = [...namesrvs, ...controllers].filter((server) => this.#isHidden(server));
     const partial = {
       ...polled,
-      namesrvs: polled.namesrvs.flatMap(inTurn),
-      controllers: polled.controllers.flatMap(inTurn),
+      namesrvs: namesrvs.filter((server) => !hidden.includes(server)),
+      controllers: controllers.filter((server) => !hidden.includes(server)),
     };
     const hasLists = everyNamesrvReported(partial).value === 'yes';
-    const known = polled.brokers.flatMap((broker) =>
-      settle(
-        broker,
-        hasLists && !isRegistered(polled, broker) ? 'it is unreachable, and no NameServer lists it' : null,
-      ),
+    const brokers = polled.brokers.map((broker) =>
+      this.#update(polled, broker, hasLists && !isRegistered(polled, broker) ? evidences.unlisted : null),
     );
-    const absent = hasLists ? this.#undiscovered({ ...partial, brokers: known }, due) : [];
-    return {
-      now: { ...partial, brokers: [...known, ...absent.map((broker) => assume(broker, 'no NameServer lists it'))] },
-      notices: notices.map((text) => ({ kind: 'waits', text })),
-    };
+    const absent = hasLists ? this.#undiscovered({ ...partial, brokers }, due) : [];
+    const now = { ...partial, brokers: [...brokers, ...absent] };
+    // Earlier pods of a broker stay in the snapshot under their addresses, and need no notice.
+    const assumptions = allServers(now).flatMap(({ name, unreachable }) => {
+      const evidence = unreachable?.kind === 'stopped' ? unreachable.evidence : undefined;
+      if (evidence === undefined || evidence === evidences.refused || !this.#isPlanned({ name })) return [];
+      return `Assuming that ${name} has stopped: ${evidence}. Verify that it has exited.`;
+    });
+    const gaps = hidden.map(
+      ({ name, unreachable }) => `Not checked: ${name} ${unreachableText(unreachable!)}. follow continues without it.`,
+    );
+    return { now, notices: [...gaps, ...assumptions].map((text) => ({ kind: 'waits', text })) };
+  }
+
+  /**
+   * Records a poll of a server, and returns it as stopped if it has vanished.
+   * @param evidence what else shows in this poll that it has stopped
+   */
+  #update<S extends ServerSnapshot>(polled: Snapshot, server: S, evidence: string | null): S {
+    const before = this.#histories.get(keyOf(server)) ?? { hasResponded: false, failures: 0, evidence: null };
+    const hasResponded = before.hasResponded || responds(server);
+    if (!mayHaveVanished(server)) {
+      const refused = isStopped(server) ? evidences.refused : null;
+      this.#histories.set(keyOf(server), { hasResponded, failures: 0, evidence: refused });
+      return server;
+    }
+    const failures = before.failures + 1;
+    const kept = isRegistered(polled, server) ? null : before.evidence;
+    const found = kept ?? (failures >= failuresLeast[server.role] ? evidence : null);
+    this.#histories.set(keyOf(server), { hasResponded, failures, evidence: found });
+    return found === null ? server : { ...server, unreachable: { kind: 'stopped', evidence: found } };
+  }
+
+  /** Brokers can name NameServers and controllers by addresses that only they can reach. */
+  #isHidden(server: ServerSnapshot): boolean {
+    return isOutOfReach(server) && !this.#histories.get(keyOf(server))!.hasResponded && !this.#isPlanned(server);
   }
 
   /** The servers that earlier steps have left stopped, and those that the next command stops. */
@@ -112,18 +119,17 @@ export class Reachability {
       // A NameServer that has just started lists nobody.
       if (!running.every((replica) => this.#isPlanned(replica)) || (running.length === 0 && !due.has(name))) return [];
       const identity = { name, address, role: 'broker', cluster: '', brokerName: group, brokerId: null } as const;
-      return [{ ...noBrokerState, ...identity, release: null, settings: null, unreachable: null }];
+      const unreachable = { kind: 'stopped', evidence: evidences.undiscovered } as const;
+      return [{ ...noBrokerState, ...identity, release: null, settings: null, unreachable }];
     });
   }
 
-  #isPlanned({ name }: ServerSnapshot): boolean {
+  #isPlanned({ name }: { readonly name: string }): boolean {
     return this.#runbook.servers.some((planned) => planned.name === name);
   }
 }
 
-function stoppedBy<S extends ServerSnapshot>(server: S, evidence: string): S {
-  return { ...server, unreachable: { kind: 'stopped', evidence } };
-}
+const keyOf = ({ role, address }: ServerSnapshot) => `${role} ${address}`;
 
 function mayHaveVanished({ unreachable }: ServerSnapshot): boolean {
   return unreachable !== null && ['no-route', 'closed', 'wrong-protocol'].includes(unreachable.kind);

@@ -194,7 +194,7 @@ export class UpgradeTracker {
       this.#unconfirmed = next!.number;
       return [...offer(this.#runbook, [next!], manual, now), confirmation(next!)];
     }
-    const rest = `follow cannot observe the remaining work. When it is done, run follow --done ${batch.last.number}.`;
+    const rest = `follow cannot observe the remaining work. When it is done, run this command again with --done ${batch.last.number}.`;
     return [
       ...offer(this.#runbook, [next!, ...later], manual, now),
       ...(hasVisibleEffect(batch.last) ? [] : [{ kind: 'next', text: rest } as const]),

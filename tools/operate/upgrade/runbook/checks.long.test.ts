@@ -3,6 +3,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { whichCommand } from 'which-command';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { groupDefaults } from '../../../lab/assertions/copied-tables.ts';
 import { Cluster } from '../../../lab/cluster/cluster.ts';
@@ -19,9 +20,9 @@ import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/clust
 import { CheckRunner, type Group } from './testing/check-runner.fixture.ts';
 import { user } from './testing/expectations.fixture.ts';
 import { type PrintedCheck, printedChecks, releases } from './testing/printed-checks.fixture.ts';
-import { stockMqadmin } from './testing/stock-mqadmin.fixture.ts';
+import { type Mqadmin, stockMqadmin } from './testing/stock-mqadmin.fixture.ts';
 
-const skip = (await whichCommand('java')) && (await whichCommand('mvn')) ? false : 'needs java and mvn';
+const skip = (await whichCommand('javac')) && (await whichCommand('mvn')) ? false : 'needs a JDK and mvn';
 const printed = skip ? [] : await printedChecks();
 const tuned = readProfile('tuned');
 const profile = { ...tuned, deadlines: { ...tuned.deadlines, ready: 180_000 } };
@@ -36,11 +37,14 @@ for (const release of releases)
     await using folder = await temporaryFolder();
     await using links = await startLinkServer({ runFolder: folder.path });
     await using cluster = await prepareCluster(release, checks, links.url, folder.path);
-    const tools = [...new Set(checks.map(({ mqadmin }) => mqadmin))];
-    const mqadmins = await Promise.all(
-      tools.map(async (one) => [one, await stockMqadmin(one, cluster, folder.path)] as const),
-    );
-    const runner = new CheckRunner(cluster, checks, new Map(mqadmins));
+    await using tools = new AsyncDisposableStack();
+    const mqadmins = new Map<string, Mqadmin[]>();
+    for (const version of new Set(checks.map(({ mqadmin }) => mqadmin))) {
+      const launch = async () => tools.use(await stockMqadmin(version, cluster, folder.path));
+      // A 5.x command waits 3 s for its client to shut down, so two run side by side.
+      mqadmins.set(version, version.startsWith('4.') ? [await launch()] : [await launch(), await launch()]);
+    }
+    const runner = new CheckRunner(cluster, checks, mqadmins);
     const groups = await start(cluster, runner);
     await fallBehind(cluster, runner, groups);
     await settle(cluster, runner, groups);

@@ -18,21 +18,18 @@ type Outcome = 'met' | 'not met' | 'error';
 /** The expected outcome of each claim in one state of the cluster. */
 type Outcomes = Partial<Record<Claim, Outcome>>;
 
-/** They wait more than they compute. */
-const parallelChecks = 3;
-
 /** Runs printed checks against a cluster. In each state, a command runs only once for all checks that print it. */
 export class CheckRunner {
   readonly #cluster: Cluster;
   readonly #checks: readonly PrintedCheck[];
-  readonly #mqadmins: ReadonlyMap<string, Mqadmin>;
+  readonly #mqadmins: ReadonlyMap<string, readonly Mqadmin[]>;
   readonly #outputs = new Map<string, Promise<Output>>();
   readonly #seen = new Map<PrintedCheck, Set<boolean>>();
   readonly #wrong: string[] = [];
   /** The state whose output an operator has noted. */
   notedIn = '';
 
-  constructor(cluster: Cluster, checks: readonly PrintedCheck[], mqadmins: ReadonlyMap<string, Mqadmin>) {
+  constructor(cluster: Cluster, checks: readonly PrintedCheck[], mqadmins: ReadonlyMap<string, readonly Mqadmin[]>) {
     [this.#cluster, this.#checks, this.#mqadmins] = [cluster, checks, mqadmins];
   }
 
@@ -41,15 +38,13 @@ export class CheckRunner {
   }
 
   async expect(state: string, groups: readonly Group[], outcomes: Outcomes): Promise<void> {
-    const queue = this.#checks.values();
-    const work = async () => {
-      for (const check of queue) {
+    await Promise.all(
+      this.#checks.map(async (check) => {
         const expected = outcomes[check.claim as Claim];
         const group = groups.find(({ isDledger }) => isDledger === check.isDledger)!;
         if (expected !== undefined) await this.#run(state, check, group, expected);
-      }
-    };
-    await Promise.all(Array.from({ length: parallelChecks }, work));
+      }),
+    );
   }
 
   /** Every outcome was the expected one, and every check was both met and not met. */
@@ -59,6 +54,10 @@ export class CheckRunner {
       this.#checks.filter((check) => this.#seen.get(check)?.size !== 2),
       [],
     );
+  }
+
+  #leastBusy(version: string): Mqadmin {
+    return this.#mqadmins.get(version)!.toSorted((a, b) => a.waiting - b.waiting)[0]!;
   }
 
   async #run(state: string, check: PrintedCheck, group: Group, expected: Outcome): Promise<void> {
@@ -78,14 +77,14 @@ export class CheckRunner {
       };
       const args = check.args.map((text) => values[text] ?? text);
       const key = JSON.stringify([which === 'noted' ? this.notedIn : state, which === 'again', check.mqadmin, args]);
-      if (!this.#outputs.has(key)) this.#outputs.set(key, this.#mqadmins.get(check.mqadmin)!(args));
+      if (!this.#outputs.has(key)) this.#outputs.set(key, this.#leastBusy(check.mqadmin).run(args));
       const output = await this.#outputs.get(key)!;
       outputs.push(output);
       return output.error === null ? output.stdout : null;
     };
     const [master, slave] = [addressOf(group.master), addressOf(group.slave)];
-    const { isMet } = expectations[check.claim as Claim];
-    const holds = await isMet({ group: group.name, release: check.release, master, slave, controllers, run });
+    const view = { group: group.name, release: check.release, master, slave, controllers, run };
+    const holds = await expectations[check.claim as Claim].isMet(view);
     const outcome = holds ? 'met' : outputs.some(({ error }) => error !== null) ? 'error' : 'not met';
     this.#seen.set(check, (this.#seen.get(check) ?? new Set<boolean>()).add(holds));
     if (outcome === expected) return;

@@ -13,7 +13,7 @@ export interface Console {
    * @param address replaces the broker or controller in the command. Default: the slave, or the last controller
    * @param run `again`: a second run, after the first; `noted`: the run in the first state of the cluster
    */
-  run(address?: string, run?: 'again' | 'noted'): Promise<string | null>;
+  readonly run: (address?: string, run?: 'again' | 'noted') => Promise<string | null>;
 }
 
 interface Expectation {

@@ -139,11 +139,11 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
     const { number, before, hand, after, rollback } = step;
     const back = { ...step, action: rollback?.action ?? step.action };
     return [
-      ...ofConditions(step, before, number - 1),
-      ...ofInstructions(step, hand, number),
-      ...ofConditions(step, after, number),
-      ...ofInstructions(back, rollback?.hand ?? [], number - 1),
-      ...ofConditions(back, rollback?.after ?? [], number - 1),
-    ];
+      ofConditions(step, before, number - 1),
+      ofInstructions(step, hand, number),
+      ofConditions(step, after, number),
+      ofInstructions(back, rollback?.hand ?? [], number - 1),
+      ofConditions(back, rollback?.after ?? [], number - 1),
+    ].flat();
   });
 }

@@ -1,5 +1,6 @@
-import { existsSync, mkdtempSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { writeToolsAccount } from '../../../../lab/access/tools-account.ts';
 import type { Cluster } from '../../../../lab/cluster/cluster.ts';
@@ -15,10 +16,13 @@ export interface Output {
   readonly error: string | null;
 }
 
-export type Mqadmin = (args: readonly string[]) => Promise<Output>;
+export interface Mqadmin extends AsyncDisposable {
+  /** The number of commands that have not ended. */
+  readonly waiting: number;
+  /** Commands run one after another. */
+  run(args: readonly string[]): Promise<Output>;
+}
 
-const mainClass = 'org.apache.rocketmq.tools.command.MQAdminStartup';
-const deadlineMs = 120_000;
 /** mqadmin gives up on a request after 3 s, which a busy machine can exceed. */
 const attemptsMax = 3;
 
@@ -27,7 +31,11 @@ export async function stockMqadmin(version: string, cluster: Cluster, scratch: s
   const isOld = version.startsWith('4.');
   const installation = await installApache(version, isOld ? 'old' : 'new');
   const home = mkdtempSync(path.join(scratch, 'home-'));
+  mkdirSync(path.join(home, 'conf'));
+  // 4.x runs no command without this file.
+  writeFileSync(path.join(home, 'conf', 'logback_tools.xml'), '<configuration/>');
   if (cluster.plan.account !== null) writeToolsAccount(cluster.plan.account, home);
+  const hosts = hostsOf(cluster);
   const archive = installation.archiveOf('broker');
   const options = [
     ...withoutVerification,
@@ -35,19 +43,40 @@ export async function stockMqadmin(version: string, cluster: Cluster, scratch: s
     // Without -n, mqadmin asks a web server for the NameServers. This keeps that request on an unused local port.
     `-Drocketmq.namesrv.domain=127.0.0.1:${await clusterPorts().reserve()}`,
   ];
-  return async (args) => {
+  const run = { mainClass: path.join(import.meta.dirname, 'MqadminLoop.java'), args: [], folder: home, hosts };
+  const line = await javaArguments(isOld ? '4.9.7' : '5.3.3', [path.join(installation.lib, '*')], run);
+  const java = execa('java', [...options, ...line], { cwd: home, env: { ROCKETMQ_HOME: home }, reject: false });
+  const lines = createInterface({ input: java.stdout })[Symbol.asyncIterator]();
+  const once = async (args: readonly string[]): Promise<string[]> => {
+    java.stdin.write(`${args.join(' ')}\n`);
+    for (let next = await lines.next(); next.done !== true; next = await lines.next()) {
+      const [mark, ...outputs] = next.value.split(' ');
+      if (mark === 'answer') return outputs.map((text) => Buffer.from(text, 'base64').toString());
+    }
+    throw new Error(`mqadmin ${version} has exited: ${(await java).stderr}`);
+  };
+  const withRetries = async (args: readonly string[]): Promise<Output> => {
     for (let attempt = 1; ; attempt++) {
-      const folder = mkdtempSync(path.join(home, 'run-'));
-      const run = { mainClass, args, folder, hosts: hostsOf(cluster) };
-      const line = await javaArguments(isOld ? '4.9.7' : '5.3.3', [path.join(installation.lib, '*')], run);
-      const { stdout, stderr } = await execa('java', [...options, ...line], {
-        cwd: folder,
-        env: { ROCKETMQ_HOME: home },
-        stdin: 'ignore',
-        timeout: deadlineMs,
-      });
+      const [stdout = '', stderr = ''] = await once(args);
       if (!stderr.includes('RemotingTimeoutException') || attempt === attemptsMax)
         return { stdout, error: stderr.includes('SubCommandException') ? stderr : null };
     }
+  };
+  let last: Promise<unknown> = Promise.resolve();
+  let waiting = 0;
+  return {
+    get waiting() {
+      return waiting;
+    },
+    run(args) {
+      waiting++;
+      const output = last.then(() => withRetries(args)).finally(() => waiting--);
+      last = output;
+      return output;
+    },
+    async [Symbol.asyncDispose]() {
+      java.kill('SIGKILL');
+      await java;
+    },
   };
 }
