@@ -105,22 +105,21 @@ async function start(cluster: Cluster, runner: CheckRunner): Promise<Group[]> {
     heldBack: cluster.plan.servers.flatMap(({ role, name }) => (role === 'broker' ? [] : name)),
   });
   const groupNamed = async (name: string): Promise<Group> => {
-    const listed = await until(
-      `${name} has a master`,
-      () => observer.master(name),
-      () => true,
-      deadline,
-    );
+    const listed = await retried(() => observer.master(name));
     const master = cluster.server(listed.name);
     const slave = cluster.replicas(name).find((one) => one !== master)!;
     await reaches(cluster, 'listed with a master', { groups: [name], servers: [master.name, slave.name] });
-    await observer.operator.createTopic(addressOf(master), {
-      topicName: topic,
-      readQueueNums: 1,
-      writeQueueNums: 1,
-      perm: 6,
-    });
-    await observer.operator.createSubscriptionGroup(addressOf(master), { ...groupDefaults, groupName: consumerGroup });
+    await retried(() =>
+      observer.operator.createTopic(addressOf(master), {
+        topicName: topic,
+        readQueueNums: 1,
+        writeQueueNums: 1,
+        perm: 6,
+      }),
+    );
+    await retried(() =>
+      observer.operator.createSubscriptionGroup(addressOf(master), { ...groupDefaults, groupName: consumerGroup }),
+    );
     return { name, isDledger: name === 'dledger', master, slave };
   };
   return [await groupNamed('pair'), await groupNamed('dledger')];
@@ -134,13 +133,7 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
   await cluster.link(pair.slave.name, pair.master.name).refuse();
   const send = ({ name, master }: Group) =>
     operator.send(addressOf(master), 'PG', { topic, brokerName: name, queueId: 0 }, { body: Buffer.from('order') });
-  for (const group of [...groups, ...groups])
-    await until(
-      'a message is stored',
-      () => send(group),
-      () => true,
-      deadline,
-    );
+  for (const group of [...groups, ...groups]) await retried(() => send(group));
   for (const { master } of groups) await commit(cluster, master, 1);
   const traffic = new AbortController();
   const sending = (async () => {
@@ -181,9 +174,10 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Gr
   const [pair] = groups as [Group];
   await sendRateIs(cluster, groups, (rate) => rate === 0);
   const settleGroup = async ({ master, slave }: Group) => {
-    const end = await operator.maxOffset(addressOf(master), topic, 0);
+    const end = await retried(() => operator.maxOffset(addressOf(master), topic, 0));
     await commit(cluster, master, end);
-    for (const one of [master, slave]) await operator.updateConfig('broker', addressOf(one), 'brokerPermission', '4');
+    for (const one of [master, slave])
+      await retried(() => operator.updateConfig('broker', addressOf(one), 'brokerPermission', '4'));
     const copied = async () => (await operator.consumeStats(addressOf(slave), consumerGroup, topic)).queues[0];
     await until(
       `${slave.name} has all offsets`,
@@ -197,8 +191,18 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Gr
   if (hasControllers(cluster)) {
     await reaches(cluster, 'in the SyncStateSet', { servers: [pair.slave.name] });
     const entries = [{ resource: `Topic:${topic}`, actions: ['Sub', 'Get'], decision: 'Allow' }];
-    await operator.createUser(addressOf(pair.master), { username: user, password: 'not a secret', userType: 'Normal' });
-    await operator.createAcl(addressOf(pair.master), { subject: `User:${user}`, policies: [{ entries }] });
+    await retried(
+      async () =>
+        (await operator.user(addressOf(pair.master), user)) ??
+        (await operator.createUser(addressOf(pair.master), {
+          username: user,
+          password: 'not a secret',
+          userType: 'Normal',
+        })),
+    );
+    await retried(() =>
+      operator.createAcl(addressOf(pair.master), { subject: `User:${user}`, policies: [{ entries }] }),
+    );
   }
   await runner.expect('the groups are idle', groups, {
     serves: 'met',
@@ -254,10 +258,13 @@ async function breakDown(cluster: Cluster, runner: CheckRunner, groups: readonly
   });
 }
 
+/** A request can time out on a busy machine. */
+const retried = <T>(request: () => Promise<T>) => until('a request succeeds', request, () => true, deadline);
+
 const hasControllers = (cluster: Cluster) => cluster.addresses('controller').length > 0;
 
 async function commit({ observer }: Cluster, broker: PlannedServer, offset: number): Promise<void> {
-  await observer.operator.commitOffset(addressOf(broker), { topic, consumerGroup, queueId: 0, offset });
+  await retried(() => observer.operator.commitOffset(addressOf(broker), { topic, consumerGroup, queueId: 0, offset }));
 }
 
 /** The lab's own client establishes each state before mqadmin is asked. */
