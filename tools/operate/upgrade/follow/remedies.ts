@@ -22,10 +22,13 @@ const remedies: Partial<Record<Requirement['condition'], string>> = {
     { 'resync-replica': 'A slave that entered controller mode with a shorter log never gets in sync. In that case' },
     controllerScope,
   ).remedy,
+  'has successor':
+    'Do not stop the broker. More than half of the controllers must be running, and a master needs another replica in the SyncStateSet.',
   'read from slaves': "Set slaveReadEnable=true in the slave's configuration, and restart it.",
 };
 
 const otherwise = 'Read the logs of these servers.';
+const whenUnknown = 'Check that this machine can reach these servers, and read their logs.';
 const waysOut = 'follow --back prints the rollback; follow --done skips a step that you have verified yourself.';
 
 /** Advice for the blocking conditions that waiting will not resolve. */
@@ -34,7 +37,7 @@ export function remediesFor(blocking: readonly Result[], waitedMs: number): Line
   if (hopeless !== undefined) return [event(`Waiting will not help. ${remedies[hopeless.condition] ?? otherwise}`)];
   const [first] = blocking;
   if (first === undefined || waitedMs < patienceMs) return [];
-  const remedy = first.answer.value === 'no' ? (remedies[first.condition] ?? otherwise) : otherwise;
+  const remedy = first.answer.value === 'no' ? (remedies[first.condition] ?? otherwise) : whenUnknown;
   return [
     event(
       `This condition is still not met after ${durationText(patienceMs)}: ${meaningOf(first)}. ${remedy} ${waysOut}`,

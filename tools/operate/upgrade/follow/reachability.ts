@@ -1,0 +1,145 @@
+import { everyNamesrvReported } from '../../../model/cluster/conditions/known.ts';
+import { replicasAt } from '../../../model/cluster/conditions/record-conditions.ts';
+import { groupOf } from '../../../model/cluster/groups.ts';
+import {
+  allServers,
+  type BrokerSnapshot,
+  brokerNamed,
+  noBrokerState,
+  responds,
+  type ServerSnapshot,
+  type Snapshot,
+} from '../../../model/cluster/snapshot.ts';
+import { isOutOfReach, isStopped, unreachableText } from '../../../model/cluster/unreachable.ts';
+import type { StepsFile } from '../runbook/steps-file.ts';
+import { expectedAfter, isCommand } from './expected-state.ts';
+import type { Line } from './line.ts';
+
+/** Consecutive polls that must fail. NameServers and controllers need more, because no other server reports on them. */
+const failuresLeast = { broker: 2, namesrv: 3, controller: 3 };
+
+const evidences = {
+  refused: 'it refused connections, and has been unreachable since',
+  unlisted: 'it is unreachable, and no NameServer lists it',
+  undiscovered: 'no NameServer lists it',
+  due: 'the runbook has it stopped at this point, and it is unreachable while other servers respond',
+};
+
+interface History {
+  readonly hasResponded: boolean;
+  /** Consecutive polls that failed as they do for a vanished container. */
+  readonly failures: number;
+  /** Why it counts as stopped; null: it does not. */
+  readonly evidence: string | null;
+}
+
+/**
+ * Decides from successive polls what unreachable servers are. A stopped container or pod does not refuse connections, because its
+ * address vanishes with it. A running server behind a broken network looks the same, so a failed poll alone proves nothing.
+ */
+export class Reachability {
+  readonly #runbook: StepsFile;
+  /** By role and address. */
+  readonly #histories = new Map<string, History>();
+
+  constructor(runbook: StepsFile) {
+    this.#runbook = runbook;
+  }
+
+  /**
+   * Marks vanished servers as stopped, and removes those that cannot be observed from this machine. Each has a notice.
+   * @param done the number of the last completed step
+   */
+  apply(polled: Snapshot, done: number): { readonly now: Snapshot; readonly notices: Line[] } {
+    const due = this.#dueToBeDown(done);
+    const canReachOthers = allServers(polled).some(responds);
+    const byTurn = <S extends ServerSnapshot>(server: S) =>
+      this.#update(polled, server, due.has(server.name) && canReachOthers ? evidences.due : null);
+    const [namesrvs, controllers] = [polled.namesrvs.map(byTurn), polled.controllers.map(byTurn)];
+    const hidden = [...namesrvs, ...controllers].filter((server) => this.#isHidden(server));
+    const partial = {
+      ...polled,
+      namesrvs: namesrvs.filter((server) => !hidden.includes(server)),
+      controllers: controllers.filter((server) => !hidden.includes(server)),
+    };
+    const hasLists = everyNamesrvReported(partial).value === 'yes';
+    const brokers = polled.brokers.map((broker) =>
+      this.#update(polled, broker, hasLists && !isRegistered(polled, broker) ? evidences.unlisted : null),
+    );
+    const absent = hasLists ? this.#undiscovered({ ...partial, brokers }, due) : [];
+    const now = { ...partial, brokers: [...brokers, ...absent] };
+    // Earlier pods of a broker stay in the snapshot under their addresses, and need no notice.
+    const assumptions = allServers(now).flatMap(({ name, unreachable }) => {
+      const evidence = unreachable?.kind === 'stopped' ? unreachable.evidence : undefined;
+      if (evidence === undefined || evidence === evidences.refused || !this.#isPlanned({ name })) return [];
+      return `Assuming that ${name} has stopped: ${evidence}. Verify that it has exited.`;
+    });
+    const gaps = hidden.map(
+      ({ name, unreachable }) => `Not checked: ${name} ${unreachableText(unreachable!)}. follow continues without it.`,
+    );
+    return { now, notices: [...gaps, ...assumptions].map((text) => ({ kind: 'waits', text })) };
+  }
+
+  /**
+   * Records a poll of a server, and returns it as stopped if it has vanished.
+   * @param evidence what else shows in this poll that it has stopped
+   */
+  #update<S extends ServerSnapshot>(polled: Snapshot, server: S, evidence: string | null): S {
+    const before = this.#histories.get(keyOf(server)) ?? { hasResponded: false, failures: 0, evidence: null };
+    const hasResponded = before.hasResponded || responds(server);
+    if (!mayHaveVanished(server)) {
+      const refused = isStopped(server) ? evidences.refused : null;
+      this.#histories.set(keyOf(server), { hasResponded, failures: 0, evidence: refused });
+      return server;
+    }
+    const failures = before.failures + 1;
+    const kept = isRegistered(polled, server) ? null : before.evidence;
+    const found = kept ?? (failures >= failuresLeast[server.role] ? evidence : null);
+    this.#histories.set(keyOf(server), { hasResponded, failures, evidence: found });
+    return found === null ? server : { ...server, unreachable: { kind: 'stopped', evidence: found } };
+  }
+
+  /** Brokers can name NameServers and controllers by addresses that only they can reach. */
+  #isHidden(server: ServerSnapshot): boolean {
+    return isOutOfReach(server) && !this.#histories.get(keyOf(server))!.hasResponded && !this.#isPlanned(server);
+  }
+
+  /** The servers that earlier steps have left stopped, and those that the next command stops. */
+  #dueToBeDown(done: number): Set<string> {
+    const next = this.#runbook.steps.slice(done).find(isCommand);
+    const down = [...expectedAfter(this.#runbook, done)].flatMap(([name, { runs }]) => (runs ? [] : name));
+    return new Set([...down, ...(next?.verb === 'stop' ? next.servers : [])]);
+  }
+
+  /** Pods that stopped before `follow` started: their addresses are unknown, and no running broker can be one of them. */
+  #undiscovered(now: Snapshot, due: ReadonlySet<string>): BrokerSnapshot[] {
+    return this.#runbook.servers.flatMap(({ name, address, group }): BrokerSnapshot[] => {
+      if (group === null || brokerNamed(now, name) !== undefined) return [];
+      const running = groupOf(now, group).replicas.filter((replica) => !isStopped(replica));
+      // A NameServer that has just started lists nobody.
+      if (!running.every((replica) => this.#isPlanned(replica)) || (running.length === 0 && !due.has(name))) return [];
+      const identity = { name, address, role: 'broker', cluster: '', brokerName: group, brokerId: null } as const;
+      const unreachable = { kind: 'stopped', evidence: evidences.undiscovered } as const;
+      return [{ ...noBrokerState, ...identity, release: null, settings: null, unreachable }];
+    });
+  }
+
+  #isPlanned({ name }: { readonly name: string }): boolean {
+    return this.#runbook.servers.some((planned) => planned.name === name);
+  }
+}
+
+const keyOf = ({ role, address }: ServerSnapshot) => `${role} ${address}`;
+
+function mayHaveVanished({ unreachable }: ServerSnapshot): boolean {
+  return unreachable !== null && ['no-route', 'closed', 'wrong-protocol'].includes(unreachable.kind);
+}
+
+/** A NameServer lists this broker, or the controllers receive its heartbeats. */
+function isRegistered(now: Snapshot, { name, address }: ServerSnapshot): boolean {
+  const broker = brokerNamed(now, name);
+  if (broker === undefined) return false;
+  const { listings, record } = groupOf(now, broker.brokerName);
+  const isAlive = record !== undefined && replicasAt(record, address).some(({ alive }) => alive);
+  return isAlive || listings.some(({ brokers }) => brokers.includes(address));
+}
