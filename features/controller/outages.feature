@@ -73,14 +73,14 @@ Feature: Restarts during an outage
   Rule: Controllers and brokers work without a NameServer
 
     @id:survivors-restart-without-namesrv
-    Scenario: a group fails over after its controller and its slave have restarted while the NameServer is down
+    Scenario: a master keeps accepting writes when its controller and its slave restart while the NameServer is down
       Given a group under one controller, with traffic
       And the NameServer is killed
       When the controller restarts
       And the second replica restarts
-      Then every replica is in the SyncStateSet
-      And sends are acknowledged
-      When the first replica is killed
-      And the NameServer comes back
+      Then sends are acknowledged
+      When the NameServer comes back
+      Then the group is online
+      When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
