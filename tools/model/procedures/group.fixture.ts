@@ -1,7 +1,7 @@
 // One broker group on an Apache release, with many commit log files, and a record of every message that it acknowledged.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import type { Client } from '../../api/index.ts';
@@ -72,7 +72,7 @@ export class FilledGroup implements AsyncDisposable {
       controllers: [],
       brokers: [{ group, release, roles, replicas: mode === 'dledger' ? 3 : 2, guests: [], config }],
     };
-    // A slave with a fixed role copies topics shortly after its start, and then only once a minute, so `fill` starts it.
+    // A slave with a fixed role copies topics only once a minute, so `fill` gives it the table before it starts.
     const heldBack = mode === 'fixed-roles' ? [`${group}-1`] : [];
     const options = { targets, profile, seed: 0, toxiproxyUrl: null, evidenceFolder, heldBack };
     return new FilledGroup(await Cluster.start(topology, options), mode);
@@ -105,6 +105,8 @@ export class FilledGroup implements AsyncDisposable {
   /** Writes about 16 files, and then single messages until the master's checkpoint covers those files. */
   async fill(): Promise<void> {
     await this.#client.createTopic(topic);
+    const tables = this.brokers.map((broker) => path.join(this.store(broker), 'config/topics.json'));
+    if (this.mode === 'fixed-roles') cpSync(tables[0]!, tables[1]!);
     await this.start(...this.brokers);
     // An empty slave with a fixed role starts at the master's newest file, so it must connect during the first one.
     await this.send(1);
