@@ -13,7 +13,7 @@ Feature: Brokers that lose their disk
       When a slave restarts without its <what>
       Then all replicas have the same epochs and the same log
       And every replica is in the SyncStateSet
-      And producers and consumers work
+      And producers and consumers start
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
@@ -29,7 +29,7 @@ Feature: Brokers that lose their disk
       Then another replica becomes master and accepts writes
       And all replicas have the same epochs and the same log
       And every replica is in the SyncStateSet
-      And producers and consumers work
+      And producers and consumers start
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost

@@ -8,7 +8,11 @@ import type { References } from '../references.ts';
 import { broker, dledgerBroker, fixedBroker } from './cluster.fixture.ts';
 
 const keys = { storePathRootDir: '/tmp/store' };
-const references: References = { scenario: () => '', requirement: (id) => ({ id, text: '', page: '', url: null }) };
+const references: References = {
+  title: () => '',
+  scenario: () => '',
+  requirement: (id) => ({ id, text: '', page: '', url: null }),
+};
 
 const brokers: Readonly<Record<string, ConfFile>> = {
   'fixed roles': fixedBroker(0, keys),
