@@ -27,7 +27,8 @@ Given('producers and consumers work', async function (this: SwitchlabWorld) {
 });
 
 Given('producers and consumers start', async function (this: SwitchlabWorld) {
-  await this.trial.startTraffic();
+  // A second ledger would replace the first, whose messages nothing would check.
+  await (this.trial.hasTraffic ? this.trial.traffic.startProducing() : this.trial.startTraffic());
 });
 
 Given('an old producer and an old consumer at work', async function (this: SwitchlabWorld) {

@@ -9,27 +9,30 @@ Feature: Brokers that lose their disk
   Rule: A broker that lost its disk copies the whole log before it can take over
 
     @id:slave-loses-disk
-    Scenario Outline: a slave that restarts without its <what> has every message when it takes over
-      When a slave restarts without its <what>
-      Then all replicas have the same epochs and the same log
+    Scenario: a slave that restarts without its data has every message when it takes over
+      When a slave restarts without its data
+      Then the slave has a new broker id, and its old one counts as dead
       And every replica is in the SyncStateSet
-      And producers and consumers start
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
-      Examples:
-        | what     | id       |
-        | data     | data     |
-        | messages | messages |
+    @id:slave-loses-messages
+    Scenario: a slave that comes back with its id and without its messages has every message when it takes over
+      Given a slave is killed
+      And the slave leaves the SyncStateSet
+      When the slave comes back without its messages
+      Then every replica is in the SyncStateSet
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And no acknowledged message is lost
 
     @id:master-loses-disk
     Scenario: a master that restarts without its data becomes a slave, and has every message when it takes over again
       When the master restarts without its data
       Then another replica becomes master and accepts writes
-      And all replicas have the same epochs and the same log
+      And the old master has a new broker id, and its old one counts as dead
       And every replica is in the SyncStateSet
-      And producers and consumers start
       When the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
@@ -47,4 +50,13 @@ Feature: Brokers that lose their disk
       When that master comes back as master
       Then sends are acknowledged
       And all replicas have the same epochs and the same log
+      And no acknowledged message is lost
+
+    @id:in-sync-slave-loses-messages
+    Scenario: a slave that lost its messages while it was in the SyncStateSet copies them from the master
+      Given every controller is killed
+      And a slave is killed
+      When the slave comes back without its messages
+      And the killed controllers restart
+      Then all replicas have the same epochs and the same log
       And no acknowledged message is lost

@@ -71,8 +71,12 @@ stages:
         requirement: CTL-UPG-06
         before: [stopped]
         after: [log empty, topics known]
-        hand: ['Remove everything in {store} except config/topics.json and config/subscriptionGroup.json.']
-        noReturn: The group's messages are deleted. They have been consumed, but cannot be read again.
+        hand:
+          - 'Back up the store to a new folder:'
+          - { run: [mkdir, '{store}.kept'] }
+          - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
+          - 'Then remove everything in {store} except config/topics.json and config/subscriptionGroup.json.'
+        noReturn: The group's messages are deleted. They have been consumed, and remain only in the backup.
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-06
