@@ -132,7 +132,7 @@ Feature: Classic master/slave replication
   @CTL-CMP-04
   Rule: A new NameServer tells old slaves who their master is
 
-    @id:old-slave-with-new-namesrv @ending:succession @quick
+    @id:old-slave-with-new-namesrv @ending:killed @quick
     Scenario: the slave of old brokers with a new NameServer serves every message
       Given brokers with the settings
         | slaveReadEnable | true |

@@ -62,8 +62,10 @@ function candidateOf(key: string, scenario: DefinedScenario, seed: number, inter
   const rank = createHash('sha256').update(`${key} ${seed}`).digest().readUInt32BE();
   const pinned = pinnedEnding(scenario);
   const hit = faultTraits(scenario);
+  const isElected = !/classic|old brokers|DLedger/.test(groupKindOf(scenario));
+  const possible = endingNames.filter((name) => isElected || name !== 'succession');
   // What the next leaders decide about masters must survive a restart too, and only `succession` tests that.
-  const ending = pinned ?? (hit.includes('controller') ? 'succession' : endingNames[rank % endingNames.length]!);
+  const ending = pinned ?? (isElected && hit.includes('controller') ? 'succession' : possible[rank % possible.length]!);
   const setup = [groupKindOf(scenario), ...settingTraits(scenario, intervals)].map((trait) => `${ending} ${trait}`);
   const traits = new Set(hasOwnTraffic(scenario) ? [...setup, ...hit] : []);
   return { scenario, ending, rank, isPinned: pinned !== undefined, traits };

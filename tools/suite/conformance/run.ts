@@ -228,5 +228,6 @@ export function placesOf(
   if (parallel !== null) return { parallel, computing: parallel };
   // The reference waits more than it computes. JVMs that boot are silent for so long that brokers are taken for dead.
   if (defaultProfile !== 'compressed') return { parallel: availableParallelism(), computing: availableParallelism() };
-  return { parallel: availableParallelism() + 5, computing: availableParallelism() + 4 };
+  // More would saturate the processors, and polls, heartbeats and traffic cost as much again for every second that a scenario is delayed.
+  return { parallel: availableParallelism() + 5, computing: availableParallelism() + 3 };
 }

@@ -11,6 +11,9 @@ import { SetupError } from '../../base/errors.ts';
 /** What is reported while scenarios are run. */
 export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'ended' }>;
 
+/** Every worker thread compiles and collects for itself, and spends little time in any one function. */
+const v8Options = ['--invocation-count-for-turbofan=100000', '--min-semi-space-size=16', '--single-threaded-gc'];
+
 /** A process that has the steps and runs scenarios. It ends when `stop` aborts, and with its disposal. */
 export class Runner implements AsyncDisposable {
   readonly #process: ChildProcess;
@@ -21,7 +24,7 @@ export class Runner implements AsyncDisposable {
   /** @param settings of the run, as far as they are known: each execution has its own */
   constructor(settings: RunSettings, stop: AbortSignal) {
     this.#process = fork(path.join(import.meta.dirname, `runner-program${moduleExtension}`), {
-      execArgv: ['--disable-warning=ExperimentalWarning'],
+      execArgv: ['--disable-warning=ExperimentalWarning', ...v8Options],
       env: { ...process.env, ...settingsToEnv(settings) },
       // What steps print of their own is no part of what a command answers.
       stdio: ['ignore', 2, 2, 'ipc'],
