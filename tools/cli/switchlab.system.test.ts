@@ -68,7 +68,7 @@ const mistyped: readonly (readonly [line: string, said: RegExp])[] = [
     'conformance --profile documentd',
     /There is no profile "documentd"\. Did you mean documented\? Profiles: documented, /,
   ],
-  ['bisect features/pending/pop.feature', /pop\.feature has several scenarios\. Select one by its line: \d+, /],
+  ['bisect features/pending/pop.feature', /pop\.feature has several scenarios\. Select one: pop-failover\/killed, /],
   ['releases configs/samples/production --from 5.3', /^--from takes a release such as 5\.3\.3, not "5\.3"\.$/],
   ['report compare nothing-like-it nor-this', /There is no run "nothing-like-it"/],
 ];
