@@ -121,14 +121,12 @@ test('clusters with names stand side by side; their servers can be killed, froze
 test('a failed start keeps its logs', async (t) => {
   const { cluster, state } = await user(t);
   const topology = path.join(path.dirname(state), 'broken.yaml');
-  writeFileSync(topology, 'controllers:\n  - config: { scanNotActiveBrokerInterval: often }\n');
+  const broker = '{ group: a, release: new, roles: elected, replicas: 1, config: { enableDLegerCommitLog: true } }';
+  writeFileSync(topology, `namesrvs:\n  - { release: new, controller: true }\nbrokers:\n  - ${broker}\n`);
   const { exitCode, stderr } = await cluster('up', topology, '--name', 'x');
   assert.notEqual(exitCode, 0);
   assert.ok(stderr.includes(path.join(state, 'failed-starts', 'x')), stderr);
-  assert.match(
-    readFileSync(path.join(state, 'failed-starts/x/controller-0.log'), 'utf8'),
-    /scanNotActiveBrokerInterval/,
-  );
+  assert.match(readFileSync(path.join(state, 'failed-starts/x/a-0.log'), 'utf8'), /DLe/);
 });
 
 test('an interrupted start leaves nothing', async (t) => {
