@@ -39,11 +39,11 @@ export class LedgerCheck {
     const reading = await readUntilComplete(this.#trial, ledger);
     // The other checks wait too, and their failure must not take the place of a loss.
     const isComplete = reading.gone.size === 0 && reading.overload === undefined;
-    return await this.judge(isComplete ? await fullEvidence(this.#trial, ledger, reading) : ledger, reading);
+    return await this.evaluate(isComplete ? await fullEvidence(this.#trial, ledger, reading) : ledger, reading);
   }
 
   /** Runs the checker, and marks the violations that unusual timing could have caused. */
-  async judge(ledger: Evidence, reading: Reading): Promise<LedgerResult> {
+  async evaluate(ledger: Evidence, reading: Reading): Promise<LedgerResult> {
     const { cluster, traffic } = this.#trial;
     const evidence = { ...ledger, readable: reading.readable };
     const { lost, violations } = checkHistory(evidence);

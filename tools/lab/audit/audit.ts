@@ -8,7 +8,7 @@ import { isOnline } from '../assertions/group.ts';
 import { intervalMs } from '../assertions/intervals.ts';
 import { brokenEpochs } from '../assertions/masters.ts';
 import { haveCaughtUp, logFolder } from '../assertions/replica-logs.ts';
-import { ConditionFailure, ignoreUnlessLabDefect, NotYet } from '../../base/errors.ts';
+import { ConditionFailure, ignoreUnlessLabDefect, type Inconclusive, NotYet } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertNone, causedBy } from '../run/violations.ts';
 import { type AssignedEnding, type Ending, endings } from '../settings/endings.ts';
@@ -35,6 +35,7 @@ import { lostReplies } from './replies.ts';
 import { loseRestartedMaster, restartAll } from './restart.ts';
 import { assertedGaps } from './route-gaps.ts';
 import { withheldBySlaves } from './slave-ends.ts';
+import { EndingLosses } from './steady-writes.ts';
 import { hasSuccessor, replaceTwice } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { sleptOn } from './woken-consumers.ts';
@@ -120,13 +121,14 @@ export class Audit {
   async checkSafety(): Promise<void> {
     const found = this.#trial.hasTraffic ? await this.#trial.with(OwnMessages).stored() : { violations: [] };
     if (found === null) this.#leavesOut(auditNotes.unreadMessages);
-    const all = [...(found?.violations ?? []), ...this.#inHistory, ...this.#stolenQueues];
+    const ofEndings = this.#trial.with(EndingLosses).violations;
+    const all = [...(found?.violations ?? []), ...ofEndings, ...this.#inHistory, ...this.#stolenQueues];
     this.#assertNone(all.filter((one) => (isSafetyViolation(one) || isLoss(one)) && !this.#reported.has(one.text)));
   }
 
-  #assertNone(violations: readonly Violation[], after?: Ending): void {
+  #assertNone(violations: readonly Violation[], after?: Ending, overload?: Inconclusive): void {
     for (const { text } of violations) this.#reported.add(text);
-    assertNone(this.#known.sift(violations, after), this.#trial.options.evidenceFolder);
+    assertNone(this.#known.sift(violations, after), this.#trial.options.evidenceFolder, overload);
   }
 
   /** Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations. */
@@ -134,14 +136,13 @@ export class Audit {
     const { address } = await this.#trial.listedMaster();
     if (await this.#hasTopic(address)) {
       const { violations, overload } = await this.#trial.with(OwnMessages).served();
-      if (overload !== undefined) assertNone(violations, this.#trial.options.evidenceFolder, overload);
-      this.#assertNone([...violations, ...others], after);
+      this.#assertNone([...violations, ...others], after, overload);
     } else this.#assertNone(others, after);
   }
 
   /** Heals the cluster, runs the endings of this scenario, and checks again. */
   async #end(assigned: readonly AssignedEnding[] | null): Promise<void> {
-    if (assigned === null) return;
+    if (assigned === null) return this.#leavesOut('a restart of all servers, and further failovers');
     // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not come back.
     if (this.#trial.epochsSinceMs > 0) return this.#skips(assigned, 'the controllers lost all of their data');
     if (this.#isRemoved) return this.#skips(assigned, 'a replica was removed from the group');

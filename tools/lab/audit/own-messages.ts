@@ -34,7 +34,7 @@ export class OwnMessages {
     if (this.#check.isUpToDate) return { violations: [] };
     if (mayBeginApart(this.#trial)) return (await this.stored()) ?? { violations: [] };
     const ledger = this.#unsettled();
-    return await this.#check.judge(ledger, await readUntilComplete(this.#trial, ledger));
+    return await this.#check.evaluate(ledger, await readUntilComplete(this.#trial, ledger));
   }
 
   /** Call it once every in-sync replica has the whole log. */
@@ -60,7 +60,7 @@ export class OwnMessages {
     const ledger = await this.#retained(cluster.server(read.master));
     const pending = new Set(missingIn(ledger).map(({ key }) => key)).difference(gone);
     if (gone.size === 0 && !pending.isSubsetOf(inLog ?? new Set())) return this.#inAnyLog();
-    return await this.#check.judge(
+    return await this.#check.evaluate(
       without(ledger, ({ key }) => pending.has(key)),
       { ...read, gone },
     );

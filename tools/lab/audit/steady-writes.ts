@@ -14,6 +14,11 @@ import { changedTopic } from './changed-entries.ts';
 const queueId = 2;
 const perSecond = 20;
 
+/** The losses that endings have found. A later wait of the ending may fail before it returns them. */
+export class EndingLosses {
+  readonly violations: Violation[] = [];
+}
+
 /**
  * Traffic during an ending, when the producers of the scenario have stopped. It goes to the master that was listed last, so that a
  * master that is cut off or has just restarted gets sends, too.
@@ -72,7 +77,9 @@ export class SteadyWrites implements Disposable {
       keys: lost.map(({ key }) => key),
       ...(gone.every((attempt) => mayBeLost(attempt, anyTiming)) ? { dependsOnTiming: true } : {}),
     };
-    return withOrigins([violation], { attempts: lost, brokerAt }, trial.cluster.observer.history);
+    const found = withOrigins([violation], { attempts: lost, brokerAt }, trial.cluster.observer.history);
+    trial.with(EndingLosses).violations.push(...found);
+    return found;
   }
 
   /** Does not wait for sends in flight: those to a lost master end only with their time-out. */

@@ -228,6 +228,6 @@ export function placesOf(
   if (parallel !== null) return { parallel, computing: parallel };
   // The reference waits more than it computes. JVMs that boot are silent for so long that brokers are taken for dead.
   if (defaultProfile !== 'compressed') return { parallel: availableParallelism(), computing: availableParallelism() };
-  // More would saturate the processors, and polls, heartbeats and traffic cost as much again for every second that a scenario is delayed.
+  // Polls, heartbeats and traffic continue while a scenario waits for a processor, so more of them at a time cost more in all.
   return { parallel: availableParallelism() + 5, computing: availableParallelism() + 3 };
 }

@@ -80,7 +80,8 @@ export class Runner implements AsyncDisposable {
       };
       runner.on('message', hear).on('exit', end);
       if (runner.exitCode !== null || runner.signalCode !== null) end(runner.exitCode, runner.signalCode);
-      else runner.send(order);
+      // If the runner has just been killed, `end` reports that.
+      else runner.send(order, () => undefined);
     });
   }
 }
