@@ -48,7 +48,7 @@ runs:
         read -r -d '' -a features <<< "$FEATURES" || true
         npm run conformance -- "${args[@]}" "${features[@]}"
     - if: ${{ !cancelled() }}
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ steps.judge.outputs.name }}
         path: ${{ steps.judge.outputs.folder }}

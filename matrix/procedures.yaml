@@ -1,5 +1,5 @@
 # The only advice that changes files of a store or a controller. Signatures, known issues and the doctor's rules refer to it by name.
-# tools/model/procedures/procedure.ts documents the keys. procedures.long.test.ts runs each procedure on everything in `testedOn`.
+# tools/model/procedures/procedure.ts documents the keys. procedures.apache.test.ts runs each procedure on everything in `testedOn`.
 
 rebuild-queues:
   title: Rebuild the consume queues from the commit log

@@ -12,15 +12,25 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.command }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [npm test, 'npm run test:all', 'npm run test:apache']
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 17 }
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with: { go-version: stable, cache: false }
-      - run: npm test
+      - run: ${{ matrix.command }}
+      - if: ${{ failure() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-results-${{ strategy.job-index }}
+          path: test-results
 
   archive:
     if: ${{ startsWith(github.ref, 'refs/tags/') }}
@@ -31,7 +41,7 @@ jobs:
     env:
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: npm run archive
       - run: gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --notes 'See CHANGELOG.md.'
       - run: gh release upload "$GITHUB_REF_NAME" rocketmq-switchlab-*-linux-x64.tar.gz --clobber
@@ -46,10 +56,10 @@ jobs:
         target: [reference, 'apache:5.3.3,apache:4.9.7']
         shard: [1/4, 2/4, 3/4, 4/4]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 17 }
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with: { go-version: stable, cache: false }
       - uses: ./
         with:
@@ -67,7 +77,7 @@ jobs:
       matrix:
         target: [reference, 'apache:5.3.3,apache:4.9.7']
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/merge
         with:
           target: ${{ matrix.target }}
@@ -81,14 +91,14 @@ jobs:
       matrix:
         shard: [1/4, 2/4, 3/4, 4/4]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 17 }
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with: { go-version: stable, cache: false }
       - run: npm run matrix -- --old apache:4.9.7 --new apache:5.3.3,apache:5.5.0,reference:new --shard ${{ matrix.shard }} --name shard-${{ strategy.job-index }}
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: matrix-shard-${{ strategy.job-index }}
           path: test-results/shard-${{ strategy.job-index }}
@@ -100,14 +110,14 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: matrix-shard-*
           path: test-results/shards
       - run: npm run report -- merge test-results/shards/* --name matrix
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: matrix-report
           path: test-results/matrix

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from './fast-check.fixture.ts';
 import { javaCrc32, javaHashCode, readInt64, viewOf, writeInt64 } from './bytes.ts';
 
 test('i64 agrees with BigInt for every safe integer', () => {

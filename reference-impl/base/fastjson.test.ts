@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from './fast-check.fixture.ts';
 import { objectKeyEntries, parseFastjson, readTolerant } from './fastjson.ts';
 import { JavaDouble, intKeyMap, quoteFastjson, writeFastjson } from './fastjson-writer.ts';
 import { readGolden } from '../remoting/golden.ts';

@@ -165,7 +165,7 @@ function runOnSmallDisk(t: TestContext): void {
   const mounting = ['-rm', 'sh', '-c', `mount -t tmpfs -o size=${diskBytes} tmpfs "$TMPDIR" && exec "$@"`, 'sh'];
   const env = { ...process.env, TMPDIR: disk, NODE_TEST_CONTEXT: undefined };
   const run = (...command: string[]) => spawnSync('unshare', [...mounting, ...command], { env, encoding: 'utf8' });
-  if (run('true').status !== 0) return t.skip('this user cannot mount a tmpfs with unshare');
+  if (run('true').status !== 0) return t.skip('allow user and mount namespaces (unshare -rm)');
   const { status, stdout, stderr } = run(process.execPath, import.meta.filename);
   assert.equal(status, 0, stdout + stderr);
   t.diagnostic(stdout);

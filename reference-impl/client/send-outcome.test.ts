@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { outcomeOfAnswer, outcomeOfFailure } from './send-outcome.ts';

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { systemDisk } from '../base/disk.ts';
 import { formatEpochFile, parseEpochFile, readEpochFile, writeEpochFile } from './epoch-file.ts';
 import {

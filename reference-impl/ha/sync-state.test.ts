@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { seededRandom } from '../base/random.ts';
 import { SyncState } from './sync-state.ts';
 import type { SyncStateSet } from './types.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { decodeProperties, encodeProperties, joinProperties, propertyOf, propertyPattern } from './properties.ts';
 
 test('properties: endings of both releases, duplicates, and what the Java decoder drops', () => {

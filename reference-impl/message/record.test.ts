@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { javaCrc32, viewOf } from '../base/bytes.ts';
 import { hostText } from './host.ts';
 import { hostHex, offsetMsgId } from './ids.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { labTopic } from './lab.ts';
 import { type Registration, registerBroker } from './registration.ts';
 import { pickRoute } from './route.ts';

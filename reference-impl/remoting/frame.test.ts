@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import { encodeFrame, FrameWriter } from './frame-writer.ts';
 import { decodeWhole, isFrame, jsonFrame, readGolden, type GoldenEntry } from './golden.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { TextCache } from './text-cache.ts';
 
 test('every text comes back as itself, whatever was seen before', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { viewOf } from '../base/bytes.ts';
 import { FixedText, writeInteger, writePlainQuoted, writeText } from './text-writer.ts';
 

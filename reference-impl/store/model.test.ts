@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { decodeRecord } from '../message/record.ts';
 import type { MessageToStore } from '../message/types.ts';
 import { openStore } from './open.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../base/fast-check.fixture.ts';
 import { javaHashCode, viewOf } from '../base/bytes.ts';
 import { propertyOf, propertyPattern } from '../message/properties.ts';
 import { eachWord, hashOfBytes, RecordProperties, type Span } from './record-properties.ts';

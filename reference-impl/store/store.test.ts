@@ -41,7 +41,7 @@ test('flushedOffset follows: at once with SYNC_FLUSH, on demand with ASYNC_FLUSH
 });
 
 test('a failed write stops the store: nothing more is acknowledged, written or accepted', {
-  skip: !existsSync('/dev/full'),
+  skip: !existsSync('/dev/full') && 'run on Linux, which has /dev/full',
 }, async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));

@@ -1,73 +1,72 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { type TestContext, test } from 'node:test';
+import { test } from 'node:test';
 import { execa } from 'execa';
-import { type Finding, Journal, type JournalEntry } from '../suite/campaign/journal.ts';
-import { runFolderOf } from '../suite/conformance/finish.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { until } from '../base/waiting/until.ts';
 import { bundleAltered } from '../lab/targets/bundle.ts';
 import { programsVariable, referenceCache } from '../lab/targets/reference-programs.ts';
+import { action, fault, recovery } from '../suite/campaign/action.fixture.ts';
+import { Journal } from '../suite/campaign/journal.ts';
+import { runAndRecord } from '../suite/campaign/run-schedules.fixture.ts';
+import type { Schedule } from '../suite/campaign/schedule.ts';
+import { runFolderOf } from '../suite/conformance/finish.ts';
 import { altered, plantedDefects } from '../suite/planted/planted-defect.ts';
 import { readScenarioResults } from '../suite/report/messages.ts';
 
-/** A schedule on Apache releases takes minutes. */
-const timeout = 12 * 60_000;
-
-/** Runs a campaign until its folder satisfies `isEnough`, then interrupts it. */
-async function campaignUntil(
-  t: TestContext,
-  options: readonly string[],
-  isEnough: (folder: string) => boolean,
-  env: Readonly<Record<string, string>> = {},
-): Promise<Journal> {
-  const name = `test-campaign-${process.pid}`;
-  const folder = runFolderOf(name);
-  const args = ['tools/cli/switchlab.ts', 'campaign', ...options, '--for', '1h', '--name', name];
-  const campaign = execa(process.execPath, args, { cwd: projectRoot, env, reject: false, all: true });
-  const interrupt = async () => {
-    campaign.kill('SIGINT');
-    return await campaign;
-  };
-  t.after(async () => {
-    await interrupt();
-    rmSync(folder, { recursive: true, force: true });
-  });
+/** Runs `campaign` in a folder until `isEnough`, then interrupts it. */
+async function campaignUntil(folder: string, options: readonly string[], isEnough: () => boolean): Promise<Journal> {
+  const args = ['tools/cli/switchlab.ts', 'campaign', ...options, '--for', '1h', '--name', path.basename(folder)];
+  const campaign = execa(process.execPath, args, { cwd: projectRoot, reject: false, all: true });
   let hasExited = false;
   void campaign.then(() => (hasExited = true));
-  const isOver = () => hasExited || isEnough(folder);
-  await until('the campaign has enough', isOver, Boolean, { deadlineMs: timeout, pollMs: 1000 });
-  const { exitCode, all } = await interrupt();
+  try {
+    await until('the campaign has enough', () => hasExited || isEnough(), Boolean, {
+      deadlineMs: 300_000,
+      pollMs: 500,
+    });
+  } finally {
+    campaign.kill('SIGINT');
+    await campaign;
+  }
+  const { exitCode, all } = await campaign;
   assert.equal(exitCode, 130, all);
   return new Journal(folder);
 }
 
-function findingsIn(folder: string): Finding[] {
-  return JSON.parse(readFileSync(path.join(folder, 'findings.json'), 'utf8')) as Finding[];
-}
-
-/** Schedules that have ended. The campaign stores them at the end of a round, or when it is interrupted. */
-function endedIn(folder: string): number {
-  const runs = globSync('run-*/messages.ndjson', { cwd: folder }).map((file) => path.join(folder, file));
-  return runs.flatMap(readScenarioResults).filter(({ durationMs }) => durationMs > 0).length;
-}
-
-const isSteady = ({ shown }: Finding) => shown > 2;
-
-test('a campaign that is told nothing finds a planted defect, and writes a scenario for it', { timeout }, async (t) => {
-  const [defect] = plantedDefects(['second-failover-never-comes']);
-  const env = { [programsVariable]: await bundleAltered(referenceCache, (file, text) => altered(defect!, file, text)) };
-  const journal = await campaignUntil(t, ['--parallel', '1'], (folder) => findingsIn(folder).some(isSteady), env);
-  for (const file of ['scenario.feature', 'report.md'])
-    assert.ok(existsSync(path.join(journal.folder, journal.findings.find(isSteady)!.folder, file)));
+test('an interrupted campaign keeps the schedules that it has finished', async (t) => {
+  const folder = runFolderOf(`test-new-campaign-${process.pid}`);
+  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const hasFinishedOne = () =>
+    globSync(path.join(folder, 'run-*/messages.ndjson'))
+      .flatMap(readScenarioResults)
+      .some(({ durationMs }) => durationMs > 0);
+  const options = ['--seed', '1', '--parallel', '1', '--from', 'reference:new'];
+  const { entries, findings } = await campaignUntil(folder, options, hasFinishedOne);
+  assert.deepEqual([entries[0]?.schedule.from, findings], ['reference:new', []]);
 });
 
-test('the command of the manual upgrades Apache clusters between their faults', { timeout }, async (t) => {
-  const manual = readFileSync(path.join(projectRoot, 'docs/campaigns.md'), 'utf8');
-  const [, printed, from] = /^npm run campaign -- (--from (\S+) .*)$/m.exec(manual)!;
-  const isSound = ({ verdict, cause }: JournalEntry) => verdict === 'pass' || cause?.isKnown === true;
-  const journal = await campaignUntil(t, printed!.split(' '), (folder) => endedIn(folder) >= 2);
-  assert.ok(journal.entries.some(isSound), JSON.stringify(journal.entries));
-  assert.deepEqual(new Set(journal.entries.map(({ schedule }) => schedule.from)), new Set([from]));
+const twoFailovers: Schedule = {
+  group: 'a group under one controller',
+  settings: { allAckInSyncStateSet: 'true' },
+  actions: [
+    fault('the master', 'killed'),
+    action(recovery('the old master'), 'another replica is elected'),
+    action(fault('the new master', 'killed'), 'a replica joins the SyncStateSet'),
+  ],
+};
+
+test('a resumed campaign reproduces a planted defect, and writes a scenario and a report for it', async (t) => {
+  const [defect] = plantedDefects(['second-failover-never-comes']);
+  process.env[programsVariable] = await bundleAltered(referenceCache, (file, text) => altered(defect!, file, text));
+  const { folder, findings } = (await runAndRecord(t, twoFailovers)).journal;
+  assert.equal(findings.length, 1);
+  const isReproduced = () => {
+    const [finding] = JSON.parse(readFileSync(path.join(folder, 'findings.json'), 'utf8')) as [{ shown: number }];
+    return finding.shown > 2;
+  };
+  await campaignUntil(folder, ['--parallel', '1'], isReproduced);
+  for (const file of ['scenario.feature', 'report.md'])
+    assert.ok(existsSync(path.join(folder, findings[0]!.folder, file)), file);
 });

@@ -6,6 +6,7 @@ import { until } from '../base/waiting/until.ts';
 import type { GroupState } from '../lab/cluster/group-state.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import type { ServerStatus } from '../lab/local-cluster/status.ts';
+import { failpoints } from '../lab/faults/failpoint.ts';
 
 interface Status {
   readonly servers: readonly ServerStatus[];
@@ -33,7 +34,7 @@ test('a server of a local cluster is killed at a failpoint, and runs past it onc
   await succeeds('up', 'pair', '--failpoints');
   const lacking = await cluster('hit', 'broker-a-1', 'failed@dispatch');
   assert.notEqual(lacking.exitCode, 0);
-  assert.match(lacking.stderr, /broker-a-1 has no failpoint "before it dispatches a message"/);
+  assert.ok(lacking.stderr.includes(failpoints.find(({ name }) => name === 'dispatch')!.text), lacking.stderr);
 
   // A slave copies topics every second, so it reaches this point without traffic.
   await succeeds('hit', 'broker-a-1', 'killed@store-copied-topics');

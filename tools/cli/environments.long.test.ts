@@ -28,7 +28,9 @@ const works = async (command: readonly string[]) => (await run(command)).exitCod
 const canMount = await works([...onSmallDisk(path.join(projectRoot, 'docs')), 'true']);
 const canBeNobody = process.getuid?.() === 0 && (await works([...asNobody, ...switchlab, '--version']));
 
-test('output to a full disk is reported', { skip: !existsSync('/dev/full') && 'needs /dev/full' }, async () => {
+test('output to a full disk is reported', {
+  skip: !existsSync('/dev/full') && 'run on Linux, which has /dev/full',
+}, async () => {
   const { exitCode, stderr } = await run([
     'sh',
     '-c',
@@ -41,7 +43,7 @@ test('output to a full disk is reported', { skip: !existsSync('/dev/full') && 'n
   assert.deepEqual([exitCode, stderr], [3, 'The disk of standard output is full: free some space.']);
 });
 
-test('a full --output is one sentence', { skip: !canMount && 'needs root, to mount a small disk' }, async () => {
+test('a full --output is one sentence', { skip: !canMount && 'run as root, to mount a small disk' }, async () => {
   await using output = await temporaryFolder();
   const { exitCode, stderr } = await run([
     ...onSmallDisk(output.path),
@@ -54,7 +56,7 @@ test('a full --output is one sentence', { skip: !canMount && 'needs root, to mou
   assert.equal(exitCode, 3);
 });
 
-const skip = !canBeNobody && 'needs root, and a checkout that others can read';
+const skip = !canBeNobody && 'run as root, in a checkout that others can read';
 
 test("in another user's checkout, results need --output, and servers are built in the user's cache", {
   skip,

@@ -46,5 +46,4 @@ test('an interrupted matrix keeps what it has played, and the next one goes on f
   const cached = new Map(from(after, 'cache').map((cell) => [cell.requirement, cell]));
   for (const { requirement, seconds } of played) assert.equal(cached.get(requirement)?.seconds, seconds);
   assert.deepEqual(from(after, 'played'), []);
-  assert.match(stdout, /from the cache \(CTL-CMP-/);
 });

@@ -5,7 +5,8 @@ import { type TestContext, test } from 'node:test';
 import { propertiesText } from '../base/text/properties-text.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import type { Settings } from '../base/input/settings-file.ts';
-import { rehearse, stateOf } from './rehearse.fixture.ts';
+import { type StepsFile, stepsFileName } from '../operate/upgrade/runbook/steps-file.ts';
+import { type RehearsalJson, rehearse, stateOf } from './rehearse.fixture.ts';
 
 /** Plans that add servers, or a second place for them, on a cluster of one group. */
 const namesrvAddr = 'ns-1:9876;ns-2:9876';
@@ -48,14 +49,15 @@ interface Rehearsed {
   readonly plan: string;
   readonly files: Readonly<Record<string, Settings>>;
   readonly from?: string;
-  readonly says: readonly RegExp[];
+  /** The runbook has an instruction for this host with all of these values. */
+  readonly instruction: { readonly host: string; readonly values: readonly string[] };
   /** The plan has a point of no return, so it is not rolled back. */
   readonly isIrreversible?: true;
 }
 
 /** Runs the plan on real processes: every step holds, nothing is lost, and the originals stay as they were. */
 async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
-  const { plan, files, from = 'reference:new', says, isIrreversible } = options;
+  const { plan, files, from = 'reference:new', instruction, isIrreversible = false } = options;
   await using folder = await temporaryFolder();
   for (const [file, config] of Object.entries(files)) {
     const place = path.join(folder.path, file);
@@ -63,16 +65,26 @@ async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
     writeFileSync(place, propertiesText(config));
   }
   const before = stateOf(folder.path);
-  const more = ['--from', from, '--profile', 'compressed'];
+  const more = ['--from', from, '--profile', 'compressed', '--json'];
   const { run, results } = rehearse(t, folder.path, { plan, stores: {} }, { more, wayBack: true });
-  const { exitCode, all } = await run;
+  const { exitCode, all, stdout } = await run;
   assert.equal(exitCode, 0, all);
-  assert.match(all, /^All \d+ steps succeeded\.$/m);
-  if (isIrreversible) assert.doesNotMatch(all, /^Rollback/m);
-  else assert.match(all, /^Rollback: all \d+ steps were undone in .* no acknowledged message was lost\.$/m);
-  const runbook = readFileSync(path.join(results, 'runbook.md'), 'utf8');
-  for (const text of says) assert.match(runbook, text);
-  assert.doesNotMatch(runbook, /127\.0\.0\.1/);
+  const { steps, wayBack } = JSON.parse(stdout) as RehearsalJson;
+  assert.deepEqual(new Set(steps.map(({ outcome }) => outcome)), new Set(['held']));
+  assert.equal(wayBack?.failure, isIrreversible ? undefined : null);
+  const read = (file: string) => readFileSync(path.join(results, file), 'utf8');
+  const runbook = (JSON.parse(read(stepsFileName)) as StepsFile).steps;
+  assert.equal(
+    runbook.some(({ noReturn }) => noReturn !== null),
+    isIrreversible,
+  );
+  const onHost = runbook.flatMap(({ hand }) => hand).filter(({ host }) => host === instruction.host);
+  const texts = onHost.map(({ parts }) => JSON.stringify(parts));
+  assert.ok(
+    texts.some((text) => instruction.values.every((value) => text.includes(value))),
+    texts.join('\n'),
+  );
+  assert.doesNotMatch(read('runbook.md'), /127\.0\.0\.1/);
   assert.deepEqual(stateOf(folder.path), before);
 }
 
@@ -87,7 +99,7 @@ test('two controllers join the one that runs', (t) => {
       'added/ctl-2.conf': controllerOn(hosts, 'ctl-2'),
       'added/ctl-3.conf': controllerOn(hosts, 'ctl-3'),
     },
-    says: [/Edit ctl-1\.conf[^#]*\+controllerDLegerPeers=id0-ctl-1:9878;id1-ctl-2:9878;id2-ctl-3:9878/],
+    instruction: { host: 'ctl-1', values: ['ctl-1.conf', `"to":"${peersAt(hosts)}"`] },
   });
 });
 
@@ -103,10 +115,7 @@ test('a group under controllers takes the place of a DLedger group', (t) =>
       'added/new-0.conf': brokerOf('broker-n', 0, electedBy(['ctl-1'])),
       'added/new-1.conf': brokerOf('broker-n', 1, electedBy(['ctl-1'])),
     },
-    says: [
-      /On broker-n-0\*\*\s+Start new-0 under its new broker name/,
-      /No rollback from here on:\*\* The new group accepts messages/,
-    ],
+    instruction: { host: 'broker-n-0', values: ['new-0'] },
   }));
 
 test('controllers leave their NameServers', (t) => {
@@ -115,9 +124,7 @@ test('controllers leave their NameServers', (t) => {
   return rehearsed(t, {
     plan: 'controllers-out-of-nameservers',
     files: { ...namesrvs(within), ...pairOf('broker-a', hosts) },
-    says: [
-      /On ns-1\*\*\s+Put the NameServer's controller settings.* in namesrv-1-controller\.conf\. Then start the controller/,
-    ],
+    instruction: { host: 'ns-1', values: ['namesrv-1-controller.conf'] },
   });
 });
 
@@ -127,6 +134,9 @@ test('controllers move into NameServers', (t) => {
   return rehearsed(t, {
     plan: 'controllers-into-nameservers',
     files: { ...namesrvs(), ...apart, ...pairOf('broker-a', hosts) },
-    says: [/On ns-2\*\*\s+Edit namesrv-2\.conf[^#]*\+enableControllerInNamesrv=true/],
+    instruction: {
+      host: 'ns-2',
+      values: ['namesrv-2.conf', '"key":"enableControllerInNamesrv","from":null,"to":"true"'],
+    },
   });
 });

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { globSync, readFileSync } from 'node:fs';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { parse } from 'yaml';
 import { shardOf } from './arguments.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
+import { temporaryFolder } from '../lab/machine/folders.ts';
 
 interface Step {
   readonly uses?: string;
@@ -43,12 +44,16 @@ const steps = [
 
 test('workflows and actions run scripts that the project has', () => {
   const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
-  const commands = steps.flatMap(({ run }) => run?.match(/npm (?:run [\w-]+|test)/g) ?? []);
+  const commands = [...actionFiles, ...workflowFiles].flatMap(
+    (file) => read(file).match(/npm (?:run [\w:-]+|test)/g) ?? [],
+  );
   assert.deepEqual([...new Set(commands)].sort(), [
     'npm run archive',
     'npm run conformance',
     'npm run matrix',
     'npm run report',
+    'npm run test:all',
+    'npm run test:apache',
     'npm test',
   ]);
   for (const command of commands) assert.ok(scripts[command.replace(/^npm (run )?/, '')], command);
@@ -97,7 +102,23 @@ test('the jobs of a matrix are all shards of one run, and the report waits for t
 
 test('artifacts have paths that the platform takes', () => {
   const artifacts = steps.filter(({ uses }) => /^actions\/(up|down)load-artifact@/.test(uses ?? ''));
-  assert.equal(artifacts.length, 6);
+  assert.equal(artifacts.length, 7);
   // It refuses `.` and `..`, and the folder of a local action has the former.
   for (const { with: given } of artifacts) assert.doesNotMatch(String(given!.path), /\.\.|\.\/|action_path/);
+});
+
+test('the merge action finds one downloaded shard, and several', async () => {
+  const { run } = actions
+    .get('.github/actions/merge/action.yml')!
+    .runs.steps.find((step) => step.run?.includes('npm'))!;
+  for (const shards of [['test-results/shards'], ['test-results/shards/a', 'test-results/shards/b']]) {
+    await using folder = await temporaryFolder();
+    for (const shard of shards) {
+      mkdirSync(path.join(folder.path, shard), { recursive: true });
+      writeFileSync(path.join(folder.path, shard, 'report.json'), '');
+    }
+    const script = `npm() { echo "$*"; }\n${run}`;
+    const { stdout } = await execa('bash', ['-ec', script], { cwd: folder.path, env: { NAME: 'whole' } });
+    assert.equal(stdout, `run report -- merge ${shards.join(' ')} --name whole`);
+  }
 });

@@ -20,7 +20,7 @@ runs:
       run: |
         echo "name=$(printf '%s' "${NAME:-$TARGET}" | tr -c 'A-Za-z0-9._-' '_')" >> "$GITHUB_OUTPUT"
         echo "results=$(pwd -P)/test-results" >> "$GITHUB_OUTPUT"
-    - uses: actions/download-artifact@v4
+    - uses: actions/download-artifact@v8
       with:
         pattern: ${{ steps.run.outputs.name }}-shard-*
         path: ${{ steps.run.outputs.results }}/shards
@@ -28,9 +28,13 @@ runs:
       working-directory: ${{ github.action_path }}/../../..
       env:
         NAME: ${{ steps.run.outputs.name }}
-      run: npm run report -- merge test-results/shards/* --name "$NAME"
+      run: |
+        shards=(test-results/shards/*)
+        # The download puts a single artifact into the folder itself.
+        if [ -e test-results/shards/report.json ]; then shards=(test-results/shards); fi
+        npm run report -- merge "${shards[@]}" --name "$NAME"
     - if: ${{ !cancelled() }}
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ steps.run.outputs.name }}-report
         path: ${{ steps.run.outputs.results }}/${{ steps.run.outputs.name }}

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import { fc } from '../../base/fast-check.fixture.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';

@@ -41,7 +41,9 @@ async function scheduled(t: TestContext, overrides: Partial<StoreOptions> = {}, 
   return { root, store, service, put, tick: () => clock.pass(1000) };
 }
 
-test('what the disk did not take is not counted as delivered', { skip: !existsSync('/dev/full') }, async (t) => {
+test('what the disk did not take is not counted as delivered', {
+  skip: !existsSync('/dev/full') && 'run on Linux, which has /dev/full',
+}, async (t) => {
   const { root, store, service, put, tick } = await scheduled(t);
   put();
   tick();

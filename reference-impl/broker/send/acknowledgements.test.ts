@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../base/fast-check.fixture.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../base/fast-check.fixture.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
 import { brokerProperties, type PropertiesPolicy, SentProperties, storedProperties } from './sent-properties.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../base/fast-check.fixture.ts';
 import { decodeBatch, encodeBatch } from '../../message/batch.ts';
 import { decodeWhole, isFrame, readGolden } from '../golden.ts';
 import { RequestCode } from '../codes.ts';

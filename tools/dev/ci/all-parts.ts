@@ -1,112 +1,155 @@
 import { checks } from './checks.ts';
-import type { Part } from './parts.ts';
-import { browserTests, longTests, packageTests, pureTests, reportTests, systemTests, testRun } from './unit-tests.ts';
+import { commandPart, type Job, nodeOptions, type Part } from './part.ts';
+import { labDefectJob, plantedJob, scenarioPart } from './scenario-jobs.ts';
+import { testFiles } from './test-files.ts';
+import { fileJobs, testJob } from './test-jobs.ts';
 
-const node = (title: string, script: string, ...args: readonly string[]): Part => ({
-  title,
-  command: process.execPath,
-  args: ['--disable-warning=ExperimentalWarning', script, ...args],
+const alone = Number.POSITIVE_INFINITY;
+const java = ['java', 'mvn'] as const;
+const isOfPackage = (file: string) => file.startsWith('tools/dev/package/');
+
+const unit: Part = {
+  name: 'unit',
+  title: 'unit and golden tests',
+  items: testFiles('unit'),
+  jobs: (files) =>
+    Array.from(
+      Map.groupBy(files, (file) => file.split('/')[0]),
+      ([folder, own]) => testJob(`unit tests of ${folder}`, own, { sharesProcess: true }),
+    ),
+};
+
+const coverage: Part = {
+  name: 'coverage',
+  title: 'unit and golden tests, with the coverage thresholds of .c8rc.json',
+  items: unit.items,
+  jobs(files): Job[] {
+    // A rerun of some files cannot reach the thresholds.
+    if (files.length < unit.items.length) return [...unit.jobs(files)];
+    const job = testJob('unit tests with coverage', files, { sharesProcess: true, minutes: 25 });
+    // Code from the compile cache reports no coverage.
+    const env = { NODE_DISABLE_COMPILE_CACHE: '1' };
+    return [{ ...job, command: 'c8', args: (resultFile) => [job.command, ...job.args(resultFile)], env }];
+  },
+};
+
+const system: Part = {
+  name: 'system',
+  title: 'tests that start programs or clusters',
+  items: testFiles('system'),
+  jobs: fileJobs,
+};
+
+const compatibility = scenarioPart({
+  name: 'compatibility',
+  title: "the compatibility table on Switchlab's own server",
+  items: ['features/compatibility'],
+  clusters: 2,
 });
 
-interface Run {
-  readonly features: readonly string[];
-  /** Its folder in `test-results`. */
-  readonly name: string;
-  readonly target?: string;
-  readonly guest?: string;
-  readonly tags?: string;
-}
+const apacheScenario = scenarioPart({
+  name: 'apache-scenario',
+  title: 'one scenario on Apache RocketMQ 5.3.3',
+  needs: java,
+  items: ['features/compatibility'],
+  options: ['--tags', '@CTL-CMP-07', '--target', 'apache:5.3.3,reference:old'],
+  clusters: 3,
+});
 
-function argsOf({ features, ...options }: Run): string[] {
-  return [...features, ...Object.entries(options).flatMap(([key, value]) => [`--${key}`, value])];
-}
+const packaged: Part = {
+  name: 'package',
+  title: 'the installed package and the archive',
+  items: testFiles('long').filter(isOfPackage),
+  // One job, because each file builds `dist`.
+  jobs: (files) => [testJob('the installed package and the archive', files)],
+};
 
-const conformance = (title: string, run: Run) => node(title, 'tools/cli/conformance.ts', ...argsOf(run));
-/** Passes where there is no Java. */
-const withJava = (title: string, run: Run) => node(title, 'tools/dev/ci/needing.ts', 'java,mvn', ...argsOf(run));
+const long: Part = {
+  name: 'long',
+  title: "long tests on Switchlab's own server",
+  items: testFiles('long').filter((file) => !isOfPackage(file)),
+  jobs: fileJobs,
+};
 
-const planted = (title: string, ...names: readonly string[]) =>
-  node(title, 'tools/cli/conformance.ts', '--planted', names.join(','));
+/** The scenarios that must fail with each `--lab-defect`. */
+const labDefects: Readonly<Record<string, readonly string[]>> = {
+  OLD_BROKER_SWITCHES: ['features/compatibility', '--tags', '@CTL-CMP-01'],
+  REGISTERS_WITHOUT_CONTROLLER: ['features/compatibility', '--tags', '@CTL-CMP-05'],
+  DROPS_TAIL_AT_SWITCH: ['features/compatibility', '--tags', '@CTL-CMP-06'],
+  FORGETS_TAIL_AT_RESTART: ['features/replication/sync-state-set.feature', '--tags', '@CTL-DSN-20'],
+};
 
-/** What computes and has no deadlines, the report, and servers with mistakes, which have room by then. The browser comes first: a page of the matrix is looked at in it. */
-export const computing: readonly Part[] = [
-  node('browser for the report', 'tools/dev/ci/chromium.ts'),
-  ...checks,
-  { title: 'tests of the report', command: process.execPath, args: testRun(reportTests) },
-  planted(
-    'five planted mistakes are noticed',
+const defects: Part = {
+  name: 'defects',
+  title: 'the lab defects and five planted defects are detected',
+  items: [
+    ...Object.keys(labDefects),
     'batches-lose-tags',
     'controller-drops-last-entry-at-restart',
     'first-epoch-begins-with-the-log',
     'old-master-takes-route-back',
     'old-offsets-file-ignored',
-  ),
-];
+  ],
+  jobs: (names) => names.map((name) => (name in labDefects ? labDefectJob(name, labDefects[name]!) : plantedJob(name))),
+};
 
-/** The installed package, and what needs one process only. */
-export const others: readonly Part[] = [
-  { title: 'tests of the installed package', command: process.execPath, args: testRun(packageTests) },
-  {
-    title: 'unit and golden tests, with coverage',
-    command: 'c8',
-    // In one process: most of the time would go into loading the same modules for each file.
-    args: [process.execPath, '--test-isolation=none', ...testRun(pureTests)],
-    // Cached code reports no coverage.
-    env: { NODE_DISABLE_COMPILE_CACHE: '1' },
-  },
-];
+const drill = commandPart('drill', 'a broker is killed under load', {
+  command: process.execPath,
+  args: () => [...nodeOptions, 'tools/cli/drill.ts', '--moments', '5'],
+  clusters: 1,
+});
 
-/**
- * What mostly waits, for processes and timers. In a lane of its own, because some write to the same folders of `test-results`.
- * Java comes last, when most of the others have ended.
- */
-export const waiting: readonly Part[] = [
-  { title: 'system tests', command: process.execPath, args: testRun(systemTests) },
-  conformance('the reference', {
-    features: ['features/compatibility'],
-    name: 'test-reference',
-  }),
-  node('SIGKILL under load', 'tools/cli/drill.ts', '--moments', '5'),
-  withJava('an Apache release', {
-    features: ['features/compatibility'],
-    target: 'apache:5.3.3,reference:old',
-    tags: '@CTL-CMP-07',
-    name: 'test-apache',
-  }),
-];
+const targetFile = scenarioPart({
+  name: 'target-file',
+  title: "Switchlab's own server as a target file",
+  items: ['features/compatibility'],
+  options: ['--tags', '@CTL-CMP-05 or @CTL-CMP-07', '--target', 'configs/targets/wrapped-reference.yaml'],
+  clusters: 1,
+});
 
-/** They wait for much of their time, so they run beside `repeating`. */
-export const long: Part = { title: 'long tests', command: process.execPath, args: testRun(longTests), minutes: 40 };
+const scenarios = scenarioPart({
+  name: 'scenarios',
+  title: "all scenarios on Switchlab's own server",
+  items: ['features'],
+  clusters: alone,
+  minutes: 45,
+});
 
-/** What takes longer: the report in a browser, other clients, releases, sides and defects. */
-export const repeating: readonly Part[] = [
-  { title: 'the report in a browser', command: process.execPath, args: testRun(browserTests) },
-  node('defects of the lab are noticed', 'tools/dev/ci/defects.ts'),
-  conformance('the reference as a target file', {
-    features: ['features/compatibility'],
-    target: 'configs/targets/wrapped-reference.yaml',
-    tags: '@CTL-CMP-05 or @CTL-CMP-07',
-    name: 'test-target-file',
-  }),
-  withJava('all stock clients', {
-    features: ['features/client'],
-    tags: '@go or @java or @slow',
-    name: 'test-stock-clients',
-  }),
-  withJava('beside the new Apache release', {
-    features: ['features/mixed'],
-    guest: 'apache:5.3.3',
-    name: 'test-mixed',
-  }),
-  withJava('beside the old Apache release', {
-    features: ['features/mixed'],
-    guest: 'apache:4.9.7',
-    name: 'test-mixed-old',
-  }),
-  withJava('a cell on Apache releases alone', {
-    features: ['features/compatibility'],
-    target: 'apache:5.3.3,apache:4.9.7',
-    tags: '@CTL-CMP-07',
-    name: 'test-apache-cell',
-  }),
-];
+const apacheTests: Part = {
+  name: 'apache-tests',
+  title: 'test files that start a JVM',
+  items: testFiles('apache'),
+  jobs: (files) => fileJobs(files, { clusters: alone, minutes: 30 }),
+};
+
+const onApache = (name: string, title: string, feature: string, ...options: readonly string[]) =>
+  scenarioPart({
+    name,
+    title,
+    needs: java,
+    items: [feature],
+    options: [...options, '--parallel', '1'],
+    clusters: alone,
+    minutes: 30,
+  });
+
+/** The parts of each test command, in the order in which they start. */
+export const testCommands = {
+  test: [...checks, unit, compatibility, system, apacheScenario],
+  // `coverage` contains `unit`, and `scenarios` contains `compatibility`.
+  'test:all': [...checks, coverage, packaged, system, long, defects, drill, targetFile, apacheScenario, scenarios],
+  'test:apache': [
+    apacheTests,
+    onApache('mixed', 'groups mixed with Apache RocketMQ 5.3.3', 'features/mixed', '--guest', 'apache:5.3.3'),
+    onApache('mixed-old', 'groups mixed with Apache RocketMQ 4.9.7', 'features/mixed', '--guest', 'apache:4.9.7'),
+    onApache(
+      'apache-only',
+      'one scenario on Apache RocketMQ 5.3.3 and 4.9.7',
+      'features/compatibility',
+      '--tags',
+      '@CTL-CMP-07',
+      '--target',
+      'apache:5.3.3,apache:4.9.7',
+    ),
+  ],
+} as const satisfies Record<string, readonly Part[]>;

@@ -1,5 +1,4 @@
 import { checks } from './checks.ts';
-import { runParts } from './parts.ts';
+import { testCommand } from './test-command.ts';
 
-/** Static checks: types, lint with the layer table, format, unused code. */
-process.exitCode = await runParts([checks]);
+process.exitCode = await testCommand('check', checks, process.argv.slice(2));

@@ -1,8 +1,11 @@
-import type { Part } from './parts.ts';
+import { commandPart, type Part } from './part.ts';
+
+const check = (name: string, title: string, command: string, ...args: readonly string[]): Part =>
+  commandPart(name, title, { command, args: () => args, clusters: 0 });
 
 export const checks: readonly Part[] = [
-  { title: 'types', command: 'tsc', args: [], yields: true },
-  { title: 'lint', command: 'oxlint', args: ['--type-aware', '--deny-warnings'], yields: true },
-  { title: 'format', command: 'biome', args: ['format', '.'], yields: true },
-  { title: 'unused code', command: 'knip', args: [], yields: true },
+  check('types', 'type check', 'tsc'),
+  check('lint', 'lint, with the allow list of imports', 'oxlint', '--type-aware', '--deny-warnings'),
+  check('format', 'formatting', 'biome', 'format', '.'),
+  check('unused', 'unused code', 'knip'),
 ];

@@ -1,5 +1,13 @@
-import { others, computing, waiting } from './all-parts.ts';
-import { runParts } from './parts.ts';
+// The three test commands. The first argument is the name of the npm script.
+import { testCommands } from './all-parts.ts';
+import { testCommand } from './test-command.ts';
+import { testFiles } from './test-files.ts';
 
-/** Everything that a change must pass, in at most ten minutes on two processors; `.ci/run` calls exactly this. */
-process.exitCode = await runParts([computing, waiting, others]);
+const [script, ...args] = process.argv.slice(2) as [keyof typeof testCommands, ...string[]];
+// Read by reference-impl/base/repeated.fixture.ts.
+if (script !== 'test') process.env.SWITCHLAB_TESTS = 'all';
+process.exitCode = await testCommand(script, testCommands[script], args);
+if (script === 'test')
+  console.log(
+    `Other commands run ${testFiles('long').length} more test files (npm run test:all) and ${testFiles('apache').length} (npm run test:apache).`,
+  );

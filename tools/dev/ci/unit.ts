@@ -1,7 +1,7 @@
+// Runs the named test files, or all unit tests: `npm run unit -- reference-impl/store/*.test.ts`.
 import { run } from './run.ts';
-import { pureTests, testRun } from './unit-tests.ts';
+import { testFiles, testRun } from './test-files.ts';
 
-/** Unit and golden tests. Arguments replace the pattern: `npm run unit -- reference-impl/store/*.test.ts`. */
-const [, , ...named] = process.argv;
-const tests = testRun(...(named.length > 0 ? named : [pureTests]));
-process.exitCode = await run(process.execPath, tests, { TOXIPROXY_MIRROR: 'none' });
+const named = process.argv.slice(2);
+const args = named.length > 0 ? named : ['--test-isolation=none', ...testFiles('unit')];
+process.exitCode = await run(process.execPath, testRun(...args), { TOXIPROXY_MIRROR: 'none' });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { chmodSync, cpSync, mkdirSync, symlinkSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
@@ -7,6 +7,7 @@ import { dir } from 'tmp-promise';
 import { whichCommand } from 'which-command';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { buildArchive } from './archive.ts';
+import type { RunReport } from '../../suite/report/types.ts';
 
 const basicTools = ['sh', 'dirname', 'readlink', 'id', 'timeout'];
 const nobody = '65534';
@@ -17,10 +18,10 @@ switchlab=../unpacked/switchlab
 trap '$switchlab cluster down' EXIT
 $switchlab doctor samples/production
 echo 'Caused by: java.lang.RuntimeException: Lock failed,MQ already started' | $switchlab explain - || test $? = 1
-$switchlab rehearse samples/production-4.9 --plan nameservers-one-by-one --no-way-back
+$switchlab rehearse samples/production-4.9 --plan nameservers-one-by-one --no-way-back --json > rehearsal.json
 $switchlab cluster up
-timeout --preserve-status -s INT 15 $switchlab watch 127.0.0.1:9876
-$switchlab conformance features/compatibility/table.feature`;
+timeout --preserve-status -s INT 15 $switchlab watch 127.0.0.1:9876 --json > watch.ndjson
+$switchlab conformance features/compatibility/table.feature --json > report.json`;
 
 /** The command that runs another one without a network and without root; null if this machine allows no namespaces. */
 async function isolation(): Promise<string[] | null> {
@@ -34,7 +35,7 @@ async function isolation(): Promise<string[] | null> {
 
 test('the archive runs read-only, without Node on the PATH, without a network and without root', async (t) => {
   const isolated = process.platform === 'linux' && process.arch === 'x64' ? await isolation() : null;
-  if (isolated === null) return t.skip('needs Linux x64 with network namespaces');
+  if (isolated === null) return t.skip('run on Linux x64, and allow network namespaces');
   // The lab's own temporary folders are closed to other users.
   const scratch = await dir({ mode: 0o755, unsafeCleanup: true });
   const [unpacked, home, bin] = ['unpacked', 'home', 'bin'].map((name) => path.join(scratch.path, name)) as [
@@ -56,9 +57,11 @@ test('the archive runs read-only, without Node on the PATH, without a network an
   const command = ['env', '-i', `PATH=${bin}`, `HOME=${home}`, 'sh', '-c', script];
   const { exitCode, all } = await execa('unshare', [...isolated, ...command], { cwd: home, all: true, reject: false });
   assert.equal(exitCode, 0, all);
-  assert.match(all, /No acknowledged message was lost/);
-  assert.match(all, /broker-a.*master/);
-  assert.match(all, /All \d+ scenarios passed/);
+  const read = (file: string) => readFileSync(path.join(home, file), 'utf8');
+  assert.equal((JSON.parse(read('rehearsal.json')) as { exitCode: number }).exitCode, 0);
+  assert.ok(read('watch.ndjson').includes('"broker-a"'));
+  const { scenarios } = JSON.parse(read('report.json')) as RunReport;
+  assert.deepEqual(new Set(scenarios.map(({ verdict }) => verdict)), new Set(['pass']));
   assert.match(all, /\.\.\/unpacked\/switchlab cluster/);
   assert.doesNotMatch(all, /npm run|npx /);
 });

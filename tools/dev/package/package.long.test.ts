@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { copyTo, type Installed, installPackage } from './installed.fixture.ts';
@@ -8,8 +8,62 @@ import { runPasted } from './pasted.fixture.ts';
 let user: Installed;
 before(async () => {
   user = await installPackage();
+  copyTo(user, 'configs/samples', 'conf');
 });
 after(() => user[Symbol.asyncDispose]());
+
+const switchlab = (...args: string[]) => user.run('npx', ['--no-install', 'switchlab', ...args]);
+
+test('doctor and list answer at once, about files of the user', async () => {
+  const doctor = await switchlab('doctor', 'conf/production', '--json');
+  assert.equal(doctor.code, 0, doctor.all);
+  assert.equal((JSON.parse(doctor.out) as { files: unknown[] }).files.length, 11);
+  const plans = await switchlab('list', 'plans', '--json');
+  assert.ok((JSON.parse(plans.out) as unknown[]).length > 3, plans.all);
+});
+
+test('a cell of the compatibility table passes, its links through the built-in server', async () => {
+  const { code, all } = await switchlab(
+    'conformance',
+    'features/compatibility',
+    '--tags',
+    '@CTL-CMP-07',
+    '--name',
+    'cell',
+  );
+  assert.equal(code, 0, all);
+  const report = JSON.parse(readFileSync(path.join(user.folder, 'test-results/cell/report.json'), 'utf8'));
+  assert.equal(report.versions.links, 'built-in');
+  assert.deepEqual(
+    report.scenarios.map(({ verdict }: { verdict: string }) => verdict),
+    ['pass'],
+  );
+  assert.ok(existsSync(path.join(user.folder, 'test-results/cell/report.html')));
+});
+
+test('a cluster goes up beside others, and mqadmin sees it', async () => {
+  const up = await switchlab('cluster', 'up', '--json', '--name', 'mine');
+  try {
+    assert.equal(up.code, 0, up.all);
+    const { namesrvAddr } = JSON.parse(up.out) as { namesrvAddr: string };
+    const list = await switchlab('mqadmin', 'clusterList', '-n', namesrvAddr);
+    assert.equal(list.out.match(/broker-a /g)?.length, 2, list.all);
+  } finally {
+    const down = await switchlab('cluster', 'down', '--name', 'mine');
+    assert.equal(down.code, 0, down.all);
+  }
+});
+
+test('the example for Node passes', async () => {
+  copyTo(user, 'examples/node/failover.test.js', 'failover.test.js');
+  const { code, all } = await user.run('node', ['--test', 'failover.test.js']);
+  assert.equal(code, 0, all);
+  assert.match(all, /pass 1\b/);
+});
+
+test('the test in the page passes as it is pasted', async () => {
+  assert.match(await runPasted(user, 'node'), /\bpass 1\b/);
+});
 
 for (const runner of ['vitest', 'jest'] as const)
   test(`the example for ${runner} passes as it is pasted`, async () => {
@@ -17,9 +71,8 @@ for (const runner of ['vitest', 'jest'] as const)
   });
 
 test('an upgrade of sample files is rehearsed', async () => {
-  copyTo(user, 'configs/samples', 'conf');
   const args = ['--plan', 'nameservers-one-by-one', 'conf/production-4.9', '--name', 'upgrade', '--no-way-back'];
-  const { code, all } = await user.run('npx', ['--no-install', 'switchlab', 'rehearse', ...args]);
+  const { code, all } = await switchlab('rehearse', ...args);
   assert.equal(code, 0, all);
   assert.ok(existsSync(path.join(user.folder, 'test-results/upgrade/runbook.html')), all);
 });

@@ -21,5 +21,8 @@ test('a consumer that waits for a message gets it at once, or the broker is told
     return answer;
   };
   const found = await sleptOn({ ...operator, pull: late }, 'broker-a', broker.address);
-  assert.match(found[0]!.text, /^3 messages did not reach a long-polling consumer/);
+  assert.deepEqual(
+    found.map(({ check, rows }) => [check, rows.length]),
+    [['held-pull', 3]],
+  );
 });

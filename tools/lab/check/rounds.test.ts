@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
 import { honestRun } from './honest-run.fixture.ts';
 import { checkHistory } from './checker.ts';
 import type { Attempt, Delivery } from './ledger.ts';

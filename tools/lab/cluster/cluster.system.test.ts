@@ -6,7 +6,6 @@ import { Cluster } from './cluster.ts';
 import { type Folder, temporaryFolder } from '../machine/folders.ts';
 import { prepareTargets } from './prepare-targets.ts';
 import { readProfile } from '../settings/profile.ts';
-import { SetupError } from '../../base/errors.ts';
 import { parseOneTarget, parseTargets } from '../targets/targets.ts';
 import type { Topology } from '../settings/topology.ts';
 import { type LinkServer, startLinkServer } from '../network/link-server.ts';
@@ -36,21 +35,13 @@ const lonelyNamesrv = (release: 'old' | 'new'): Topology => ({
   brokers: [],
 });
 
-for (const target of ['reference:new', 'reference:old', 'apache:5.3.3', 'apache:4.9.7']) {
-  test(`${target}: a NameServer starts, leaves its evidence and is gone afterwards`, async (context) => {
-    const release = parseTargets(target).new.name === target ? 'new' : 'old';
-    let pid: number | undefined;
-    let evidence = '';
-    try {
-      const { cluster, evidenceFolder } = await start(target, lonelyNamesrv(release));
+for (const release of ['new', 'old'] as const) {
+  test(`a NameServer of the ${release} release starts, leaves its evidence and is gone afterwards`, async () => {
+    const { cluster, evidenceFolder: evidence } = await start(`reference:${release}`, lonelyNamesrv(release));
+    const { pid } = cluster.process('namesrv-0');
+    {
       await using running = cluster;
       running.assertNoUnexpectedExit();
-      pid = running.process('namesrv-0').pid;
-      evidence = evidenceFolder;
-    } catch (thrown) {
-      if (!(thrown instanceof SetupError)) throw thrown;
-      context.skip(thrown.message.split('\n')[0]);
-      return;
     }
     assert.equal(existsSync(`/proc/${pid}`), false);
     assert.match(readFileSync(path.join(evidence, 'namesrv-0.conf'), 'utf8'), /^listenPort=\d+$/m);

@@ -42,7 +42,9 @@ for (const size of [16, 64].map((count) => count * mebibyte))
     );
   });
 
-test('a log that is nearly all hole is not read part by part', { skip: process.platform !== 'linux' }, async () => {
+test('a log that is nearly all hole is not read part by part', {
+  skip: process.platform !== 'linux' && 'run on Linux',
+}, async () => {
   await using folder = await temporaryFolder();
   const from = path.join(folder.path, 'from');
   writeFileSync(from, 'a message');

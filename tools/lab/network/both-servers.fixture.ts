@@ -12,7 +12,7 @@ const hasToxiproxy = 'command' in (await findToxiproxy());
 export function onBothServers(what: string, tests: (url: () => string) => void): void {
   void describe(what, { concurrency: true }, () => {
     for (const links of ['builtin', 'toxiproxy'] as const) {
-      const skip = links === 'toxiproxy' && !hasToxiproxy;
+      const skip = links === 'toxiproxy' && !hasToxiproxy && 'install toxiproxy-server, or set TOXIPROXY_BIN';
       void describe(`with SWITCHLAB_LINKS=${links}`, { concurrency: false, skip }, () => {
         let folder: Folder;
         let server: LinkServer;

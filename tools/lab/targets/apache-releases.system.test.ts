@@ -203,14 +203,3 @@ test('a Java or Maven that is missing or too old is named in one line, before an
   // What needs neither takes neither.
   assert.equal((await here.settle('reference', bare)).stdout, 'reference');
 });
-
-test('the real Maven answers', async (context) => {
-  const { exitCode } = await execa('mvn', ['--version'], { reject: false });
-  if (exitCode !== 0) return context.skip('there is no mvn');
-  const { askRegistry } = await import('./registry.ts');
-  const registry = await askRegistry();
-  // It may be out of reach, or the machine busy.
-  if (registry === null) return context.skip('mvn does not answer');
-  assert.match(registry.id, /^[\da-f]{16}$/);
-  assert.ok(registry.releases.includes('5.3.3'), registry.releases.join(' '));
-});

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { temporaryFolder } from '../machine/folders.ts';
+import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
 import { newestFirst } from '../../model/known-issues/apache-releases.ts';
 import { runMaven } from './maven.ts';
@@ -29,7 +30,7 @@ let asked: Promise<Registry | null> | null = null;
  * fetched, or no answer comes soon.
  */
 export function askRegistry(): Promise<Registry | null> {
-  asked ??= isOffline() ? Promise.resolve(null) : ask().catch(() => null);
+  asked ??= isOffline() ? Promise.resolve(null) : queryRegistry().catch(() => null);
   return asked;
 }
 
@@ -38,14 +39,16 @@ export async function registryId(): Promise<string | null> {
   return process.env[variable] ?? (await askRegistry())?.id ?? null;
 }
 
-async function ask(): Promise<Registry | null> {
+/** Runs `mvn` to find its repository. Throws `SetupError`, with Maven's output if there is any. */
+export async function queryRegistry(): Promise<Registry> {
   await using folder = await temporaryFolder();
   const pom = path.join(folder.path, 'pom.xml');
   writeFileSync(pom, pomText('releases', [{ artifact: 'rocketmq-broker', version: 'RELEASE', alone: true }], null));
   const goals = ['dependency:list', '-DoutputAbsoluteArtifactFilename=true', 'dependency:list-repositories'];
   const { succeeded, text } = await runMaven(['--file', pom, ...goals], answerMs);
   const registry = succeeded ? readRegistry(text) : null;
-  if (registry !== null) process.env[variable] = registry.id;
+  if (registry === null) throw new SetupError(`\`mvn\` did not list the releases of RocketMQ:\n${text}`);
+  process.env[variable] = registry.id;
   return registry;
 }
 

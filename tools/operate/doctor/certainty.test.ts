@@ -167,7 +167,9 @@ test('a published broker without brokerIP1 fails only for remote clients', async
   assert.match(of('D30').assumption!, /^clients connect from another host/);
 });
 
-test('the owner of a folder in a checkout is no error', { skip: process.platform !== 'linux' }, async () => {
+test('the owner of a folder in a checkout is no error', {
+  skip: process.platform !== 'linux' && 'run on Linux',
+}, async () => {
   const { errors, of } = await check({
     'compose.yaml': service("volumes: ['./store:/home/rocketmq/store']"),
     'store/lock': '',

@@ -6,19 +6,22 @@ import { watchedScratch } from '../../lab/machine/watcher.ts';
 import { Journal } from './journal.ts';
 import { keepEvidence, type ScheduleRun, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
+import { holdCampaign } from '../../lab/machine/held-folder.ts';
 
-/** Runs one schedule on Switchlab's own server, and notes it in a campaign that goes with the test. */
+/** Runs one schedule, and records it in a campaign folder that is deleted after the test. */
 export async function runAndRecord(
   t: TestContext,
   schedule: Schedule,
+  target = 'reference',
 ): Promise<{ run: ScheduleRun; journal: Journal }> {
   await using _scratch = await watchedScratch();
   const campaign = `test-campaign-${process.pid}`;
   const journal = new Journal(runFolderOf(campaign));
+  await using _held = await holdCampaign(journal.folder);
   t.after(() => rmSync(journal.folder, { recursive: true }));
-  const stage = { target: 'reference', profile: null, parallel: 1, seed: 1 };
+  const stage = { target, profile: null, parallel: 1, seed: 1 };
   const runs = await runSchedules([schedule], { ...stage, campaign, stop: t.signal, screen: log(() => undefined) });
   journal.add(runs);
-  keepEvidence(runs);
+  keepEvidence(runs, journal.noteNew(runs));
   return { run: runs[0]!, journal };
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { renderOutcome } from './outcome.ts';
+import { Journal } from './journal.ts';
 import { runAndRecord } from './run-schedules.fixture.ts';
 import { fault, upgrade } from './action.fixture.ts';
 
@@ -24,5 +24,6 @@ test('a schedule with an upgrade in its middle is run, and each process is upgra
   // The NameServer goes with its controller, and nobody terminates a broker that was killed.
   assert.deepEqual(['upgraded', 'terminated', 'paused'].map(count), [3, 2, 2], JSON.stringify(observations));
   assert.equal(journal.entries[0]?.masters.length, 2);
-  assert.match(renderOutcome(journal), /^1 schedule run: 0 violations found\./, failure ?? '');
+  assert.deepEqual([run.scenario.verdict, journal.findings], ['pass', []], failure ?? '');
+  assert.deepEqual(new Journal(journal.folder).entries, journal.entries);
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
 import { type Candidate, coverWithin } from './covering.ts';
 
 const candidate = fc.record({

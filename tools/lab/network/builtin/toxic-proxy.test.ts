@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { type Toxic, ToxicProxy } from './toxic-proxy.ts';
 import type { Attributes } from './toxics.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
 import { addressOf, controllerAt, gone, namesrvWith, replica } from '../snapshot.fixture.ts';
 import {

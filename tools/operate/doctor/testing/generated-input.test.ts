@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { z } from 'zod';
 import { SetupError } from '../../../base/errors.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';

@@ -5,12 +5,12 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { missingTools } from '../../../lab/machine/tools-present.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { explain, type Incident } from '../explain.ts';
 import { incidentText } from '../output/text.ts';
 import { groupSummary } from '../output/timeline-text.ts';
 import { causeIds, explainFiles } from './text.fixture.ts';
+import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs/5.3.3');
 const logs = globSync('**/*.log', { cwd: golden })
@@ -68,7 +68,7 @@ for (const [name, tool, ...options] of [
   ['logs.tar', 'tar', '--format=pax', '-cf'],
   ['logs.zip', 'zip', '-qr'],
 ] as const) {
-  const skip = (await missingTools(tool)).length > 0 && `needs ${tool}`;
+  const skip = await skipWithout(tool);
   test(`the result is the same from ${name}, and a damaged one is reported`, { skip }, async () => {
     await using folder = await temporaryFolder();
     const archive = path.join(folder.path, name);

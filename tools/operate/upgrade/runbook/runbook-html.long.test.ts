@@ -11,7 +11,7 @@ import { renderRunbookHtml } from './runbook-html.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 
 const executablePath = await findChromium();
-const skip = executablePath === null && `SKIPPED: ${howToGetChromium}`;
+const skip = executablePath === null && howToGetChromium;
 
 test('the page copies commands, keeps its ticks, and prints its rollback', { skip }, async (t) => {
   await using folder = await temporaryFolder();

@@ -152,7 +152,7 @@ test('every mqadmin command of a plan or a check is one, with options that it ta
   const { files } = await runbookFor(aligned);
   const checks = checkerFor(files)(files.script[0]!, condition.options);
   const ofChecks = checks.flatMap(({ commands }) => commands.map(({ argv }) => ['mqadmin', ...argv.slice(2)]));
-  // Switchlab's mqadmin lacks brokerConsumeStats. checks.long.test.ts runs it with Apache's.
+  // Switchlab's mqadmin lacks brokerConsumeStats. checks.apache.test.ts runs it with Apache's.
   const calls = [...ofPlans, ...ofChecks].filter(
     ([program, name]) => program === 'mqadmin' && name !== 'brokerConsumeStats',
   );

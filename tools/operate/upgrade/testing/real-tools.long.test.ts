@@ -10,6 +10,7 @@ import { casesFolder, commandsAmong, runbookFor } from './cases.fixture.ts';
 import { diffLines, isNewFile } from '../runbook/instruction-text.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeFiles } from './containers.fixture.ts';
+import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 // Real programs execute the commands and apply the diffs that a runbook prints.
 
@@ -17,8 +18,8 @@ const succeeds = async (program: string, ...args: string[]) =>
   (await execa(program, args, { reject: false })).exitCode === 0;
 const hasPlugin = await succeeds('docker', 'compose', 'version');
 const hasCompose = hasPlugin || (await succeeds('docker-compose', 'version'));
-const unless = (isThere: boolean, name: string) => ({ skip: !isThere && `SKIPPED: no ${name}` });
-const hasPatch = await succeeds('patch', '--version');
+const withoutCompose = !hasCompose && 'install Docker Compose (Debian: docker-compose); no engine is needed';
+const withoutPatch = await skipWithout('patch');
 
 async function applyDiffs(parts: readonly Part[], cwd: string): Promise<void> {
   for (const part of parts)
@@ -33,26 +34,24 @@ async function resolved(call: string, cwd: string): Promise<{ services: Record<s
 }
 
 for (const name of ['compose-two-files', 'compose-override-image', 'compose-project-name', 'compose-enable-proxy'])
-  test(
-    `${name}: Compose sees the user's project, with only one image changed`,
-    unless(hasCompose && hasPatch, 'docker compose or patch'),
-    async () => {
-      await using folder = await temporaryFolder();
-      const cwd = path.join(folder.path, name);
-      cpSync(path.join(casesFolder, name), cwd, { recursive: true });
-      const script = path.join(cwd, 'up.sh');
-      const usual = existsSync(script) ? /^docker .*/m.exec(readFileSync(script, 'utf8'))![0] : 'docker compose up -d';
-      const before = await resolved(usual, cwd);
-      const { partsOf, rollbackOf } = await runbookFor({ paths: [name], base: folder.path });
-      const [start] = commandsAmong(partsOf('start', 'broker-s'));
-      await applyDiffs(partsOf('upgrade', 'broker-s'), folder.path);
-      const expected = structuredClone(before);
-      expected.services['broker-s']!.image = 'apache/rocketmq:5.3.3';
-      assert.deepEqual(await resolved(start!, cwd), expected);
-      await applyDiffs(rollbackOf('upgrade', 'broker-s'), folder.path);
-      assert.deepEqual(await resolved(start!, cwd), before);
-    },
-  );
+  test(`${name}: Compose sees the user's project, with only one image changed`, {
+    skip: withoutCompose || withoutPatch,
+  }, async () => {
+    await using folder = await temporaryFolder();
+    const cwd = path.join(folder.path, name);
+    cpSync(path.join(casesFolder, name), cwd, { recursive: true });
+    const script = path.join(cwd, 'up.sh');
+    const usual = existsSync(script) ? /^docker .*/m.exec(readFileSync(script, 'utf8'))![0] : 'docker compose up -d';
+    const before = await resolved(usual, cwd);
+    const { partsOf, rollbackOf } = await runbookFor({ paths: [name], base: folder.path });
+    const [start] = commandsAmong(partsOf('start', 'broker-s'));
+    await applyDiffs(partsOf('upgrade', 'broker-s'), folder.path);
+    const expected = structuredClone(before);
+    expected.services['broker-s']!.image = 'apache/rocketmq:5.3.3';
+    assert.deepEqual(await resolved(start!, cwd), expected);
+    await applyDiffs(rollbackOf('upgrade', 'broker-s'), folder.path);
+    assert.deepEqual(await resolved(start!, cwd), before);
+  });
 
 /** A copy of a case whose paths below /opt and /home lead into `root`. */
 function rooted(name: string, root: string): void {
@@ -72,73 +71,69 @@ function release(home: string): void {
   }
 }
 
-test(
-  'systemd accepts the edited units and that of a new controller',
-  unless(hasPatch && (await succeeds('systemd-analyze', '--version')), 'systemd-analyze or patch'),
-  async () => {
-    await using folder = await temporaryFolder();
-    rooted('units-execstop', folder.path);
-    const paths = ['mq1', 'mq2', path.join(casesFolder, 'new-controllers')];
-    const { preparation, partsOf } = await runbookFor({
-      paths,
-      base: folder.path,
-      plan: 'master-slave-beside-old-nameservers',
+test('systemd accepts the edited units and that of a new controller', {
+  skip: await skipWithout('systemd-analyze', 'patch'),
+}, async () => {
+  await using folder = await temporaryFolder();
+  rooted('units-execstop', folder.path);
+  const paths = ['mq1', 'mq2', path.join(casesFolder, 'new-controllers')];
+  const { preparation, partsOf } = await runbookFor({
+    paths,
+    base: folder.path,
+    plan: 'master-slave-beside-old-nameservers',
+  });
+  const verify = async (unit: string) => {
+    const { exitCode, all } = await execa('systemd-analyze', ['verify', '--man=no', unit], {
+      cwd: folder.path,
+      all: true,
+      reject: false,
     });
-    const verify = async (unit: string) => {
-      const { exitCode, all } = await execa('systemd-analyze', ['verify', '--man=no', unit], {
-        cwd: folder.path,
-        all: true,
-        reject: false,
-      });
-      return { exitCode, complaints: all.split('\n').filter((line) => line.includes('rocketmq')) };
-    };
-    // Only the new release exists, so a path into the old one fails.
-    release(path.join(folder.path, 'opt/rocketmq-5.3.3'));
-    const broker = './mq1/rocketmq-broker@b.service';
-    assert.notEqual((await verify(broker)).exitCode, 0);
-    const edits = preparation.filter((part) => part.kind === 'edit');
-    await applyDiffs([...edits.filter((edit) => !isNewFile(edit)), ...partsOf('upgrade', 'mq1-broker-a')], folder.path);
-    writeFiles(folder.path, { 'rocketmq-controller.service': `${diffLines(edits.find(isNewFile)!).join('\n')}\n` });
-    for (const unit of [broker, './rocketmq-controller.service'])
-      assert.deepEqual(await verify(unit), { exitCode: 0, complaints: [] });
-  },
-);
+    return { exitCode, complaints: all.split('\n').filter((line) => line.includes('rocketmq')) };
+  };
+  // Only the new release exists, so a path into the old one fails.
+  release(path.join(folder.path, 'opt/rocketmq-5.3.3'));
+  const broker = './mq1/rocketmq-broker@b.service';
+  assert.notEqual((await verify(broker)).exitCode, 0);
+  const edits = preparation.filter((part) => part.kind === 'edit');
+  await applyDiffs([...edits.filter((edit) => !isNewFile(edit)), ...partsOf('upgrade', 'mq1-broker-a')], folder.path);
+  writeFiles(folder.path, { 'rocketmq-controller.service': `${diffLines(edits.find(isNewFile)!).join('\n')}\n` });
+  for (const unit of [broker, './rocketmq-controller.service'])
+    assert.deepEqual(await verify(unit), { exitCode: 0, complaints: [] });
+});
 
-test(
-  'a script of two servers starts only one, on the new release, with its options and accounts',
-  unless(hasPatch, 'patch'),
-  async () => {
-    await using folder = await temporaryFolder();
-    const root = folder.path;
-    rooted('start-scripts', root);
-    appendFileSync(path.join(root, 'mq1/broker-a.properties'), 'aclEnable=true\n');
-    const [old, next] = ['4.9.7', '5.3.2'].map((version) => `${root}/opt/rocketmq-all-${version}-bin-release`) as [
-      string,
-      string,
-    ];
-    for (const home of [old, next]) release(home);
-    writeFiles(old, { 'conf/acl/plain_acl.yml': 'own', 'conf/tls.properties': 'own', 'conf/rmq-proxy.json': 'own' });
-    writeFiles(next, { 'conf/plain_acl.yml': 'sample', 'conf/rmq-proxy.json': 'sample', 'conf/broker.conf': 'new' });
-    mkdirSync(path.join(root, 'home/rocketmq'), { recursive: true });
-    const { preparation, partsOf } = await runbookFor({ paths: ['mq1', 'mq2'], base: root, to: '5.3.2' });
-    await applyDiffs(partsOf('upgrade', 'broker-a'), root);
-    const carryOver = commandsAmong(preparation).filter((line) => /^(rm|cp -a|chown) /.test(line));
-    // The output pipe stays open until the background programs have ended.
-    for (const line of [...carryOver, ...commandsAmong(partsOf('start', 'broker-a'))])
-      await execa('sh', ['-c', `exec 3>&1; ${line}`], { cwd: path.join(root, 'mq1'), reject: !line.startsWith('cp') });
-    const contents = (cwd: string) =>
-      Object.fromEntries(globSync('**/*.*', { cwd }).map((file) => [file, readFileSync(path.join(cwd, file), 'utf8')]));
-    assert.deepEqual(contents(`${next}/conf`), {
-      'acl/plain_acl.yml': 'own',
-      'tls.properties': 'own',
-      'rmq-proxy.json': 'own',
-      'broker.conf': 'new',
-    });
-    const outputs = contents(`${root}/home/rocketmq`);
-    assert.deepEqual(Object.keys(outputs), ['broker.out']);
-    assert.ok(
-      outputs['broker.out']!.startsWith(`${next} mqbroker -c /etc/rocketmq/broker-a.properties ${next} -Xms192m `),
-      outputs['broker.out'],
-    );
-  },
-);
+test('a script of two servers starts only one, on the new release, with its options and accounts', {
+  skip: withoutPatch,
+}, async () => {
+  await using folder = await temporaryFolder();
+  const root = folder.path;
+  rooted('start-scripts', root);
+  appendFileSync(path.join(root, 'mq1/broker-a.properties'), 'aclEnable=true\n');
+  const [old, next] = ['4.9.7', '5.3.2'].map((version) => `${root}/opt/rocketmq-all-${version}-bin-release`) as [
+    string,
+    string,
+  ];
+  for (const home of [old, next]) release(home);
+  writeFiles(old, { 'conf/acl/plain_acl.yml': 'own', 'conf/tls.properties': 'own', 'conf/rmq-proxy.json': 'own' });
+  writeFiles(next, { 'conf/plain_acl.yml': 'sample', 'conf/rmq-proxy.json': 'sample', 'conf/broker.conf': 'new' });
+  mkdirSync(path.join(root, 'home/rocketmq'), { recursive: true });
+  const { preparation, partsOf } = await runbookFor({ paths: ['mq1', 'mq2'], base: root, to: '5.3.2' });
+  await applyDiffs(partsOf('upgrade', 'broker-a'), root);
+  const carryOver = commandsAmong(preparation).filter((line) => /^(rm|cp -a|chown) /.test(line));
+  // The output pipe stays open until the background programs have ended.
+  for (const line of [...carryOver, ...commandsAmong(partsOf('start', 'broker-a'))])
+    await execa('sh', ['-c', `exec 3>&1; ${line}`], { cwd: path.join(root, 'mq1'), reject: !line.startsWith('cp') });
+  const contents = (cwd: string) =>
+    Object.fromEntries(globSync('**/*.*', { cwd }).map((file) => [file, readFileSync(path.join(cwd, file), 'utf8')]));
+  assert.deepEqual(contents(`${next}/conf`), {
+    'acl/plain_acl.yml': 'own',
+    'tls.properties': 'own',
+    'rmq-proxy.json': 'own',
+    'broker.conf': 'new',
+  });
+  const outputs = contents(`${root}/home/rocketmq`);
+  assert.deepEqual(Object.keys(outputs), ['broker.out']);
+  assert.ok(
+    outputs['broker.out']!.startsWith(`${next} mqbroker -c /etc/rocketmq/broker-a.properties ${next} -Xms192m `),
+    outputs['broker.out'],
+  );
+});

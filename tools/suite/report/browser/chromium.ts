@@ -2,7 +2,7 @@ import { whichCommand } from 'which-command';
 
 const names = ['chromium', 'chromium-browser', 'google-chrome'];
 
-export const howToGetChromium = 'no Chromium: install it (on Debian: apt-get install chromium) or set CHROMIUM_BIN';
+export const howToGetChromium = 'install Chromium (Debian: chromium), or set CHROMIUM_BIN';
 
 /** Path of the Chromium that the tests drive: `CHROMIUM_BIN`, or the first on PATH; null when there is none. */
 export async function findChromium(): Promise<string | null> {

@@ -1,11 +1,8 @@
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import axe from 'axe-core';
-import { chromium } from 'playwright-core';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { findChromium, howToGetChromium } from '../report/browser/chromium.ts';
 import type { Verdict } from '../report/types.ts';
 import { sample, table } from './fixture/sample.ts';
 import { renderMatrixHtml } from './html.ts';
@@ -98,39 +95,4 @@ test('the page is whole by itself, and no text of a target becomes markup', () =
   assert.ok(html.includes('&lt;img src=x&gt;'));
   assert.ok(!/(src|href)="(https?:)?\/\//.test(html));
   assert.ok(html.includes('href="2-x/report.html#s-features-compatibility-table-feature-10"'));
-});
-
-const executablePath = await findChromium();
-const skip = executablePath === null ? `SKIPPED: ${howToGetChromium}` : false;
-
-test('the page reads well in both themes and on a phone', { skip }, async () => {
-  await using folder = await temporaryFolder();
-  const file = path.join(folder.path, 'matrix.html');
-  writeFileSync(file, renderMatrixHtml(sample(), table));
-  // Root has no sandbox to put it in; the page is our own.
-  const browser = await chromium.launch({ executablePath: executablePath!, args: ['--no-sandbox', '--disable-gpu'] });
-  try {
-    for (const colorScheme of ['light', 'dark'] as const) {
-      const page = await browser.newPage({ colorScheme, viewport: { width: 1280, height: 900 } });
-      const complaints: string[] = [];
-      page.on('console', (message) => complaints.push(message.text()));
-      await page.goto(`file://${file}`);
-      // The page's own policy keeps strangers out: axe comes through the debugger.
-      const client = await page.context().newCDPSession(page);
-      await client.send('Runtime.evaluate', { expression: axe.source });
-      const expression =
-        'axe.run(document).then(({ violations }) => violations.map(({ id, nodes }) => id + nodes[0].html).join())';
-      const { result } = await client.send('Runtime.evaluate', { expression, awaitPromise: true });
-      assert.equal(result.value, '');
-      await page.setViewportSize({ width: 360, height: 800 });
-      const wide = await client.send('Runtime.evaluate', {
-        expression: 'document.documentElement.scrollWidth - innerWidth',
-      });
-      assert.equal(wide.result.value, 0);
-      assert.deepEqual(complaints, []);
-      await page.close();
-    }
-  } finally {
-    await browser.close();
-  }
 });

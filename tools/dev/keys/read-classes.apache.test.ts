@@ -4,10 +4,10 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { missingTools } from '../../lab/machine/tools-present.ts';
 import { readClasses } from './read-classes.ts';
+import { skipWithout } from '../../lab/machine/needs.fixture.ts';
 
-const missing = await missingTools('java', 'javac', 'jar');
+const skip = await skipWithout('java', 'javac', 'jar');
 
 const sources = {
   BrokerConfig: `public class BrokerConfig {
@@ -35,7 +35,7 @@ async function makeCommon(folder: string, jar: string): Promise<void> {
 }
 
 test('of a release that is there in part, the classes that can be loaded are read', {
-  skip: missing.length > 0 && `no ${missing.join(', ')}`,
+  skip,
 }, async () => {
   await using folder = await temporaryFolder();
   const lib = path.join(folder.path, 'lib');

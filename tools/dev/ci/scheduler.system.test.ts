@@ -15,10 +15,11 @@ test('a test run that is told to end leaves nothing, not even what its tools hav
     const { pid } = require('node:child_process').spawn('sleep', ['600'], { detached: true, stdio: 'ignore' });
     require('node:fs').writeFileSync(${JSON.stringify(note)}, String(pid));
     setInterval(() => undefined, 1000);`;
-  const lanes = [[{ title: 'tool', command: process.execPath, args: ['-e', tool] }]];
   const program = `
-    import { runParts } from ${JSON.stringify(new URL('parts.ts', import.meta.url))};
-    process.exitCode = await runParts(${JSON.stringify(lanes)});`;
+    import { commandPart } from ${JSON.stringify(new URL('part.ts', import.meta.url))};
+    import { testCommand } from ${JSON.stringify(new URL('test-command.ts', import.meta.url))};
+    const job = { command: process.execPath, args: () => ['-e', ${JSON.stringify(tool)}], clusters: 1 };
+    process.exitCode = await testCommand('interrupted', [commandPart('tool', 'a tool', job)], []);`;
   const args = ['--disable-warning=ExperimentalWarning', '--input-type=module', '--eval', program];
   const run = execa(process.execPath, args, { reject: false });
   t.after(() => run.kill('SIGKILL'));
@@ -27,6 +28,6 @@ test('a test run that is told to end leaves nothing, not even what its tools hav
   run.kill('SIGTERM');
   const { exitCode, stdout } = await run;
   assert.equal(exitCode, 143, stdout);
-  assert.match(stdout, / ended +tool$/);
+  assert.match(stdout, / INTERRUPTED +tool$/m);
   assert.equal(isGroupRunning(pid), false);
 });

@@ -4,10 +4,11 @@ import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { satisfies } from 'semver';
-import { cacheFolder } from '../../../lab/machine/folders.ts';
+import { installApache } from '../../../lab/targets/apache-installation.ts';
 import { jarsOfArtifact } from '../../../lab/targets/apache-library.ts';
 import { signatures } from '../diagnosis/signatures.ts';
 import { zipMembers } from '../input/archives.ts';
+import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 /** The releases that the ranges in `matrix/signatures` were verified with. */
 const verified = ['4.9.3', '4.9.7', '5.1.4', '5.3.3', '5.5.0'];
@@ -25,14 +26,13 @@ async function classFiles(jars: readonly string[], names: ReadonlySet<string>): 
   return found;
 }
 
-const cache = await cacheFolder('apache');
+const skip = await skipWithout('java', 'mvn');
 
 for (const version of verified) {
-  const jars = globSync(
-    [`rocketmq-*-${version}.jar`, 'dledger*.jar'].map((name) => path.join(cache, version, 'lib', name)),
-  );
-  const skip = !jars.some((jar) => jar.includes('rocketmq-tools')) && `${version} is not in the cache`;
-  test(`each fragment is a constant of its class in ${version}`, { skip }, async () => {
+  test(`each fragment is a constant of its class in ${version}`, { skip }, async (t) => {
+    const { lib, missing } = await installApache(version, version.startsWith('4.') ? 'old' : 'new');
+    if (missing.length > 0) return t.skip(`give Maven a repository that has all of ${version}`);
+    const jars = globSync([`rocketmq-*-${version}.jar`, 'dledger*.jar'].map((name) => path.join(lib, name)));
     if (version === withProxy)
       jars.push(
         path.join(await jarsOfArtifact({ artifact: 'rocketmq-proxy', version }), `rocketmq-proxy-${version}.jar`),

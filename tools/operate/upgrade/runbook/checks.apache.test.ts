@@ -2,7 +2,6 @@
 import path from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
-import { whichCommand } from 'which-command';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { groupDefaults } from '../../../lab/assertions/copied-tables.ts';
@@ -21,8 +20,9 @@ import { CheckRunner, type Group } from './testing/check-runner.fixture.ts';
 import { user } from './testing/expectations.fixture.ts';
 import { type PrintedCheck, printedChecks, releases } from './testing/printed-checks.fixture.ts';
 import { type Mqadmin, stockMqadmin } from './testing/stock-mqadmin.fixture.ts';
+import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
-const skip = (await whichCommand('javac')) && (await whichCommand('mvn')) ? false : 'needs a JDK and mvn';
+const skip = await skipWithout('java', 'javac', 'mvn');
 const printed = skip ? [] : await printedChecks();
 const tuned = readProfile('tuned');
 const profile = { ...tuned, deadlines: { ...tuned.deadlines, ready: 180_000 } };

@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
-import { missingTools } from '../lab/machine/tools-present.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { installProxy } from '../lab/local-cluster/proxy.ts';
 import { type ClientFeature, clientFeatures, prepareFeatures } from '../lab/stock-clients/feature-run.ts';
+import { skipWithout } from '../lab/machine/needs.fixture.ts';
 
 /** The Proxy listens on all addresses: here there are no others. */
 const ownNetwork = ['--net', '--map-root-user'];
 const node = `'${process.execPath}' --disable-warning=ExperimentalWarning`;
 
 async function whyNot(): Promise<string | false> {
-  const missing = await missingTools('java', 'javac', 'mvn', 'unshare', 'ip');
-  if (missing.length > 0) return `there is no ${missing.join(' and no ')}`;
+  const missing = await skipWithout('java', 'javac', 'mvn', 'unshare', 'ip');
+  if (missing) return missing;
   const { failed } = await execa('unshare', [...ownNetwork, 'true'], { reject: false });
-  return failed && 'nobody may have a network of their own here';
+  return failed && 'allow user and network namespaces (unshare --net --map-root-user)';
 }
 
 const features = Object.keys(clientFeatures) as ClientFeature[];

@@ -6,19 +6,17 @@ import { describe, test } from 'node:test';
 import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { missingTools } from '../../lab/machine/tools-present.ts';
 import { FilledGroup } from './group.fixture.ts';
 import { finished, instructionsFor } from './instructions.ts';
 import { type BrokerMode, brokerModes, type ProcedureId, procedureIds, procedureNamed } from './procedure.ts';
 import { type Subject, type Trial, trials } from './trials.fixture.ts';
+import { skipWithout } from '../../lab/machine/needs.fixture.ts';
 
-const missing = await missingTools('java', 'mvn');
-const skip = missing.length > 0 && `needs ${missing.join(', ')}`;
+const skip = await skipWithout('java', 'mvn');
 
 type NamedTrial = Trial & { readonly id: ProcedureId };
 
-// A group mostly waits for its servers to start and stop, so two run at a time.
-describe('every message is readable after the procedures', { skip, concurrency: 2 }, () => {
+describe('every message is readable after the procedures', { skip }, () => {
   for (const mode of brokerModes) {
     const releasesOf = (id: ProcedureId) => procedureNamed(id).testedOn[mode] ?? [];
     for (const release of new Set(procedureIds.flatMap(releasesOf))) {

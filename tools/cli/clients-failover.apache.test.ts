@@ -2,11 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
-import { missingTools } from '../lab/machine/tools-present.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
+import { skipWithout } from '../lab/machine/needs.fixture.ts';
 
-const missing = await missingTools('java', 'javac', 'mvn');
-const skip = missing.length > 0 && `there is no ${missing.join(' and no ')}`;
+const skip = await skipWithout('java', 'javac', 'mvn');
 
 test("Apache's client keeps popping, ending transactions and filtering by SQL92 when the master is killed", {
   skip,

@@ -11,7 +11,7 @@ import { writeReports } from '../outputs/write.ts';
 import { findChromium, howToGetChromium } from './chromium.ts';
 
 const executablePath = await findChromium();
-const skip = executablePath === null ? `SKIPPED: ${howToGetChromium}` : false;
+const skip = executablePath === null && howToGetChromium;
 
 let folder: Folder;
 let browser: Browser;

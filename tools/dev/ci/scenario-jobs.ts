@@ -1,0 +1,75 @@
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { resultsFolder } from '../../base/paths/user-folder.ts';
+import type { RunReport } from '../../suite/report/types.ts';
+import { type Job, type JobResult, type JobVerdict, nodeOptions, type Part } from './part.ts';
+
+const conformance = [...nodeOptions, 'tools/cli/conformance.ts'];
+
+/** By the exit code of `conformance`. */
+const verdicts: readonly JobVerdict[] = ['passed', 'failed', 'inconclusive'];
+
+interface ScenarioPartOptions
+  extends Pick<Part, 'name' | 'title' | 'needs' | 'items'>,
+    Pick<Job, 'clusters' | 'minutes'> {
+  /** Further options of `conformance`. */
+  readonly options?: readonly string[];
+}
+
+/** A `conformance` run whose results go to `test-results/test-<name>`. Its items are features or scenario ids. */
+export function scenarioPart({ clusters, minutes, options = [], ...part }: ScenarioPartOptions): Part {
+  const jobOf = (items: readonly string[]): Job => {
+    // A rerun keeps the evidence of the first run.
+    const run = `test-${part.name}${items === part.items ? '' : '-rerun'}`;
+    const parallel = Number.isFinite(clusters) ? ['--parallel', String(clusters)] : [];
+    return {
+      title: part.title,
+      items,
+      clusters,
+      minutes,
+      command: process.execPath,
+      args: () => [...conformance, ...items, ...parallel, ...options, '--name', run],
+      evaluate: (exitCode) => resultOf(exitCode, path.join(resultsFolder(), run, 'report.json')),
+    };
+  };
+  return { ...part, jobs: (items) => [jobOf(items)] };
+}
+
+function resultOf(exitCode: number, reportFile: string): JobResult {
+  const verdict = verdicts[exitCode];
+  if (verdict === undefined || !existsSync(reportFile)) return { verdict: 'failed' };
+  const { scenarios } = JSON.parse(readFileSync(reportFile, 'utf8')) as RunReport;
+  const having = (...wanted: string[]) => scenarios.filter((scenario) => wanted.includes(scenario.verdict));
+  return {
+    verdict,
+    unpassed: having('fail', 'inconclusive').map(({ id, uri, line }) => id ?? `${uri}:${line}`),
+    skipped: having('unsupported').map(({ failure }) => failure?.split('\n')[0] ?? 'not supported'),
+  };
+}
+
+/** Passes if the scenarios that must detect a defect of `matrix/planted` do so. */
+export function plantedJob(defect: string): Job {
+  return {
+    title: `planted defect ${defect}`,
+    items: [defect],
+    clusters: 1,
+    command: process.execPath,
+    args: () => [...conformance, '--planted', defect, '--parallel', '1'],
+  };
+}
+
+/** Passes if the selected scenarios fail on a server with this `--lab-defect`. */
+export function labDefectJob(defect: string, selection: readonly string[]): Job {
+  const options = ['--lab-defect', defect, '--parallel', '1', '--no-confirm', '--name', `test-defect-${defect}`];
+  const inverted: readonly JobVerdict[] = ['failed', 'passed', 'inconclusive'];
+  return {
+    title: `lab defect ${defect}`,
+    items: [defect],
+    clusters: 1,
+    command: process.execPath,
+    args: () => [...conformance, ...selection, ...options],
+    // GitHub would show the expected failures as errors of the job.
+    env: { GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined },
+    evaluate: (exitCode) => ({ verdict: inverted[exitCode] ?? 'failed' }),
+  };
+}

@@ -1,0 +1,107 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { onlyInTestAll } from '../../../reference-impl/base/repeated.fixture.ts';
+import { withEnv } from '../../base/with-env.fixture.ts';
+import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { commandPart, type Job, type Part } from './part.ts';
+import { runParts } from './scheduler.ts';
+import { hasPassed, jobText, summaryText } from './summary.ts';
+import { testJob } from './test-jobs.ts';
+import { recordUnpassed, unpassedParts } from './unpassed.ts';
+
+const shell = (name: string, script: string, more: Partial<Job> = {}): Part =>
+  commandPart(name, name, { command: 'sh', args: () => ['-c', script], clusters: 1, ...more });
+
+const run = (parts: readonly Part[], clusters = 2) =>
+  runParts(parts, { clusters, interrupted: new AbortController().signal, onFinished: () => undefined });
+
+test('jobs run concurrently, but never exceed the cluster budget', async () => {
+  await using folder = await temporaryFolder();
+  const log = path.join(folder.path, 'log');
+  // The first two jobs each wait for the other to start.
+  const script = (share: number) =>
+    `echo ${share} >> ${log}; until [ $(wc -l < ${log}) -ge 2 ]; do sleep 0.01; done; sleep 0.05; echo -${share} >> ${log}`;
+  const shares = [1, 2, 1, Number.POSITIVE_INFINITY, 2, 2];
+  const parts = shares.map((clusters, i) => shell(`job-${i}`, script(Math.min(clusters, 3)), { clusters }));
+  assert.ok(hasPassed(await run(parts, 3)));
+  let used = 0;
+  const changes = readFileSync(log, 'utf8').trim().split('\n');
+  assert.equal(changes.length, 2 * shares.length);
+  assert.equal(Math.max(...changes.map((change) => (used += Number(change)))), 3);
+});
+
+test('a failure stops no other part, shows its output, and is all that --failed reruns', async () => {
+  await using folder = await temporaryFolder();
+  const absent = commandPart('absent', 'absent', { command: 'no-such-tool', args: () => [], clusters: 1 });
+  const parts = [shell('bad', 'echo why; exit 7'), absent, shell('good', 'true', { clusters: 0 })];
+  const results = await run(parts, 1);
+  assert.equal(hasPassed(results), false);
+  assert.match(summaryText(results, 1), /FAILED +bad\n.*FAILED +absent\n.*passed +good\n/);
+  assert.match(jobText(results[0]!.jobs[0]!, false), /FAILED +bad\nwhy/);
+  assert.match(jobText(results[1]!.jobs[0]!, false), /no-such-tool/);
+
+  const file = path.join(folder.path, 'unpassed.json');
+  const toRerun = () => unpassedParts(parts, file).map(({ name }) => name);
+  recordUnpassed(results, file);
+  assert.deepEqual(toRerun(), ['bad', 'absent']);
+  recordUnpassed(await run([shell('bad', 'true')]), file);
+  assert.deepEqual(toRerun(), ['absent']);
+});
+
+test('an inconclusive job is rerun once, after all others; a failed job is not', async () => {
+  await using folder = await temporaryFolder();
+  const log = path.join(folder.path, 'log');
+  const evaluate: Job['evaluate'] = (code) => ({ verdict: (['passed', 'failed', 'inconclusive'] as const)[code]! });
+  const part = (name: string, script: string) => shell(name, `echo ${name} >> ${log}; ${script}`, { evaluate });
+  const parts = [part('once', `grep -q failed ${log} || exit 2`), part('always', 'exit 2'), part('failed', 'exit 1')];
+  const results = await run(parts, 1);
+  assert.equal(readFileSync(log, 'utf8'), 'once\nalways\nfailed\nonce\nalways\n');
+  assert.deepEqual(
+    results.map(({ jobs }) => jobs.map(({ verdict }) => verdict)),
+    [['passed'], ['inconclusive'], ['failed']],
+  );
+});
+
+test('a part whose tools are missing is skipped, and the summary says what to install', async () => {
+  await withEnv({ PATH: '/nowhere' }, async () => {
+    const results = await run([{ ...shell('jvm', 'exit 1'), needs: ['mvn'] }]);
+    assert.ok(hasPassed(results));
+    assert.match(summaryText(results, 1), /skipped +jvm\n[^]*part jvm: install Maven/);
+  });
+});
+
+test('a job of test files reports which files failed, whether inconclusively, and why tests were skipped', async () => {
+  await using folder = await temporaryFolder();
+  const file = (name: string, body: string) => {
+    const place = path.relative(process.cwd(), path.join(folder.path, `${name}.test.mjs`));
+    writeFileSync(place, `import { test } from 'node:test';\n${body}`);
+    return place;
+  };
+  const skips = file(
+    'skips',
+    `for (const skip of ['install X', 'install X', '${onlyInTestAll}']) test('a', { skip });`,
+  );
+  const fails = file('fails', "test('a', () => { throw new Error('wrong'); });");
+  const inconclusive = file(
+    'inconclusive',
+    "test('a', (t) => t.test('b', () => { throw Object.assign(new Error('busy'), { name: 'Inconclusive' }); }));",
+  );
+  const part = (name: string, ...items: string[]): Part => ({
+    name,
+    title: name,
+    items,
+    // Without this variable, Node runs the files instead of reporting to the test runner around this test.
+    jobs: (files) => [{ ...testJob(name, files), env: { NODE_TEST_CONTEXT: undefined } }],
+  });
+  const results = await run([part('mixed', skips, fails, inconclusive), part('busy', inconclusive)]);
+  assert.deepEqual(
+    results.map(({ jobs: [job], replaced }) => [job!.verdict, job!.unpassed.toSorted(), replaced.length]),
+    [
+      ['failed', [fails, inconclusive], 0],
+      ['inconclusive', [inconclusive], 1],
+    ],
+  );
+  assert.match(summaryText(results, 1), /2 tests: install X\n\nLeft to npm run test:all: 1 test /);
+});

@@ -1,0 +1,59 @@
+import { onlyInTestAll } from '../../../reference-impl/base/repeated.fixture.ts';
+import { tableLines } from '../../base/text/table.ts';
+import { counted } from '../../base/text/units.ts';
+import type { JobVerdict } from './part.ts';
+import type { FinishedJob } from './run-job.ts';
+import type { PartResult } from './scheduler.ts';
+
+const worstFirst: readonly JobVerdict[] = ['failed', 'timed out', 'inconclusive', 'interrupted', 'passed'];
+
+export function hasPassed(results: readonly PartResult[]): boolean {
+  return results.every(({ jobs }) => jobs.every(({ verdict }) => verdict === 'passed'));
+}
+
+/** One line for a job that passed; otherwise also its output. */
+export function jobText({ title, verdict, seconds, output }: FinishedJob, isVerbose: boolean): string {
+  const line = `${secondsText(seconds).padStart(9)}  ${labelOf(verdict)}  ${title}`;
+  return verdict === 'passed' && !isVerbose ? line : `${line}\n${output}\n`;
+}
+
+/** The table of parts, what did not pass, and what was skipped. A part's time is the sum over its jobs. */
+export function summaryText(results: readonly PartResult[], seconds: number): string {
+  const rows = results.map(({ name, skipped, jobs, replaced }) => [
+    secondsText([...jobs, ...replaced].reduce((sum, job) => sum + job.seconds, 0)),
+    skipped === null ? labelOf(worstFirst.find((one) => jobs.some(({ verdict }) => verdict === one))!) : 'skipped',
+    name,
+  ]);
+  const jobs = results.flatMap((result) => result.jobs);
+  const unpassed = jobs.filter(({ verdict }) => verdict !== 'passed' && verdict !== 'interrupted');
+  const reasons = jobs.flatMap(({ skipped }) => skipped);
+  const ofTestAll = reasons.filter((reason) => reason === onlyInTestAll).length;
+  const missing = Map.groupBy(
+    reasons.filter((reason) => reason !== onlyInTestAll),
+    (reason) => reason,
+  );
+  return [
+    `\nAll parts: ${secondsText(seconds)}`,
+    ...tableLines(rows, { isRight: (column) => column === 0, minWidths: [9, 8] }),
+    ...section(
+      'Did not pass:',
+      unpassed.flatMap((job) => job.unpassed),
+    ),
+    ...section(
+      'Inconclusive at first, and rerun alone:',
+      results.flatMap(({ replaced }) => replaced.flatMap((job) => job.unpassed)),
+    ),
+    ...section('Skipped on this machine:', [
+      ...results.flatMap(({ name, skipped }) => (skipped === null ? [] : [`part ${name}: ${skipped}`])),
+      ...Array.from(missing, ([reason, { length }]) => `${counted(length, 'test')}: ${reason}`),
+    ]),
+    ...(ofTestAll === 0 ? [] : [`\nLeft to npm run test:all: ${counted(ofTestAll, 'test')} in these files.`]),
+  ].join('\n');
+}
+
+const section = (title: string, lines: readonly string[]) =>
+  lines.length === 0 ? [] : [`\n${title}`, ...lines.map((line) => `  ${line}`)];
+
+const labelOf = (verdict: JobVerdict) => (verdict === 'passed' ? verdict : verdict.toUpperCase());
+
+const secondsText = (seconds: number) => `${seconds.toFixed(1)} s`;

@@ -1,0 +1,29 @@
+import { globSync } from 'node:fs';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { nodeOptions } from './part.ts';
+
+/** A test file's suffix decides which command runs it: `x.system.test.ts`. A file without one is a unit test. */
+const slowKinds = ['system', 'long', 'apache'] as const;
+export type TestKind = 'unit' | (typeof slowKinds)[number];
+
+/** Limit for one test, so that a test that hangs is named before its job is killed. */
+const testMinutes = 8;
+
+export function testFiles(kind: TestKind): string[] {
+  const kindOf = (file: string) => slowKinds.find((suffix) => file.endsWith(`.${suffix}.test.ts`)) ?? 'unit';
+  return globSync('{reference-impl,tools}/**/*.test.ts', { cwd: projectRoot })
+    .filter((file) => kindOf(file) === kind)
+    .sort();
+}
+
+/** Node's arguments for running test files. Options in `args` come first. */
+export function testRun(...args: readonly string[]): string[] {
+  return [
+    ...nodeOptions,
+    '--test',
+    `--test-timeout=${testMinutes * 60_000}`,
+    '--test-reporter=spec',
+    '--test-reporter-destination=stdout',
+    ...args,
+  ];
+}

@@ -1,0 +1,55 @@
+import { existsSync, readFileSync } from 'node:fs';
+import type { Job, JobResult } from './part.ts';
+import { testRun } from './test-files.ts';
+import type { TestRecord } from './test-reporter.ts';
+
+const reporter = new URL('test-reporter.ts', import.meta.url).href;
+
+interface TestJobOptions {
+  readonly clusters?: number;
+  readonly minutes?: number;
+  /** Runs all files in one process, which loads their common modules only once. */
+  readonly sharesProcess?: boolean;
+}
+
+/** Runs test files one after another. It is inconclusive if every test that did not pass threw `Inconclusive`. */
+export function testJob(title: string, files: readonly string[], options: TestJobOptions = {}): Job {
+  const { clusters = 1, minutes, sharesProcess = false } = options;
+  return {
+    title,
+    items: files,
+    clusters,
+    minutes,
+    command: process.execPath,
+    args: (resultFile) =>
+      testRun(
+        sharesProcess ? '--test-isolation=none' : '--test-concurrency=1',
+        `--test-reporter=${reporter}`,
+        `--test-reporter-destination=${resultFile}`,
+        ...files,
+      ),
+    evaluate: (exitCode, resultFile) => resultOf(exitCode, readRecords(resultFile), files),
+  };
+}
+
+/** One job for each file. */
+export function fileJobs(files: readonly string[], options: TestJobOptions = {}): Job[] {
+  return files.map((file) => testJob(file, [file], options));
+}
+
+function readRecords(file: string): TestRecord[] {
+  // The last element is empty, or a line that a crash has cut off.
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : [];
+  return lines.map((line) => JSON.parse(line) as TestRecord);
+}
+
+function resultOf(exitCode: number, records: readonly TestRecord[], files: readonly string[]): JobResult {
+  const skipped = records.filter((record) => 'skipped' in record).map((record) => record.skipped);
+  if (exitCode === 0) return { verdict: 'passed', skipped };
+  const failures = records.filter((record) => 'file' in record);
+  const isInconclusive = failures.length > 0 && failures.every((failure) => failure.isInconclusive);
+  // Node names the file that calls `test`. If that is a fixture, any of the files may have failed.
+  const areAllKnown = failures.every(({ file }) => file !== null && files.includes(file));
+  const unpassed = areAllKnown ? [...new Set(failures.map(({ file }) => file!))] : files;
+  return { verdict: isInconclusive ? 'inconclusive' : 'failed', unpassed, skipped };
+}

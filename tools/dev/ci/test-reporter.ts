@@ -1,0 +1,26 @@
+import path from 'node:path';
+import type { TestEvent } from 'node:test/reporters';
+
+/** A line of the reporter's output: a test that was skipped or did not pass. */
+export type TestRecord =
+  | { readonly skipped: string }
+  | { readonly file: string | null; readonly isInconclusive: boolean };
+
+/** A reporter for `node --test` that writes one `TestRecord` per line. */
+export default async function* report(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
+  for await (const event of events) {
+    const record = recordOf(event);
+    if (record !== null) yield `${JSON.stringify(record)}\n`;
+  }
+}
+
+function recordOf({ type, data }: TestEvent): TestRecord | null {
+  if (type === 'test:pass' && data.skip)
+    return { skipped: data.skip === true ? `no reason given: ${data.name}` : data.skip };
+  if (type !== 'test:fail') return null;
+  const { cause, failureType } = data.details.error as Error & { failureType?: string };
+  // The subtest has its own record.
+  if (failureType === 'subtestsFailed') return null;
+  const file = data.file === undefined ? null : path.relative(process.cwd(), data.file);
+  return { file, isInconclusive: (cause as Error | undefined)?.name === 'Inconclusive' };
+}

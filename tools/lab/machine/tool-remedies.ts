@@ -1,0 +1,24 @@
+import { missingTools } from './tools-present.ts';
+
+const jdk = 'a JDK, 11 or later (Debian: default-jdk-headless)';
+
+/** What to install for each program that a test needs. */
+const packages = {
+  java: jdk,
+  javac: jdk,
+  jar: jdk,
+  mvn: 'Maven (Debian: maven)',
+  ip: 'ip (Debian: iproute2)',
+  unshare: 'unshare (Debian: util-linux)',
+  patch: 'patch (Debian: patch)',
+  'systemd-analyze': 'systemd-analyze (Debian: systemd)',
+  tar: 'tar (Debian: tar)',
+  zip: 'zip (Debian: zip)',
+} as const;
+export type Tool = keyof typeof packages;
+
+/** The reason for skipping a test that needs these programs; null if all of them are on the PATH. */
+export async function whatToInstall(tools: readonly Tool[]): Promise<string | null> {
+  const missing = (await missingTools(...tools)) as Tool[];
+  return missing.length === 0 ? null : `install ${[...new Set(missing.map((tool) => packages[tool]))].join(' and ')}`;
+}

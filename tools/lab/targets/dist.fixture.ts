@@ -1,0 +1,64 @@
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { Cluster } from '../cluster/cluster.ts';
+import { readProfile } from '../settings/profile.ts';
+import type { Topology } from '../settings/topology.ts';
+import { parseTargets } from './targets.ts';
+
+// In the form of the scripts of a distribution: one for each role starts another one, which starts the program and waits.
+const roleScript = (main: string) => `sh "$ROCKETMQ_HOME/bin/runserver.sh" -Drole=1 ${main} $@\n`;
+export const javaScript = `JAVA_OPT="\${JAVA_OPT} -server -Xms4g -Xmx4g -XX:+AlwaysPreTouch \${JAVA_OPT_EXT}"
+java \${JAVA_OPT} -cp "$ROCKETMQ_HOME/lib/*" $@
+`;
+/** Stands for the JVM: says what it is given, and serves. */
+export const nodeScript = `echo "options \${JAVA_OPT_EXT}"
+"${process.execPath}" "$ROCKETMQ_HOME/server.mjs" "$4"
+`;
+const server = `
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+const port = Number(/listenPort=(\\d+)/.exec(readFileSync(process.argv[2], 'utf8'))[1]);
+createServer((socket) => socket.on('error', () => {}).on('data', (bytes) => socket.write(bytes)))
+  .listen(port, '127.0.0.1', () => console.log('pid ' + process.pid));
+process.on('SIGTERM', () => setTimeout(() => { console.log('closed cleanly'); process.exit(0); }, 300));
+`;
+
+export interface Distribution {
+  readonly version: string;
+  readonly roles: readonly string[];
+  readonly runserver: string;
+}
+
+/** Writes a distribution into a new folder below `parent`. @returns that folder */
+export function writeDistribution(parent: string, { version, roles, runserver }: Distribution): string {
+  const home = mkdtempSync(path.join(parent, 'rocketmq-'));
+  for (const name of ['bin', 'lib']) mkdirSync(path.join(home, name), { recursive: true });
+  const main = (role: string) => (role === 'namesrv' ? 'namesrv.NamesrvStartup' : `${role}.Startup`);
+  for (const role of roles)
+    writeFileSync(path.join(home, 'bin', `mq${role}`), roleScript(`org.apache.rocketmq.${main(role)}`));
+  writeFileSync(path.join(home, 'bin', 'runserver.sh'), runserver);
+  writeFileSync(path.join(home, 'server.mjs'), server);
+  if (version !== '') writeFileSync(path.join(home, 'lib', `rocketmq-broker-${version}.jar`), '');
+  return home;
+}
+
+export const everyRole = ['namesrv', 'controller', 'broker'];
+export const lonelyNamesrv: Topology = {
+  namesrvs: [{ release: 'new', controller: false, guest: false, config: {} }],
+  controllers: [],
+  brokers: [],
+};
+
+export async function startDistribution(home: string, topology = lonelyNamesrv): Promise<Cluster> {
+  const targets = parseTargets(`dist:${home}`);
+  const evidenceFolder = path.join(home, 'evidence');
+  return await Cluster.start(topology, {
+    targets,
+    profile: readProfile(targets.defaultProfile),
+    seed: 1,
+    evidenceFolder,
+    toxiproxyUrl: null,
+  });
+}
+
+export const logOf = (cluster: Cluster) => readFileSync(cluster.process('namesrv-0').logFile, 'utf8');

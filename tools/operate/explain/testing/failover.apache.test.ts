@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict';
+import { globSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { execa } from 'execa';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { explain } from '../explain.ts';
+import { assertAsSeen } from './truth.fixture.ts';
+import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
+
+const skip = await skipWithout('java', 'mvn');
+
+test('explain reconstructs from the logs of a real failover what the lab observed', { skip }, async (t) => {
+  const name = `test-explain-${process.pid}`;
+  const runFolder = path.join(projectRoot, 'test-results', name);
+  t.after(() => rmSync(runFolder, { recursive: true, force: true }));
+  const options = ['--target', 'apache:5.3.3', '--name', name, '--no-confirm'];
+  const script = ['--disable-warning=ExperimentalWarning', 'tools/cli/conformance.ts'];
+  await execa(process.execPath, [...script, 'master-replaced/paused', ...options], { cwd: projectRoot, reject: false });
+  const [folder] = globSync('scenarios/*', { cwd: runFolder });
+  const evidence = path.join(runFolder, folder!);
+  assert.ok(assertAsSeen(await explain([evidence]), evidence) > 0);
+});

@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { skipWithout } from '../../lab/machine/needs.fixture.ts';
+import { action, fault, upgrade } from './action.fixture.ts';
+import { runAndRecord } from './run-schedules.fixture.ts';
+import type { Schedule } from './schedule.ts';
+
+const schedule: Schedule = {
+  group: '2 replicas under an embedded controller',
+  settings: { allAckInSyncStateSet: 'true' },
+  from: 'apache:5.3.3',
+  actions: [
+    upgrade('every controller'),
+    upgrade('every NameServer'),
+    upgrade('every slave'),
+    action(fault('the master', 'killed'), '50 more messages are acknowledged'),
+    upgrade('the old master'),
+  ],
+};
+
+test('a schedule upgrades an Apache cluster between its faults', {
+  skip: await skipWithout('java', 'mvn'),
+}, async (t) => {
+  const { scenario, cause } = (await runAndRecord(t, schedule, 'apache:5.5.1')).run;
+  assert.ok(scenario.verdict === 'pass' || cause?.isKnown, scenario.failure ?? scenario.verdict);
+  assert.equal(scenario.observations.filter(({ what }) => what === 'upgraded').length, 3);
+});
