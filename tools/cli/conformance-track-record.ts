@@ -1,3 +1,4 @@
+import pMap from 'p-map';
 import { SetupError } from '../base/errors.ts';
 import { isPackage } from '../base/paths/project-root.ts';
 import { writePages } from '../model/known-issues/pages.ts';
@@ -24,8 +25,7 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
   let unexpected = 0;
   // Repetitions of one run share a result folder, so they follow each other.
   const queue = [...Map.groupBy(left, ({ issue, release }) => `${issue.id}@${release}`).values()];
-  const work = async () => {
-    for (let same = queue.shift(); same !== undefined; same = queue.shift())
+  const runRepetitions = async (same: readonly PlannedRun[]) => {
       for (const [repetition, planned] of same.entries()) {
         const run = await runProof(planned, options.seed + repetition, stop);
         recordRun(planned.issue.id, run);
@@ -38,7 +38,7 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
       }
   };
   try {
-    await Promise.all(Array.from({ length: options.parallel ?? runsAtATime }, work));
+    await pMap(queue, runRepetitions, { concurrency: options.parallel ?? runsAtATime });
   } finally {
     writePages();
   }

@@ -216,7 +216,7 @@ export class Traffic implements AsyncDisposable {
       enough,
       this.#options.deadline,
       ({ gained }) =>
-        `${describeSends(this.ledger.attempts.slice(-proofAnswers))}, and the producers got ${gained.join(', ') || 0} of ${proofAnswers} acknowledgements each`,
+        `${describeSends(this.ledger.attempts.slice(-proofAnswers))}, and each producer needs ${proofAnswers} acknowledgements (received: ${gained.join(', ') || 0})`,
     );
   }
 

@@ -3,16 +3,17 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { proceduresFile, proceduresPage } from '../procedures/page.ts';
 import { knownIssuesPage, pageFile } from './page.ts';
-import { headlineFigure, trackRecordFile, trackRecordPage } from './track-record-page.ts';
+import { headlineFigures, trackRecordFile, trackRecordPage } from './track-record-page.ts';
 
 /** The text of each page that is generated, wholly or in part, from the known issues and their procedures, by its file. */
 export function generatedPages(): Map<string, string> {
+  const { reproduced, selected } = headlineFigures();
   return new Map([
     [pageFile, knownIssuesPage()],
     [proceduresFile, proceduresPage()],
     [trackRecordFile, trackRecordPage()],
-    withHeadline('README.md', headlineFigure(' of ')),
-    withHeadline('README.zh-CN.md', headlineFigure('/')),
+    withHeadline('README.md', `${reproduced} of ${selected}`),
+    withHeadline('README.zh-CN.md', `${selected} 个中的 ${reproduced} 个`),
   ]);
 }
 

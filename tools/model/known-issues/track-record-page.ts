@@ -13,11 +13,12 @@ const isReproduced = (issue: KnownIssue) =>
 const upstreamBugs = () => knownIssues().filter(({ upstream }) => upstream !== undefined);
 
 /** `20 of 62`. */
-export function headlineFigure(separator: string): string {
-  return `${upstreamBugs().filter(isReproduced).length}${separator}${upstreamBugs().length}`;
+export function headlineFigures(): { readonly reproduced: number; readonly selected: number } {
+  return { reproduced: upstreamBugs().filter(isReproduced).length, selected: upstreamBugs().length };
 }
 
 export function trackRecordPage(): string {
+  const { reproduced, selected } = headlineFigures();
   const others = knownIssues().filter((issue) => issue.upstream === undefined && isReproduced(issue));
   const open = upstreamBugs().filter((issue) => !isReproduced(issue));
   const openRows = open.map((issue) => [
@@ -27,8 +28,9 @@ export function trackRecordPage(): string {
   ]);
   return `# Track record
 
-Switchlab reproduces **${headlineFigure(' of ')}** selected bugs in failover, replication and recovery. Each was reported or fixed upstream, affects
-5.0.0 or a later release, and is visible to a black-box test. The selection is model-labelled. A bug counts when its scenario fails on a real
+Switchlab reproduces **${reproduced} of ${selected}** selected bugs in failover, replication and recovery. Each was reported or fixed upstream, affects
+5.0.0 or a later release, and is visible to a black-box test. The selection is model-labelled: a language model applied these
+criteria. A bug counts when its scenario fails on a real
 release with the bug's signature: the expected step and kind of failure. The scenario then runs on the first fixed release that Maven
 provides, where it must pass.
 

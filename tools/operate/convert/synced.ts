@@ -1,6 +1,7 @@
 import { copyFileSync } from 'node:fs';
 import { open, readdir } from 'node:fs/promises';
 import path from 'node:path';
+import pMap from 'p-map';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 
 /** Files that are made durable at a time. */
@@ -24,17 +25,14 @@ export async function finishTree(folder: string, owner: { readonly uid: number; 
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = [folder, ...entries.map((entry) => path.join(entry.parentPath, entry.name))];
   const isRoot = process.getuid?.() === 0;
-  const left = paths.values();
-  const worker = async () => {
-    for (const name of left) {
-      const file = await open(name, 'r');
-      try {
-        if (isRoot) await file.chown(owner.uid, owner.gid);
-        await file.sync();
-      } finally {
-        await file.close();
-      }
+  const finish = async (name: string) => {
+    const file = await open(name, 'r');
+    try {
+      if (isRoot) await file.chown(owner.uid, owner.gid);
+      await file.sync();
+    } finally {
+      await file.close();
     }
   };
-  await Promise.all(Array.from({ length: atOnce }, worker));
+  await pMap(paths, finish, { concurrency: atOnce });
 }

@@ -97,9 +97,9 @@ test('steps are listed by keyword with examples and what must come before, and f
   assert.deepEqual(await listSteps('nobody-wrote-this'), []);
 });
 
-test('the overview has every step and every fault, in under 150 lines', async () => {
+test('the overview has every fault, and every step on a line of its own with its keyword', async () => {
   const overview = renderOverview(listed, await loadPlaces());
   for (const name of faultNames) assert.ok(overview.includes(faults[name].what), name);
-  for (const { text } of listed.filter((step) => !step.text.includes('{'))) assert.ok(overview.includes(text), text);
-  assert.ok(overview.split('\n').length < 150);
+  for (const { name } of listed.filter(({ text }) => !text.includes('{')))
+    assert.ok(overview.includes(`\n  ${name}\n`), name);
 });

@@ -2,58 +2,45 @@ import { ownCommand } from '../../base/text/own-command.ts';
 import type { Places } from './step-library.ts';
 import type { ListedStep } from './step-list.ts';
 
-const width = 140;
-const separator = ' · ';
-/** Values of a place are shown in the step itself when there is one example, or few and short ones. */
-const inlineMost = 30;
-/** Other places with few values stand beside each other. */
-const shortMost = 60;
-/** What most features need comes first. */
+/** A parameter whose values have at most this many characters in all is expanded in the step's text. */
+const inlineLengthMax = 30;
+/** The topics that most features need, which come first. */
 const topics = ['clusters', 'messages', 'servers', 'network', 'masters', 'controllers', 'topics'];
+const keywords = ['Given', 'When', 'Then'];
 
-/** The whole language on two screens: the texts of all steps by topic, and what can stand in their places. */
+/** All steps by topic, one per line with its keyword, followed by the values of their parameters. */
 export function renderOverview(steps: readonly ListedStep[], places: Places): string {
-  const byTopic = Map.groupBy(steps, ({ topic }) => topic);
-  const ordered = [...new Set([...topics, ...byTopic.keys()])];
-  const texts = ordered.flatMap((topic) =>
-    [`${topic}:`].concat(rows((byTopic.get(topic) ?? []).flatMap(({ text }) => written(text, places)))),
+  const inScenarioOrder = steps.toSorted((a, b) => keywords.indexOf(a.keyword) - keywords.indexOf(b.keyword));
+  const byTopic = Map.groupBy(inScenarioOrder, ({ topic }) => topic);
+  const stepLines = [...new Set([...topics, ...steps.map(({ topic }) => topic)])].flatMap((topic) =>
+    section(
+      topic,
+      (byTopic.get(topic) ?? []).flatMap(({ keyword, text }) => expanded(text, places).map((one) => `${keyword} ${one}`)),
+    ),
   );
-  const isTold = (name: string) =>
-    name !== 'int' && name !== 'place' && texts.some((line) => line.includes(`{${name}}`));
-  const message = [...places]
-    .filter(([name]) => isTold(name))
-    .map(([name, own]) => [`{${name}}:`, own.filter((value) => value !== '')] as const);
-  const [short, long] = [true, false].map((isShort) =>
-    message.filter(([, own]) => own.join().length <= shortMost === isShort),
-  );
-  const values = long!.flatMap(([name, [first, ...others]]) => rows([`${name} ${first?.trim()}`, ...others]));
-  values.push(...rows(short!.map(([name, own]) => `${name} ${own.join(' | ')}`)));
-  return [...texts, '', 'Values of the parameters:', ...values, '', notes].join('\n');
+  const isExplained = (name: string) =>
+    name !== 'int' && name !== 'place' && stepLines.some((line) => line.includes(`{${name}}`));
+  const valueLines = [...places].flatMap(([name, values]) => (isExplained(name) ? section(`{${name}}`, values) : []));
+  return [...stepLines, 'Values of the parameters:', '', ...valueLines, notes].join('\n');
 }
 
-/** The texts of a step for people: with the values that a place has, where they are few; what can be left out is in brackets. */
-function written(text: string, places: Places): string[] {
+function section(title: string, lines: readonly string[]): string[] {
+  return [`${title}:`, ...lines.filter((line) => line !== '').map((line) => `  ${line.trim()}`), ''];
+}
+
+/** A step's text with the values of its parameters, where they are few. Optional text is in parentheses. */
+function expanded(text: string, places: Places): string[] {
   const whole = /^\{(\w+)\}$|\{(shape|idRequest|recovery)\}/.exec(text);
   if (whole) return places.get(whole[1] ?? whole[2]!)!.map((value) => text.replace(/\{\w+\}/, value));
   const shorter = text.replaceAll(/\{(\w+)\}/g, (place, name: string) => {
     const values = places.get(name) ?? [];
     if (values.length === 2 && values.includes('')) return `(${values.join('')})`;
     const inline = values.join('/');
-    return name !== 'int' && (values.length === 1 || inline.length <= inlineMost) && inline !== '' ? inline : place;
+    return name !== 'int' && (values.length === 1 || inline.length <= inlineLengthMax) && inline !== '' ? inline : place;
   });
   return [shorter];
 }
 
-/** Whole texts beside each other, each in the first line that has room for it. */
-function rows(texts: readonly string[]): string[] {
-  const lines: string[] = [];
-  for (const text of texts.map((one) => one.trim()).filter((one) => one !== '')) {
-    const free = lines.findIndex((line) => line.length + separator.length + text.length <= width);
-    if (free === -1) lines.push(`  ${text}`);
-    else lines[free] += separator + text;
-  }
-  return lines;
-}
-
-const notes = `Text in (…) is optional. {place} is a server identified by its position, such as the second replica. Each step can follow Given, When, Then or And.
-With a word, such as "slow disk" or "partition", the list shows examples and the prerequisites of each step: ${ownCommand('list', 'steps partition')}`;
+const notes = `Text in (…) is optional. {place} is a server identified by its position, such as the second replica.
+The keyword is a convention: each step can follow Given, When, Then or And.
+For examples and prerequisites, add a word: ${ownCommand('list', 'steps partition')}`;
