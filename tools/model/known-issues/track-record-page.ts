@@ -12,7 +12,6 @@ const isReproduced = (issue: KnownIssue) =>
   issue.notReproduced === undefined && evidenceOf(issue).level === 'reproduced';
 const upstreamBugs = () => knownIssues().filter(({ upstream }) => upstream !== undefined);
 
-/** `20 of 62`. */
 export function headlineFigures(): { readonly reproduced: number; readonly selected: number } {
   return { reproduced: upstreamBugs().filter(isReproduced).length, selected: upstreamBugs().length };
 }
