@@ -4,9 +4,9 @@ import { isOutOfReach } from './unreachable.ts';
 const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
 
 /**
- * Removes second names of NameServers, such as the 127.0.0.1 that a user typed. Brokers register only where their settings say, so
- * a NameServer that lists them and is not in their settings is there under another name.
- * @param named in the settings of brokers
+ * Removes alias addresses of NameServers, such as a 127.0.0.1 that the user typed. Brokers register only with the
+ * NameServers in their settings, so any other address that lists them is an alias.
+ * @param named the NameServer addresses in the brokers' settings
  */
 export function withoutAliases<T extends Pick<NamesrvSnapshot, 'address' | 'unreachable' | 'groups'>>(
   namesrvs: readonly T[],

@@ -16,17 +16,17 @@ export type Detail = 'status' | 'progress' | 'full';
 
 export type ListedBroker = Pick<BrokerSnapshot, 'address' | 'cluster' | 'brokerName' | 'brokerId'>;
 
-/** The counters of a broker advance every 10 s. */
+/** A broker updates its counters every 10 s. */
 const sendRateEveryMs = 5000;
-/** For each offset the broker reads a message from its disk, or from a tiered store. */
+/** The most queue offsets for which lag is requested: the broker reads one message from disk for each. */
 const offsetsMax = 1000;
 
-/** Reads the broker at one address, poll after poll, and remembers what need not be requested again. */
+/** Polls one broker repeatedly, and caches the data that need not be requested again. */
 export class BrokerReader {
   readonly #client: ReadOnlyClient;
   readonly #detail: Detail;
   #previous: BrokerSnapshot | null = null;
-  /** The connections on which these were received. A restart always brings a new connection. */
+  /** The ids of the connections on which the cached data arrived. A broker restart always changes the connection. */
   readonly #receivedOn: { settings?: number; runtime?: number } = {};
   #sendRate: { readonly value: number; readonly atMs: number } | null = null;
 
@@ -34,7 +34,7 @@ export class BrokerReader {
     [this.#client, this.#detail] = [client, detail];
   }
 
-  /** The first half of a poll. The settings name the other servers of the cluster. */
+  /** The first phase of a poll. The settings name the other servers of the cluster. */
   async readSettings(poll: ServerPoll, listed: ListedBroker): Promise<BrokerSnapshot> {
     const known = this.#detail === 'full' ? null : (this.#previous?.settings ?? null);
     // An unlisted broker's own `brokerId` may be needed to find the master, and it changes with the role.
@@ -49,7 +49,7 @@ export class BrokerReader {
     return { ...noBrokerState, ...listed, ...poll.server, settings: received ?? known };
   }
 
-  /** The second half. */
+  /** The second phase of a poll, after `readSettings`. */
   async readState(poll: ServerPoll, broker: BrokerSnapshot, isMaster: boolean, atMs: number): Promise<BrokerSnapshot> {
     const { remoting } = this.#client;
     const { address, release, settings } = broker;

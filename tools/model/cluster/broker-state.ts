@@ -5,7 +5,7 @@ import { RefusedError } from '../../../reference-impl/client/refused.ts';
 import { viewBrokerStatsData } from '../../../reference-impl/remoting/commands/view-broker-stats-data.ts';
 import type { RemotingClient } from '../../../reference-impl/remoting/types.ts';
 
-// Each request throws BODY_MALFORMED for an answer without the expected figures, so that a missing one never counts as zero.
+// Each request throws BODY_MALFORMED if the response lacks an expected number, so that it never counts as zero.
 
 /** Messages per second that a broker stored, averaged over the last minute. */
 export async function sendRate(remoting: RemotingClient, address: string, cluster: string): Promise<number> {
@@ -16,7 +16,8 @@ export async function sendRate(remoting: RemotingClient, address: string, cluste
     if (typeof tps !== 'number') throw lacking(address, 'statsMinute.tps');
     return tps;
   } catch (thrown) {
-    // The counter is created by the first message. The response code does not tell: ACL 1.0 denies access with the same one.
+    // The first message creates the counter. Match the remark, because ACL 1.0 denies access with the same response
+    // code.
     if (thrown instanceof RefusedError && /^The stats <.*> not exist/.test(thrown.remark)) return 0;
     throw thrown;
   }

@@ -17,7 +17,7 @@ export async function copiedTables(
   return { tables: { topics: names(topics), groups: names(groups), offsets: names(offsets) }, queueOffsets };
 }
 
-/** The entries that are in both. */
+/** The entries present in both polls, which slaves have had time to replicate. */
 export function settledTables(now: CopiedTables | null, before: CopiedTables | null): CopiedTables | null {
   if (now === null || before === null) return null;
   const both = (kind: keyof CopiedTables) => new Set([...now[kind]].filter((name) => before[kind].has(name)));

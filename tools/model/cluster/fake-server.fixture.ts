@@ -8,11 +8,11 @@ import type { ExtFields, ResponseInit } from '../../../reference-impl/remoting/t
 import { ReadOnlyClient, type ClientOptions } from './read-only-client.ts';
 
 /**
- * What a made-up server answers to each request. Any other request is refused. `null`: nothing ever; `close`: it closes the connection.
+ * A fake server's response by request code. `null` never responds, `close` disconnects, and other codes are rejected.
  */
 export type Answers = Map<number, ResponseInit | 'close' | null>;
 
-/** An answer with this text, or with an object as JSON. */
+/** A successful response whose body is the string, or the object as JSON. */
 export function response(body: string | object): ResponseInit {
   return { code: 0, body: Buffer.from(typeof body === 'string' ? body : JSON.stringify(body)) };
 }
@@ -20,13 +20,13 @@ export function response(body: string | object): ResponseInit {
 export interface FakeServer {
   readonly address: string;
   readonly answers: Answers;
-  /** The requests that reached it, in their order. */
+  /** Codes of the requests received, in order. */
   readonly reached: number[];
   /** The header fields of the latest request with each code. */
   readonly fields: Map<number, ExtFields | null>;
 }
 
-/** A server on a free port that answers as a test tells it. */
+/** Starts a server with canned responses on a free port. */
 export async function fakeServer(t: TestContext, answers: Answers = new Map()): Promise<FakeServer> {
   const reached: number[] = [];
   const fields = new Map<number, ExtFields | null>();
@@ -44,7 +44,7 @@ export async function fakeServer(t: TestContext, answers: Answers = new Map()): 
   return { address: `127.0.0.1:${server.port}`, answers, reached, fields };
 }
 
-/** The address of a relay to `address` that replaces each answer containing `marker` with the start of a frame of 18 MB. */
+/** Starts a proxy to `address` that replaces each response containing `marker` with the header of an 18 MB frame. */
 export async function oversizing(t: TestContext, address: string, marker: string): Promise<string> {
   const relay = createServer((client) => {
     const server = connect(Number(address.split(':')[1]), '127.0.0.1');
@@ -64,7 +64,7 @@ export function clientFor(t: TestContext, options: Partial<ClientOptions> = {}):
   return client;
 }
 
-/** What a NameServer lists: the addresses of each group, the master first. */
+/** A NameServer's cluster info response. Each group lists its addresses, master first. */
 export function clusterInfo(groups: Readonly<Record<string, readonly string[]>>): ResponseInit {
   const brokerAddrTable = Object.entries(groups).map(([brokerName, addresses]) => {
     const brokerAddrs = Object.fromEntries(addresses.map((address, id) => [id, address]));
@@ -73,7 +73,7 @@ export function clusterInfo(groups: Readonly<Record<string, readonly string[]>>)
   return response({ brokerAddrTable: Object.fromEntries(brokerAddrTable), clusterAddrTable: {} });
 }
 
-/** A broker with one topic, and a group that reads it. */
+/** The responses of a broker with one topic and one consumer group. */
 export function brokerAnswers(settings: Readonly<Record<string, string>> = {}): Answers {
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   return new Map([
@@ -91,7 +91,7 @@ export function brokerAnswers(settings: Readonly<Record<string, string>> = {}): 
   ]);
 }
 
-/** A controller that leads, with the master and its epoch of each group on record. */
+/** The responses of a controller leader that records the given master and epoch for each group. */
 export function leaderAnswers(records: Readonly<Record<string, readonly [master: string, epoch: number]>>): Answers {
   const replicasInfoTable = Object.entries(records).map(([brokerName, [masterAddress, masterEpoch]]) => {
     const inSyncReplicas = [{ brokerName, brokerId: 1, brokerAddress: masterAddress, alive: true }];

@@ -5,20 +5,20 @@ import { type BrokerSnapshot, isElected, isEnabled, type ReplicasInfo, responds,
 export interface BrokerGroup {
   readonly name: string;
   readonly replicas: readonly BrokerSnapshot[];
-  /** According to the controllers, else the NameServers, else the brokers themselves. It may be dead. */
+  /** The master according to the controllers, else the NameServers, else the brokers themselves. It may be dead. */
   readonly master: BrokerSnapshot | undefined;
   readonly record: ReplicasInfo | undefined;
   /** One for each NameServer that returned its list of brokers. */
   readonly listings: readonly Listing[];
 }
 
-/** What one NameServer lists of a group. All servers are given by address. */
+/** One NameServer's entry for a broker group. All servers are given by address. */
 export interface Listing {
   readonly namesrv: string;
   readonly master: string | null;
-  /** Those under any other id than the master's, sorted. */
+  /** Addresses listed under a non-master broker id, sorted. */
   readonly slaves: readonly string[];
-  /** Including the master. */
+  /** All addresses, including the master's. */
   readonly brokers: readonly string[];
 }
 
@@ -62,7 +62,7 @@ function claimsMaster(broker: BrokerSnapshot): boolean {
   return responds(broker) && (broker.ha?.master ?? broker.settings?.get('brokerId') === String(MASTER_ID));
 }
 
-/** The replicas that belong in the SyncStateSet: they run under controllers, and are not learners. */
+/** The replicas that belong in the SyncStateSet: running, in controller mode, and not learners. */
 export function electableReplicas({ replicas }: BrokerGroup): BrokerSnapshot[] {
   return replicas.filter((broker) => responds(broker) && isElected(broker) && !isEnabled(broker, 'asyncLearner'));
 }
@@ -73,7 +73,9 @@ export function lagOf({ atMs }: Snapshot, { master }: BrokerGroup, { logEnd }: B
   return Math.max(0, master.logEnd.offset - logEnd.offset);
 }
 
-/** Merges the records of several leaders. Where two know a group, one of them has been deposed, and the newer record counts. */
+/**
+ * Merges the records of several controller leaders. If two know a group, one was deposed, and the newer record wins.
+ */
 export function newestRecords(all: readonly ReadonlyMap<string, ReplicasInfo>[]): Snapshot['records'] {
   const oldestFirst = all
     .flatMap((records) => Array.from(records))

@@ -6,7 +6,7 @@ import { createRemotingServer } from '../../../reference-impl/remoting/server.ts
 import { ReadOnlyClient, type ClientOptions } from './read-only-client.ts';
 import { harmless } from './requests.ts';
 
-/** A server that notes what reaches it, and somebody who asks it. */
+/** Starts a server that records its requests, and a client for it. */
 async function site(t: TestContext, options: Partial<ClientOptions> = {}) {
   const reached: number[] = [];
   let [open, openMost] = [0, 0];
@@ -31,7 +31,7 @@ async function site(t: TestContext, options: Partial<ClientOptions> = {}) {
   return { client, address, ask, reached, openMost: () => openMost };
 }
 
-test('only the requests of the table reach a server, one at a time', async (t) => {
+test('only allow-listed requests reach a server, one at a time', async (t) => {
   const { client, address, ask, reached, openMost } = await site(t);
   client.admit([address]);
   const answers = await Promise.allSettled(Object.values(RequestCode).map(ask));
@@ -43,20 +43,20 @@ test('only the requests of the table reach a server, one at a time', async (t) =
   await assert.rejects(client.remoting.connect(address, 1000));
 });
 
-test('no request of the table changes anything by its name', () => {
+test('every allow-listed request has a GET or VIEW name', () => {
   for (const { code } of harmless) {
     const [name] = Object.entries(RequestCode).find(([, known]) => known === code)!;
     assert.match(name, /^(CONTROLLER_)?GET_|^VIEW_/);
   }
 });
 
-test('nobody is asked whom neither the user nor the cluster has named', async (t) => {
+test('the client rejects an address that neither the user nor the cluster has named', async (t) => {
   const { ask, reached } = await site(t);
   await assert.rejects(ask(RequestCode.GET_BROKER_CONFIG), /neither the user nor the cluster named/);
   assert.deepEqual(reached, []);
 });
 
-test('so many requests a second and no more', async (t) => {
+test('the client limits the number of requests per second', async (t) => {
   const { client, address, ask } = await site(t, { perSecond: 100 });
   client.admit([address]);
   const begunMs = performance.now();

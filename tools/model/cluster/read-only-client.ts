@@ -11,12 +11,12 @@ export interface ClientOptions {
   /** The account that signs requests; null: they are not signed. */
   readonly account: Account | null;
   readonly tls: ClientTls | null;
-  /** Requests to all servers together. Default 50. */
+  /** Rate limit across all servers. Default 50. */
   readonly perSecond?: number;
-  /** How long a server may take for an answer. Default 5000. */
+  /** Response timeout. Default 5000. */
   readonly answerMs?: number;
   readonly addressBook?: AddressBook;
-  /** Where connections come from. Default: as the system has it. */
+  /** Source address of connections. Default: chosen by the operating system. */
   readonly localAddress?: string;
 }
 
@@ -25,13 +25,13 @@ export interface ClientOptions {
  * server, and at a limited rate.
  */
 export class ReadOnlyClient implements AsyncDisposable {
-  /** For the calls of `reference-impl/client`. */
+  /** The restricted client to pass to the calls in `reference-impl/client`. */
   readonly remoting: RemotingClient;
   readonly #client: RemotingClient;
   readonly #admitted = new Set<string>();
-  /** Ends when the last request to the server has its answer. */
+  /** By address, a promise that settles when the last queued request completes. */
   readonly #turns = new Map<string, Promise<unknown>>();
-  /** `MQVersion` in the answers of each server. */
+  /** The `MQVersion` in each server's responses. */
   readonly #versions = new Map<string, number>();
   readonly #connectionIds = new Map<string, number>();
   readonly #gapMs: number;
@@ -69,17 +69,17 @@ export class ReadOnlyClient implements AsyncDisposable {
     };
   }
 
-  /** Addresses that the user typed, or that a server of the cluster reported. */
+  /** Allows requests to addresses that the user typed or that a server of the cluster reported. */
   admit(addresses: Iterable<string>): void {
     for (const address of addresses) this.#admitted.add(address);
   }
 
-  /** Undefined before the first answer. */
+  /** The server's `MQVersion`; undefined before its first response. */
   versionOf(address: string): number | undefined {
     return this.#versions.get(address);
   }
 
-  /** The connection of the last answer. As long as it is the same, the server has not restarted. */
+  /** The id of the connection that carried the last response. While it is unchanged, the server has not restarted. */
   connectionIdOf(address: string): number | undefined {
     return this.#connectionIds.get(address);
   }

@@ -24,11 +24,11 @@ import { uncheckedAt } from './unchecked.ts';
 const readerOf = (client: ReadOnlyClient, address: string, detail: Detail = 'full') =>
   new ClusterReader({ client, namesrvAddrs: [address], detail, announce: () => undefined });
 
-/** What is seen of one broker that also is the NameServer, with these answers beside the usual ones. */
+/** Polls one fake server that is both NameServer and broker. `others` overrides its default responses. */
 async function seen(t: TestContext, others: Answers = new Map(), detail: Detail = 'full') {
   const { address, answers, reached } = await fakeServer(t, new Map([...brokerAnswers(), ...others]));
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
-  // Only a test that withholds an answer waits for the time-out, which must not hit the other answers on a busy machine.
+  // Shorten the timeout only if a response is withheld: on a busy machine it could hit the other responses.
   const client = clientFor(t, [...others.values()].includes(null) ? { answerMs: 1500 } : {});
   const cluster = await readerOf(client, address, detail).poll();
   return {
@@ -38,21 +38,21 @@ async function seen(t: TestContext, others: Answers = new Map(), detail: Detail 
   };
 }
 
-test('a broker that takes long for one answer is there, and is asked no more', async (t) => {
+test('a broker that times out on a later request stays reachable and gets no further requests', async (t) => {
   const { broker, reached, refusals } = await seen(t, new Map([[RequestCode.GET_ALL_TOPIC_CONFIG, null]]));
   assert.equal(broker.unreachable, null);
   assert.match(refusals.join(), /^its tables: .* did not answer.*,the lag of its consumer groups: not requested/);
   assert.equal(reached.at(-1), RequestCode.GET_ALL_TOPIC_CONFIG);
 });
 
-test('a broker that answers nothing is silent', async (t) => {
+test('a broker that times out on its first request is unreachable', async (t) => {
   const { broker } = await seen(t, new Map([[RequestCode.GET_BROKER_CONFIG, null]]));
   assert.equal(broker.unreachable?.kind, 'timeout');
 });
 
 const { GET_BROKER_CONSUME_STATS, GET_ALL_CONSUMER_OFFSET, GET_ALL_TOPIC_CONFIG } = RequestCode;
 
-test('a broker reads a message for each offset of a queue: it is not asked to read more than 1000', async (t) => {
+test('consumer lag is not requested from a broker with more than 1000 queue offsets', async (t) => {
   const offsets = (queues: number) => {
     const ofQueues = Object.fromEntries(Array.from({ length: queues }, (_, queue) => [queue, 7]));
     return new Map([
@@ -86,7 +86,7 @@ test('a repeated poll requests the expensive runtime information only when the b
   assert.deepEqual([await requestsAfterPoll(), await requestsAfterPoll()], [2, 2]);
 });
 
-test('an answer above the frame limit is not checked, and its broker is not silent', async (t) => {
+test('a response above the frame limit is reported as unchecked, and its broker stays reachable', async (t) => {
   const server = await fakeServer(t, brokerAnswers());
   const address = await oversizing(t, server.address, 'subscriptionGroupTable');
   server.answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
@@ -95,7 +95,7 @@ test('an answer above the frame limit is not checked, and its broker is not sile
   assert.match(uncheckedAt(unchecked, address).join('\n'), /^its tables: the response is larger than .* 16 MiB/m);
 });
 
-test('of two controllers that lead, each tells of its own cluster, and the newer record of a group counts', async (t) => {
+test('the records of two controller leaders are merged, and the newer record of a group wins', async (t) => {
   const { address, answers } = await fakeServer(t);
   const records = [{ 'broker-a': [address, 7], 'broker-b': [address, 1] }, { 'broker-b': [address, 2] }] as const;
   const leaders = await Promise.all(records.map((own) => fakeServer(t, leaderAnswers(own))));
@@ -108,20 +108,20 @@ test('of two controllers that lead, each tells of its own cluster, and the newer
   assert.deepEqual(Object.fromEntries(epochs), { 'broker-a': 7, 'broker-b': 2 });
 });
 
-test('a server with an IPv6 address is one, whatever its address is written like', async () => {
+test('different spellings of an IPv6 address resolve to the same server', async () => {
   const written = ['[fd00::1]:9876', '[fd00:0:0:0:0:0:0:1]:9876', 'fd00::1:9876'];
   assert.ok(written.every(isAddress) && !isAddress('fd00::1') && !isAddress('a:b:9876'));
   assert.equal(new Set(await Promise.all(written.map(resolvedAddress))).size, 1);
 });
 
-test('an address in the settings of a broker that nobody can have is passed over', async (t) => {
+test('an invalid address in the settings of a broker is ignored', async (t) => {
   assert.ok(isAddress('mq_1:9876') && !isAddress('mq\u001B[2J:9876'));
   const namesrvAddr = '127.0.0.1:98766;127.0.0.1:0';
   const { broker } = await seen(t, brokerAnswers({ namesrvAddr }));
   assert.equal(broker.settings?.get('namesrvAddr'), namesrvAddr);
 });
 
-test('a server that never ends its TLS handshake does not answer, and keeps nobody', async (t) => {
+test('a stalled TLS handshake times out and does not block shutdown', async (t) => {
   const server = createServer();
   const frozen = new Set<Socket>();
   server.on('connection', (socket) => frozen.add(socket));

@@ -46,11 +46,11 @@ const plurals = { namesrv: 'NameServers', controller: 'controllers', broker: 'br
 export class ClusterReader {
   readonly #options: ReaderOptions;
   readonly #announced = new Set<string>();
-  /** Second names of NameServers, which are polled only under their first. */
+  /** Alias addresses of NameServers. Each NameServer is polled under one address only. */
   readonly #aliases = new Set<string>();
   #brokerReaders = new Map<string, BrokerReader>();
   #previous = emptySnapshot;
-  /** Of the poll in progress, by role and address. */
+  /** The state of each server in the current poll, by role and address. */
   readonly #polls = new Map<string, ServerPoll>();
 
   constructor(options: ReaderOptions) {
@@ -119,7 +119,7 @@ export class ClusterReader {
     return { ...poll.server, settings, groups };
   }
 
-  /** The settings of those that are not in `found` yet. */
+  /** Reads the settings of the candidates that are not in `found` yet. */
   async #readBrokers(candidates: readonly ListedBroker[], found: Addresses): Promise<BrokerSnapshot[]> {
     const fresh = new Set(await found.add(candidates.map(({ address }) => address)));
     this.#admit('broker', [...fresh]);
@@ -181,7 +181,7 @@ export class ClusterReader {
     return (await Promise.all(groups)).flat();
   }
 
-  /** Of a NameServer or controller. */
+  /** Reads the settings of a NameServer or controller. */
   async #readSettings(poll: ServerPoll): Promise<ReadonlyMap<string, string> | null> {
     const { client, detail } = this.#options;
     // The type of a controller decides whether its peers can be polled.
@@ -221,10 +221,10 @@ export function assertListed({ namesrvs, unchecked }: Snapshot): void {
   throw new SetupError(oneLine(`No NameServer ${problem}: ${reasons.join('; ')}.`));
 }
 
-/** Whether an unlisted broker has come back at another address, as pods do. */
+/** Whether an unlisted broker has restarted at another address, as pods do. */
 function isReplaced(broker: BrokerSnapshot, listed: readonly BrokerSnapshot[], records: Snapshot['records']): boolean {
   const record = records?.get(broker.brokerName);
-  // Controllers keep every replica on record, also a dead one.
+  // Controllers keep dead replicas on record too, so an address missing from the record was replaced.
   if (isElected(broker))
     return (
       record !== undefined &&
@@ -256,7 +256,7 @@ function recordedBrokers(records: Snapshot['records'], known: readonly BrokerSna
   );
 }
 
-/** The other members of a controller's group. jRaft reports them with the port of Raft, which takes no requests. */
+/** The addresses of a controller's peers. Empty for jRaft, which reports Raft ports that accept no client requests. */
 function peersOf({ metadata, settings }: ControllerSnapshot): string[] {
   if (settings?.get('controllerType')?.toLowerCase() === 'jraft') return [];
   return metadata?.peers.map((peer) => peer.slice(peer.indexOf(':') + 1)) ?? [];

@@ -31,7 +31,7 @@ test('two clusters under one NameServer have controllers of their own', async (t
   assert.equal(snapshot.controllers.filter(({ metadata }) => metadata?.isLeader).length, 2);
 });
 
-test('a NameServer that brokers call otherwise than the user is there once', async (t) => {
+test('a NameServer that the user and the brokers address differently appears once', async (t) => {
   const { address, answers } = await fakeServer(t, brokerAnswers({ namesrvAddr: '10.0.0.9:9876' }));
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
   const book = addressBook({ '127.0.0.1:9876': address, '10.0.0.9:9876': address });
@@ -44,7 +44,7 @@ test('a NameServer that brokers call otherwise than the user is there once', asy
   );
 });
 
-test('a replica that came back with another address is there once, and the address can come again', async (t) => {
+test('a replaced replica is dropped from the snapshot, and reappears if its address is listed again', async (t) => {
   const [namesrv, master, replaced] = [await fakeServer(t), await fakeServer(t), await fakeServer(t)];
   const controller = await fakeServer(t, leaderAnswers({ 'broker-a': [master.address, 1] }));
   const settings = { enableControllerMode: 'true', controllerAddr: controller.address };

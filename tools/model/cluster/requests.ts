@@ -1,12 +1,12 @@
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 
-/** A request that the commands about running clusters send, and why no release changes or loses anything by it. */
+/** A request that may be sent to a production cluster, with the reason why it is safe on every release. */
 export interface Harmless {
   readonly code: RequestCode;
   readonly because: string;
 }
 
-/** Every request that reaches a server of a user. Nothing else leaves this machine: `ReadOnlyClient` refuses it. */
+/** The allow list of requests to a user's servers. `ReadOnlyClient` rejects all others. */
 export const harmless: readonly Harmless[] = [
   { code: RequestCode.GET_BROKER_CLUSTER_INFO, because: 'A NameServer copies its tables of brokers into the answer.' },
   { code: RequestCode.GET_NAMESRV_CONFIG, because: 'A NameServer copies its settings into the answer.' },

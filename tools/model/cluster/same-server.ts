@@ -5,7 +5,7 @@ import type { BrokerData } from '../../../reference-impl/remoting/bodies/broker-
 
 const known = new Map<string, Promise<string>>();
 
-/** `ip:port`: two names of one server become equal. A name that does not resolve stays as it is. */
+/** Resolves an address to `ip:port`, so that two names of one server compare equal. An unresolvable name is kept. */
 export async function resolvedAddress(address: string): Promise<string> {
   const { host, port } = parseAddress(address);
   const place = known.get(host) ?? ipOf(host);
@@ -15,7 +15,7 @@ export async function resolvedAddress(address: string): Promise<string> {
 
 async function ipOf(host: string): Promise<string> {
   const bare = withoutBrackets(host);
-  // Java writes `[fd00:0:0:0:0:0:0:1]`, people write `[fd00::1]`.
+  // Normalize IPv6: Java writes `[fd00:0:0:0:0:0:0:1]` for `[fd00::1]`.
   const url = `http://[${bare}]`;
   if (isIPv6(bare)) return URL.canParse(url) ? new URL(url).hostname : bare;
   return await lookup(host, 4).then(
@@ -28,7 +28,7 @@ async function ipOf(host: string): Promise<string> {
 export class Addresses {
   readonly #byPlace = new Map<string, string>();
 
-  /** Returns the addresses that are new. Invalid ones are ignored. */
+  /** Adds the addresses and returns those of servers not seen before. Invalid ones are ignored. */
   async add(addresses: readonly string[]): Promise<string[]> {
     const fresh: string[] = [];
     for (const address of addresses.filter(isAddress)) {
@@ -41,7 +41,7 @@ export class Addresses {
   }
 }
 
-/** Why some of the brokers that a NameServer lists cannot be queried; null: all have valid addresses. */
+/** A message that lists the invalid broker addresses in a NameServer's response; null if all are valid. */
 export function invalidAddressesIn(groups: ReadonlyMap<string, BrokerData> | null): string | null {
   const listed = [...(groups?.values() ?? [])].flatMap(({ brokerAddrs }) => Array.from(brokerAddrs.values()));
   const invalid = listed.filter((address) => !isAddress(address));

@@ -5,7 +5,7 @@ import type { ServerSnapshot } from './snapshot.ts';
 import type { Unchecked } from './unchecked.ts';
 import { isTimeout, isTooLarge, refusalText, type Unreachable, unreachableOf } from './unreachable.ts';
 
-/** The requests to one server in one poll. After a timeout no more are sent, because the server may still be working on the last. */
+/** The requests to one server in one poll. After a timeout no more are sent, because the server may still be busy. */
 export class ServerPoll {
   readonly address: string;
   readonly role: ServerRole;
@@ -26,7 +26,7 @@ export class ServerPoll {
     return { name: address, role, address, release, unreachable: this.#unreachable };
   }
 
-  /** Null if the request fails. @param what names the value in `unchecked` */
+  /** Sends a request, and returns null if it fails. `what` names the missing value in `unchecked`. */
   async request<T>(what: string, send: () => Promise<T>): Promise<T | null> {
     if (this.#isBusy) return this.skip(what, 'not requested, because the previous request timed out');
     if (this.#unreachable !== null) return null;
@@ -35,9 +35,9 @@ export class ServerPoll {
       this.#hasResponded = true;
       return response;
     } catch (thrown) {
-      // A healthy server can take long for an expensive request.
+      // A healthy server can time out on an expensive request.
       this.#isBusy = this.#hasResponded && isTimeout(thrown);
-      // The first bytes of another protocol also read as a huge frame length.
+      // Without an earlier response, a huge frame length may just be the first bytes of another protocol.
       const isAlive = this.#isBusy || (this.#hasResponded && isTooLarge(thrown));
       this.#unreachable = isAlive ? null : unreachableOf(thrown);
       this.#hasResponded ||= this.#unreachable === null;
@@ -45,14 +45,14 @@ export class ServerPoll {
     }
   }
 
-  /** Records that a value stays unknown, unless the server is unreachable altogether. */
+  /** Records a value as unchecked, unless the whole server is unreachable. */
   skip(what: string, reason: string): null {
     if (this.#unreachable === null) this.unchecked.push({ subject: this.address, what, reason });
     return null;
   }
 }
 
-/** `5.3.3`; null for anything but a release of 4.0 or later. */
+/** Converts an `MQVersion` to a release such as `5.3.3`; null for anything but a release of 4.0 or later. */
 function releaseOf(version: number): string | null {
   const [, ...parts] = /^V(\d+)_(\d+)_(\d+)/.exec(versionText(version)) ?? [];
   return parts.length === 0 ? null : parts.join('.');

@@ -13,7 +13,7 @@ const release = '5.3.3';
 const responding = (role: ServerSnapshot['role'], address: string): ServerSnapshot => {
   return { name: address, role, address, release, unreachable: null, settings: new Map() };
 };
-/** For a server that does not respond. */
+/** Snapshot fields of a stopped server. */
 export const gone = { unreachable: { kind: 'stopped' }, release: null, settings: null } as const;
 
 export const addressOf = (number: number) => `10.0.1.${number + 1}:10911`;
@@ -63,7 +63,7 @@ export function namesrvWith(addresses: readonly string[], facts: Partial<Namesrv
   };
 }
 
-/** The record of a leading controller with these replicas in sync, the master first. */
+/** A controller leader's records, with these replicas in the SyncStateSet and the first as master. */
 export function recordOf(...inSync: readonly number[]): ReadonlyMap<string, ReplicasInfo> {
   const inSyncReplicas = inSync.map((number) => {
     return { brokerName: 'broker-a', brokerId: number + 1, brokerAddress: addressOf(number), alive: true };
@@ -80,7 +80,7 @@ export function recordWithNewId(brokerAddress: string, alive = true): ReadonlyMa
   return new Map([['broker-a', { ...record, inSyncReplicas: [former], notInSyncReplicas }]]);
 }
 
-/** Two replicas, three controllers and a NameServer, with nothing to find. */
+/** A healthy snapshot with two replicas, three controllers and a NameServer. */
 export function healthy(facts: Partial<Snapshot> = {}): Snapshot {
   return {
     atMs: 0,

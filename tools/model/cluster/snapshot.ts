@@ -20,25 +20,28 @@ export interface Snapshot {
   readonly brokers: readonly BrokerSnapshot[];
   /** The records of the leading controllers, by `brokerName`. */
   readonly records: ReadonlyMap<string, ReplicasInfo> | null;
-  /** Requests that running servers refused, or answered unusably. */
+  /** Requests that running servers rejected or answered with unusable data. */
   readonly unchecked: readonly Unchecked[];
-  /** The doctor's findings in the previous snapshot, by `kindsOf`: any other may be transient. Absent in the first. */
+  /**
+   * The doctor's findings in the previous snapshot, keyed by `kindsOf`. Others may be transient. Absent in the first
+   * one.
+   */
   readonly lasting?: ReadonlySet<string>;
 }
 
 export interface ServerSnapshot extends ServerIdentity {
-  /** `5.3.3`. Apache's standalone controllers report none. */
+  /** For example `5.3.3`. Apache's standalone controllers report no release. */
   readonly release: string | null;
-  /** Null: it responds. */
+  /** Null if the server responds. */
   readonly unreachable: Unreachable | null;
   /** The lab's observer includes only the keys that conditions read. */
   readonly settings: ReadonlyMap<string, string> | null;
 }
 
 export interface NamesrvSnapshot extends ServerSnapshot {
-  /** By `brokerName`. */
+  /** The registered broker groups, by `brokerName`. */
   readonly groups: ReadonlyMap<string, BrokerData> | null;
-  /** By requested topic; undefined for one that it does not know. Absent unless the lab's observer has requested routes. */
+  /** Routes by topic; undefined for an unknown topic. Absent unless the lab's observer has requested routes. */
   readonly routes?: ReadonlyMap<string, TopicRouteData | undefined> | null;
 }
 
@@ -49,32 +52,32 @@ export interface ControllerSnapshot extends ServerSnapshot {
 export interface BrokerSnapshot extends ServerSnapshot {
   readonly cluster: string;
   readonly brokerName: string;
-  /** As NameServers list it, 0 for the master; null: none lists it. */
+  /** The id under which NameServers list the broker, 0 for the master; null if none lists it. */
   readonly brokerId: number | null;
   /** The last reported end of its commit log. */
   readonly logEnd: LogEnd | null;
-  /** When its process last started, by its own clock. */
+  /** The start time of the broker's process, by the broker's clock. */
   readonly bootMs: number | null;
-  /** GET_BROKER_RUNTIME_INFO. */
+  /** The response to GET_BROKER_RUNTIME_INFO. */
   readonly runtime: Readonly<Record<string, string>> | null;
   readonly ha: HaStatus | null;
-  /** Of a master, averaged over the last minute. */
+  /** A master's send rate, averaged over the last minute. */
   readonly sendsPerSecond: number | null;
-  /** Of a master. */
+  /** The lag of each consumer group. Requested from masters only. */
   readonly unread: readonly Unread[] | null;
   readonly tables: CopiedTables | null;
-  /** The entries of `tables` that the previous snapshot had, too. */
+  /** The entries of `tables` that were also in the previous snapshot. */
   readonly settled: CopiedTables | null;
 }
 
 export interface LogEnd {
   readonly offset: number;
-  /** The first and the latest poll that reported this offset. */
+  /** The time of the first poll that reported this offset. `atMs` is that of the latest. */
   readonly sinceMs: number;
   readonly atMs: number;
 }
 
-/** Names in the tables that a slave copies. */
+/** The keys of the metadata tables that a slave replicates from its master. */
 export interface CopiedTables {
   readonly topics: ReadonlySet<string>;
   readonly groups: ReadonlySet<string>;
@@ -86,7 +89,7 @@ export interface CopiedTables {
 export interface Unread {
   readonly group: string;
   readonly messages: number;
-  /** When the last message that it has read was stored, ms since the epoch. */
+  /** The store time of the last message that the group has consumed, in ms since the epoch. */
   readonly readUntilMs: number;
 }
 
@@ -99,7 +102,7 @@ export const emptySnapshot: Snapshot = {
   unchecked: [],
 };
 
-/** The fields of a broker that has been asked nothing. */
+/** The initial fields of a broker, before any request. */
 export const noBrokerState = {
   logEnd: null,
   bootMs: null,
@@ -111,7 +114,7 @@ export const noBrokerState = {
   settled: null,
 } as const;
 
-/** @param offset null: not reported in this poll, so the previous value stays */
+/** Updates a log end with the offset from this poll. A null offset keeps the previous value. */
 export function nextLogEnd(previous: LogEnd | null, offset: number | null, atMs: number): LogEnd | null {
   if (offset === null) return previous;
   return { offset, sinceMs: previous?.offset === offset ? previous.sinceMs : atMs, atMs };
@@ -129,7 +132,9 @@ export function brokerNamed({ brokers }: Snapshot, name: string): BrokerSnapshot
   return brokers.find((broker) => broker.name === name);
 }
 
-/** A name that is not in the snapshot is returned as it is: the read-only client names servers by their addresses. */
+/**
+ * The address of a named server. An unknown name is returned unchanged, since `ClusterReader` uses addresses as names.
+ */
 export function addressNamed(snapshot: Snapshot, name: string): string {
   return serverNamed(snapshot, name)?.address ?? name;
 }
@@ -139,11 +144,11 @@ export const responds = (server: ServerSnapshot | undefined): boolean => server?
 export const isEnabled = ({ settings }: Pick<ServerSnapshot, 'settings'>, key: string): boolean =>
   settings?.get(key) === 'true';
 
-/** Controllers assign the role of this broker. */
+/** Whether the broker runs in controller mode. */
 export const isElected = (broker: Pick<ServerSnapshot, 'settings'>): boolean =>
   isEnabled(broker, 'enableControllerMode');
 
-/** Bit of `brokerPermission`, and of the permission of a queue. */
+/** The write bit in `brokerPermission` and in a queue's permission. */
 export const writable = 2;
 
 export function takesWrites(broker: ServerSnapshot | undefined): boolean | null {

@@ -1,7 +1,7 @@
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import type { ClientTls } from '../../../reference-impl/remoting/types.ts';
 
-/** A frozen server takes the connection and leaves the handshake open: the client itself would give it 10 s. */
+/** Limits the TLS handshake. A frozen server accepts the connection but stalls it, and the default timeout is 10 s. */
 export function withDeadline(tls: ClientTls, handshakeMs: number): ClientTls {
   return {
     async secure(socket) {

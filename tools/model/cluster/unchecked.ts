@@ -7,12 +7,12 @@ export interface Unchecked {
   readonly reason: string;
 }
 
-/** `its settings: no permission` for each gap at one server. */
+/** The unchecked values of one server, each formatted like `its settings: no permission`. */
 export function uncheckedAt(unchecked: readonly Unchecked[], address: string): string[] {
   return unchecked.filter(({ subject }) => subject === address).map(({ what, reason }) => `${what}: ${reason}`);
 }
 
-/** The same for all reports of one gap: the reason can have details that differ each time. */
+/** A key for deduplication. It omits the reason, whose details can differ between polls. */
 export function uncheckedKey({ subject, what }: Unchecked): string {
   return `${subject} ${what}`;
 }

@@ -3,15 +3,15 @@ import { RefusedError } from '../../../reference-impl/client/refused.ts';
 
 /** Why a server does not respond. */
 export type Unreachable =
-  /** Nothing listens at its address, or the lab knows that its process has ended. `evidence` is any other reason to be sure of that. */
+  /** The connection is refused, or the lab knows that the process has exited. `evidence` describes any other proof. */
   | { readonly kind: 'stopped'; readonly evidence?: string }
-  /** It accepts connections: it is frozen, overloaded, or starting. */
+  /** The server accepts connections, but is frozen, overloaded or starting. */
   | { readonly kind: 'timeout' }
-  /** The lab knows that its process runs, and its readiness probe fails. */
+  /** The lab knows that the process is running, but its readiness probe fails. */
   | { readonly kind: 'unready' }
   | { readonly kind: 'closed' }
   | { readonly kind: 'wrong-protocol' }
-  /** Other machines may reach it: containers and clouds have addresses of their own. */
+  /** Unreachable from this machine only, perhaps: containers and clouds have private addresses. */
   | { readonly kind: 'no-route'; readonly detail: string };
 
 const texts = {
@@ -22,7 +22,7 @@ const texts = {
   'wrong-protocol': "does not speak RocketMQ's protocol",
 };
 
-/** The predicate of a sentence about the server. */
+/** Text that follows the server's name, such as `does not respond`. */
 export function unreachableText(unreachable: Unreachable): string {
   if (unreachable.kind === 'stopped' && unreachable.evidence !== undefined)
     return `is not running (${unreachable.evidence})`;
@@ -31,7 +31,7 @@ export function unreachableText(unreachable: Unreachable): string {
     : texts[unreachable.kind];
 }
 
-/** A server that is unreachable in any other way may be running. */
+/** Whether the server is known to be down. A server that is unreachable for any other reason may be running. */
 export function isStopped({ unreachable }: { readonly unreachable: Unreachable | null }): boolean {
   return unreachable?.kind === 'stopped';
 }
@@ -43,7 +43,7 @@ export function isOutOfReach({ unreachable }: { readonly unreachable: Unreachabl
 /** Classifies the failure of a request. Null: the server responded, although with an error. */
 export function unreachableOf(thrown: unknown): Unreachable | null {
   if (thrown instanceof RefusedError || !(thrown instanceof SwitchlabError)) return null;
-  // Without a cause the connection was established, and TLS did not begin.
+  // An error without a cause means that TCP connected but the TLS handshake did not start.
   const isConnected =
     thrown.code === 'REMOTING_CONNECT_FAILED' && (thrown.cause === undefined || isTimeout(thrown.cause));
   if (isConnected || isTimeout(thrown)) return { kind: 'timeout' };
@@ -58,7 +58,7 @@ export function isTimeout(thrown: unknown): boolean {
   return thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT';
 }
 
-/** This side closed the connection, because the response exceeds the largest frame that it accepts. */
+/** Whether the client closed the connection because the response exceeded its frame limit. */
 export function isTooLarge(thrown: unknown): boolean {
   return thrown instanceof SwitchlabError && (thrown.cause as SwitchlabError | undefined)?.code === 'FRAME_TOO_LARGE';
 }

@@ -17,7 +17,7 @@ interface Stats {
   >[];
 }
 
-/** Of each group, in the queues of which it has read something that is still there. */
+/** The lag of each consumer group, counting only queues whose last consumed message is still stored. */
 export async function unreadMessages(remoting: RemotingClient, address: string): Promise<Unread[]> {
   const { body } = await call(remoting, address, getBrokerConsumeStats, { isOrder: false });
   const groups = (jsonBody(body) as Stats).consumeStatsList.flatMap((one) => Object.entries(one));

@@ -1,13 +1,13 @@
 import type { ReplicasInfo, Snapshot } from '../snapshot.ts';
 
-/** What a condition is about. */
+/** The servers, groups and baselines that a condition applies to. */
 export interface Scope {
-  /** By name. */
+  /** Server names. */
   readonly servers?: readonly string[];
   readonly groups?: readonly string[];
   /** The snapshot that `caught up` and `written` compare with. Default: the current one. */
   readonly earlier?: Snapshot;
-  /** The group's record that rows about changes compare with. They are unknown without it. */
+  /** The baseline for conditions such as `master changed`, which are unknown without it. */
   readonly earlierRecord?: ReplicasInfo;
   /** The id that `same broker id` expects. */
   readonly brokerId?: number;
@@ -18,9 +18,9 @@ export interface Scope {
 /** The result of evaluating a condition. */
 export interface Answer {
   readonly value: 'yes' | 'no' | 'unknown';
-  /** Why it is not `yes`, as clauses for people. */
+  /** Human-readable reasons why the value is not `yes`. */
   readonly reasons: readonly string[];
-  /** Polling again will not change it unless somebody acts, for example because it depends on a stopped server. */
+  /** True if only an operator's action can change the answer, for example because it depends on a stopped server. */
   readonly isFinal: boolean;
 }
 

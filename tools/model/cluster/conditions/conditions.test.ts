@@ -25,7 +25,7 @@ const secondId = (alive: boolean) =>
   recording({ inSyncReplicas: [first, { ...second, brokerId: 3 }], notInSyncReplicas: [{ ...second, alive }] });
 const failedOver = recording({ masterBrokerId: 2, masterAddress: slave, masterEpoch: 2 });
 const since = { earlierRecord: record };
-/** A NameServer for each permission, with that for the queues of the topic; null: it does not know the topic. */
+/** One NameServer per argument, whose route has that queue permission. Null means no route for the topic. */
 const routing = (...perms: (number | null)[]) => ({
   namesrvs: perms.map((perm, i) => {
     const brokerDatas = [...namesrvWith([master, slave]).groups!.values()];
@@ -36,7 +36,7 @@ const routing = (...perms: (number | null)[]) => ({
     });
   }),
 });
-/** Three controllers, each naming the one with that number as leader. */
+/** One controller per argument, which reports the controller with that index as leader. */
 const naming = (...leaders: (number | null)[]) => ({
   controllers: leaders.map((leader, i) => {
     const controllerLeaderAddress = leader === null ? null : controllerAt(leader).address;

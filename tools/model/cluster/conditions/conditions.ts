@@ -9,7 +9,7 @@ import { routedAsMaster, sameRoutes, writesForbidden } from './route-conditions.
 import { allServers, brokerNamed, isElected, responds, serverNamed, type Snapshot } from '../snapshot.ts';
 import { isStopped, unreachableText } from '../unreachable.ts';
 
-/** The parts of a snapshot that cost the lab's observer requests. */
+/** The parts of a snapshot for which the lab's observer must send extra requests. */
 export type Source = 'listings' | 'routes' | 'records' | 'leaders';
 
 type Check = (now: Snapshot, scope: Scope) => Answer;
@@ -24,11 +24,11 @@ const eachGroup =
   (now, scope) =>
     allOf((scope.groups ?? []).map((name) => check(now, groupOf(now, name), scope)));
 
-/** The sources of a group's master. */
+/** The sources needed to determine a group's master. */
 const roles = ['listings', 'records'] as const;
 
 /**
- * Every condition on a running cluster. Those that plan files can name have the same name there. None may answer yes because data is
+ * All conditions on a running cluster, under the names that plan files use. No condition may answer yes because data is
  * missing or a server is unreachable: see `known.ts`.
  */
 const conditions = {
@@ -124,7 +124,10 @@ function hasMaster(now: Snapshot, group: BrokerGroup): Answer {
   return record === undefined && listings.length === 0 ? everyNamesrvReported(now) : no(`${name} has no master`);
 }
 
-/** Controllers keep a dead replica in the set for a while, and a dead master until they have a successor. Neither counts. */
+/**
+ * Controllers keep a dead replica in the SyncStateSet for a while, and a dead master until failover, so check liveness
+ * too.
+ */
 function inSyncStateSet(now: Snapshot, name: string): Answer {
   const broker = brokerNamed(now, name);
   if (broker === undefined || !responds(broker)) return serves(now, name);
@@ -134,7 +137,10 @@ function inSyncStateSet(now: Snapshot, name: string): Answer {
   return isMember && record?.masterAddress ? yes : no(`${name} is not in the SyncStateSet of ${broker.brokerName}`);
 }
 
-/** For a broker in controller mode: the controllers have a leader, and if it is a master with slaves, one of them could take over. */
+/**
+ * In controller mode, requires a controller leader and, if the broker is a master with slaves, a slave that can take
+ * over.
+ */
 function hasSuccessor(now: Snapshot, name: string): Answer {
   const broker = brokerNamed(now, name);
   if (broker === undefined || broker.release?.startsWith('4.')) return yes;

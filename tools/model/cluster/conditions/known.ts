@@ -1,4 +1,4 @@
-// Whether a snapshot has the data on which a `yes` would rest. Each function answers yes or unknown.
+// Checks that a snapshot has enough data to justify a `yes`. Each function answers yes or unknown.
 import type { BrokerGroup } from '../groups.ts';
 import { responds, type ServerSnapshot, type Snapshot } from '../snapshot.ts';
 import { isStopped, unreachableText } from '../unreachable.ts';
@@ -6,7 +6,7 @@ import { allOf, type Answer, unknown, yes } from './answer.ts';
 
 export const noRecords = unknown('no controller leader reports the SyncStateSets');
 
-/** Each server responds or is known to have stopped. Any other may be running, in a state that nobody has seen. */
+/** Requires each server to respond or be known to have stopped. Otherwise it may be running in an unknown state. */
 export function accountedFor(servers: readonly ServerSnapshot[]): Answer {
   return allOf(
     servers.map(({ name, unreachable }) =>
@@ -15,7 +15,7 @@ export function accountedFor(servers: readonly ServerSnapshot[]): Answer {
   );
 }
 
-/** Each NameServer that clients may be using has returned its list, and there is one. */
+/** Requires at least one running NameServer, and a broker list from each one that may be running. */
 export function everyNamesrvReported(now: Snapshot): Answer {
   return now.namesrvs.every(isStopped) ? unknown('no NameServer is running') : noListMissing(now);
 }
@@ -29,7 +29,7 @@ function noListMissing({ namesrvs, unchecked }: Snapshot): Answer {
   return allOf([accountedFor(namesrvs), ...refusals]);
 }
 
-/** The group's `master` comes from the best source that is running: the controllers, else the NameServers, else the brokers. */
+/** Requires the group's `master` to come from the best running source: controllers, else NameServers, else brokers. */
 export function masterKnown(now: Snapshot, { record, listings, replicas }: BrokerGroup): Answer {
   if (record?.masterAddress) return yes;
   if (now.records === null && !now.controllers.every(isStopped)) return noRecords;

@@ -1,4 +1,4 @@
-// The rows of `conditions.ts` about the leader of the controllers.
+// Conditions on the controller leader. `conditions.ts` registers them.
 import type { ControllerMetadata } from '../../../../reference-impl/client/controller-calls.ts';
 import { type Answer, no, type Scope, unknown } from './answer.ts';
 import { addressNamed, type ControllerSnapshot, responds, type Snapshot } from '../snapshot.ts';
@@ -9,7 +9,7 @@ export function leadersIn({ controllers }: Snapshot): (string | null)[] {
   return controllers.flatMap(({ metadata }) => (metadata === null ? [] : [metadata.controllerLeaderAddress]));
 }
 
-/** @param scope without `servers`, any leader will do */
+/** Checks that the controllers agree on a running leader, which must be one of `servers` if given. */
 export function led(now: Snapshot, { servers }: Scope): Answer {
   const leaders = new Set(leadersIn(now));
   if (leaders.size > 1 || leaders.has(null)) return no('the controllers do not agree on a leader');
@@ -29,7 +29,7 @@ export function led(now: Snapshot, { servers }: Scope): Answer {
 
 type Reporting = ControllerSnapshot & { readonly metadata: ControllerMetadata };
 
-/** Unknown until every controller that may be running has reported its leader. The reasons for `no` are the reports of all of them. */
+/** Evaluates `holds` on the running controllers. Unknown until each one that may be running has reported its leader. */
 function byRunning({ controllers }: Snapshot, holds: (running: readonly Reporting[]) => boolean): Answer {
   if (controllers.length === 0) return unknown('no controller is known');
   const mute = controllers.filter((one) => responds(one) && one.metadata === null);
@@ -63,7 +63,7 @@ export function noLeader(now: Snapshot): Answer {
   return byRunning(now, (running) => running.every(({ metadata }) => metadata.controllerLeaderAddress === null));
 }
 
-/** This controller has no leader, and all others have one that is not this controller. */
+/** Checks that `outsider` has no leader, while every other controller has a leader other than `outsider`. */
 export function outsideTheGroup(now: Snapshot, outsider: string): Answer {
   const agrees = ({ name, metadata: { controllerLeaderAddress: leader } }: Reporting) =>
     leader !== addressNamed(now, outsider) && (name === outsider) === (leader === null);

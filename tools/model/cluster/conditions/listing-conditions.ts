@@ -1,10 +1,12 @@
-// The rows of `conditions.ts` about the brokers that NameServers list.
+// Conditions on the brokers that NameServers list. `conditions.ts` registers them.
 import { allOf, type Answer, no, type Scope, yes } from './answer.ts';
 import type { BrokerGroup, Listing } from '../groups.ts';
 import { addressNamed, responds, type Snapshot } from '../snapshot.ts';
 import { accountedFor, everyNamesrvReported } from './known.ts';
 
-/** A group that is entirely stopped and unlisted, such as one that has not joined yet, lacks nothing. */
+/**
+ * Every NameServer must list all running replicas and a running master. A fully stopped, unlisted group also passes.
+ */
 export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup): Answer {
   if (replicas.length === 0) return no(`no NameServer lists ${name}`);
   const running = replicas.filter(responds);

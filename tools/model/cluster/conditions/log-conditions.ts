@@ -1,4 +1,4 @@
-// The rows of `conditions.ts` that compare the ends of commit logs.
+// Conditions that compare commit log end offsets. `conditions.ts` registers them.
 import { secondsText } from '../../../base/text/units.ts';
 import { allOf, type Answer, final, no, type Scope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
@@ -6,7 +6,7 @@ import { brokerNamed, type BrokerSnapshot, responds, type Snapshot } from '../sn
 import { isStopped } from '../unreachable.ts';
 import { accountedFor, masterKnown } from './known.ts';
 
-/** A broker that may be running must have reported its offset in this poll. A stopped one keeps the last that it reported. */
+/** A broker that may be running must have reported its offset in this poll. A stopped broker keeps its last offset. */
 function hasLogEnd({ atMs }: Snapshot, broker: BrokerSnapshot): Answer {
   const missing = unknown(`${broker.name} has not reported where its commit log ends`);
   if (broker.logEnd?.atMs === atMs) return yes;
@@ -17,7 +17,7 @@ function hasLogEnd({ atMs }: Snapshot, broker: BrokerSnapshot): Answer {
 const endsText = (replicas: readonly BrokerSnapshot[]) =>
   replicas.map(({ name, logEnd }) => `${name} ends at ${logEnd!.offset}`).join(', ');
 
-/** @param scope its `servers`, if any, must be among the replicas: a stopped one can be missing from the snapshot */
+/** Checks that all replicas' logs end at the same offset. Unknown if one of `servers` is missing from the snapshot. */
 export function aligned(now: Snapshot, { name, replicas }: BrokerGroup, { servers = [] }: Scope): Answer {
   const absent = servers.filter((server) => brokerNamed(now, server) === undefined);
   const known = allOf([
@@ -47,7 +47,7 @@ function withMaster(now: Snapshot, group: BrokerGroup, check: (master: BrokerSna
   return known.value === 'yes' ? allOf([check(master), masterKnown(now, group)]) : known;
 }
 
-/** The current offset, unless the broker reported one in the earlier poll itself: an older one would be too easy to reach. */
+/** The broker's offset in the `earlier` poll, or else its current offset. A stale one would be too easy to reach. */
 function offsetIn(earlier: Snapshot | undefined, { name, logEnd }: BrokerSnapshot): number {
   const then = earlier && brokerNamed(earlier, name)?.logEnd;
   return then && then.atMs === earlier.atMs ? then.offset : logEnd!.offset;
@@ -70,7 +70,7 @@ export function caughtUp(now: Snapshot, group: BrokerGroup, { earlier }: Scope):
   });
 }
 
-/** Unknown if the log has not grown: the producers may be idle. */
+/** Checks that the master's log has grown. If not, the answer is unknown, because the producers may be idle. */
 export function written(now: Snapshot, group: BrokerGroup, { earlier }: Scope): Answer {
   return withMaster(now, group, (master) =>
     master.logEnd!.offset > offsetIn(earlier, master) ? yes : unknown(`${group.name} has stored no message yet`),

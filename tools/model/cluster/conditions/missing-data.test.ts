@@ -16,7 +16,7 @@ import type { Scope } from './answer.ts';
 import { clusterConditions, evaluate } from './conditions.ts';
 
 const atMs = 90_000;
-/** The first value is the usual one, so that every condition is often close to holding. */
+/** Favours `usual`, so that generated snapshots often come close to satisfying each condition. */
 const mostly = <T>(usual: T, ...others: T[]) => fc.constantFrom(usual, usual, usual, usual, ...others);
 const three = <T>(arbitrary: fc.Arbitrary<T>) => fc.tuple(arbitrary, arbitrary, arbitrary);
 const runs = mostly(true, false);
@@ -57,7 +57,7 @@ const record = fc
     };
   });
 
-/** A snapshot in which every server has either answered everything or is known to have stopped. They need not agree. */
+/** Snapshots in which every server has either answered all requests or stopped. The servers may disagree. */
 const complete = fc
   .record({
     brokers: fc.array(broker, { minLength: 2, maxLength: 3 }),
@@ -111,7 +111,7 @@ const scopes = fc.record({
   quietMs: fc.constant(60_000),
 });
 
-/** A refused connection is not among these: it shows that the server has stopped. */
+/** Excludes a refused connection, which proves that the server has stopped. */
 const unreachables: readonly Unreachable[] = [
   { kind: 'timeout' },
   { kind: 'unready' },
@@ -122,7 +122,7 @@ const unreachables: readonly Unreachable[] = [
 
 type Case = readonly [what: string, snapshot: Snapshot, scope: Scope];
 
-/** Every way to lose one piece of data. */
+/** All variants of the snapshot that lack one piece of data. */
 function lossesOf(now: Snapshot, scope: Scope, unreachable: Unreachable): Case[] {
   const mapped = (change: <S extends ServerSnapshot>(servers: readonly S[]) => S[]): Snapshot => {
     return {

@@ -1,11 +1,11 @@
-// The rows of `conditions.ts` about what the leading controller has recorded of a group.
+// Conditions on the controller leader's record of a broker group. `conditions.ts` registers them.
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
 import { type Answer, no, type Scope, unknown, yes } from './answer.ts';
 import type { BrokerGroup } from '../groups.ts';
 import { addressNamed, type ReplicasInfo, type Snapshot } from '../snapshot.ts';
 import { accountedFor, noRecords } from './known.ts';
 
-/** @param scope without `servers`, any master will do */
+/** Checks that the controllers report a master, which must be one of `servers` if given. */
 export function elected({ records }: Snapshot, { name, record, master }: BrokerGroup, { servers }: Scope): Answer {
   if (records === null) return noRecords;
   if (!record?.masterAddress) return no(`the controllers report no master of ${name}`);
@@ -23,12 +23,14 @@ export function groupUnknown({ records, controllers }: Snapshot, { name, record 
 
 interface Subject {
   readonly record: ReplicasInfo;
-  /** Of the scope's servers. */
+  /** Addresses of the scope's servers. */
   readonly addresses: readonly string[];
   readonly brokerId?: number;
 }
 
-/** A condition that is unknown without a record. The reason for `no` is the record itself. */
+/**
+ * Builds a condition on a group's record. It is unknown without a record, and gives the record as the reason for `no`.
+ */
 const ofRecord =
   (holds: (subject: Subject) => boolean, text: (record: ReplicasInfo) => string = rolesText) =>
   (now: Snapshot, { name, record }: BrokerGroup, { servers = [], brokerId }: Scope): Answer => {
@@ -51,12 +53,12 @@ function idsText(record: ReplicasInfo): string {
   return `${rolesText(record)}, with ${ids.join(', ') || 'no id'}`;
 }
 
-/** Every replica on record, in the order of their ids. */
+/** All replicas in the record, sorted by broker id. */
 export function replicasIn({ inSyncReplicas, notInSyncReplicas }: ReplicasInfo): ReplicaIdentity[] {
   return [...inSyncReplicas, ...notInSyncReplicas].sort((a, b) => a.brokerId - b.brokerId);
 }
 
-/** A broker that has lost its identity has two ids at its address. */
+/** The replicas recorded at an address. There are two if the broker lost its identity file and got a new id. */
 export function replicasAt(record: ReplicasInfo, address: string): ReplicaIdentity[] {
   return replicasIn(record).filter(({ brokerAddress }) => brokerAddress === address);
 }
@@ -67,7 +69,7 @@ export function memberIds({ inSyncReplicas }: ReplicasInfo): number[] {
 
 const isAlive = (record: ReplicasInfo, address: string) => replicasAt(record, address).some(({ alive }) => alive);
 
-/** A condition on each of the scope's servers. */
+/** Builds a condition that must hold for each of the scope's servers. */
 const ofReplicas = (holds: (record: ReplicasInfo, address: string) => boolean, text = idsText) =>
   ofRecord(({ record, addresses }) => addresses.every((address) => holds(record, address)), text);
 
@@ -86,13 +88,13 @@ export const deadAndNotMaster = ofReplicas(
 );
 export const oneBrokerId = ofReplicas((record, address) => replicasAt(record, address).length === 1);
 
-/** Its latest id is alive and in the SyncStateSet, and its first one counts as dead. */
+/** The broker's newest id is alive and in the SyncStateSet, and its first id is dead. */
 export const newBrokerId = ofReplicas((record, address) => {
   const own = replicasAt(record, address);
   return own.length > 1 && !own[0]!.alive && own.at(-1)!.alive && memberIds(record).includes(own.at(-1)!.brokerId);
 });
 
-/** It is alive and in the SyncStateSet with the scope's `brokerId`, at its present address. */
+/** The broker is alive and in the SyncStateSet under the scope's `brokerId`, at its current address. */
 export const sameBrokerId = ofRecord(
   ({ record, addresses, brokerId }) =>
     record.inSyncReplicas.some(
@@ -101,7 +103,7 @@ export const sameBrokerId = ofRecord(
   idsText,
 );
 
-/** A condition on the changes since the scope's `earlierRecord`. */
+/** Builds a condition that compares the group's record with the scope's `earlierRecord`. */
 const sinceEarlier =
   (holds: (record: ReplicasInfo, earlier: ReplicasInfo) => boolean) =>
   (now: Snapshot, group: BrokerGroup, { earlierRecord }: Scope): Answer =>
@@ -118,7 +120,7 @@ export const masterChanged = sinceEarlier(
 );
 export const setChanged = sinceEarlier((record, earlier) => record.syncStateSetEpoch > earlier.syncStateSetEpoch);
 
-/** The master and its epoch are the same, and so is the SyncStateSet unless it has a larger epoch. */
+/** The master and its epoch are unchanged, and so is the SyncStateSet unless its epoch has increased. */
 export const recordKept = sinceEarlier((record, earlier) => {
   const isSameSet =
     record.syncStateSetEpoch === earlier.syncStateSetEpoch && memberIds(record).join() === memberIds(earlier).join();

@@ -1,4 +1,4 @@
-// The rows of `conditions.ts` about the routes of topics.
+// Conditions on topic routes. `conditions.ts` registers them.
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
 import { allOf, type Answer, no, type Scope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, listingOf } from '../groups.ts';
@@ -7,7 +7,7 @@ import { listingText } from './listing-conditions.ts';
 import { addressNamed, responds, serverNamed, type Snapshot, takesWrites, writable } from '../snapshot.ts';
 
 interface Route {
-  /** By address. */
+  /** The NameServer's address. */
   readonly namesrv: string;
   readonly topic: string;
   /** Undefined: the NameServer does not know the topic. */
@@ -29,7 +29,7 @@ function withRoutes({ namesrvs }: Snapshot, check: (routes: readonly Route[]) =>
   );
 }
 
-/** Also unknown while a NameServer does not know a topic. */
+/** Like `withRoutes`, but also unknown while a NameServer has no route for a topic. */
 function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => Answer): Answer {
   return withRoutes(now, (routes) => {
     const missing = routes.filter(({ data }) => data === undefined);
@@ -39,7 +39,7 @@ function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => Ans
   });
 }
 
-/** A slave that acts for its master has this place in routes, and not in the list of brokers. */
+/** Checks routes, not the broker list: an acting master (a slave) appears as master only in routes. */
 export function routedAsMaster(now: Snapshot, { name }: BrokerGroup, { servers = [] }: Scope): Answer {
   const addresses = new Set<string | null>(servers.map((server) => addressNamed(now, server)));
   return withRoutes(now, (routes) => {
@@ -53,8 +53,8 @@ export function routedAsMaster(now: Snapshot, { name }: BrokerGroup, { servers =
 }
 
 /**
- * Producers go by routes. A snapshot without routes has only their source, the `brokerPermission` of the scope's servers.
- * @param scope without `groups`, no group may have a writable queue
+ * Checks the routes, which producers obey. If the snapshot has none, checks `brokerPermission` on the scope's servers.
+ * Without `groups` in the scope, no group may have a writable queue.
  */
 export function writesForbidden(now: Snapshot, { servers = [], groups }: Scope): Answer {
   if (servers.length > 0 && now.namesrvs.every(({ routes }) => routes === undefined))
@@ -91,7 +91,7 @@ function sameRoute(first: Route, other: Route): Answer {
   return no(`${first.namesrv} has “${field(ours)}” where ${other.namesrv} has “${field(theirs)}”`);
 }
 
-/** One field in each line, without those that releases write differently. */
+/** Formats a route with one field per line, omitting the fields that differ between releases. */
 function comparedLines({ brokerDatas, queueDatas }: TopicRouteData): string[] {
   const brokers = brokerDatas.map(({ cluster, brokerName, brokerAddrs }) => {
     return { cluster, brokerName, brokerAddrs: [...brokerAddrs].sort(([a], [b]) => a - b) };
