@@ -3,20 +3,20 @@ import { yaml11Text } from '../../../reference-impl/base/yaml11.ts';
 import type { ConfFile } from './conf-file.ts';
 import type { Word } from './auxiliary-files/auxiliary-file.ts';
 
-/** First release without `aclEnable`, and the first with the access control that has taken its place. */
+/** The first release without ACL 1.0 (`aclEnable`). `withUsers` is the first release with its successor, ACL 2.0. */
 export const withoutAccountsFile = '5.3.3';
 export const withUsers = '5.3.0';
 
-/** What checks requests: accounts of `plain_acl.yml`, users in the broker's own database, or nothing. */
+/** How a broker authenticates requests: by accounts in `plain_acl.yml`, by users in its own database, or not at all. */
 export type AccessControl = 'accounts' | 'users' | 'nothing';
 
-/** Brokers alone check requests, and only by keys that their release reads. */
+/** Only brokers authenticate requests, and only keys that their release supports take effect. */
 export function accessControlOf(broker: ConfFile): AccessControl {
   if (gte(broker.version, withUsers) && broker.flag('authenticationEnabled')) return 'users';
   return !gte(broker.version, withoutAccountsFile) && broker.flag('aclEnable') ? 'accounts' : 'nothing';
 }
 
-/** The broker signs what it sends to other brokers. */
+/** Whether the broker signs its requests to other brokers. */
 export function signs(broker: ConfFile): boolean {
   return gte(broker.version, withUsers) && broker.text('innerClientAuthenticationCredentials').trim() !== '';
 }
@@ -27,12 +27,12 @@ export interface Credentials {
   readonly secretKey: string;
 }
 
-/** As whom it does; null when it does not, or the file has it in another form. */
+/** The credentials with which the broker signs its requests; null if it does not sign, or they are not valid JSON. */
 export function signerOf(broker: ConfFile): Credentials | null {
   return signs(broker) ? credentialsIn(broker, 'innerClientAuthenticationCredentials', 'accessKey', 'secretKey') : null;
 }
 
-/** The user that the broker makes at its first start; null when the file has none, or in another form. */
+/** The user that the broker creates at its first start; null if the setting is missing or not valid JSON. */
 export function firstUserOf(broker: ConfFile): Credentials | null {
   return credentialsIn(broker, 'initAuthenticationUser', 'username', 'password');
 }
@@ -42,11 +42,11 @@ function credentialsIn(broker: ConfFile, key: string, name: string, secret: stri
     const fields = Object(JSON.parse(broker.text(key))) as Record<string, unknown>;
     return { accessKey: String(fields[name]), secretKey: String(fields[secret]) };
   } catch {
-    return null; // The broker says so when it starts.
+    return null; // The broker reports malformed JSON at startup.
   }
 }
 
-/** Without quotes, releases up to 5.1.0 take some texts in files of accounts for a number or a date, and count its value. */
+/** Whether releases up to 5.1.0 parse this unquoted text in an accounts file as a number or date, which changes it. */
 export function isOtherValue({ text, isQuoted }: Word): boolean {
   return !isQuoted && (yaml11Text(text) !== text || /^\d{4}-\d\d?-\d\d?([Tt\s]|$)/.test(text));
 }

@@ -6,11 +6,11 @@ import { javaOptions } from './platforms/docker/container-program.ts';
 import { isApaches, releaseOf } from './platforms/image.ts';
 import type { Mount, Workload } from './platforms/workload.ts';
 
-/** Something that the files do not say, and that was taken to be true. */
+/** A fact that the files do not state and that is assumed to be true. */
 export interface Assumption {
   /** A clause that follows "assuming that". */
   readonly text: string;
-  /** How the user finds out, as a clause that follows "First". */
+  /** How the user can verify the assumption, as a clause that follows "First". */
   readonly check: string;
   /** The deployment with other plausible values in place of the assumed one. */
   readonly alternatives: readonly Deployment[];
@@ -34,7 +34,7 @@ export function assumptionsOf(deployment: Deployment): Assumption[] {
 
 const imageOf = ({ docker, pods }: Workload) => docker?.image ?? pods?.image ?? '';
 
-/** Whether the home folder of a container is that of Apache's image only because its own image resembles that one. */
+/** Whether the container's home folder is assumed to be that of Apache's image, only because the images look alike. */
 export function isHomeAssumed(workload: Workload): boolean {
   const { kind, docker, pods, environment } = workload;
   if (kind === 'operator' || isApaches(imageOf(workload))) return false;
@@ -67,7 +67,9 @@ function withUnknownImage(workload: Workload): Workload {
   return { ...workload, docker: { ...docker, ...home, reads } };
 }
 
-/** A checkout or a copy has other owners than the original, and Docker Desktop ignores them. */
+/**
+ * Assumes that mounted folders have their local owners. A copy may have other owners, and Docker Desktop ignores them.
+ */
 function folderOwners(deployment: Deployment): Assumption | null {
   const isAssumed = ({ owner }: Mount) => typeof owner === 'object';
   if (!deployment.workloads.some(({ mounts }) => mounts.some(isAssumed))) return null;
@@ -79,7 +81,7 @@ function folderOwners(deployment: Deployment): Assumption | null {
   };
 }
 
-/** Programs on a Linux host reach the addresses of its containers, like another container of their network. */
+/** Assumes that clients are remote. Programs on a Linux host can reach its containers' addresses directly. */
 function remoteClients(deployment: Deployment): Assumption | null {
   const isAssumed = ({ role, ports, docker }: Workload) =>
     role === 'broker' && ports.length > 0 && docker?.clients.every(({ isTool }) => isTool) === true;
@@ -103,7 +105,7 @@ function remoteClients(deployment: Deployment): Assumption | null {
   };
 }
 
-/** A file that has the name of a ConfigMap's entry may be its source, or an older version of it. */
+/** Assumes that a file named like a ConfigMap entry is in use itself, and not just the source of that entry. */
 function noCopy(deployment: Deployment): Assumption | null {
   const entries = new Set(deployment.files.map(({ facts }) => facts.within));
   const mayBeCopy = ({ facts }: ConfFile) =>
@@ -117,7 +119,7 @@ function noCopy(deployment: Deployment): Assumption | null {
   };
 }
 
-/** A container whose configuration was not found may read any file of its role that nothing else reads. */
+/** Assumes that a standalone file is not read by a container of the same role whose configuration was not found. */
 function noContainer(deployment: Deployment): Assumption | null {
   const placeOf = (workload: Workload) => `${workload.path}:${workload.line}`;
   const configured = new Set(deployment.files.flatMap(({ facts }) => (facts.workload ? placeOf(facts.workload) : [])));
@@ -150,13 +152,13 @@ function sharedHost(deployment: Deployment): Assumption | null {
   };
 }
 
-/** A host that no other file has. */
+/** A placeholder host name that is unique to the file. */
 const ownHost = ({ facts }: ConfFile) => `host of ${facts.path}:${facts.begins ?? 1}`;
 
-/** The most widely used releases before the default one, the oldest first. */
+/** The most widely used releases before the default one, oldest first. */
 const olderReleases = ['4.9.7', '5.1.4'];
 
-/** The alternative is the oldest release that has all keys of the files. */
+/** Assumes the default release. The alternative is the oldest release that supports all keys in the files. */
 function defaultRelease(deployment: Deployment): Assumption | null {
   const isAssumed = (file: ConfFile) => originsOf(deployment, file).version === 'assumed';
   const assumed = deployment.files.find(isAssumed);
@@ -174,14 +176,16 @@ function defaultRelease(deployment: Deployment): Assumption | null {
   };
 }
 
-/** The keys whose assumed values `use` reads, the last one first. */
+/** The keys whose assumed values `use` reads, in reverse order of first use. */
 export function assumedKeysUsedBy(deployment: Deployment, use: (deployment: Deployment) => unknown): string[] {
   const keys = new Set<string>();
   use(changed(deployment, () => ({ onAssumed: (key) => keys.add(key) })));
   return [...keys].reverse();
 }
 
-/** The assumption that `key` has its default in the files where only a script or a template decides it; null if there are none. */
+/**
+ * The assumption that `key` has its default wherever a script or template decides it; null if there is no such file.
+ */
 export function assumptionAbout(deployment: Deployment, key: string): Assumption | null {
   const isAssumed = (file: ConfFile) => file.origin(key) === 'assumed';
   const first = deployment.files.find(isAssumed);
@@ -199,7 +203,7 @@ export function assumptionAbout(deployment: Deployment, key: string): Assumption
   };
 }
 
-/** Each function gives the value for the file with an index: a script may give all processes one value, or each its own. */
+/** Each function maps a file's index to a value, since a script may give all processes one value or each its own. */
 function plausibleValues(file: ConfFile, key: string): ((index: number) => string)[] {
   const { kind, words = [] } = file.keys.get(key)!.spec;
   if (kind === 'boolean') return [() => 'true', () => 'false'];

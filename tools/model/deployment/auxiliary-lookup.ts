@@ -3,7 +3,7 @@ import type { ConfFile } from './conf-file.ts';
 import type { Deployment } from './deployment.ts';
 import type { AccountsFile, AuxiliaryFile, JavaOptions, TlsFile, ToolsFile } from './auxiliary-files/auxiliary-file.ts';
 
-/** The accounts that a broker reads, as far as they were given. */
+/** The given accounts files that belong to a broker. */
 export function accountsOf(
   broker: ConfFile,
   { auxiliaryFiles }: Pick<Deployment, 'auxiliaryFiles'>,
@@ -11,12 +11,12 @@ export function accountsOf(
   return nearest(broker, auxiliaryFiles, 'accounts');
 }
 
-/** As whom mqadmin signs in the home of a broker, as far as that was given. */
+/** The given `tools.yml` files in a broker's home folder. */
 export function toolsOf(broker: ConfFile, deployment: Deployment): readonly ToolsFile[] {
   return nearest(broker, deployment.auxiliaryFiles, 'tools');
 }
 
-/** What the process of a configuration file is started with, as far as that was given. */
+/** The given JVM options of the process that reads `file`. */
 export function startOptionsOf(file: ConfFile, deployment: Deployment): readonly JavaOptions[] {
   return nearest(file, deployment.auxiliaryFiles, 'options');
 }
@@ -30,7 +30,9 @@ type OfKind<K extends Kind> = Extract<AuxiliaryFile, { kind: K }>;
 
 const homes = new WeakMap<readonly AuxiliaryFile[], ReadonlyMap<string, readonly AuxiliaryFile[]>>();
 
-/** Those of its own folder, else of the nearest one around it, else of the only one there is, when that is below it. */
+/**
+ * The files of a kind in `file`'s home folder, else in its nearest ancestor, else in a subfolder if no other has any.
+ */
 function nearest<K extends Kind>(
   file: ConfFile,
   auxiliaryFiles: readonly AuxiliaryFile[],
@@ -49,7 +51,7 @@ function nearest<K extends Kind>(
   return only?.startsWith(`${kind} ${own}`) && others.length === 0 ? (foundAt(only) ?? []) : [];
 }
 
-/** The folder that stands for ROCKETMQ_HOME: accounts are in its `conf`, and in `conf/acl`. */
+/** The folder that corresponds to ROCKETMQ_HOME: the file's folder without a trailing `conf` or `conf/acl`. */
 function homeOf(file: string): string {
   const folder = `${path.dirname(path.normalize(file)).split(path.sep).join('/')}/`;
   return folder.replace(/^\.\//, '').replace(/(^|\/)(conf\/)?(acl\/)?$/, '$1');

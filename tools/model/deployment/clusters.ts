@@ -8,15 +8,17 @@ import { endpoint, isLoopback, sameAddress } from './host.ts';
 import { announcedAddress } from './ports.ts';
 
 /**
- * The clusters that the files of a folder describe. Folders hold one cluster, a folder for each machine or role of it, several
- * environments, or alternatives to choose from, as the sample files of a distribution do. Parts that name a common address are
- * one cluster; parts that each have the same broker, or NameServers of their own, are several.
+ * Splits files into the clusters that they describe. A folder may hold one cluster, a subfolder per machine or role,
+ * several environments, or alternatives like a distribution's samples. Parts that share an address form one cluster.
+ * Parts that define the same broker, or have separate NameServers, are separate clusters.
  */
 export function clustersOf(files: readonly ConfFile[]): ConfFile[][] {
   return clustersBelow(files.map((file) => ({ file, folders: foldersOf(file) })));
 }
 
-/** A Compose file is like a folder: what it starts together stands apart from what others in its folder start. */
+/**
+ * A Compose file counts as a folder, so that its services are separate from those of other Compose files next to it.
+ */
 function foldersOf({ path: file, facts: { workload } }: ConfFile): string[] {
   const place = workload?.docker === undefined ? path.dirname(file) : workload.path;
   return path.normalize(place).split(path.sep);
@@ -24,7 +26,7 @@ function foldersOf({ path: file, facts: { workload } }: ConfFile): string[] {
 
 interface Located {
   readonly file: ConfFile;
-  /** Those between this level and the file. */
+  /** The folders between the current level and the file. */
   readonly folders: readonly string[];
 }
 
@@ -45,8 +47,8 @@ function clustersBelow(files: readonly Located[]): ConfFile[][] {
 }
 
 /**
- * Parts with brokers of another part, at the same addresses and ports: one cluster before and after a change. A single such
- * broker is one whose file was copied to another machine.
+ * Finds parts that are versions of one cluster, before and after a change: they share two or more broker addresses. A
+ * single shared address just means that a file was copied to another machine.
  */
 function versionsAmong(parts: readonly ConfFile[][]): Set<ConfFile[]> {
   const owners = new Map<string, number>();
@@ -68,7 +70,9 @@ function joined(parts: readonly ConfFile[][]): ConfFile[][] {
   return connected(parts, (part) => part.flatMap(addressesOf)).map((same) => same.flat());
 }
 
-/** Whether parts cannot be one cluster: two have the same process, or NameServers and no replica of a group in common. */
+/**
+ * Whether the parts are separate clusters: two define the same process, or one shares no broker group with the others.
+ */
 function areApart(parts: readonly ConfFile[][]): boolean {
   const seen = new Set<string>();
   for (const part of parts) {
@@ -76,7 +80,7 @@ function areApart(parts: readonly ConfFile[][]): boolean {
     if ([...own].some((identity) => seen.has(identity))) return true;
     for (const identity of own) seen.add(identity);
   }
-  // Groups of a part that names its NameServers or controllers; without an address in common, a replica may still tie two.
+  // Parts without a common address still belong together if they hold replicas of the same broker group.
   const groups = parts
     .filter((part) => part.some((file) => file.role === 'broker' && addressesOf(file).length > 0))
     .map((part) => new Set(part.flatMap(groupOf)));
@@ -85,7 +89,7 @@ function areApart(parts: readonly ConfFile[][]): boolean {
   return groups.length > 1 && groups.some((own) => [...own].every((group) => parted.get(group) === 1));
 }
 
-/** What only one process of a cluster can be. */
+/** An identity that must be unique within a cluster, if the file has one. */
 function identityOf(file: ConfFile): string[] {
   if (file.role === 'broker') {
     const isElected = file.flag('enableControllerMode') || file.flag('enableDLegerCommitLog');
@@ -101,7 +105,10 @@ function groupOf(file: ConfFile): string[] {
   return [`${file.text('brokerClusterName')}#${file.text('brokerName')}`];
 }
 
-/** Addresses of other machines that a file names. Names without a dot are those of a container network, which ends there. */
+/**
+ * The remote addresses in a file. A name without a dot is qualified with its container network, where alone it
+ * resolves.
+ */
 function addressesOf(file: ConfFile): string[] {
   const lists = ['namesrvAddr', 'controllerAddr', 'haMasterAddress'].map((key) => file.given(key)?.value ?? '');
   const peers = readPeers(file.given('dLegerPeers')?.value ?? '').peers.map(({ address }) => address);

@@ -22,36 +22,38 @@ export const keysOfRole: Readonly<Record<Role, KeyTable>> = {
   proxy: everyKeyOf('proxy'),
 };
 
-/** Where a fact comes from: a file or an option, a default of RocketMQ, or a guess that `assumptions.ts` has alternatives for. */
+/**
+ * The source of a fact: a file or option, a RocketMQ default, or a guess for which `assumptions.ts` has alternatives.
+ */
 export type Origin = 'read' | 'default' | 'assumed';
 
 /** What is known of one configuration file before any rule runs. */
 export interface ConfFacts {
-  /** As the user named it. */
+  /** The path as the user gave it. */
   readonly path: string;
   readonly role: Role;
-  /** Release that reads it, `5.3.3`. */
+  /** The release that reads the file, such as `5.3.3`. */
   readonly version: string;
-  /** Release that the process runs before an upgrade to `version`; absent when no upgrade is asked about. */
+  /** The release before the upgrade to `version`; absent unless an upgrade is being checked. */
   readonly from?: string;
-  /** The user named the version: findings that depend on it alone are worth telling. */
+  /** True if the user gave the version, so that findings that depend only on the version are worth reporting. */
   readonly versionGiven: boolean;
-  /** Machine that the file belongs to, as the user said; null when its own addresses must tell. */
+  /** The file's host as given by the user; null if it must be inferred from the addresses in the file. */
   readonly host: string | null;
   readonly pairs: readonly PlacedLine[];
   /** Name of the configuration inside of `path`, such as `broker.conf` of a ConfigMap; null when it is the whole file. */
   readonly within?: string | null;
   /** Where the configuration begins in `path`. */
   readonly begins?: number;
-  /** A script adds settings that nobody knows: that one is missing says nothing. */
+  /** True if a script adds unknown settings, so that a missing key proves nothing. */
   readonly isPartial?: boolean;
   /** Values of a running server that are not in `pairs`: its file may set them, or they may be defaults. */
   readonly possibleDefaults?: ReadonlyMap<string, string>;
-  /** The container that runs it, where a file tells of one. */
+  /** The container that reads the file, if known. */
   readonly workload?: Workload | null;
-  /** The command that runs it, where a script has one. */
+  /** The script command that starts the process, if known. */
   readonly start?: Start;
-  /** A broker container lists the file. */
+  /** True if a BrokerContainer (`mqbrokercontainer`) lists the file. */
   readonly isContained?: boolean;
   readonly store?: BrokerStore;
   readonly controllerStore?: ControllerStore;
@@ -59,20 +61,20 @@ export interface ConfFacts {
   readonly onAssumed?: (key: string) => void;
 }
 
-/** Defaults that depend on the machine name it instead: the file comes from another one. */
+/** Placeholders for machine-dependent defaults, since the file comes from another machine. */
 const anyMachine: Machine = { cores: 4, home: '~', hostName: '(host name)', address: '', env: {} };
 
 /** A configuration file as its process would read it: what it sets, on which line, and defaults for the rest. */
 export class ConfFile {
   readonly facts: ConfFacts;
   readonly release: 'old' | 'new';
-  /** Whose configuration classes take the file. */
+  /** Selects the RocketMQ configuration classes that read the file. */
   readonly reader: FileRole;
-  /** Every key that its release takes from it. */
+  /** All keys that the file's release supports for this reader. */
   readonly keys: ReadonlyMap<string, KeyAt>;
   readonly #isTiered: boolean;
   readonly #applied: Applied<KeyTable>;
-  /** The line of each key that counts. */
+  /** The last line that sets each key, which is the one that takes effect. */
   readonly #last: ReadonlyMap<string, PlacedLine>;
 
   constructor(facts: ConfFacts) {
@@ -100,25 +102,27 @@ export class ConfFile {
     return this.facts.version;
   }
 
-  /** As whose key a release takes `key` from this file; undefined when none does. */
+  /** The reader that supports `key` in this file in any release; undefined if there is none. */
   readerOf(key: string): FileRole | undefined {
     const readers = this.#isTiered ? [this.reader, 'tiered' as const] : [this.reader];
     return readers.find((reader) => specOf(reader, key) !== undefined);
   }
 
-  /** Lines whose value does not count, in the words of the reference. */
+  /** The reference server's remarks on lines whose value has no effect. */
   get remarks(): Applied<KeyTable>['remarks'] {
     return this.#applied.remarks;
   }
 
-  /** The line that sets `key` and counts; undefined when none does, also because the release does not know the key. */
+  /** The effective line for `key`; undefined if the key is unset or the release does not support it. */
   given(key: string): PropertyLine | undefined {
     this.#use(key);
     if (!Object.hasOwn(this.#applied.values, key)) return undefined;
     return this.#last.get(key);
   }
 
-  /** The last comment that would set `key`: to Java // and ; open none, and it reads such a line as another key. */
+  /**
+   * The last commented-out line for `key`. Includes lines starting with // or ;, which Java reads as a different key.
+   */
   commentedOut(key: string): PlacedLine | undefined {
     const comments = this.facts.pairs.flatMap((pair) => {
       const own = /^(?:\/\/|;|--)\s*(\w+)$/.exec(pair.key)?.[1];
@@ -139,12 +143,12 @@ export class ConfFile {
     return Object.hasOwn(this.#applied.values, key) ? 'read' : 'default';
   }
 
-  /** A line that counts sets `key` to another value than its default. */
+  /** Whether the file sets `key` to a value other than its default. */
   changes(key: string): boolean {
     return this.given(key) !== undefined && this.#value(key) !== this.#default(key);
   }
 
-  /** Where to point for `key`: its line, or the first one of the configuration when nothing sets it. */
+  /** The location to report for `key`: its line, or the start of the configuration if it is unset. */
   place(key: string): Place {
     const { path, begins = 1 } = this.facts;
     const pair = this.#last.get(key);
@@ -186,17 +190,17 @@ export class ConfFile {
   }
 }
 
-/** What start-up writes over the default of the class. */
+/** The ports that the startup code sets in place of the configuration class's default. */
 const listenPorts: Readonly<Partial<Record<FileRole, number>>> = { broker: 10911, namesrv: 9876, container: 10811 };
 
-/** `mqbrokercontainer` is known by the list of its brokers. */
+/** A BrokerContainer's file is recognized by its `brokerConfigPaths` key. */
 function readerOf({ role, pairs, isContained }: ConfFacts): FileRole {
   if (role !== 'broker') return role;
   if (pairs.some(({ key }) => key === 'brokerConfigPaths')) return 'container';
   return isContained ? 'containerBroker' : 'broker';
 }
 
-/** A tiered store reads the file of its broker once more. */
+/** Whether the broker uses the tiered store, which reads its own keys from the same file. */
 function namesTieredStore({ pairs }: ConfFacts): boolean {
   return pairs.some(({ key, value }) => key === 'messageStorePlugIn' && value.includes('TieredMessageStore'));
 }

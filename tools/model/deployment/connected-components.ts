@@ -1,4 +1,4 @@
-/** Items that have a sign in common, directly or over others, in their order. */
+/** Groups items that share a key from `signsOf`, directly or transitively (union-find). Preserves their order. */
 export function connected<T>(items: readonly T[], signsOf: (item: T) => Iterable<string>): T[][] {
   const joins = items.map((_, i) => i);
   const first = (i: number): number => {

@@ -10,7 +10,7 @@ export interface Peer {
   readonly port: number;
 }
 
-/** Reads `n0-host:port;n1-host:port`; what RocketMQ reads otherwise is returned apart, as it stands. */
+/** Parses `n0-host:port;n1-host:port`. Entries that RocketMQ would misread are returned verbatim in `bad`. */
 export function readPeers(list: string): { readonly peers: readonly Peer[]; readonly bad: readonly string[] } {
   const peers: Peer[] = [];
   const bad: string[] = [];
@@ -19,7 +19,7 @@ export function readPeers(list: string): { readonly peers: readonly Peer[]; read
     const dash = item.indexOf('-');
     const address = item.slice(dash + 1);
     const parts = dash < 1 ? null : endpoint(address);
-    // RocketMQ takes blanks for a part of the id, or of the port.
+    // RocketMQ treats surrounding spaces as part of the id or port.
     if (parts === null || item !== raw) bad.push(raw);
     if (parts !== null) peers.push({ id: item.slice(0, dash), address, ...parts });
   }
@@ -30,23 +30,23 @@ export function isJRaft(controller: ConfFile): boolean {
   return controller.text('controllerType').toLowerCase() === 'jraft';
 }
 
-/** A comma list as the jRaft keys have it. */
+/** Splits a comma-separated jRaft setting. */
 export function commaList(text: string): string[] {
   return text.split(',').map((item) => item.trim());
 }
 
-/** Key of the list by which brokers reach the controllers of the file's group. */
+/** The key that lists the addresses at which brokers reach the controller's group. */
 export function addressKey(controller: ConfFile): 'jRaftControllerRPCAddr' | 'controllerDLegerPeers' {
   return isJRaft(controller) ? 'jRaftControllerRPCAddr' : 'controllerDLegerPeers';
 }
 
-/** `host:port` of every member of the file's group as the file has it; what is no address is left out. */
+/** The `host:port` of each member of the controller's group, according to its file. */
 export function memberAddresses(controller: ConfFile): string[] {
   if (isJRaft(controller)) return commaList(controller.text('jRaftControllerRPCAddr')).filter((item) => item !== '');
   return readPeers(controller.text('controllerDLegerPeers')).peers.map(({ address }) => address);
 }
 
-/** `host:port` by which brokers reach this controller, null when its file does not say. */
+/** The `host:port` at which brokers reach this controller; null if its file does not determine it. */
 export function ownAddress(controller: ConfFile): string | null {
   if (isJRaft(controller)) {
     const place = commaList(controller.text('jRaftInitConf')).indexOf(controller.text('jRaftServerId'));
@@ -56,7 +56,7 @@ export function ownAddress(controller: ConfFile): string | null {
   return readPeers(controller.text('controllerDLegerPeers')).peers.find(({ id }) => id === selfId)?.address ?? null;
 }
 
-/** Controllers whose lists share an address: the groups that the files mean. */
+/** Groups the controllers whose member lists share an address. */
 export function controllerGroups(controllers: readonly ConfFile[]): ConfFile[][] {
   return connected(controllers, (file) => memberAddresses(file).map(sameAddress));
 }

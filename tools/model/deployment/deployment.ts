@@ -8,21 +8,21 @@ import { announcedHost, endpoint, isLoopback, isWildcard, sameName } from './hos
 import { isPlaceholder } from './text/placeholder.ts';
 import { membersOf, ownMember } from './raft-members.ts';
 
-/** Brokers of one name in one cluster. */
+/** The brokers with the same `brokerName` in one cluster. */
 export interface BrokerGroup {
   readonly cluster: string;
   readonly name: string;
   readonly replicas: readonly ConfFile[];
 }
 
-/** Every file that was given, by what its process does, and what they say of each other. */
+/** All given configuration files, indexed by role, with the groups and hosts inferred from them. */
 export class Deployment {
   readonly files: readonly ConfFile[];
   /** Ports, or `host:port`, that health probes dial. */
   readonly probes: readonly string[];
   readonly brokers: readonly ConfFile[];
   readonly namesrvs: readonly ConfFile[];
-  /** Controllers apart, and NameServers that carry one. */
+  /** Standalone controllers, and NameServers with an embedded controller. */
   readonly controllers: readonly ConfFile[];
   readonly controllerGroups: readonly (readonly ConfFile[])[];
   readonly groups: readonly BrokerGroup[];
@@ -32,11 +32,13 @@ export class Deployment {
   #isOneMachine: boolean | undefined;
   #namedHosts: Map<string, NamedHost> | undefined;
 
-  /** Accounts and certificates, also those of other clusters: auxiliary-lookup.ts tells which belong to a file. */
+  /**
+   * Accounts and TLS files, possibly of other clusters too. `auxiliary-lookup.ts` finds those that belong to a file.
+   */
   readonly auxiliaryFiles: readonly AuxiliaryFile[];
-  /** What its servers told, where the files are those of a running cluster; else null. */
+  /** The snapshot of the running cluster from which `files` were built; null for files on disk. */
   readonly running: Snapshot | null;
-  /** Files that the user keeps for a running cluster: they are compared with it. */
+  /** The user's files for a running cluster, to be compared with its live settings. */
   readonly kept: readonly ConfFile[];
 
   constructor(
@@ -65,19 +67,18 @@ export class Deployment {
     return new Deployment(files, this.probes, workloads, this.auxiliaryFiles, this.running, this.kept);
   }
 
-  /** Brokers in controller mode. */
   get switchingBrokers(): ConfFile[] {
     return this.brokers.filter(inControllerMode);
   }
 
-  /** Machine of a file by the one name it has here, null when nothing tells. Files that name only loopback share one. */
+  /** The normalized host of a file; null if unknown. If all files name only loopback addresses, they share one host. */
   hostOf(file: ConfFile): string | null {
     this.#declaredHosts ??= declaredHosts(this.files);
     this.#isOneMachine ??= isOnlyLoopback([...this.#declaredHosts.values()]);
     return this.#declaredHosts.get(file) ?? (this.#isOneMachine ? '127.0.0.1' : null);
   }
 
-  /** A machine apart from `file`'s own that other files name, or that its lists name; null when all is one machine. */
+  /** A host other than `file`'s own that any file names; null if everything runs on one machine. */
   elsewhere(file: ConfFile): string | null {
     this.#namedHosts ??= namedHosts(this.files);
     const own = file.facts.host === null ? null : sameName(file.facts.host);
@@ -86,7 +87,9 @@ export class Deployment {
   }
 }
 
-/** A NameServer or controller whose own file names no host is on that of the others that its script starts, if they agree. */
+/**
+ * The host of each file. NameServers and controllers inherit it from other processes of their script, if those agree.
+ */
 function declaredHosts(files: readonly ConfFile[]): Map<ConfFile, string | null> {
   const declared = new Map(files.map((file) => [file, declaredHost(file)]));
   for (const [script, together] of Map.groupBy(files, ({ facts }) => facts.start?.path)) {
@@ -104,11 +107,11 @@ function isOnlyLoopback(declared: readonly (string | null)[]): boolean {
 
 interface NamedHost {
   readonly host: string;
-  /** The only file that names it, as its own; null when others do, or when a list has it. */
+  /** The file that names this host as its own, if nothing else mentions the host; otherwise null. */
   readonly by: ConfFile | null;
 }
 
-/** Every machine that files name, loopback apart, in the order of the files. */
+/** All non-loopback hosts that the files name, in file order. */
 function namedHosts(files: readonly ConfFile[]): Map<string, NamedHost> {
   const named = new Map<string, NamedHost>();
   for (const file of files) {
@@ -126,7 +129,7 @@ export function inControllerMode(broker: ConfFile): boolean {
   return broker.role === 'broker' && broker.release === 'new' && broker.flag('enableControllerMode');
 }
 
-/** A NameServer that carries a controller. */
+/** Whether the file is that of a NameServer with an embedded controller. */
 export function isEmbedded(file: ConfFile): boolean {
   return file.role === 'namesrv' && file.release === 'new' && file.flag('enableControllerInNamesrv');
 }
@@ -135,7 +138,7 @@ function declaredHost(file: ConfFile): string | null {
   if (file.facts.host !== null) return sameName(file.facts.host);
   const named = ownHost(file);
   if (named !== null && named !== '' && !isWildcard(named)) return sameName(named);
-  // Brokers that find all others by loopback share a machine with them.
+  // A broker that reaches all other servers by loopback runs on their machine.
   const others = contacted(file);
   return others.length > 0 && others.every(isLoopback) ? '127.0.0.1' : null;
 }
@@ -154,19 +157,21 @@ function ownHost(file: ConfFile): string | null {
   return address === null ? bound : (endpoint(address)?.host ?? null);
 }
 
-/** Host of a broker by its `bindAddress`. Every host has the loopback addresses. */
+/** A broker's host according to `bindAddress`. A loopback address identifies no host. */
 function boundHost(file: ConfFile): string | null {
   const host = file.given('bindAddress')?.value.trim();
   return host === undefined || isLoopback(host) || isPlaceholder('bindAddress', host) ? null : host;
 }
 
-/** Machine of a broker by its own entry in `dLegerPeers`; a loopback one may be left over from the sample files. */
+/**
+ * A broker's host according to its entry in `dLegerPeers`. Ignores loopback, which may be left over from the samples.
+ */
 function raftHost(file: ConfFile): string | null {
   const host = file.flag('enableDLegerCommitLog') ? ownMember(file)?.host : undefined;
   return host === undefined || isLoopback(host) ? null : host;
 }
 
-/** Hosts that a broker is told to dial. */
+/** The hosts that a broker is configured to connect to. */
 function contacted(file: ConfFile): string[] {
   if (file.role !== 'broker') return [];
   const lists = [file.text('controllerAddr'), file.text('namesrvAddr')].flatMap(splitAddresses);
@@ -174,10 +179,10 @@ function contacted(file: ConfFile): string[] {
   return [...lists, ...members].flatMap((address) => sameName(endpoint(address)?.host ?? '') || []);
 }
 
-/** More replicas than any group has. */
+/** A cap on the pods counted per configuration, above the size of any real group. */
 const podsMax = 16;
 
-/** Without a brokerName each is called as its machine is. */
+/** Groups brokers by cluster and name. Without a `brokerName`, a broker is named after its host. */
 function groupsOf(brokers: readonly ConfFile[], machineOf: (file: ConfFile) => string): BrokerGroup[] {
   const groups = new Map<string, BrokerGroup & { replicas: ConfFile[] }>();
   for (const broker of brokers) {
@@ -185,7 +190,7 @@ function groupsOf(brokers: readonly ConfFile[], machineOf: (file: ConfFile) => s
     const name = broker.given('brokerName') === undefined ? machineOf(broker) : broker.text('brokerName');
     const key = `${cluster}#${name}`;
     const group = groups.get(key) ?? { cluster, name, replicas: [] };
-    // Pods that read one configuration are replicas of one group, when controllers give them their roles.
+    // In controller mode, all pods that share a configuration are replicas of one group.
     const pods = inControllerMode(broker) ? (broker.facts.workload?.replicas ?? 1) : 1;
     for (let i = 0; i < Math.min(pods, podsMax); i++) group.replicas.push(broker);
     groups.set(key, group);

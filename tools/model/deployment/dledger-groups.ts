@@ -4,18 +4,18 @@ import type { ConfFile } from './conf-file.ts';
 import { isLoopback, sameAddress } from './host.ts';
 import { membersOf } from './raft-members.ts';
 
-/** A broker whose commit log is a Raft log. In controller mode it does not start. */
+/** Whether the broker's commit log is a DLedger log. With controller mode enabled too, the broker does not start. */
 export function inDLedgerMode(broker: ConfFile): boolean {
   return broker.role === 'broker' && broker.flag('enableDLegerCommitLog') && !inControllerMode(broker);
 }
 
-/** Brokers that are meant to be one DLedger group: they have an address of a member in common, or all their names. */
+/** Groups DLedger brokers that share a member address, or have the same cluster, broker and group names. */
 export function dledgerGroups(deployment: Deployment): ConfFile[][] {
   return connected(deployment.brokers.filter(inDLedgerMode), (file) => signsOf(file, deployment));
 }
 
 function signsOf(file: ConfFile, deployment: Deployment): string[] {
-  // Each machine has loopback addresses of its own.
+  // Qualify a loopback address with its machine, since every machine has one.
   const machine = deployment.hostOf(file) ?? '';
   const addresses = membersOf(file).map(({ host, address }) =>
     isLoopback(host) ? `${machine} ${sameAddress(address)}` : sameAddress(address),

@@ -1,7 +1,7 @@
 import type { ConfFile } from './conf-file.ts';
 import { type BrokerGroup, inControllerMode } from './deployment.ts';
 
-/** Its file says whether it is master or slave, and nobody elects. */
+/** Whether the broker's role comes from its file instead of an election. */
 export function hasFixedRole(broker: ConfFile): boolean {
   return !inControllerMode(broker) && !broker.flag('enableDLegerCommitLog');
 }
@@ -14,7 +14,7 @@ export function isFixedMaster(broker: ConfFile): boolean {
   return hasFixedRole(broker) && broker.text('brokerRole') !== 'SLAVE';
 }
 
-/** Slaves under whose brokerName no master is, in whatever cluster. */
+/** Fixed-role slaves whose `brokerName` has no master in any cluster. */
 export function slavesWithoutMaster(groups: readonly BrokerGroup[]): ConfFile[] {
   const mastered = new Set(groups.filter(({ replicas }) => !replicas.every(isFixedSlave)).map(({ name }) => name));
   return groups.flatMap(({ name, replicas }) => (mastered.has(name) ? [] : replicas));

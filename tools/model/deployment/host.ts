@@ -3,12 +3,12 @@ import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import type { ConfFile } from './conf-file.ts';
 import { isPlaceholder } from './text/placeholder.ts';
 
-/** For tools that may not import the reference. */
+/** Re-exported for layers that may not import `reference-impl`. */
 export { parseAddress };
 
 /**
- * A host by the one name it has here: lower case, localhost and ::1 as 127.0.0.1. Other loopback addresses stay apart, as a
- * process can listen on each of them.
+ * Normalizes a host name: lower case, with localhost and ::1 as 127.0.0.1. Other loopback addresses stay distinct,
+ * because a separate process can listen on each.
  */
 export function sameName(host: string): string {
   const lower = host.trim().toLowerCase();
@@ -19,17 +19,16 @@ export function isLoopback(host: string): boolean {
   return /^(localhost|127(\.\d+){3}|::1|\[::1\])$/i.test(host.trim());
 }
 
-/** Every interface: nothing that another machine can dial. */
+/** Whether the host is a bind-to-all address, which no other machine can connect to. */
 export function isWildcard(host: string): boolean {
   return /^(0\.0\.0\.0|::|\[::\])$/.test(host.trim());
 }
 
-/** Digits, not a name. */
 export function isIpAddress(host: string): boolean {
   return /^\d+(\.\d+){3}$/.test(host) || host.includes('::');
 }
 
-/** `host:port` in parts, null when it is none. */
+/** Parses `host:port`; null if it is malformed. */
 export function endpoint(address: string): Endpoint | null {
   try {
     const parts = parseAddress(address);
@@ -40,13 +39,13 @@ export function endpoint(address: string): Endpoint | null {
   }
 }
 
-/** An address as it is compared: `host:port` with the one name of its host. */
+/** Normalizes `host:port` for comparison. */
 export function sameAddress(address: string): string {
   const parts = endpoint(address);
   return parts === null ? address.trim() : `${sameName(parts.host)}:${parts.port}`;
 }
 
-/** `brokerIP1`, null when the file has none. What stands in the place of an address is alike for many machines. */
+/** The broker's `brokerIP1`; null if it is unset or a placeholder, which would be the same on many machines. */
 export function announcedHost(broker: ConfFile): string | null {
   const host = broker.given('brokerIP1')?.value.trim() ?? '';
   return host === '' || isPlaceholder('brokerIP1', host) ? null : host;

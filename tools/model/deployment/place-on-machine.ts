@@ -1,14 +1,14 @@
 import path from 'node:path';
 import type { Mount } from './platforms/workload.ts';
 
-/** Where a folder of a container is outside of it. */
+/** The persistent location of a container's folder. */
 export interface Kept {
   readonly mount: Mount;
-  /** Folder on the machine, or below the name of a volume; empty where the volume has none. */
+  /** The folder on the host, or its path below a volume's name; empty for an anonymous volume. */
   readonly source: string;
 }
 
-/** Null when a folder of a container goes with it. */
+/** Where a container's folder is persisted; null if it is deleted with the container. */
 export function placeOnMachine(folder: string, mounts: readonly Mount[]): Kept | null {
   const mount = mountAbove(folder, mounts);
   if (mount === undefined || mount.kind === 'scratch') return null;
@@ -16,7 +16,7 @@ export function placeOnMachine(folder: string, mounts: readonly Mount[]): Kept |
   return { mount, source: source === '' ? '' : path.posix.join(source, path.posix.relative(target, folder)) };
 }
 
-/** The innermost mount that has a folder. */
+/** The innermost mount that contains `folder`. */
 export function mountAbove(folder: string, mounts: readonly Mount[]): Mount | undefined {
   const above = mounts.filter(({ target }) => isBelow(folder, target));
   return above.toSorted((a, b) => b.target.length - a.target.length)[0];

@@ -7,9 +7,9 @@ import { ownMember } from './raft-members.ts';
 /** A port that a process listens on. */
 export interface Port {
   readonly port: number;
-  /** What for, as a finding names it. */
+  /** The port's purpose, as worded in findings. */
   readonly use: string;
-  /** Key that decides it. */
+  /** The key that determines the port. */
   readonly key: string;
 }
 
@@ -26,14 +26,14 @@ export function portsOf(file: ConfFile): Port[] {
   return isEmbedded(file) ? [routes, ...controllerPorts(file), ...metricsPort(file)] : [routes];
 }
 
-/** `brokerIP1:listenPort`, null when the file names no address that other machines reach, or is that of a container. */
+/** `brokerIP1:listenPort`; null for a container, or if the file has no address that other machines can reach. */
 export function announcedAddress(broker: ConfFile): string | null {
   const host = broker.role === 'broker' ? sameName(announcedHost(broker) ?? '') : '';
   if (host === '' || isLoopback(host) || isWildcard(host) || broker.facts.workload != null) return null;
   return `${host}:${listenPort(broker, 10911)}`;
 }
 
-/** Port of replication: releases up to 4.9 know no other than the one after `listenPort`. */
+/** The replication port. Releases up to 4.9 always use `listenPort` + 1. */
 export function haPort(broker: ConfFile): number {
   const given = broker.given('haListenPort') === undefined ? 0 : broker.number('haListenPort');
   return broker.release === 'new' && given > 0 ? given : listenPort(broker, 10911) + 1;
@@ -73,7 +73,7 @@ function metricsPort(file: ConfFile): Port[] {
   return [{ port: file.number('metricsPromExporterPort'), use: 'metrics port', key: 'metricsPromExporterPort' }];
 }
 
-/** The tables have no default that counts: each start-up sets its own. */
+/** The configured `listenPort`, or else `startUp`: each program overrides the key table's default at startup. */
 export function listenPort(file: ConfFile, startUp: number): number {
   return file.given('listenPort') === undefined ? startUp : file.number('listenPort');
 }

@@ -2,7 +2,7 @@ import { commaList, isJRaft, type Peer, readPeers } from './controllers.ts';
 import type { ConfFile } from './conf-file.ts';
 import { endpoint } from './host.ts';
 
-/** Keys by which a member of a Raft group knows the others and itself. */
+/** The names of the keys that configure a Raft group, its members and the member's own id. */
 export interface RaftKeys {
   readonly group: string;
   readonly members: string;
@@ -17,13 +17,13 @@ const ofControllers: RaftKeys = {
 };
 const ofJRaft: RaftKeys = { group: 'jRaftGroupId', members: 'jRaftInitConf', selfId: 'jRaftServerId' };
 
-/** A broker's are those of its DLedger commit log. */
+/** The Raft keys for a file. For a broker they are those of its DLedger commit log. */
 export function raftKeys(file: ConfFile): RaftKeys {
   if (file.role === 'broker') return ofBrokers;
   return isJRaft(file) ? ofJRaft : ofControllers;
 }
 
-/** Every member as the file has it; entries that are no address are left out. */
+/** The Raft members listed in the file, without malformed entries. */
 export function membersOf(file: ConfFile): readonly Peer[] {
   const { members } = raftKeys(file);
   if (members !== 'jRaftInitConf') return readPeers(file.text(members)).peers;
@@ -33,7 +33,7 @@ export function membersOf(file: ConfFile): readonly Peer[] {
   });
 }
 
-/** The entry that a file calls its own; null when it is none. */
+/** The member that the file's own id selects; null if there is none. */
 export function ownMember(file: ConfFile): Peer | null {
   const self = file.text(raftKeys(file).selfId);
   return membersOf(file).find(({ id }) => id === self) ?? null;

@@ -1,20 +1,20 @@
-// Names of Kubernetes: `namesrv`, `namesrv.mq` and `namesrv.mq.svc.cluster.local` are a Service, with `namesrv-0.` before it a pod of a
-// StatefulSet. Without a namespace it is that of who asks.
+// Kubernetes DNS names. `namesrv`, `namesrv.mq` and `namesrv.mq.svc.cluster.local` name a Service, and the prefix
+// `namesrv-0.` selects a pod of a StatefulSet. The namespace defaults to that of the caller.
 import type { Role } from './role.ts';
 import type { Service, Workload } from './platforms/workload.ts';
 
-/** A Service, and the containers that it leads to. */
+/** A Service and the workloads that it selects. */
 interface Behind {
   readonly service: Service;
   readonly workloads: readonly Workload[];
   readonly pods: number;
 }
 
-/** What the manifests name, to be found without a look at every workload. */
+/** Indexes of the manifests by name, to avoid scanning every workload. */
 interface Names {
   readonly services: ReadonlyMap<string, readonly Service[]>;
   readonly idle: ReadonlySet<Service>;
-  /** Workloads by the names of the Services in front of them. */
+  /** Workloads by the names of the Services that select them. */
   readonly behind: ReadonlyMap<string, readonly Workload[]>;
   /** Workloads by the names of their StatefulSets. */
   readonly sets: ReadonlyMap<string, readonly Workload[]>;
@@ -45,7 +45,7 @@ function namesOf(workloads: readonly Workload[]): Names {
 
 const none: readonly Service[] = [];
 
-/** What is behind a host name; null when it is no Service that leads to containers of this role. */
+/** Resolves a host name to a Service and its workloads; null unless the Service selects containers of this role. */
 export function behind(host: string, role: Role, workloads: readonly Workload[]): Behind | null {
   const own = (namesOf(workloads).behind.get(partsOf(host)[0]!) ?? []).filter((workload) => workload.role === role);
   const reached = own.filter(({ pods }) => pods!.services.some((service) => isNamed(service, host)));
@@ -55,7 +55,7 @@ export function behind(host: string, role: Role, workloads: readonly Workload[])
   return { service, workloads: reached, pods };
 }
 
-/** Every Service of this name that the manifests have, whatever its namespace. */
+/** All Services in the manifests that match the host name. */
 export function servicesNamed(host: string, workloads: readonly Workload[]): Service[] {
   return (namesOf(workloads).services.get(partsOf(host)[0]!) ?? []).filter((service) => isNamed(service, host));
 }
@@ -74,7 +74,7 @@ function isNamed({ name, namespace }: Service, host: string): boolean {
   );
 }
 
-/** Names before `.svc`, which may be left out with all that follows. */
+/** The labels of a host name before the optional `.svc…` suffix. */
 export function partsOf(host: string): string[] {
   return host
     .toLowerCase()
@@ -83,7 +83,7 @@ export function partsOf(host: string): string[] {
     .split('.');
 }
 
-/** The pod of a StatefulSet that a host name means; null when the manifests have no such set. */
+/** The StatefulSet pod that a host name refers to; null if the manifests have no such set. */
 export function podMeant(host: string, workloads: readonly Workload[]) {
   const [pod = '', service, namespace] = partsOf(host);
   const set = /^(.+)-\d+$/.exec(pod)?.[1];
@@ -94,7 +94,7 @@ export function podMeant(host: string, workloads: readonly Workload[]) {
   return own === undefined ? null : { pod, service, workload: own };
 }
 
-/** Each pod by its own name, as others should list them; null when the pods have none. */
+/** An address list with each pod's own DNS name; null if a workload's pods have no such names. */
 export function listOfPods(workloads: readonly Workload[], port: number): string | null {
   const lists = workloads.map(({ pods }) => {
     const service = pods?.services.find(({ name, isHeadless }) => isHeadless && name === pods.serviceName);

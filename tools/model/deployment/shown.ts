@@ -4,14 +4,14 @@ import { oneLine } from '../../base/text/one-line.ts';
 import type { ConfFile } from './conf-file.ts';
 import { readable } from './text/readable.ts';
 
-/** `key = value` as a finding shows it: as its writer sees it, on one line, secrets masked. */
+/** Formats `key = value` for a finding: decoded for display, on one line, with secrets masked. */
 export function shown(key: string, value: string): string {
   return `${readable(key)} = ${isSecret(key) ? mask : oneLine(readable(value))}`;
 }
 
 /**
- * What makes sentences about these files legible: rules judge values as RocketMQ reads them, other letters than those that were
- * written, and some with signs that a terminal obeys.
+ * Returns a function that replaces raw values in a sentence with their display form. Rules see values as RocketMQ does,
+ * decoded as Latin-1 and possibly with terminal control characters.
  */
 export function legibly(files: readonly ConfFile[]): (sentence: string) => string {
   const signs = new Map<string, string>();

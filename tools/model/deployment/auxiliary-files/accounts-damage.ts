@@ -3,14 +3,14 @@ import { accountKeys, fileKeys, permissionKeys } from '../../../../reference-imp
 import type { Damage } from './auxiliary-file.ts';
 import type { YamlTree } from '../platforms/yaml-tree.ts';
 
-/** What a text may not have for SnakeYAML; other parsers pass over most of it. */
+/** Patterns that SnakeYAML rejects, although other parsers tolerate most of them. */
 const refused: readonly (readonly [RegExp, string])[] = [
   [/\uFFFD/, 'characters that are not UTF-8, as Windows editors save them'],
   [/[^\t\n\r\x20-\x7E\x85\xA0-\uFFFD\u{10000}-\u{10FFFF}]/u, 'a control character'],
   [/^```/m, 'a Markdown code fence, copied from a web page'],
 ];
 
-/** Why no broker reads the text; null when it is YAML as far as can be told without its structure. */
+/** Finds a lexical error that stops every broker from parsing the text; null if there is none. */
 export function damageOfText(text: string): Damage | null {
   for (const [pattern, why] of refused) {
     const found = pattern.exec(text);
@@ -23,10 +23,10 @@ function linesOf(text: string): number {
   return text.split(/\r\n?|\n/).length;
 }
 
-/** The lexer puts this in front of a text without quotes. */
+/** The marker token that the lexer emits before a plain scalar. */
 const unquoted = '\u001F';
 
-/** A tab counts as a blank only behind a text without quotes. */
+/** Finds an illegal tab. SnakeYAML accepts a tab as whitespace only after a plain scalar. */
 function strayTab(text: string): Damage | null {
   let passed = '';
   let [before, last] = ['', ''];
@@ -39,7 +39,7 @@ function strayTab(text: string): Damage | null {
   return null;
 }
 
-/** Why no broker starts with these accounts, though they are YAML. */
+/** Finds a structural error in valid YAML that stops every broker from starting. */
 export function damageOfAccounts(root: YamlTree): Damage | null {
   if (root.form === 'text') return { line: root.line, why: 'plain text instead of keys' };
   const members = root.at('accounts').items;
@@ -57,7 +57,7 @@ export function damageOfAccounts(root: YamlTree): Damage | null {
   );
 }
 
-/** Why brokers from 5.1.1 on do not start with them: older ones pass over keys that they do not know. */
+/** Finds an error that stops only brokers from 5.1.1 on. Older ones ignore unknown keys. */
 export function strictDamageOf(root: YamlTree): Damage | null {
   const members = root.at('accounts').items;
   return (
@@ -71,7 +71,7 @@ export function strictDamageOf(root: YamlTree): Damage | null {
   );
 }
 
-/** What a key of an account leads to. Up to 5.1.0 `access-key` and `access_key` are `accessKey` too. */
+/** Looks up a key of an account. Releases up to 5.1.0 also accept `access-key` and `access_key` for `accessKey`. */
 export function keyOf(account: YamlTree, key: string): YamlTree {
   const exact = account.at(key);
   if (exact.exists) return exact;

@@ -9,7 +9,7 @@ import type { SourceReader } from '../platforms/reader.ts';
 import type { SourceText } from '../platforms/workload.ts';
 import { readYamlTrees, type YamlTree } from '../platforms/yaml-tree.ts';
 
-/** Reads the accounts of `aclEnable`. */
+/** Reads ACL 1.0 accounts files (`aclEnable`). */
 export const accounts: SourceReader = {
   accepts: hasAccounts,
   read: (files) => ({ confs: [], workloads: [], leftOut: [], auxiliaryFiles: files.map(readAccounts) }),
@@ -20,7 +20,7 @@ function hasAccounts(name: string, text: string): boolean {
   return /\.ya?ml$/i.test(name) && /^(accounts|globalWhiteRemoteAddresses):/m.test(text);
 }
 
-/** Those that a ConfigMap or a Secret has as a text, with the lines of its manifest. */
+/** The accounts files embedded in a ConfigMap or Secret. Line numbers refer to the manifest. */
 export function accountsIn({ path, kind, tree }: Resource): AccountsFile[] {
   const written = tree.at(kind === 'Secret' ? 'stringData' : 'data').entries;
   const encoded = kind === 'Secret' ? tree.at('data').entries : [];
@@ -41,13 +41,13 @@ export function accountsIn({ path, kind, tree }: Resource): AccountsFile[] {
   ];
 }
 
-/** What stands in Base64 has one line for all. */
+/** Maps all line numbers to `line`, because Base64 content occupies one line of the manifest. */
 function atLine(line: number, file: AccountsFile): AccountsFile {
   const moved = JSON.stringify(file, (key, value: unknown) => (key === 'line' ? line : value));
   return JSON.parse(moved) as AccountsFile;
 }
 
-/** The accounts as brokers read them: SnakeYAML 1.30 up to 5.1.0, 2.0 later. */
+/** Parses an accounts file as brokers do: with SnakeYAML 1.30 up to 5.1.0, and 2.0 later. */
 export function readAccounts({ path, text }: SourceText): AccountsFile {
   const trees = readYamlTrees(text);
   const [root, second] = 'why' in trees ? [] : trees;
@@ -92,7 +92,7 @@ function wordOf(tree: YamlTree): Word | null {
   return text === null ? null : { line, text, isQuoted: scalar?.type !== 'PLAIN' || scalar.tag !== undefined };
 }
 
-/** Shorter keys are refused. */
+/** Brokers reject a shorter accessKey or secretKey. */
 const keyLettersMin = 7;
 
 function shortKeys({ accessKey, secretKey, line }: Account): AccountsFile['illegal'] {
@@ -117,7 +117,7 @@ function overriddenIn(tree: YamlTree): Damage[] {
   }));
 }
 
-/** Accounts whose accessKey an earlier one has. */
+/** Finds accounts that repeat the accessKey of an earlier account. */
 function repeated(read: readonly Account[]): Damage[] {
   const known = new Set<string>();
   return read.flatMap(({ accessKey, line }) => {
@@ -128,7 +128,7 @@ function repeated(read: readonly Account[]): Damage[] {
   });
 }
 
-/** Text, list or map without places; the order of keys does not count. */
+/** A canonical form for comparison, without line numbers and with sorted keys. */
 function flat(tree: YamlTree): unknown {
   if (tree.items.length > 0) return tree.items.map(flat);
   const entries = tree.entries.map(([key, value]) => [key, flat(value)] as const);

@@ -1,29 +1,29 @@
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
 
-/** A file that a process reads beside its configuration. */
+/** A file that a process reads in addition to its configuration. */
 export type AuxiliaryFile = AccountsFile | ToolsFile | TlsFile | JavaOptions;
 
-/** `plain_acl.yml`, or a file in `conf/acl`: who may do what, for brokers up to 5.3.2. */
+/** An ACL 1.0 file, for brokers up to 5.3.2: `plain_acl.yml`, or a file in `conf/acl`. */
 export interface AccountsFile {
   readonly kind: 'accounts';
-  /** As the user named it. */
+  /** The path as the user gave it. */
   readonly path: string;
-  /** All of it, secrets included: never shown. */
+  /** The full text. It contains secrets and must never be shown. */
   readonly text: string;
-  /** Addresses that need no account. */
+  /** The global allow list: addresses that need no account. */
   readonly white: { readonly line: number; readonly entries: readonly Word[] };
   readonly accounts: readonly Account[];
-  /** Why no broker starts with it; null when one does. */
+  /** An error that stops every broker from starting; null if there is none. */
   readonly damage: Damage | null;
-  /** Why brokers of 5.1.1 and newer do not, though older ones do. */
+  /** An error that stops only brokers of 5.1.1 and newer. */
   readonly strictDamage: Damage | null;
-  /** Keys that are too short, and addresses in another form: no broker starts with these either. */
+  /** Keys that are too short and malformed addresses, which also stop every broker from starting. */
   readonly illegal: readonly (Damage & { readonly kind: 'short-key' | 'bad-address' })[];
-  /** Keys and accounts that stand twice: the line is that of the one without effect. */
+  /** Duplicate keys and accounts. Each entry points at the occurrence that has no effect. */
   readonly idle: readonly Damage[];
 }
 
-/** What is wrong at a line, without any text of the file but its keys. */
+/** An error at a line of a file. The message quotes keys but never values, which may be secret. */
 export interface Damage {
   readonly line: number;
   readonly why: string;
@@ -35,28 +35,28 @@ export interface Account {
   readonly secretKey: Word | null;
   readonly whiteRemoteAddress: Word | null;
   readonly admin: boolean;
-  /** It has lists of permissions: up to 5.1.0 they bind an admin too. */
+  /** Whether the account has topic or group permissions. Up to 5.1.0 they restrict an admin too. */
   readonly isBound: boolean;
-  /** All that it says, to compare it with that of another file. Never shown. */
+  /** All fields in canonical form, for comparison between files. Must never be shown. */
   readonly all: string;
 }
 
-/** A text with its line. Those of keys are secret. */
+/** A YAML scalar with its line number. The text of an accessKey or secretKey is secret. */
 export interface Word {
   readonly line: number;
   readonly text: string;
-  /** Without quotes, older releases take some texts for numbers. */
+  /** Older releases parse some unquoted values as numbers. */
   readonly isQuoted: boolean;
 }
 
-/** `tools.yml`: as whom mqadmin signs. */
+/** `tools.yml`, which holds the credentials of mqadmin. */
 export interface ToolsFile {
   readonly kind: 'tools';
   readonly path: string;
   readonly line: number;
-  /** Null: it signs nothing. */
+  /** Null if mqadmin sends unsigned requests. */
   readonly account: { readonly accessKey: string; readonly secretKey: string } | null;
-  /** Why mqadmin cannot read it; null when it can. */
+  /** An error that stops mqadmin from reading the file; null if there is none. */
   readonly damage: Damage | null;
 }
 
@@ -65,7 +65,7 @@ export interface TlsFile {
   readonly kind: 'tls';
   readonly path: string;
   readonly pairs: readonly PropertyLine[];
-  /** Certificates and keys on this machine with which TLS fails. */
+  /** Problems with the referenced certificates and keys, as far as those are on this machine. */
   readonly faults: readonly { readonly key: string; readonly text: string }[];
 }
 

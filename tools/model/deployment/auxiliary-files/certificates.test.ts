@@ -14,7 +14,7 @@ const files = {
   'client.key': client.keyPem,
 };
 
-/** What is said of these files, with some in place of others. */
+/** The faults found when `changed` replaces some of the valid files. */
 function faults(changed: Readonly<Record<string, string>> = {}): string[] {
   const sides = ['server', 'client'].flatMap((side) => [
     [`tls.${side}.keyPath`, `${side}.key`],
@@ -30,12 +30,12 @@ function faults(changed: Readonly<Record<string, string>> = {}): string[] {
   );
 }
 
-test('certificates that fit together are without fault, and so are those that are elsewhere', () => {
+test('matching certificates have no faults, also as a chain', () => {
   assert.deepEqual(faults(), []);
   assert.deepEqual(faults({ 'server.pem': `${server.certPem}${authority.certPem}` }), []);
 });
 
-test('a wrong key, a stranger and a damaged certificate are named', () => {
+test('a mismatched key, an untrusted certificate and a truncated certificate are reported', () => {
   const stranger = createCertificate('stranger');
   assert.deepEqual(faults({ 'server.key': client.keyPem }), [
     'tls.server.keyPath: server.key is not the key of server.pem',
@@ -48,7 +48,7 @@ test('a wrong key, a stranger and a damaged certificate are named', () => {
   ]);
 });
 
-test('an expired certificate is named with its last day', (t) => {
+test('an expired certificate is reported with its expiry date', (t) => {
   t.mock.timers.enable({ apis: ['Date'], now: Date.now() + 20 * 365 * 86_400_000 });
   assert.match(faults().join(), /server\.pem expired on \d{4}-\d\d-\d\d/);
 });

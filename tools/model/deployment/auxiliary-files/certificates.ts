@@ -1,16 +1,16 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import type { TlsSettings } from '../../../../reference-impl/tls/settings.ts';
 
-/** Why TLS fails with a file that the settings name. */
+/** A problem with a certificate or key file that makes TLS fail. */
 export interface CertificateFault {
   /** The setting that names the file. */
   readonly key: string;
   readonly file: string;
-  /** What is said of the file: `expired on 2024-01-01`. */
+  /** Text that follows the file name, such as `expired on 2024-01-01`. */
   readonly why: string;
 }
 
-/** @param read text of a file, null for one that is not on this machine: nothing is said of it */
+/** @param read returns a file's text, or null if the file is not on this machine, in which case it is not checked */
 export function certificateFaults(
   { testMode, server, client }: TlsSettings,
   read: (file: string) => string | null,
@@ -55,7 +55,7 @@ function certificatesIn(text: string): X509Certificate[] {
     try {
       return [new X509Certificate(pem)];
     } catch {
-      return []; // Cut off, or typed: it is none.
+      return []; // Skip a truncated or malformed certificate.
     }
   });
 }

@@ -1,7 +1,7 @@
 import type { JavaOptions } from './auxiliary-file.ts';
 import type { SourceText } from '../platforms/workload.ts';
 
-/** Where people keep what they start Java with. */
+/** Whether a file with this name may contain JVM options. */
 export function isStartFile(name: string): boolean {
   return /\.(sh|cmd|bat|service|txt|env|options)$/i.test(name);
 }

@@ -32,7 +32,7 @@ function settingsOf(pairs: readonly PropertyLine[]) {
   return readTlsSettings(new Map([...properties, ['tls.config.file', '']]), 'new');
 }
 
-/** A file of another machine may have been collected with its settings: `certs/server.pem` beside or below them. */
+/** Reads a file that the TLS settings name. If it was copied from another machine, it may be next to or near them. */
 function textBeside(file: string, named: string, around: Surroundings): string | null {
   const folder = path.dirname(file);
   const [name, within] = [path.basename(named), path.basename(path.dirname(named))];

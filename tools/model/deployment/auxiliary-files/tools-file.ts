@@ -6,13 +6,15 @@ import type { SourceReader } from '../platforms/reader.ts';
 import type { SourceText } from '../platforms/workload.ts';
 import { readYamlTrees } from '../platforms/yaml-tree.ts';
 
-/** Reads what mqadmin signs with. */
+/** Reads mqadmin's credentials file. */
 export const tools: SourceReader = {
   accepts: (name) => /^tools\.ya?ml$/.test(name),
   read: (files) => ({ confs: [], workloads: [], leftOut: [], auxiliaryFiles: files.map(readToolsFile) }),
 };
 
-/** As every release of mqadmin does: a number without quotes counts by its value, and without an account nothing is signed. */
+/**
+ * Parses `tools.yml` as mqadmin does in every release: unquoted numbers are normalized, and the account is optional.
+ */
 export function readToolsFile({ path, text }: SourceText): ToolsFile {
   const trees = readYamlTrees(text);
   const damage = damageOfText(text) ?? ('why' in trees ? trees : null);

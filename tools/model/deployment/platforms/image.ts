@@ -1,36 +1,37 @@
 import type { Role } from '../role.ts';
 
-/** Programs that only use a cluster, though their images have its name. */
+/** Images that have RocketMQ in their name but are not servers. */
 const others = /dashboard|console|exporter|operator|client|producer|consumer|connect|schema/i;
 
-/** `apache/rocketmq`, `registry.example.com/mq/rocketmq-broker`, `foxiswho/rocketmq`, whatever their tag. */
+/** Matches, with any tag, images such as `apache/rocketmq` and `registry.example.com/mq/rocketmq-broker`. */
 export function isRocketMqImage(image: string): boolean {
   const name = image.replace(/@.*$/, '').replace(/:[^/:]*$/, '');
   return /rocket-?mq|\brmq/i.test(name) && !others.test(name);
 }
 
-/** Images of Apache, from any registry: they have no command, and everything is where the distribution puts it. */
+/** Matches Apache's images in any registry. They have no default command, and use the distribution's folder layout. */
 export function isApaches(image: string): boolean {
   return /(^|\/)(apache|apacherocketmq)\/rocketmq([:@]|$)/.test(image);
 }
 
-/** The same, and copies of them under another name, which the release in their tag tells: companies have registries of their own. */
+/** Matches Apache's images and their mirrors in private registries, which are recognized by a release in the tag. */
 export function isOfficial(image: string): boolean {
   const isOther = /(^|\/)rocketmqinc\//.test(image);
   return isApaches(image) || (!isOther && /(^|\/)(apache[-_])?rocketmq:v?\d+\.\d+\.\d+(-[\w.-]+)?(@|$)/.test(image));
 }
 
-/** Release that the tag names, `5.3.3`; null for `latest` and for images of others. */
+/** The release in the image's tag, such as `5.3.3`; null for `latest` and for images that are not RocketMQ. */
 export function releaseOf(image: string): string | null {
   const tag = /:([^/:@]+)(@.*)?$/.exec(image)?.[1] ?? 'latest';
-  // Nothing was added there after this release.
+  // 4.4.0 is the last release published under this name.
   if (/(^|\/)rocketmqinc\/rocketmq([:@]|$)/.test(image) && tag === 'latest') return '4.4.0';
   return isRocketMqImage(image) ? (/(?<![\d.])\d+\.\d+\.\d+/.exec(tag)?.[0] ?? null) : null;
 }
 
 /**
- * The release that an image names, else the folder of its distribution in the command. Whoever mounts a file may call the folders
- * around it anything. @param targets where files and folders are mounted
+ * The release from the image's tag, else from a distribution folder in the command. Mounted paths are ignored, except
+ * for programs, because their folder names are arbitrary.
+ * @param targets the mount targets in the container
  */
 export function releaseIn(image: string, words: readonly string[], targets: readonly string[]): string | null {
   const paths = words.flatMap((word) => word.match(/[^\s"'=]*rocketmq-(?:all-)?\d+\.\d+\.\d+[^\s"';&|]*/g) ?? []);
@@ -41,7 +42,7 @@ export function releaseIn(image: string, words: readonly string[], targets: read
 
 const isProgram = (file: string) => /\/mq[a-z]+(\.sh|\.cmd)?$/.test(file);
 
-/** Folders of a distribution are called `rocketmq-all-5.3.3-bin-release` or `rocketmq-5.3.3`. */
+/** The release in a path with a distribution folder, such as `rocketmq-all-5.3.3-bin-release` or `rocketmq-5.3.3`. */
 export function releaseOfFolder(file: string): string | null {
   return /rocketmq-(?:all-)?(\d+\.\d+\.\d+)/.exec(file)?.[1] ?? null;
 }
@@ -53,7 +54,7 @@ const names: readonly (readonly [Role, RegExp])[] = [
   ['broker', /broker/i],
 ];
 
-/** What a container runs, by the first of the names that says so: of its image, of itself, of what it belongs to. */
+/** Infers a role from the first name that suggests exactly one, such as that of an image, a container or its owner. */
 export function roleByName(...hints: readonly string[]): Role | null {
   for (const name of hints) {
     const found = names.filter(([, pattern]) => pattern.test(name));

@@ -2,9 +2,9 @@ import path from 'node:path';
 import type { Surroundings } from './reader.ts';
 
 /**
- * The files that a path of another machine means here. People hand over files with the folders above them, without, or all in one
- * folder: of those with the same name, the one counts whose path has most in common. A variable in the name stands for several.
- * @param reader the file that has the path
+ * Finds the local files that correspond to a path on another machine. Users copy files with or without their parent
+ * folders, so the file with the longest matching path suffix wins. A variable in the name can match several files.
+ * @param reader the file that contains the path
  */
 export function filesMeant(asked: string, reader: string, around: Surroundings): string[] {
   const unix = asked.replaceAll('\\', '/');
@@ -28,11 +28,11 @@ export function filesMeant(asked: string, reader: string, around: Surroundings):
   const near = best.some(({ isNear }) => isNear) ? best.filter(({ isNear }) => isNear) : best;
   const files = near.map(({ file }) => file).filter((file) => around.pairs(file) !== null);
   if (files.length === 1 || parts.at(-1)!.includes('$')) return files;
-  // Files that were handed over take precedence: this machine may have another version at that path.
+  // Use the absolute path only as a last resort: this machine may have a different file there.
   return unix.startsWith('/') && around.pairs(unix) !== null ? [unix] : [];
 }
 
-/** `broker-$i.conf` and `$(hostname).conf` */
+/** A pattern for one path segment, in which variables match anything: `broker-$i.conf`, `$(hostname).conf`. */
 function patternOf(part: string): RegExp {
   const pieces = part
     .split(/\$\([^)]*\)|\$\{[^}]*\}|\$\w+/)
@@ -40,7 +40,7 @@ function patternOf(part: string): RegExp {
   return new RegExp(`^${pieces.join('.+')}$`);
 }
 
-/** Files in the folders where the reader would look, had it been handed over with them. */
+/** The files in the folders near `reader` that match a suffix of the path. */
 function besides(parts: readonly string[], asked: string, reader: string, around: Surroundings): string[] {
   const folder = path.dirname(reader);
   const isBelow = asked.startsWith('..') || path.basename(path.resolve(folder)) === 'bin';

@@ -1,9 +1,6 @@
 import type { PlacedLine } from './workload.ts';
 
-/**
- * The settings of a broker whose file is not all that it reads: `-n` wins over namesrvAddr of the file, and that over the variable
- * NAMESRV_ADDR.
- */
+/** Applies a broker's precedence for `namesrvAddr`: `-n`, then the file, then NAMESRV_ADDR. */
 export function withNamesrvAddr(
   pairs: readonly PlacedLine[],
   option: PlacedLine | null,

@@ -2,16 +2,16 @@ import { nearest } from '../../../../reference-impl/config/nearest.ts';
 import type { Role } from '../role.ts';
 import { readShell } from './shell/shell-text.ts';
 
-/** A program of RocketMQ as a command line starts it. */
+/** A RocketMQ program with the options from its command line. */
 export interface Program {
   readonly role: Role;
-  /** File behind `-c`, of a proxy that behind `-pc`; null without one. */
+  /** The value of `-c`, or of `-pc` for a proxy; null without it. */
   readonly conf: string | null;
-  /** What `-n` says, which wins over the file; null without it. */
+  /** The value of `-n`, which overrides the file; null without it. */
   readonly namesrvAddr: string | null;
-  /** A broker with a proxy in its process. */
+  /** True for a broker with an embedded proxy (`--enable-proxy`). */
   readonly withProxy: boolean;
-  /** Words that are no option it knows, and no value of one. */
+  /** Arguments that are neither a known option nor the value of one. */
   readonly others: readonly string[];
 }
 
@@ -22,17 +22,14 @@ const roleOf = new Map<string, Role>([
   ['mqproxy', 'proxy'],
 ]);
 
-/** What the entry point of the image `apache/rocketmq` takes for a program. */
+/** Program names that the entry point of the image `apache/rocketmq` accepts. */
 const ofEntryPoint = new Map<string, string>([
   ['nameserver', 'mqnamesrv'],
   ['broker', 'mqbroker'],
   ['controller', 'mqcontroller'],
 ]);
 
-/**
- * The program that the words of a command start, also inside of `sh -c "…"`; null when they start none of RocketMQ's, or a script
- * that hides it.
- */
+/** The RocketMQ program that a command starts, also inside `sh -c "…"`; null if there is none, or a script hides it. */
 export function programOf(words: readonly string[]): Program | null {
   const commands = shellScript(words)?.flatMap(commandsOf) ?? [words];
   for (const command of commands) {
@@ -43,7 +40,9 @@ export function programOf(words: readonly string[]): Program | null {
   return known === undefined ? null : withOptions(roleOf.get(known)!, words.slice(1));
 }
 
-/** The name of a program that there is none of, `mqnameserver` or `mqborker`, and the one that was meant; null without one. */
+/**
+ * Finds a misspelled program name, such as `mqnameserver` or `mqborker`, and the intended one; null if there is none.
+ */
 export function typoIn(words: readonly string[]): { readonly written: string; readonly meant: string } | null {
   if (programOf(words) !== null) return null;
   for (const word of words.flatMap((text) => text.split(/[\s;&|]+/))) {
@@ -54,14 +53,14 @@ export function typoIn(words: readonly string[]): { readonly written: string; re
   return null;
 }
 
-/** `/home/rocketmq/bin/mqbroker` or `./mqbroker.sh` by its name. */
+/** A program's name without folder and extension: `mqbroker` for `./bin/mqbroker.sh`. */
 function nameOf(word: string): string {
   const name = word.replace(/^.*[/\\]/, '');
-  // Windows does not tell letters apart.
+  // File names on Windows are case-insensitive.
   return /\.(cmd|bat)$/i.test(name) ? name.slice(0, -4).toLowerCase() : name.replace(/\.sh$/, '');
 }
 
-/** Options of all four programs, by whether a value follows. */
+/** The options of all four programs, mapped to whether they take a value. */
 const options = new Map([
   ...['-c', '--configFile', '-n', '--namesrvAddr', '-bc', '--brokerConfigPath', '-pc', '--proxyConfigPath'].map(
     (name) => [name, true] as const,
@@ -82,7 +81,7 @@ function withOptions(role: Role, words: readonly string[]): Program {
   return { role, conf, namesrvAddr: after('-n', '--namesrvAddr'), withProxy: words.includes('--enable-proxy'), others };
 }
 
-/** The script of `sh -c "script"`; null when the words are no such call. */
+/** The script of `sh -c "script"`; null for any other command. */
 function shellScript(words: readonly string[]): string[] | null {
   const shell = words.findIndex((word) => /^(ba|da|a|z|k)?sh$/.test(nameOf(word)));
   if (shell < 0 || !/^-[a-z]*c$/.test(words[shell + 1] ?? '')) return null;

@@ -1,24 +1,24 @@
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
 import type { FolderOwner, Found, SourceText } from './workload.ts';
 
-/** Files beside those that are read. Paths are written as the user would: relative ones begin where he stands. */
+/** A reader's access to the file system. Relative paths start at the user's working folder. */
 export interface Surroundings {
-  /** Configurations that were given, by themselves or in a folder. */
+  /** The configuration files that the user gave, directly or in a folder. */
   readonly given: readonly string[];
-  /** Null when there is no such file. */
+  /** A file's text; null if it does not exist. */
   text(path: string): string | null;
   /** Names of the files in a folder. */
   names(folder: string): readonly string[];
-  /** Whose a folder of this machine is. */
+  /** The owner and mode of a local folder. */
   owner(path: string): FolderOwner;
-  /** Settings of a configuration file, as every other one is read; null when there is no such file. */
+  /** The parsed settings of a configuration file; null if it does not exist. */
   pairs(path: string): readonly PropertyLine[] | null;
 }
 
-/** Finds configurations and containers in files that are no configuration of RocketMQ themselves. */
+/** Extracts configurations and containers from other kinds of files, such as manifests and scripts. */
 export interface SourceReader {
-  /** Cheap: it is asked about every file of a folder with a fitting name. */
+  /** Must be cheap: it is called for every candidate file in a folder. */
   accepts(name: string, text: string): boolean;
-  /** All files that it accepted, in the order in which they were given: some only make sense together. */
+  /** Reads all accepted files at once, in the given order, because some refer to each other. */
   read(files: readonly SourceText[], around: Surroundings): Found;
 }

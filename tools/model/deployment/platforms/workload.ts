@@ -2,133 +2,135 @@ import type { PropertyLine } from '../../../../reference-impl/config/properties.
 import type { Role } from '../role.ts';
 import type { AuxiliaryFile } from '../auxiliary-files/auxiliary-file.ts';
 
-/** A line of a file that the person edits. */
+/** A line in one of the user's files. */
 export interface Place {
-  /** As the user named it. */
+  /** The path as the user gave it. */
   readonly path: string;
   readonly line: number;
 }
 
-/** A setting with the place where it is written, which is not always the configuration file itself. */
+/** A setting with its location, which may be outside the configuration file. */
 export interface PlacedLine extends PropertyLine {
-  /** File that the line is in, when it is another than that of the configuration: a Compose file that gives `-n`. */
+  /** The file with the line, if it is not the configuration file: for example a Compose file that passes `-n`. */
   readonly path?: string;
-  /** Only the run of a script, or the environment of the user, tells the whole value. */
+  /** True if the value depends on running a script, or on the user's environment. */
   readonly isUnresolved?: boolean;
 }
 
-/** One configuration as its process reads it, wherever the person keeps it. */
+/** One process's configuration, from a file of its own or embedded in another file. */
 export interface FoundConf {
-  /** File that the person edits; `pairs` have its lines. */
+  /** The file that the user edits. The line numbers in `pairs` refer to it. */
   readonly path: string;
   /** Name of the configuration inside of `path`, such as `broker.conf` of a ConfigMap; null when it is the whole file. */
   readonly within: string | null;
-  /** Where it begins in `path`: there a finding stands about a key that it lacks. The first line when nothing is said. */
+  /** The start of the configuration in `path`, where findings about missing keys are reported. Default: 1. */
   readonly line?: number;
-  /** Null when its name and its keys have to tell. */
+  /** Null if the role must be inferred from the file's name and keys. */
   readonly role: Role | null;
   readonly pairs: readonly PlacedLine[];
-  /** A script adds settings that nobody knows: that one is missing says nothing. */
+  /** True if a script adds unknown settings, so that a missing key proves nothing. */
   readonly isPartial?: boolean;
-  /** Release that the image names; null when nothing does. */
+  /** The release according to the image; null if unknown. */
   readonly version: string | null;
-  /** The container that runs it; null when nothing tells. */
+  /** The container that reads the configuration; null if unknown. */
   readonly workload: Workload | null;
-  /** The host that an inventory assigns it to. */
+  /** The host to which an Ansible inventory assigns the configuration. */
   readonly host?: string;
-  /** Where a script starts its process. */
+  /** The script command that starts the process. */
   readonly start?: Start;
 }
 
-/** A command by which a start script or a unit of systemd runs a program of RocketMQ on its machine. */
+/** A command in a start script or systemd unit that runs a RocketMQ program directly on the host. */
 export interface Start extends Place {
   readonly role: Role;
-  /** `mqbroker` */
+  /** The program's name, such as `mqbroker`. */
   readonly name: string;
-  /** The same with its folder, as the command has it. */
+  /** The program's path as written in the command. */
   readonly program: string;
-  /** `ROCKETMQ_HOME`, where the script sets it. */
+  /** `ROCKETMQ_HOME`, if the script sets it. */
   readonly home?: PlacedLine;
-  /** `nothing`: defaults alone. `absent`: a file that is not among those that were given. */
+  /** The source of the configuration. `nothing`: only defaults. `absent`: a file that was not given. */
   readonly reads: 'file' | 'nothing' | 'absent';
-  /** Path of its configuration, as the command has it. */
+  /** The configuration's path as written in the command. */
   readonly conf: string | null;
-  /** Words that the program has no option for. */
+  /** Arguments that the program does not recognize. */
   readonly others: readonly string[];
-  /** Where `mqshutdown` is run to stop it. */
+  /** The location of the `mqshutdown` call that stops the process. */
   readonly shutdown?: Place;
-  /** A configuration beside it that it does not read, for want of `-c`. */
+  /** A configuration file next to the script that the process does not read, because `-c` is missing. */
   readonly ignored?: string;
 }
 
-/** What a deployment file says of the containers that run one program of RocketMQ. */
+/** The containers that run one RocketMQ program, as a deployment file describes them. */
 export interface Workload extends Place {
   readonly kind: 'compose' | 'kubernetes' | 'operator';
   /** Name of the service, StatefulSet or resource. */
   readonly name: string;
   readonly role: Role;
-  /** Where its image is written; absent: nowhere. */
+  /** The location of the image name, if any. */
   readonly imageAt?: Place;
-  /** Containers that run it with the same configuration. */
+  /** The number of containers that share the configuration. */
   readonly replicas: number;
   /** Ports that can be reached from outside of the containers' network. */
   readonly ports: readonly PublishedPort[];
   readonly mounts: readonly Mount[];
   readonly environment: readonly PlacedLine[];
-  /** Words of its command; null when the image decides. */
+  /** The container's command; null if the image's default applies. */
   readonly command: (Place & { readonly words: readonly string[] }) | null;
-  /** Its network is that of the machine: ports and addresses are real ones. */
+  /** True if the container uses the host's network, and so the host's ports and addresses. */
   readonly onHostNetwork: boolean;
-  /** Containers of one network know each other by name. Without it, those of one file do. */
+  /** Containers with the same network resolve each other's names. If absent, those of one file do. */
   readonly network?: string;
-  /** What only Kubernetes has. */
+  /** Kubernetes-specific details. */
   readonly pods?: Pods;
-  /** What only Docker has. */
+  /** Docker-specific details. */
   readonly docker?: DockerFacts;
 }
 
 /** How Docker Compose is called for a project. */
 export interface ComposeCall {
-  /** The program and its options before the verb: `docker compose -p prod -f a.yml`. */
+  /** The program and its options before the subcommand: `docker compose -p prod -f a.yml`. */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** Working folder on the host, where a script names it. */
+  /** The working folder on the host, if a script names it. */
   readonly folder: string | null;
-  /** Otherwise: a file in that folder. */
+  /** A file in the working folder, which identifies it when `folder` is null. */
   readonly beside: string;
   /** The script that has the call; null when none was found, and Compose's defaults are assumed. */
   readonly script: Place | null;
-  /** It depends on values that are known only when the script runs. */
+  /** True if the call depends on values that are known only when the script runs. */
   readonly isUnresolved: boolean;
 }
 
-/** What Docker Compose or `docker run` tells of a container beside its ports and mounts. */
+/** Details of a container from Docker Compose or `docker run`, other than its ports and mounts. */
 export interface DockerFacts {
-  /** Absent: `docker run` starts it. */
+  /** Absent for a container started by `docker run`. */
   readonly compose?: ComposeCall;
   readonly image: string;
-  /** Words of its command that the program has no option for. */
+  /** Arguments in the command that the program does not recognize. */
   readonly others: readonly string[];
-  /** Names and fixed addresses by which others in its network reach it; the first is its own. */
+  /** The names and static addresses at which other containers reach this one. The first is its main name. */
   readonly names: readonly string[];
-  /** Names that its network resolves; null when other files decide that. */
+  /** The names that resolve in the container's network; null if they depend on other files. */
   readonly neighbours: readonly string[] | null;
-  /** Its network as Docker calls it, after the name of its folder where it begins with `_`. Absent: another container tells. */
+  /**
+   * The Docker network's name. A leading `_` means that the project folder's name precedes it. Absent for `docker run`.
+   */
   readonly network?: string;
   /** The IPv4 subnets of the project's bridge networks, such as `172.30.0.0/24`. */
   readonly subnets?: readonly Subnet[];
-  /** A published port is known only where the containers are started. */
+  /** True if a published port is known only when the container starts. */
   readonly hasUnresolvedPorts: boolean;
   /** `docker run --rm`: stopping the container removes it, with its anonymous volumes. */
   readonly isRemovedOnStop?: boolean;
-  /** Part of the command that Docker Compose drops without a message. */
+  /** The part of the command that Docker Compose silently drops. */
   readonly dropped: string;
   readonly reads: ConfReading;
-  /** Other containers in its network that send, receive or look at messages. */
+  /** The other containers in the network that produce, consume or inspect messages. */
   readonly clients: readonly Client[];
-  /** What the container may use; null without a limit, and where a script starts it. */
+  /** The container's memory limit; null if it has none, or is started by a script. */
   readonly memory?: Pods['memory'];
-  /** Home folder of its process, below which it keeps its store by default; null when the image decides. */
+  /** The process's home folder, which holds the store by default; null if only the image knows it. */
   readonly home: string | null;
 }
 
@@ -140,19 +142,23 @@ export interface Subnet {
 
 export interface Client extends Place {
   readonly name: string;
-  /** A dashboard or an exporter: what it cannot reach costs no message. */
+  /** True for a dashboard or an exporter, whose connection failures lose no messages. */
   readonly isTool: boolean;
   readonly environment: readonly PlacedLine[];
-  /** Where it looks for a NameServer, when its environment tells that. */
+  /** The client's NameServer address, if its environment sets one. */
   readonly namesrvAddr: PlacedLine | null;
 }
 
 /** Which configuration the process in a container reads. */
 export interface ConfReading {
   /**
-   * `file`: one that is mounted, or written by the command. `absent`: mounted, and not among the files that were given.
-   * `image`: the sample of the distribution. `nothing`: defaults alone. `missing`: the container has no such file, and the process ends.
-   * `unknown`: the image decides. `idle`: nothing starts a program.
+   * - `file`: a mounted file, or one that the command writes.
+   * - `absent`: a mounted file that was not given.
+   * - `image`: the distribution's sample file.
+   * - `nothing`: only defaults.
+   * - `missing`: the container has no such file, so the process exits.
+   * - `unknown`: it depends on the image.
+   * - `idle`: no program is started.
    */
   readonly from: 'file' | 'absent' | 'image' | 'nothing' | 'missing' | 'unknown' | 'idle';
   /** Path in the container; null when none is named. */
@@ -163,106 +169,107 @@ export interface ConfReading {
 export interface Pods {
   /** Kind of the resource: `StatefulSet`, `Deployment`, `Broker` of the operator. */
   readonly resource: string;
-  /** Name of the resource, which is that of the workload unless its pods read different texts. */
+  /** The resource's name. It equals the workload's name unless the pods read different configurations. */
   readonly owner: string;
-  /** Image of the container; empty when nothing names one. */
+  /** The container's image; empty if none is named. */
   readonly image: string;
   /** Name of the container in its pod; absent where the operator chooses it. */
   readonly container?: string;
   /** `terminationGracePeriodSeconds`; absent: the default. */
   readonly graceSeconds?: number;
-  /** A recreated pod runs on the same node. */
+  /** True if a recreated pod runs on the same node. */
   readonly keepsNode: boolean;
   /** Where `whenScaled: Delete` is written: scaling down deletes the claims of `volumeClaimTemplates`. */
   readonly deletesClaims?: Place;
-  /** Where the number of pods is written, else where the resource begins. */
+  /** The location of the replica count, or else of the resource. */
   readonly size: Place;
-  /** Their names, where they are known before they run: those of a StatefulSet. */
+  /** The pod names, if they are known in advance, as for a StatefulSet. */
   readonly names: readonly string[];
-  /** Service through which each of them has a name in DNS; null without one. */
+  /** The Service that gives each pod a DNS name; null without one. */
   readonly serviceName: string | null;
   readonly namespace: string | null;
-  /** Home folder of the process, below which data is by default; null when only the image knows. */
+  /** The process's home folder, which holds its data by default; null if only the image knows it. */
   readonly home: string | null;
-  /** Memory that Kubernetes allows a pod, in bytes; null without a limit. */
+  /** The pod's memory limit; null without one. */
   readonly memory: (Place & { readonly bytes: number; readonly text: string }) | null;
-  /** Its DNS knows the names of Services. On the network of a machine it does so only when told. */
+  /** True if the pod's DNS resolves Service names. With `hostNetwork`, that requires a suitable `dnsPolicy`. */
   readonly knowsServices: boolean;
-  /** An update starts a new pod before the old one has ended. */
+  /** True if an update starts a new pod before the old one has stopped. */
   readonly overlaps: boolean;
-  /** Services in front of them. */
+  /** The Services that select the pods. */
   readonly services: readonly Service[];
-  /** Services of the same manifests that lead to no pod of theirs. */
+  /** The Services in the same manifests that select no pod. */
   readonly idleServices: readonly Service[];
-  /** Where the operator is allowed to restart brokers when a NameServer comes or goes. */
+  /** The location of `allowRestart`, which lets the operator restart brokers when the NameServers change. */
   readonly restarts?: Place;
-  /** Settings of the user that the operator replaces. */
+  /** The user's settings that the operator overrides. */
   readonly replaced?: readonly PlacedLine[];
-  /** Ports that its health probes connect to. */
+  /** The ports of the container's health probes. */
   readonly probes: readonly (Place & { readonly port: number })[];
 }
 
 export interface Service extends Place {
   readonly name: string;
   readonly namespace: string | null;
-  /** Ports that it offers; a headless one leads to every port of its pods. */
+  /** The Service's ports. A headless Service reaches every port of its pods. */
   readonly ports: readonly number[];
-  /** The one pod that it leads to; null when it leads to all. */
+  /** The single pod that the Service selects; null if it selects all. */
   readonly pod: string | null;
   readonly type: 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName';
-  /** Its name leads to every pod, not to one address for all. */
+  /** True if the name resolves to every pod's address instead of one virtual IP. */
   readonly isHeadless: boolean;
 }
 
 export interface PublishedPort extends Place {
   readonly published: number;
   readonly target: number;
-  /** The one address of the machine where it can be reached; without it, all of them. */
+  /** The host address that the port is bound to; absent for all addresses. */
   readonly boundTo?: string;
 }
 
-/** `absent`: there is none. `unknown`: what the machine says of owners does not count in containers, as with Docker Desktop. */
+/**
+ * `absent`: the folder does not exist. `unknown`: local ownership does not apply in containers, as on Docker Desktop.
+ */
 export type FolderOwner =
   | 'absent'
   | 'unknown'
   | { readonly user: number; readonly group: number; readonly mode: number };
 
 export interface Mount extends Place {
-  /** Folder or file on the machine, name of a volume, or of a ConfigMap. */
+  /** A host path, or the name of a volume or ConfigMap. */
   readonly source: string;
   /** Path in the container. */
   readonly target: string;
-  /** `scratch` is gone with its container. */
+  /** A `scratch` mount is deleted with its container. */
   readonly kind: 'file' | 'volume' | 'configuration' | 'scratch';
-  /** Whose the folder of the machine is. */
+  /** The owner of the host folder. */
   readonly owner?: FolderOwner;
-  /** The container cannot write there. */
   readonly isReadOnly?: boolean;
-  /** It is a claim from `volumeClaimTemplates`. */
+  /** True for a claim from `volumeClaimTemplates`. */
   readonly isClaimOfSet?: boolean;
-  /** A recreated pod may get another one: an inline CSI volume, or a folder that is named after the pod. */
+  /** True if a recreated pod may get different storage: an inline CSI volume, or a folder named after the pod. */
   readonly isPerPod?: boolean;
-  /** All pods of a workload have this same volume. */
+  /** True if all pods of the workload share the volume. */
   readonly isShared?: boolean;
 }
 
-/** A file of the user as text. */
+/** One of the user's files, with its text. */
 export interface SourceText {
-  /** As the user named it. */
+  /** The path as the user gave it. */
   readonly path: string;
   readonly text: string;
-  /** The user named the file, and not only its folder. */
+  /** True if the user named the file itself, not just its folder. */
   readonly isNamed?: boolean;
 }
 
-/** What the files of one folder say. */
+/** The result of a `SourceReader`. */
 export interface Found {
-  /** Files that processes read beside their configuration. */
+  /** Files that processes read in addition to their configuration. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[];
   readonly confs: readonly FoundConf[];
   readonly workloads: readonly Workload[];
   readonly starts?: readonly Start[];
-  /** What was recognised and left out, each with its reason. */
+  /** The inputs that were recognized but skipped, each with its reason. */
   readonly leftOut: readonly LeftOut[];
 }
 

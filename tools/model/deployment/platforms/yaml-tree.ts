@@ -3,10 +3,10 @@ import { parseWithinLimits } from '../../../base/input/yaml-documents.ts';
 
 type Entries = readonly (readonly [string, YamlTree])[];
 
-/** A place in a YAML file, with what stands there. One that is missing has no text and no items; its line is that of its nearest parent. */
+/** A YAML node with its line. A missing node has no text and no items, and the line of its nearest parent. */
 export class YamlTree {
   readonly line: number;
-  /** What Compose does with the same key of earlier files, which are joined without a word: `!reset`, `!override`. */
+  /** Compose's `!reset` or `!override` tag, which stops the value from being merged with that of earlier files. */
   readonly mark: 'reset' | 'override' | null;
   readonly #node: unknown;
   readonly #in: Source;
@@ -14,13 +14,13 @@ export class YamlTree {
   constructor(node: unknown, line: number, source: Source) {
     const tag = isNode(node) && 'tag' in node ? node.tag : undefined;
     this.mark = tag === '!reset' ? 'reset' : tag === '!override' ? 'override' : null;
-    // What is written behind `!reset` never counts.
+    // Compose ignores the value after `!reset`.
     this.#node = this.mark === 'reset' ? null : isAlias(node) ? source.targets.get(node) : node;
     this.line = line;
     this.#in = source;
   }
 
-  /** What the keys lead to, one below the other; its line is that of the last key. */
+  /** The node at a path of keys. Its line is that of the last key. */
   at(...keys: readonly (string | number)[]): YamlTree {
     const [key, ...rest] = keys;
     if (key === undefined) return this;
@@ -32,7 +32,7 @@ export class YamlTree {
     return this.#node !== null && this.#node !== undefined;
   }
 
-  /** Text of a scalar, numbers and switches as they are written; null for everything else. */
+  /** A scalar's text, with numbers and booleans as written; null for other nodes. */
   get text(): string | null {
     const scalar = this.scalar;
     if (scalar === null || scalar.value === null) return null;
@@ -55,14 +55,13 @@ export class YamlTree {
     return text === null || text.trim() === '' || Number.isNaN(Number(text)) ? null : Number(text);
   }
 
-  /** Members of a list. */
   get items(): readonly YamlTree[] {
     return isSeq(this.#node) ? this.entries.map(([, item]) => item) : [];
   }
 
   /**
-   * Members of a map, each key once, those that `<<` takes over behind its own; of a list by their numbers. Of equal keys the last
-   * one counts, and of those that `<<` takes over the first.
+   * The entries of a map, or of a list by index. A repeated key takes its last value. Keys merged with `<<` follow the
+   * map's own, and the first merged value wins.
    */
   get entries(): Entries {
     if (!isSeq(this.#node) && !isMap(this.#node)) return [];
@@ -91,7 +90,7 @@ export class YamlTree {
     return [...members];
   }
 
-  /** Keys that stand again further down, where they count. */
+  /** The entries that a later entry with the same key overrides. */
   get overridden(): Entries {
     if (!isMap(this.#node)) return [];
     const names = this.#node.items.map(({ key }) => (isScalar(key) ? String(key.value) : null));
@@ -102,13 +101,13 @@ export class YamlTree {
     });
   }
 
-  /** Text of the scalar as it is written, quotes and indentation included, and the line where that begins. */
+  /** A scalar's source text, including quotes and indentation, and its first line. */
   get written(): { readonly text: string; readonly line: number } {
     const [start, end] = this.scalar?.range ?? [0, 0];
     return { text: this.#in.text.slice(start, end), line: this.#in.lines.linePos(start).line };
   }
 
-  /** Where the text of a scalar begins: that of a block is below its first character. */
+  /** The first line of a scalar's content. For a block scalar, that is the line after the `|` or `>`. */
   get textLine(): number {
     const { text, line } = this.written;
     return /^[|>]/.test(text) ? line + 1 : line;
@@ -132,9 +131,11 @@ interface Source {
   readonly entries: Map<unknown, Entries>;
 }
 
-/** The documents of a YAML or JSON file as people save and copy it, or what is wrong with the first damaged one. */
+/**
+ * Parses the documents of a YAML or JSON file, tolerating copy-and-paste artifacts. Returns the first error instead.
+ */
 export function readYamlTrees(written: string): readonly YamlTree[] | { readonly line: number; readonly why: string } {
-  // Old line ends, and the fence of the page that it was copied from.
+  // Normalize line endings, and remove Markdown code fences copied from a web page.
   const text = written.replaceAll(/\r\n?/g, '\n').replaceAll(/^```.*$/gm, '');
   const lines = new LineCounter();
   const parsed = parseWithinLimits(text, lines, { uniqueKeys: false });
@@ -145,7 +146,7 @@ export function readYamlTrees(written: string): readonly YamlTree[] | { readonly
   );
 }
 
-/** What the parser does not say: some characters of the line look like blanks. */
+/** Improves the parser's message when the line has a tab or no-break space, which looks like a space. */
 function causeOf(line: string, why: string): string {
   const front = /^[^\S\n]*/.exec(line)![0];
   if (front.includes('\t')) return 'a tab in the indentation, where only spaces are allowed';

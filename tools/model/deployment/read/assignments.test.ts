@@ -5,7 +5,7 @@ import { Assignments } from './assignments.ts';
 const inMap = (within: string) => ({ path: 'k8s/mq.yaml', within, role: 'broker' as const });
 const files = [inMap('broker-0'), inMap('broker-1'), { path: 'a.conf', role: 'broker' as const }];
 
-test('an option names a manifest with all its configurations, or one of them', () => {
+test('a file=value option selects all configurations of a manifest, or one of them by name', () => {
   const texts = ['broker-1=5.1.0', 'mq.yaml=5.3.3', '5.5.0'];
   const versions = new Assignments('--version', texts, files, { roles: true, all: true });
   assert.deepEqual(

@@ -12,23 +12,28 @@ interface Named {
 
 /** One `file=value` of the command line. */
 export interface Assignment {
-  /** As it was typed. */
+  /** The argument as typed. */
   readonly text: string;
   readonly value: string;
 }
 
-/** The `file=value` arguments of one option: a file goes by its path as given, by its last part when no other has it, or by its container. */
+/**
+ * The `file=value` arguments of one option. A file is identified by its path, its unique base name, or its container.
+ */
 export class Assignments {
   readonly #byFile = new Map<Named, Assignment>();
 
-  /** @param takes `role=value`, and a value for all, besides files. Throws `SetupError` naming option and argument. */
+  /**
+   * Throws `SetupError` for an invalid argument.
+   * @param takes whether the option also accepts `role=value`, and a bare value for all files
+   */
   constructor(
     option: string,
     texts: readonly string[],
     files: readonly Named[],
     takes: { readonly roles?: boolean; readonly all?: boolean } = {},
   ) {
-    // The widest first, so that a file overrules its role, and a role a value for all.
+    // Apply the broadest first, so that a file overrides its role, and a role overrides a value for all.
     const widths = texts.map((text) => ({ text, ...select(option, text, files, takes) }));
     for (const { text, value, chosen } of widths.sort((a, b) => b.width - a.width)) {
       for (const file of chosen) this.#byFile.set(file, { text, value });
@@ -53,7 +58,7 @@ function select(option: string, text: string, files: readonly Named[], takes: { 
   const chosen =
     byPath.length > 0 ? byPath : files.filter(({ within, workload }) => within === name || workload?.name === name);
   const isOneFile = new Set(chosen.map((file) => file.path)).size === 1;
-  // What is said of a manifest goes for all that it has, and what is said of one configuration in it is narrower.
+  // A manifest's name selects all of its configurations. The name of one configuration is more specific.
   if (chosen.length === 1 || (isOneFile && takes.all)) return { value, chosen, width: byPath.length > 0 ? 0 : -1 };
   const names = new Set(chosen.map((file) => (isOneFile ? (file.within ?? file.path) : file.path)));
   const why = chosen.length === 0 ? 'is not one of the given files' : `could be ${[...names].join(' or ')}`;

@@ -4,8 +4,9 @@ import type { ConfFacts } from '../conf-file.ts';
 type NamedFile = Pick<ConfFacts, 'path' | 'pairs'>;
 
 /**
- * Files that a broker container lists in `brokerConfigPaths`, `/conf/a.conf:/conf/b.conf`: their brokers have no connections of
- * their own. Lists have the paths of the machine, so a file goes by its name: the one beside the list, else the only one.
+ * The files that a BrokerContainer lists in `brokerConfigPaths` (`/conf/a.conf:/conf/b.conf`). Their brokers share its
+ * connections. The paths are those of another machine, so files are matched by base name: in the container's folder, or
+ * else anywhere if unique.
  */
 export function containedFiles(files: readonly NamedFile[]): ReadonlySet<NamedFile> {
   const byName = Map.groupBy(files, (file) => path.basename(file.path));

@@ -4,12 +4,12 @@ import type { ConfFacts } from '../conf-file.ts';
 
 type Named = Pick<ConfFacts, 'path' | 'role' | 'pairs'>;
 
-/** Throws `SetupError` when RocketMQ can read none of these files: nothing is left to check. */
+/** Throws `SetupError` if RocketMQ can parse none of the files, which leaves nothing to check. */
 export function refuseAllDamaged(files: readonly Named[]): void {
   if (files.every(({ pairs }) => pairs.some(({ damage }) => damage !== undefined))) refuseDamaged(files);
 }
 
-/** Throws `SetupError` with every file that RocketMQ cannot read: no process starts with it. */
+/** Throws `SetupError` listing every file that RocketMQ cannot parse. */
 export function refuseDamaged(files: readonly Named[]): void {
   const damages = files.flatMap(({ path, role, pairs }) => {
     const damaged = pairs.find(({ damage }) => damage !== undefined);

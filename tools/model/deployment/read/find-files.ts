@@ -8,7 +8,7 @@ import { isSourceName } from './read-sources.ts';
 import type { Role } from '../role.ts';
 
 const isConf = (name: string) => /\.(conf|properties)$/i.test(name) || /^rmq-proxy.*\.json$/.test(name);
-/** What Ansible, Helm and others fill in. */
+/** Whether the name is that of a configuration template, as used by Ansible or Helm. */
 export const isTemplateName = (name: string) => /\.(conf|properties)\.(j2|jinja2?|tmpl|tpl|template|erb)$/i.test(name);
 
 const isOfInterest = (name: string) => isConf(name) || isTemplateName(name) || isSourceName(name);
@@ -16,10 +16,10 @@ const isOfInterest = (name: string) => isConf(name) || isTemplateName(name) || i
 /** Folders of development tools, and the `..data` folders behind the links of a mounted ConfigMap. */
 const toolFolder = /^(\.(git|github|svn|hg|idea|vscode|mvn|gradle|cache)|\.\..*|node_modules)$/;
 
-/** Where names are looked for. */
+/** The context in which paths are resolved. */
 interface Asked {
   readonly base: string;
-  /** A command on files that are there, for those who name some that are not. */
+  /** An example command on sample files, suggested when a path does not exist. */
   readonly sample?: string;
 }
 
@@ -27,13 +27,13 @@ export interface AskedFile {
   readonly file: string;
   readonly role: Role | null;
   readonly inFolder: boolean;
-  /** The file, or the folder that has it, as the user named it. */
+  /** The path that the user gave: the file itself, or a folder that contains it. */
   readonly asked: string;
 }
 
 /**
- * The files that names stand for: each itself, or what a folder holds. What a folder holds but cannot be searched is recorded in
- * `input`. Throws `SetupError` for a name that does not exist or cannot be opened.
+ * Expands the given files and folders into files. Entries that cannot be searched are recorded in `input`. Throws
+ * `SetupError` for a path that does not exist or cannot be opened.
  */
 export function filesOf(request: Asked, names: readonly string[], role: Role | null, input: InputFiles): AskedFile[] {
   return names.flatMap((name): AskedFile[] => {
@@ -58,7 +58,7 @@ function statOfNamed({ base, sample }: Asked, name: string): Stats {
   }
 }
 
-/** Finds each file below one folder once. Links are followed: a mounted configuration is a link, and so are the folders around it. */
+/** Finds each file below a folder once. Follows symbolic links, because mounted ConfigMaps consist of them. */
 class FolderSearch {
   readonly #base: string;
   readonly #root: string;
@@ -89,7 +89,7 @@ class FolderSearch {
       if (target.isDirectory() ? toolFolder.test(entry.name) : !isOfInterest(entry.name)) return [];
       real = realpathSync.native(place);
     } catch (thrown) {
-      // A configuration that cannot be opened is a finding.
+      // Keep an unreadable configuration, so that it is reported as a finding.
       if (isConf(entry.name)) return [name];
       return isOfInterest(entry.name) ? this.#skip(name, readErrorText(thrown)) : [];
     }

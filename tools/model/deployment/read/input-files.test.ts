@@ -38,7 +38,7 @@ const skipped: Record<string, [file: string, content: string | Uint8Array, why: 
 };
 
 for (const [what, [file, content, why]] of Object.entries(skipped))
-  test(`${what} is listed as not checked in a folder, and refused when it is named`, async () => {
+  test(`${what} is skipped in a folder, and rejected when named explicitly`, async () => {
     await using folder = await folderWith({ ...namesrv, [file]: content });
     const { leftOut } = read(folder.base, { paths: ['.'] });
     assert.deepEqual(
@@ -49,7 +49,7 @@ for (const [what, [file, content, why]] of Object.entries(skipped))
     assert.throws(() => read(folder.base, { paths: [file] }), { name: 'SetupError', message: why });
   });
 
-test('what a folder search cannot read is named with its reason', async () => {
+test('entries that a folder search cannot read are reported with the reason', async () => {
   const tooDeep = 'd/'.repeat(inputLimits.nesting + 1);
   await using folder = await folderWith({
     [`${'a/'.repeat(7)}broker.conf`]: 'brokerName=a',
@@ -83,12 +83,12 @@ test('the summary says that the check is incomplete', async () => {
   assert.equal((JSON.parse(renderJson(found, [], readReferences())) as { complete: boolean }).complete, false);
 });
 
-test('a manifest is read whole above 2 MB', async () => {
+test('a manifest larger than 2 MB is read completely', async () => {
   await using folder = await folderWith({ 'all.yaml': `#${'x'.repeat(3_000_000)}\n${manifest}` });
   assert.equal(read(folder.base, { paths: ['.'] }).deployment.files[0]!.text('brokerName'), 'a');
 });
 
-test('merges of merges, and files that include each other many times, are read once', async () => {
+test('nested YAML merges and files that include each other repeatedly are read once', async () => {
   const merges = lines(20, (i) => `x-${i + 1}: &l${i + 1} { <<: [${nine(`*l${i}`)}] }`);
   await using folder = await folderWith({
     'compose.yaml': `include: [${nine('a/more.yaml')}]\nx-0: &l0 ${service}\n${merges}\nservices:\n  namesrv: *l20`,
@@ -105,12 +105,12 @@ test('merges of merges, and files that include each other many times, are read o
   );
 });
 
-test('a manifest under another name is not read as a properties file', async () => {
+test('a manifest without a .yaml name is rejected instead of being read as a properties file', async () => {
   await using folder = await folderWith({ stdin: manifest });
   assert.throws(() => read(folder.base, { paths: ['stdin'] }), /stdin is a manifest or a Compose file/);
 });
 
-test('a script reads the same with CR line ends and no-break spaces', async () => {
+test('a script with CR line endings and no-break spaces is parsed', async () => {
   await using folder = await folderWith({
     'start.sh': 'cd /opt\rsh\u00a0mqbroker -c b.conf\r',
     'b.conf': 'brokerName=a',

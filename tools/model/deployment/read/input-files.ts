@@ -13,7 +13,7 @@ export class InputFiles {
   readonly #contents = new Map<string, Buffer | Unread>();
   readonly #skipped = new Map<string, LeftOut>();
 
-  /** @param base the folder at which relative paths begin */
+  /** @param base the base folder for relative paths */
   constructor(base: string) {
     this.#base = base;
   }
@@ -27,7 +27,7 @@ export class InputFiles {
     this.#skipped.set(this.#place(file), { path: file, line: 1, why });
   }
 
-  /** Why `file` was not read; undefined if it was read, or if nothing asked for it. */
+  /** Why `file` was skipped; undefined if it was read, or never requested. */
   whySkipped(file: string): string | undefined {
     return this.#skipped.get(this.#place(file))?.why;
   }
@@ -41,7 +41,9 @@ export class InputFiles {
     return null;
   }
 
-  /** Settings of a configuration file or pipe; null when it was skipped. A file that cannot be opened has one damaged line. */
+  /**
+   * The settings of a configuration file or pipe; null if skipped. An unreadable file yields one line with `damage`.
+   */
   settings(file: string, isProxy = false): PropertyLine[] | null {
     const content = this.#content(file, inputLimits.settingsBytes);
     if (!Buffer.isBuffer(content)) {
@@ -68,7 +70,7 @@ export class InputFiles {
     }
   }
 
-  /** Readers look into folders on a guess, so one that cannot be listed is not recorded. */
+  /** Lists a folder. Failures are not recorded, because readers probe folders speculatively. */
   names(folder: string): string[] {
     try {
       return readdirSync(this.#place(folder));
@@ -81,7 +83,7 @@ export class InputFiles {
     try {
       return statSync(this.#place(file));
     } catch (thrown) {
-      // Any other error means that the path, which comes from another file, names nothing here.
+      // Any other error means that the path, which another file referenced, does not exist on this machine.
       if (/^(EACCES|ELOOP|EIO)$/.test((thrown as NodeJS.ErrnoException).code ?? ''))
         this.skip(file, readErrorText(thrown));
       return undefined;

@@ -3,11 +3,11 @@ import type { PropertyLine } from '../../../../reference-impl/config/properties.
 import { isSecret } from '../../../base/secrets.ts';
 import { readFastjson } from '../text/fastjson.ts';
 
-/** The proxy takes its keys in any case, with dashes and with underscores. */
+/** Normalizes a key: the proxy ignores case, dashes and underscores. */
 const plain = (name: string) => name.toLowerCase().replaceAll(/[_-]/g, '');
 const keys = new Map(Object.keys(everyKeyOf('proxy')).map((name) => [plain(name), name]));
 
-/** What an `rmq-proxy.json` sets, with the lines; one line without a key when the proxy cannot read it. */
+/** Parses `rmq-proxy.json` into settings with line numbers. An unparsable file yields one line with `damage`. */
 export function proxyLines(text: string): PropertyLine[] {
   const read = readFastjson(text);
   if ('why' in read) return [{ key: '', value: '', line: read.line, damage: read.why }];
@@ -16,7 +16,7 @@ export function proxyLines(text: string): PropertyLine[] {
     return [{ key: '', value: '', line: 1, damage: 'it is not a JSON object' }];
   return Object.entries(content).flatMap(([key, value]) => {
     const isObject = typeof value === 'object' && value !== null;
-    // The proxy takes an object for its text where it wants a text, as people write accounts.
+    // Keep objects only for credentials: the proxy converts an object to JSON text where it expects a string.
     if (isObject && !isSecret(key)) return [];
     const place = [`"${key}"`, `'${key}'`, key].map((name) => read.plain.indexOf(name)).find((found) => found >= 0);
     const name = keys.get(plain(key)) ?? key;

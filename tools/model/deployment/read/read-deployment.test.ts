@@ -9,7 +9,7 @@ import { readBrokerStore, readControllerStore } from '../store/store-facts.ts';
 const broker = 'brokerName = a\nstorePathRootDir = /data/store\n';
 const controller = 'controllerDLegerGroup = g\n';
 
-test('a folder tells roles by file names, else by keys, else by folder names', async () => {
+test('roles are inferred from file names, else from keys, else from folder names', async () => {
   await using folder = await folderWith({
     'mq-1/namesrv.properties': controller,
     'mq-1/one.conf': broker,
@@ -39,7 +39,7 @@ test('a folder tells roles by file names, else by keys, else by folder names', a
   assert.equal(deployment.files.find(({ role }) => role === 'proxy')!.line('grpcServerPort'), 3);
 });
 
-test('a template in a folder is told of, and one that is named is read', async () => {
+test('a template is skipped in a folder, and read when named explicitly', async () => {
   const files = { 'a.conf': broker, 'b.conf.j2': broker, 'nginx.conf.j2': 'worker_processes 1;\n' };
   await using folder = await folderWith(files);
   const { leftOut } = read(folder.base, { paths: ['.'] });
@@ -51,7 +51,7 @@ test('a template in a folder is told of, and one that is named is read', async (
   assert.equal(named.deployment.files[0]!.role, 'broker');
 });
 
-test('versions, hosts and stores go to their files, the narrowest last', async () => {
+test('versions, hosts and stores are assigned to their files, and the most specific option wins', async () => {
   await using folder = await folderWith({
     'a/broker.conf': broker,
     'b/broker.conf': broker,
@@ -83,7 +83,7 @@ test('versions, hosts and stores go to their files, the narrowest last', async (
   assert.equal(byFolder.files[0]!.facts.host, 'a');
 });
 
-test('a file that no container beside it reads is checked when it is named', async () => {
+test('a file that no container reads is checked only when named explicitly', async () => {
   await using folder = await folderWith({
     'compose.yaml': 'services:\n  a:\n    image: apache/rocketmq:5.3.3\n    command: mqbroker',
     'conf/b.conf': broker,
@@ -95,7 +95,7 @@ test('a file that no container beside it reads is checked when it is named', asy
   assert.deepEqual(filesOf({ paths: ['compose.yaml', 'conf'] }), ['conf/b.conf', 'compose.yaml']);
 });
 
-test('a file of systemd or of a supervisor is no configuration of a broker', async () => {
+test('a systemd or supervisor file is not read as a broker configuration', async () => {
   await using folder = await folderWith({
     'b.conf': broker,
     'mqbroker.service.d/override.conf': '[Service]\nExecStart=/opt/bin/mqbroker\n',
@@ -125,7 +125,7 @@ const refused: readonly (readonly [Partial<Request>, RegExp])[] = [
   [{ byRole: { proxy: ['c.conf'] } }, /Proxy configuration/],
 ];
 for (const [asked, message] of refused) {
-  test(`usage: ${JSON.stringify(asked)} is refused`, async () => {
+  test(`the request ${JSON.stringify(asked)} is a usage error`, async () => {
     await using folder = await folderWith({
       'a/broker.conf': broker,
       'b/broker.conf': broker,
@@ -140,7 +140,7 @@ for (const [asked, message] of refused) {
   });
 }
 
-test('files that the configuration moves below the root are found in a copy of it', async () => {
+test('files with custom paths below the store root are found in a copy of the store', async () => {
   await using folder = await folderWith({ 'ids/own': 'c#a#3', 'dledger-n0/data/x': '' });
   const places = { root: '/data/store', identity: '/data/store/ids/own', epochs: '' };
   const store = readBrokerStore(folder.base, places);
@@ -149,7 +149,7 @@ test('files that the configuration moves below the root are found in a copy of i
   assert.equal(store.dledgerFolder, 'dledger-n0');
 });
 
-test('a controller folder of zeros is empty, one with an entry is not', async () => {
+test('a controller folder counts as empty if its files contain only zeros', async () => {
   await using folder = await folderWith({
     'z/dledger-n0/data/0': '\0'.repeat(9000),
     'd/dledger-n0/data/0': '\0\u0001',

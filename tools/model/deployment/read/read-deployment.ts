@@ -20,34 +20,34 @@ import { oneLine } from '../../../base/text/one-line.ts';
 import { readBrokerStore, readControllerStore } from '../store/store-facts.ts';
 import { ignoredBy, Readers } from './unread.ts';
 
-/** What was asked for, as it was typed. Relative paths begin at `base`. */
+/** The command-line arguments that describe a deployment. Relative paths start at `base`. */
 export interface Request {
   readonly base: string;
-  /** Files, and folders of files, whose role is to be told from their names and keys. */
+  /** Files and folders whose roles are inferred from their names and keys. */
   readonly paths: readonly string[];
   readonly byRole: Readonly<Partial<Record<Role, readonly string[]>>>;
   readonly stores: readonly string[];
   readonly controllerStores: readonly string[];
   readonly versions: readonly string[];
-  /** Releases that run today, when `versions` are those after an upgrade. */
+  /** The current releases, if `versions` are the targets of an upgrade. */
   readonly from?: readonly string[];
   readonly hosts: readonly string[];
-  /** The folder of a file names its machine. */
+  /** Whether each file's folder is named after its host. */
   readonly hostsByFolder: boolean;
   readonly probes: readonly string[];
-  /** A command on files that are there, for those who name some that are not. */
+  /** An example command on sample files, suggested when a path does not exist. */
   readonly sample?: string;
 }
 
 export interface Read {
   /** All files together. */
   readonly deployment: Deployment;
-  /** The same files by the cluster that each belongs to. */
+  /** The same files, split into one deployment per cluster. */
   readonly clusters: readonly Deployment[];
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Release that files are read as unless told otherwise. */
+/** The release assumed for a file if none is given. */
 export const defaultVersion = '5.3.3';
 
 const defaults: Omit<Request, 'base'> = {
@@ -61,7 +61,7 @@ const defaults: Omit<Request, 'base'> = {
   probes: [],
 };
 
-/** Reads everything that was asked for. Writes nothing. Throws `SetupError`, naming what was typed. */
+/** Reads all requested files without modifying anything. Throws `SetupError` that names the offending argument. */
 export function readDeployment(options: Pick<Request, 'base'> & Partial<Request>): Read {
   const request: Request = { ...defaults, ...options };
   const input = new InputFiles(request.base);
@@ -118,7 +118,7 @@ export function readDeployment(options: Pick<Request, 'base'> & Partial<Request>
   return { deployment, clusters: clustersIn(deployment), leftOut };
 }
 
-/** Each cluster with the containers of the files that describe it. */
+/** Splits a deployment into clusters, each with its own containers. */
 function clustersIn({ files, probes, workloads, auxiliaryFiles }: Deployment): Deployment[] {
   const clusters = clustersOf(files);
   if (clusters.length < 2) return [new Deployment(files, probes, workloads, auxiliaryFiles)];
@@ -133,7 +133,7 @@ function clustersIn({ files, probes, workloads, auxiliaryFiles }: Deployment): D
 
 const networkOf = ({ network, path: file }: Workload) => network ?? file;
 
-/** A file that is a configuration as a whole; nothing when it is none, and came with its folder. */
+/** Reads a standalone configuration file. Skips any other file found in a folder, and rejects one named explicitly. */
 function readAlone(input: InputFiles, { file, role, inFolder }: AskedFile, leftOut: LeftOut[]): NamedFile[] {
   const pairs = role === null && isSourceName(path.basename(file)) ? null : input.settings(file, role === 'proxy');
   if (pairs === null) {
@@ -173,7 +173,7 @@ function isDeploymentYaml(keys: readonly string[]): boolean {
   );
 }
 
-/** A configuration that another file has; nothing when it is that of another program. */
+/** Converts an embedded configuration; returns nothing if it belongs to another program. */
 function confFacts({ line, version, ...conf }: FoundConf): NamedFile[] {
   const keys = conf.pairs.map(({ key }) => key);
   const role = conf.role ?? inferRole(conf.within ?? conf.path, keys);
@@ -191,7 +191,7 @@ type NamedFile = Pick<
   ConfFacts,
   'path' | 'role' | 'pairs' | 'within' | 'begins' | 'isPartial' | 'workload' | 'start'
 > & {
-  /** What the image of its container says. */
+  /** The release according to the container's image. */
   readonly release?: string | null;
   readonly host?: string;
 };
@@ -232,7 +232,7 @@ function versionFacts(given: Assignment | null, release: string | null) {
   return { version, versionGiven: given !== null || release !== null };
 }
 
-/** Who asks about an upgrade asks about the release that it leads to. */
+/** The facts from `--from`. Asking about an upgrade makes findings about the target release relevant. */
 function fromFacts(given: Assignment | null): Partial<Pick<ConfFacts, 'from' | 'versionGiven'>> {
   if (given === null) return {};
   const from = valid(given.value);
@@ -240,7 +240,7 @@ function fromFacts(given: Assignment | null): Partial<Pick<ConfFacts, 'from' | '
   return { from, versionGiven: true };
 }
 
-/** A container is a machine of its own, called as others in its network call it, unless it shares the network of the real one. */
+/** A container counts as a host of its own, named after the container, unless it uses the host's network. */
 function containerHost(workload: Workload | null, isInSeveral: ReadonlySet<string>): string | null {
   if (workload === null || workload.onHostNetwork) return null;
   return isInSeveral.has(workload.name) ? `${workload.name} of ${workload.path}` : workload.name;

@@ -7,13 +7,15 @@ import type { JavaOptions } from '../auxiliary-files/auxiliary-file.ts';
 import type { Surroundings } from '../platforms/reader.ts';
 import type { Found, FoundConf, SourceText } from '../platforms/workload.ts';
 
-/** What the deployment files among those that were given say, and which of the others they mount: each is judged once. */
+/**
+ * The combined results of all source readers, and the files that they account for, so that each is checked only once.
+ */
 export interface Sources extends Found {
-  /** Files that a reader took, and configurations that a container reads, by their full paths. */
+  /** The absolute paths of files that a reader accepted or that a container mounts. */
   readonly taken: ReadonlySet<string>;
 }
 
-/** Names of files that may describe a deployment; what they say decides. */
+/** Whether a file with this name may describe a deployment. Its content decides. */
 export function isSourceName(name: string): boolean {
   return (
     /\.(ya?ml|bash)$/i.test(name) ||
@@ -52,7 +54,7 @@ export function readSources(
   );
   const workloads = found.flatMap((one) => one.workloads);
   const read = [...[...byReader.values()].flat(), ...confs.filter(({ within }) => within === null)];
-  // One that is mounted where its process does not look configures nothing, either.
+  // A file mounted where its process does not read it is not a standalone configuration either.
   const mounted = workloads.flatMap(({ docker, mounts }) =>
     docker === undefined ? [] : mounts.map(({ source }) => source),
   );
@@ -66,7 +68,9 @@ export function readSources(
   };
 }
 
-/** Several scripts start the same process: by hand, at boot, again. A machine runs one without a file. */
+/**
+ * Removes duplicates, since several scripts may start the same process. Without a file, there is one per host and role.
+ */
 function eachOnce(base: string, confs: readonly FoundConf[]): FoundConf[] {
   const known = new Set(
     confs.flatMap(({ path: file, start }) => (start === undefined ? [path.resolve(base, file)] : [])),

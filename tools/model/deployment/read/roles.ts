@@ -19,8 +19,8 @@ const names: readonly (readonly [Role, RegExp])[] = [
 ];
 
 /**
- * Role of a file that was given without one: by its own name, else by keys that no other role has, else by the nearest
- * folder that names one; null when nothing tells.
+ * Infers a file's role from its name, else from keys unique to one role, else from the nearest folder that names a
+ * role. Returns null if none of these does.
  */
 export function inferRole(file: string, keys: readonly string[]): Role | null {
   const [own = '', ...folders] = path.resolve(file).split(path.sep).reverse();
@@ -40,7 +40,7 @@ function byName(name: string): Role | null {
   return matches.length === 1 ? matches[0]![0] : null;
 }
 
-/** Keys of a controller in a NameServer's file make it no controller. */
+/** NameServer keys take precedence, because a NameServer's file may also configure an embedded controller. */
 function byKeys(keys: readonly string[]): Role | null {
   const owners = keys.flatMap((key) => {
     const known = (Object.keys(tables) as (keyof typeof tables)[]).filter((role) => Object.hasOwn(tables[role], key));

@@ -7,13 +7,13 @@ const nouns = { namesrv: 'NameServer', controller: 'controller', broker: 'broker
 
 interface Reader extends Place {
   readonly role: Role;
-  /** Files below it are there for what the reader belongs to. */
+  /** The folder whose files belong to this process's deployment. */
   readonly folder: string;
-  /** Nobody can tell from here which file it reads: it may be any. */
+  /** True if the process's configuration is unknown, so that it could be any file. */
   readonly mayReadAny: boolean;
 }
 
-/** What containers and scripts start: which configurations beside them nobody reads. */
+/** The processes that containers and scripts start, used to find nearby configurations that none of them reads. */
 export class Readers {
   readonly #readers: readonly Reader[];
   readonly #confs: readonly FoundConf[];
@@ -22,7 +22,7 @@ export class Readers {
     this.#confs = confs;
     const containers = workloads.flatMap((workload) => {
       const conf = confs.find((one) => one.workload === workload);
-      // Pods that read texts of their manifests say nothing of files: those are of machines.
+      // A pod configured from its manifest says nothing about standalone files, which belong to other hosts.
       if (workload.docker === undefined && conf?.within !== null) return [];
       return [{ ...workload, folder: folderOf(workload, conf), mayReadAny: mayReadAny(workload) }];
     });
@@ -34,8 +34,8 @@ export class Readers {
   }
 
   /**
-   * Null when somebody reads the file, or may do so.
-   * @param asked the folder that was named: whoever names one beside the readers wants it to be checked
+   * Why the file is unused; null if a process reads it or may read it.
+   * @param asked the folder that the user named. Processes outside it are ignored, so that its files are checked.
    */
   whyUnread(file: Pick<FoundConf, 'path' | 'pairs'> & { readonly role: Role }, asked: string): string | null {
     const here = this.#readers.filter((reader) => isBelow(reader.path, asked));
@@ -47,7 +47,7 @@ export class Readers {
   }
 }
 
-/** A configuration that a process would read if its command had `-c`. */
+/** A nearby configuration that the process would read if its command had `-c`. */
 export function ignoredBy(
   start: Start,
   files: readonly { readonly path: string; readonly role: Role; readonly within?: string | null }[],
@@ -60,7 +60,7 @@ function mayReadAny({ docker }: Workload): boolean {
   return docker !== undefined && ['absent', 'unknown'].includes(docker.reads.from);
 }
 
-/** The folder that has both the reader and its file. Scripts in `bin` belong to the one above. */
+/** The closest folder that contains both the script and its configuration. A `bin` folder counts as its parent. */
 function folderOf(reader: Place, conf: FoundConf | undefined): string {
   const beside = path.dirname(reader.path);
   const folder = path.basename(beside) === 'bin' ? path.dirname(beside) : beside;

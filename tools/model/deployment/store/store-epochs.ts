@@ -1,5 +1,5 @@
-// epochFileCheckpoint:       count | CRC-32 & 0x7fffffff over the entries, 0 for none | one line `epoch-startOffset` per entry
-// epochFileCheckpoint.bak:   what it held before
+// epochFileCheckpoint:       count | CRC-32 & 0x7fffffff of the entries, or 0 | one `epoch-startOffset` line per entry
+// epochFileCheckpoint.bak:   the previous contents
 import { readFileSync, statSync } from 'node:fs';
 import { javaCrc32 } from '../../../../reference-impl/base/bytes.ts';
 
@@ -8,20 +8,20 @@ export interface EpochStart {
   readonly startOffset: number;
 }
 
-/** What a broker makes of its epoch file: `stops` ends it, with `lost` it runs without the epochs. */
+/** Damage to an epoch file. `folder`: it is a folder. `stops`: the broker exits. `lost`: it runs without its epochs. */
 export type EpochDamage = 'folder' | 'stops' | 'lost';
 
 export interface Epochs {
   /** Ascending; empty without an epoch file. */
   readonly epochs: readonly EpochStart[];
-  /** Null for a file that RocketMQ reads, or that is not there yet. */
+  /** Null if the file is valid or does not exist yet. */
   readonly epochDamage: EpochDamage | null;
 }
 
 export function readEpochs(file: string): Epochs {
   if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) return { epochs: [], epochDamage: 'folder' };
   const own = entriesOf(file);
-  // RocketMQ takes the copy for a file whose entries are wrong, and not for one that lacks a number.
+  // RocketMQ falls back to the .bak file if the entries are invalid, but not if the count or CRC is missing.
   const read = own === 'stops' || (own !== 'lost' && own.length > 0) ? own : entriesOf(`${file}.bak`);
   return typeof read === 'string' ? { epochs: [], epochDamage: read } : { epochs: read, epochDamage: null };
 }

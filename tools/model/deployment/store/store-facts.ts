@@ -10,14 +10,14 @@ export interface Identity {
   readonly id: number;
 }
 
-/** Files of one part of a store, all of which have the size that the configuration says. */
+/** The segment files of one part of a store, which all have the configured size. */
 export interface Segments {
-  /** Folder of the first file that has `bytes`. */
+  /** The folder of the first non-empty segment, whose size is `bytes`. */
   readonly folder: string;
   readonly bytes: number;
 }
 
-/** Parts of a store that are cut into files of one size, by the key that decides it. */
+/** The store's folders of fixed-size segments, by the key that sets the size. */
 const parts = {
   mappedFileSizeCommitLog: 'commitlog',
   mappedFileSizeConsumeQueue: 'consumequeue',
@@ -26,17 +26,17 @@ const parts = {
 } as const;
 export type SizeKey = keyof typeof parts;
 
-/** What a broker's store folder says of its owner and its past. */
+/** The identity, epochs and layout found in a broker's store folder. */
 export interface BrokerStore extends Epochs {
   readonly path: string;
-  /** null: no broker in controller mode has used the store. */
+  /** Null if no broker in controller mode has used the store. */
   readonly identity: Identity | null;
   /** Name of the folder of a DLedger commit log, null when there is none. */
   readonly dledgerFolder: string | null;
-  /** Sizes of the files that there are; a part without files, or one that lies elsewhere, has none. */
+  /** The actual segment sizes. A part that has no files, or is stored elsewhere, is omitted. */
   readonly sizes: Readonly<Partial<Record<SizeKey, Segments>>>;
   readonly damagedTables: readonly DamagedTable[];
-  /** RocksDB has queues of this store. */
+  /** True if the store has consume queues in RocksDB. */
   readonly hasRocksDbQueues: boolean;
 }
 
@@ -44,15 +44,14 @@ export interface BrokerStore extends Epochs {
 export interface ControllerStore {
   readonly path: string;
   readonly exists: boolean;
-  /** It has no log: the controller would begin anew. */
+  /** True if the folder has no Raft log, so that the controller would start from scratch. */
   readonly empty: boolean;
 }
 
 /**
- * Reads a store folder, or a copy of one. Files that the configuration puts below `storePathRootDir` are looked for
- * below `folder`.
- * @param places `storePathRootDir`, `storePathBrokerIdentity`, `storePathEpochFile` and `storePathCommitLog` of the
- *   configuration, '' for unset
+ * Reads a store folder, or a copy of one. Configured paths below `storePathRootDir` are looked up below `folder`.
+ * @param places the configured `storePathRootDir`, `storePathBrokerIdentity`, `storePathEpochFile` and
+ * `storePathCommitLog`; '' if unset
  */
 export function readBrokerStore(
   folder: string,
@@ -79,10 +78,10 @@ export function readBrokerStore(
   };
 }
 
-/** `topic/queue/` is the deepest folder of segments. */
+/** Segments are at most two folders deep, in `topic/queue/`. */
 const segmentsDeep = 2;
 
-/** The first segment below a folder; null when there is none. An empty one is what a crash leaves, and brokers remove it. */
+/** The first non-empty segment below a folder, or null. Empty ones are left by crashes, and brokers delete them. */
 function readSegments(folder: string, deep = segmentsDeep): Segments | null {
   if (!existsSync(folder)) return null;
   const entries = readdirSync(folder, { withFileTypes: true });
@@ -97,13 +96,13 @@ function readSegments(folder: string, deep = segmentsDeep): Segments | null {
 }
 
 function readIdentity(file: string): Identity | null {
-  // RocketMQ replaces a folder there by its file.
+  // A folder at this path counts as missing: RocketMQ replaces it with the file.
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return null;
   const [cluster = '', broker = '', id = ''] = readFileSync(file, 'utf8').trim().split('#');
   return { cluster, broker, id: Number(id) };
 }
 
-/** Deepest folder that a controller's log is looked for in: `dledger-n0/data`, `<group>/<id>/log`. */
+/** The search depth for a controller's log, which is in `dledger-n0/data` or `<group>/<id>/log`. */
 const foldersDeep = 5;
 
 export function readControllerStore(folder: string): ControllerStore {
@@ -111,7 +110,7 @@ export function readControllerStore(folder: string): ControllerStore {
   return { path: folder, exists, empty: !exists || !holdsData(folder, foldersDeep) };
 }
 
-/** Some file below begins with something: segments are laid out in advance, full of zeros. */
+/** Whether any file below `folder` starts with non-zero bytes. Segments are preallocated with zeros. */
 function holdsData(folder: string, deep: number): boolean {
   return readdirSync(folder, { withFileTypes: true }).some((entry) => {
     const name = path.join(folder, entry.name);

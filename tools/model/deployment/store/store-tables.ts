@@ -1,5 +1,5 @@
-// <store>/config/<name>       what a broker keeps of topics, groups and offsets: JSON as fastjson reads it
-// <store>/config/<name>.bak   what it held before
+// <store>/config/<name>       a broker's table of topics, groups or offsets, in fastjson's dialect of JSON
+// <store>/config/<name>.bak   the previous contents
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
@@ -17,11 +17,11 @@ const tables: Readonly<Record<string, string>> = {
   timermetrics: '5.0.0',
 };
 
-/** A table that a broker does not read as it was written last. */
+/** A table whose latest version a broker cannot load. */
 export interface DamagedTable {
   readonly name: string;
   readonly since: string;
-  /** What the broker takes instead; `nothing` ends it. */
+  /** The broker's fallback: the .bak copy, an empty table, or `nothing`, in which case it exits. */
   readonly takes: 'copy' | 'empty' | 'nothing';
   readonly why: string;
 }

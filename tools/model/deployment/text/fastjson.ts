@@ -3,13 +3,15 @@ import { parseFastjson } from '../../../../reference-impl/base/fastjson.ts';
 
 /** What a JSON file holds, or why RocketMQ cannot read it. */
 export type JsonFile =
-  | { readonly content: unknown /** Without comments. */; readonly plain: string }
+  | { readonly content: unknown /** The text with comments blanked out. */; readonly plain: string }
   | { readonly why: string; readonly line: number };
 
-/** Control characters between the words count as blanks, such as the zeros that a power failure leaves at the end. */
+/**
+ * Matches strings, comments and control characters. The latter count as whitespace, like zeros left by a power failure.
+ */
 const stringOrOther = /"[^"\\]*(?:\\[^][^"\\]*)*"|'[^'\\]*(?:\\[^][^'\\]*)*'|\/\/.*|\/\*[^]*?\*\/|(?!\s)\p{Cc}/gu;
 
-/** Reads a file as RocketMQ does, by fastjson: with comments, a byte-order mark, single quotes and commas too many. */
+/** Parses JSON as RocketMQ's fastjson does, allowing comments, a byte-order mark, single quotes and extra commas. */
 export function readFastjson(text: string): JsonFile {
   const plain = text
     .replace(/^\uFEFF/, ' ')

@@ -1,6 +1,6 @@
 import { readable } from './readable.ts';
 
-/** What templates and manuals write where a value belongs. `$NAME` and `~` are told apart: somebody meant them to be filled in. */
+/** Placeholders as used in templates and manuals. `$NAME` and `~` are not included: they are meant to be expanded. */
 const patterns: readonly RegExp[] = [
   // xxx.xxx.xxx.xxx, 192.168.1.x, 10.0.0.*
   /(?<![\w.])(?=[\d.]*[xX*])(?:\d{1,3}|[xX]{1,3}|\*)(?:\.(?:\d{1,3}|[xX]{1,3}|\*)){3}(?![\w.])/,
@@ -13,21 +13,21 @@ const patterns: readonly RegExp[] = [
   /(?<![a-z])your[-_. ]?(?:[a-z]+[-_. ]?)*(?:ip|host|name|server|srv|address|addr|domain|path|dir|broker|cluster)/i,
   /(?<![a-z])(?:change|replace|fill)[-_ ]?(?:me|this|it|with|in)(?![a-z])/i,
   /^(?:todo|fixme|tbd)$/i,
-  // An address of nobody.
+  // The usual example address.
   /(?<![\d.])1\.2\.3\.4(?![\d.])/,
 ];
 
 const hostKey =
   /^(brokerIP\d|namesrvAddr|controllerAddr|haMasterAddress|bindAddress|dLegerPeers|controllerDLegerPeers)$/;
-/** `ip1:9876`, `公网IP`, `server_ip`: no machine is called so. */
+/** Placeholders for host names, such as `ip1:9876`, `公网IP` and `server_ip`. */
 const hostPatterns: readonly RegExp[] = [
   /(?:^|[;,-])(?:(?:your|my|server|local|public|private|host|broker|name(?:srv|server)?|master|slave)[-_]?)?ip(?:addr(?:ess)?)?[-_]?\d?(?:$|[:;,])/i,
   /[\u3400-\u9fff]/,
-  // What people write over an address before they show a file: xxxx, ***:9876.
+  // Redacted addresses: xxxx, ***:9876.
   /(?:^|[;,-])(?:[xX]{2,}|\*{2,})(?=$|[:;,])/,
 ];
 
-/** Whether a value still waits for somebody to fill it in. */
+/** Whether a value is a placeholder that was never filled in. */
 export function isPlaceholder(key: string, value: string): boolean {
   if (/^[\w./:;~$-]*$/.test(value) && !/x|X|__|your|me|this|it|in|with|ip|todo|fixme|tbd|1\.2\.3\.4/i.test(value))
     return false;

@@ -5,11 +5,11 @@ import type { ShellPiece } from '../shell/shell-piece.ts';
 import type { Surroundings } from '../reader.ts';
 import { commandsIn, isUnit } from '../shell/script-text.ts';
 
-/** A call of Compose that starts containers, with what it says about the project. */
+/** A Compose command in a script that starts containers, with its project options. */
 export interface ScriptCall extends ComposeCall {
-  /** Its working folder among the given files. */
+  /** The command's working folder, as a path among the given files. */
   readonly cwd: string;
-  /** Named with `-f` or COMPOSE_FILE, as paths among the given files. */
+  /** The files named by `-f` or COMPOSE_FILE, as paths among the given files. */
   readonly files: readonly string[];
   readonly envFiles: readonly string[];
   readonly project: string | null;
@@ -19,7 +19,9 @@ const scriptName = /\.(sh|bash|cmd|bat|service|mk)$|^(makefile|justfile)$/i;
 const ownFolder = /^(\$\{?PWD\}?|\$\(pwd\)|\$\{CD\})\//;
 const assignment = /^([A-Za-z_]\w*)=(.*)$/s;
 
-/** The calls in the scripts of `folder`. @param project the folder of the Compose files: that one, or one below it */
+/**
+ * Finds the Compose commands in the scripts of `folder`. `project` is the Compose files' folder: `folder` or a child.
+ */
 export function callsIn(folder: string, project: string, around: Surroundings): ScriptCall[] {
   return around
     .names(folder)
@@ -29,7 +31,7 @@ export function callsIn(folder: string, project: string, around: Surroundings): 
       const text = around.text(script) ?? '';
       if (!/compose/.test(text)) return [];
       const commands = commandsIn(name, text);
-      // systemd applies Environment and WorkingDirectory wherever they stand.
+      // systemd applies Environment and WorkingDirectory regardless of their position in the unit.
       const before = (i: number) => (isUnit(name) ? commands : commands.slice(0, i));
       const hasEnvironmentFile = isUnit(name) && /^\s*EnvironmentFile\s*=/m.test(text);
       return commands.flatMap((command, i) => {
@@ -42,15 +44,15 @@ export function callsIn(folder: string, project: string, around: Surroundings): 
 }
 
 interface Invocation {
-  /** What stands before the program, such as `sudo` and variables. */
+  /** The words before the program, such as `sudo` and variable assignments. */
   readonly prefix: readonly ShellPiece[];
   readonly program: readonly string[];
   readonly options: readonly ShellPiece[];
-  /** It cannot be repeated for a single service as it stands. */
+  /** True if the command is nested, wrapped or scaled, so that it cannot be rerun as is for a single service. */
   readonly isIndirect: boolean;
 }
 
-/** Options of Compose stand before its verb: behind `logs`, `-f` means something else. */
+/** Parses a Compose command. Only options before the subcommand count: after `logs`, `-f` means something else. */
 function invocationOf({ words }: ShellCommand): Invocation | null {
   const isProgram = ({ text }: ShellPiece) => /^[@-]?(\S*\/)?(docker|podman)(-compose)?$/.test(text);
   const isNested = !words.some(isProgram);

@@ -8,7 +8,7 @@ import type { Surroundings } from '../reader.ts';
 import type { Place, PlacedLine, PublishedPort, Subnet } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** A service as the container that it becomes. */
+/** Converts a Compose service to the container that it starts. */
 export function containerOf(service: ComposeService, project: ComposeProject, around: Surroundings): Container {
   const fields = new Fields(service, project);
   const ports = fields
@@ -56,7 +56,7 @@ function memoryOf(fields: Fields): Container['memory'] {
   return { path: file, line: tree.line, text, bytes: Number(amount) * units[unit.toLowerCase()]! };
 }
 
-/** What all layers of a service say of a key. */
+/** Looks up a service's keys across all of its Compose files. */
 class Fields {
   readonly service: ComposeService;
   readonly project: ComposeProject;
@@ -66,7 +66,7 @@ class Fields {
     this.project = project;
   }
 
-  /** Every layer that has the key, in order: lists and maps of several files are joined, unless one replaces what was before it. */
+  /** The layers that define the key, in merge order, starting at the last one with `!reset` or `!override`. */
   all(...keys: readonly string[]) {
     const { layers } = this.service;
     const isNew = ({ tree }: Layer) =>
@@ -150,7 +150,7 @@ function mountsOf(fields: Fields): ContainerMount[] {
     .flatMap(({ tree, at }) =>
       (tree.text === null ? tree.items : [tree]).map((item) => tmpfsOf(fields.fill(item.text ?? '').text, at(item))),
     );
-  // A later file replaces what an earlier one mounts there.
+  // A later file's mount replaces an earlier one with the same target.
   return [...new Map([...mounts, ...inMemory].map((mount) => [mount.target, mount])).values()];
 }
 
@@ -184,7 +184,7 @@ function configsOf(fields: Fields): ContainerMount[] {
   );
 }
 
-/** A path of the host as the user would write it. */
+/** Resolves a host path against the Compose file's folder, unless it is absolute or starts with `~` or a variable. */
 function beside(folder: string, source: string): string {
   const unix = source.replaceAll('\\', '/');
   return /^(\/|~|[A-Za-z]:|\$)/.test(unix) ? unix : path.join(folder, unix);
@@ -210,17 +210,17 @@ function environmentOf(fields: Fields, around: Surroundings): PlacedLine[] {
   return [...new Map([...fromFiles.map((line) => [line.key, line] as const), ...own]).values()];
 }
 
-/** `NAME=value` in a list has its name in the text. */
+/** Parses one `environment` entry. `name` is null in the list form, `NAME=value`. */
 function variableOf(name: string | null, item: YamlTree, fields: Fields) {
   const [, key, text] =
     name === null ? (/^([^=]+)(?:=(.*))?$/s.exec(item.text ?? '') ?? ['', '']) : ['', name, item.text ?? undefined];
-  // Without a value it is that of whoever starts the containers.
+  // A variable without a value is inherited from the shell that runs Compose.
   const { text: value, isUnresolved } =
     text === undefined ? { text: `$${key}`, isUnresolved: true } : fields.fill(text);
   return { key: key.trim(), value, ...(isUnresolved && { isUnresolved }) };
 }
 
-/** The service itself, the container, its aliases and fixed addresses. */
+/** The service name, container name, host name, network aliases and static addresses. */
 function namesOf(fields: Fields): string[] {
   const networks = fields.all('networks').flatMap(({ tree }) => tree.entries.map(([, network]) => network));
   const inNetworks = networks.flatMap((network) =>
@@ -230,7 +230,7 @@ function namesOf(fields: Fields): string[] {
   return [fields.service.name, ...names.flatMap((name) => (name === null ? [] : [fields.fill(name).text]))];
 }
 
-/** See `DockerFacts`. */
+/** The name of the service's first network, in the form that `DockerFacts.network` describes. */
 function networkOf(fields: Fields): string {
   const own = fields
     .all('networks')
@@ -246,7 +246,9 @@ function networkOf(fields: Fields): string {
   return `${name === null ? '' : fields.fill(name).text}_${key}`;
 }
 
-/** Other drivers, such as macvlan, share their subnet with other hosts. */
+/**
+ * The subnets of the project's bridge networks. Other drivers, such as macvlan, share their subnet with other hosts.
+ */
 function subnetsOf(fields: Fields): Subnet[] {
   return [...fields.project.networks.values()]
     .filter((network) => !isOutside(network) && (network.at('driver').text ?? 'bridge') === 'bridge')

@@ -5,14 +5,14 @@ import type { Surroundings } from '../reader.ts';
 import type { Found } from '../workload.ts';
 import { callsIn, type ScriptCall } from './compose-calls.ts';
 
-/** What `docker compose up` looks for: the first that is there. */
+/** The default file names of `docker compose up`, in order of preference. */
 const mainNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
 const overrideNames = mainNames.map((name) => name.replace('.y', '.override.y'));
 
 export const isMain = (file: string) => mainNames.includes(path.basename(file));
 
 export interface ComposeSet {
-  /** Files of one project, in the order in which they count. */
+  /** The files of one project, in merge order. */
   readonly layers: readonly Layer[];
   readonly call: ScriptCall;
 }
@@ -22,10 +22,12 @@ export interface Together {
   readonly leftOut: Found['leftOut'];
 }
 
-/** Opens a Compose file that another file names. Null if it is missing or damaged, which is declared. */
+/**
+ * Opens a Compose file that another file references. A missing or invalid file yields null and is reported as skipped.
+ */
 export type Open = (file: string) => Layer | null;
 
-/** Which files of a folder are started together: those that Compose takes without being told, and those that somebody names. */
+/** Groups a folder's Compose files into projects: the default files, and those that the user or a script names. */
 export function startedTogether(files: readonly Layer[], around: Surroundings, open: Open): Together {
   const find = (names: readonly string[]) =>
     names.flatMap((name) => files.filter((file) => path.basename(file.path) === name))[0];
@@ -35,7 +37,7 @@ export function startedTogether(files: readonly Layer[], around: Surroundings, o
   const calls = own.length > 0 ? own : callsIn(path.join(folder, '..'), folder, around);
   const declared = declaredSets(files, calls, around, open);
   const isDeclared = (file: Layer) => declared.some(({ layers }) => layers.includes(file));
-  // A call whose options are unknown may be the one for these files.
+  // A call with unresolved options may be the one that starts these files.
   const unresolved = calls.find(({ isUnresolved }) => isUnresolved);
   const assumed = (first: Layer, named: readonly Layer[]): ScriptCall => ({
     ...defaultCall(first.path, named),
@@ -66,14 +68,14 @@ export function startedTogether(files: readonly Layer[], around: Surroundings, o
   };
 }
 
-/** The override that Compose reads beside a file that was named alone. */
+/** The override file in `folder` that Compose reads by default, if any. */
 export function overrideBeside(folder: string, around: Surroundings): string | null {
   const there = new Set(around.names(folder));
   const name = overrideNames.find((one) => there.has(one));
   return name === undefined ? null : path.join(folder, name);
 }
 
-/** A file that has no service of its own. */
+/** Whether `file` is an override: it has services without an image of their own, and `main` defines all of them. */
 function onlyChanges(file: Layer, main: Layer): boolean {
   const known = new Set(main.tree.at('services').entries.map(([name]) => name));
   const own = file.tree
@@ -82,7 +84,7 @@ function onlyChanges(file: Layer, main: Layer): boolean {
   return own.length > 0 && own.every(([name]) => known.has(name));
 }
 
-/** The files that scripts of the folder, or of the one above, name with `-f`, or else `.env` in COMPOSE_FILE. */
+/** The sets of files named by COMPOSE_FILE in `.env`, or else by `-f` in the scripts. */
 function declaredSets(
   files: readonly Layer[],
   calls: readonly ScriptCall[],
@@ -99,7 +101,7 @@ function declaredSets(
     const call = calls.find((one) => one.files.length > 0 && one.files.join() === places.join()) ?? plain;
     return setsOf([{ ...(call ?? defaultCall(path.join(folder, '.env'), [])), files: places }], files, open);
   }
-  // A call without -f starts the usual files, whatever else scripts can do.
+  // If any call has no -f, assume the default files, whatever the other calls name.
   return plain === undefined ? setsOf(calls, files, open) : [];
 }
 
@@ -107,7 +109,7 @@ function plainCall(calls: readonly ScriptCall[], folder: string): ScriptCall | u
   return calls.find(({ files, cwd }) => files.length === 0 && path.relative(cwd, folder) === '');
 }
 
-/** Each file is in one set: of several calls that name it, the first one counts. */
+/** Builds one set per call. If several calls name a file, only the first counts. */
 function setsOf(calls: readonly ScriptCall[], files: readonly Layer[], open: Open): ComposeSet[] {
   const known = new Map(files.map((file) => [path.normalize(file.path), file]));
   const taken = new Set<string>();
@@ -119,7 +121,7 @@ function setsOf(calls: readonly ScriptCall[], files: readonly Layer[], open: Ope
   });
 }
 
-/** What starts these files when no script shows it. @param named those that need `-f` */
+/** The assumed call when no script starts these files. `named` lists the files that need `-f`. */
 function defaultCall(beside: string, named: readonly Layer[]): ScriptCall {
   const argv = ['docker', 'compose', ...named.flatMap((file) => ['-f', path.basename(file.path)])];
   const nothing = { env: {}, folder: null, script: null, isUnresolved: false, envFiles: [], project: null };

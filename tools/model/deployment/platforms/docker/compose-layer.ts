@@ -1,12 +1,12 @@
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** What one file says of a service, or of something else that has a name. */
+/** The YAML of one Compose file, or of a service or config within it. */
 export interface Layer {
   readonly tree: YamlTree;
-  /** The file, as the user named it. */
+  /** The file's path as the user gave it. */
   readonly path: string;
-  /** Where its relative paths begin. */
+  /** The base folder for relative paths. */
   readonly folder: string;
-  /** The user named the file, and not only its folder. */
+  /** True if the user named the file itself, not just its folder. */
   readonly isNamed?: boolean;
 }

@@ -8,24 +8,24 @@ import type { ComposeCall, LeftOut, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
 import type { ScriptCall } from './compose-calls.ts';
 
-/** A service, with what several files say of it: the last one counts. */
+/** A service with its definitions from several files. Later layers override earlier ones. */
 export interface ComposeService {
   readonly name: string;
   readonly layers: readonly Layer[];
 }
 
-/** Files that `docker compose up` takes together. */
+/** The files that one `docker compose up` merges. */
 export interface ComposeProject {
   readonly path: string;
   readonly services: readonly ComposeService[];
   readonly configs: ReadonlyMap<string, Layer>;
   readonly variables: Variables;
   readonly call: ComposeCall;
-  /** As its call or its file names it; null: it is called by its folder. */
+  /** The project name from the call or the files; null if it defaults to the folder's name. */
   readonly name: string | null;
   readonly networks: ReadonlyMap<string, YamlTree>;
   readonly volumes: ReadonlyMap<string, YamlTree>;
-  /** Some of its networks have other containers, too. */
+  /** True if a network is external, and so may have other containers. */
   readonly hasOutsideNetwork: boolean;
 }
 
@@ -70,7 +70,7 @@ function parseNamed(file: string, around: Surroundings): Layer | LeftOut {
   return { path: file, line: 1, why: 'a Compose project needs it, but it is missing or cannot be read' };
 }
 
-/** The file was named alone: what Compose reads beside it counts all the same, unless it is called with `-f`. */
+/** Adds the default override file to a lone main file, as Compose does unless it is called with `-f`. */
 function withOverride({ layers: set, call }: ComposeSet, around: Surroundings, open: Open): readonly Layer[] {
   const [main] = set;
   const beside =
@@ -101,7 +101,7 @@ function projectOf(layers: readonly Layer[], call: ScriptCall, around: Surroundi
     configs: new Map(
       all.flatMap((layer) => layer.tree.at('configs').entries.map(([name, tree]) => [name, { ...layer, tree }])),
     ),
-    // Compose is started in the folder of its file, as a rule.
+    // Assume that Compose is run in the folder of its file.
     variables: new Map([['PWD', '.'], ...variables]),
     call,
     name:
@@ -132,7 +132,7 @@ function includes({ tree, folder, path: own }: Layer): string[] {
   });
 }
 
-/** Files that others take services from: nobody starts them. */
+/** The files referenced by `extends`. They are not projects of their own. */
 function extendedFiles(layer: Layer): string[] {
   return [...servicesIn(layer).values()].flatMap(({ tree, folder, path: own }) => {
     const file = tree.at('extends', 'file').text;
@@ -149,7 +149,7 @@ function withIncluded(layers: readonly Layer[], open: Open, seen: Set<Layer>): L
   });
 }
 
-/** What a service takes over by `extends`, then what it says itself. The chain may form a loop. */
+/** The layers that a service inherits through `extends`, followed by its own. `depth` guards against cycles. */
 function extended(own: Layer, file: Layer, open: Open, depth = 0): Layer[] {
   const from = own.tree.at('extends');
   const name = from.text ?? from.at('service').text;

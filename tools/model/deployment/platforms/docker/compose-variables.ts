@@ -2,10 +2,9 @@ import { inputLimits } from '../../../../base/input/input-limits.ts';
 import type { ShellPiece } from '../shell/shell-piece.ts';
 import type { Place, PlacedLine } from '../workload.ts';
 
-/** Variables by name. */
 export type Variables = ReadonlyMap<string, string>;
 
-/** Lines of an `.env` file, or of one behind `env_file`: `NAME=value`, quotes taken off, comments left out. */
+/** Parses the `NAME=value` lines of an `.env` file or `env_file`, removing quotes and comments. */
 export function readVariables(text: string, path: string): PlacedLine[] {
   const known = new Map<string, string>();
   return text.split(/\r?\n/).flatMap((written, i) => {
@@ -20,14 +19,14 @@ export function readVariables(text: string, path: string): PlacedLine[] {
   });
 }
 
-/** What stands for a file of variables that was not given: people keep such files to themselves, with their NameServers. */
+/** A placeholder for an `env_file` that was not given. Such files are often private and may set NAMESRV_ADDR. */
 export function maybeNamesrvs(place: Place): PlacedLine {
   return { ...place, key: 'NAMESRV_ADDR', value: '$NAMESRV_ADDR', isUnresolved: true };
 }
 
 /**
- * Fills in variables as Docker Compose does. One without a value and a default stays as it is written: the shell of whoever starts
- * the containers may have it. So does a text that is over the limit of size or nesting.
+ * Substitutes variables as Docker Compose does. A variable without a value or default is left unresolved, because the
+ * shell that runs Compose may define it. So is a text that exceeds the size or nesting limit.
  */
 export function interpolate(text: string, variables: Variables, depth = 0): ShellPiece {
   if (depth > inputLimits.nesting) return { text, isUnresolved: true };

@@ -1,11 +1,11 @@
-/** The words of a `command:` or `entrypoint:` that is one text. */
+/** The words of a `command:` or `entrypoint:` given as a single string. */
 export interface ComposeWords {
   readonly words: readonly string[];
-  /** What Docker Compose drops without a message: all that follows the first `;`, `&`, `|`, `<` or `>` outside of quotes. */
+  /** The text that Docker Compose silently drops: everything from the first unquoted `;`, `&`, `|`, `<` or `>`. */
   readonly dropped: string;
 }
 
-/** Splits a text as Docker Compose 2 does: at blanks, outside of quotes, and only up to the first sign that a shell would take for its own. */
+/** Splits a string as Docker Compose 2 does: at unquoted whitespace, stopping at the first shell operator. */
 export function splitComposeWords(text: string): ComposeWords {
   const words: string[] = [];
   let word: string | null = null;

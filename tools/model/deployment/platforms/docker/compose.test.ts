@@ -7,7 +7,7 @@ import type { Found } from '../workload.ts';
 
 const image = 'image: apache/rocketmq:5.3.3';
 
-/** What the reader says of the Compose files among these; the others lie beside them. */
+/** Runs the Compose reader on an in-memory folder with these files. */
 function read(files: Readonly<Record<string, string>>): Found {
   const text = (file: string) => files[path.normalize(file)] ?? null;
   const sources = Object.entries(files).map(([name, own]) => ({ path: name, text: own }));
@@ -43,7 +43,7 @@ const ports: readonly (readonly [string, string])[] = [
   ['["${PORT:-10911}:10911"]', '10911>10911'],
 ];
 for (const [written, wanted] of ports) {
-  test(`ports ${written}`, () => {
+  test(`the port mapping ${written} is parsed`, () => {
     const found = broker(read({ 'compose.yaml': service('command: mqbroker', `ports: ${written}`) }));
     const wording = found.ports.map(
       (port) => `${port.boundTo ? `${port.boundTo}:` : ''}${port.published}>${port.target}`,
@@ -53,12 +53,12 @@ for (const [written, wanted] of ports) {
   });
 }
 
-test('a port that only the environment knows is open', () => {
+test('a published port that depends on an undefined variable is unresolved', () => {
   const found = read({ 'compose.yaml': service('command: mqbroker', 'ports: ["${PORT}:10911"]') });
   assert.equal(broker(found).docker!.hasUnresolvedPorts, true);
 });
 
-test('-n wins over the file, the file over the variable, each at its own line', () => {
+test('-n overrides the file, the file overrides NAMESRV_ADDR, and each is reported at its own line', () => {
   const mounted = ['volumes: ["./b.conf:/b.conf"]', 'environment: { NAMESRV_ADDR: "env:9876" }'];
   const of = (command: string, conf: string) =>
     settings(read({ 'mq/compose.yaml': service(`command: ${command}`, ...mounted), 'mq/b.conf': conf }));
@@ -84,7 +84,7 @@ const mounts: readonly (readonly [string, string, string, string])[] = [
   ['that of another release', 'mqbroker -c /home/rocketmq/rocketmq-5.2.0/conf/broker.conf', '[]', 'missing'],
 ];
 for (const [name, command, volumes, from] of mounts) {
-  test(`which configuration is read: ${name}`, () => {
+  test(`the source of a container's configuration is found: ${name}`, () => {
     const text = service(`command: sh ${command}`, `volumes: ${volumes}`);
     const found = read({ 'compose.yaml': text, 'conf/broker.conf': conf });
     assert.equal(broker(found).docker!.reads.from, from);
@@ -92,7 +92,7 @@ for (const [name, command, volumes, from] of mounts) {
   });
 }
 
-test('a configuration in the file itself keeps its lines: as content, in a variable, written by the command', () => {
+test('an inline configuration keeps its line numbers, whether in a config, a variable or a here-document', () => {
   const content = 'configs: { b: { content: "x=1" } }';
   const inside = read({ 'compose.yaml': `${content}\n${service('command: mqbroker -c /b', 'configs: [b]')}` });
   assert.deepEqual(settings(inside), [':1 x=1']);
@@ -126,7 +126,7 @@ const resets: readonly (readonly [string, string, string])[] = [
   ['ports: ["1:1"]', 'A=1 B=2', '10911 1'],
 ];
 for (const [line, variables, published] of resets) {
-  test(`${line} in an override`, () => {
+  test(`an override file with ${line} is merged as Compose merges it`, () => {
     const found = read({
       'compose.yaml': service('command: mqbroker', 'ports: ["10911:10911"]', 'environment: { A: 1, B: 2 }'),
       'compose.override.yaml': `services:\n  broker:\n    ${line}`,
@@ -137,7 +137,7 @@ for (const [line, variables, published] of resets) {
   });
 }
 
-test('a service that an override takes away does not run', () => {
+test('a service that an override file resets does not run', () => {
   const found = read({
     'compose.yaml': service('command: mqbroker'),
     'compose.override.yaml': 'services:\n  broker: !reset null',
@@ -171,14 +171,14 @@ const together: readonly (readonly [string, Readonly<Record<string, string>>, st
   ['no usual name', { 'mq-1.yml': main, 'mq-2.yml': main }, '1 1', 0],
 ];
 for (const [name, files, values, leftOut] of together) {
-  test(`which Compose files are started together: ${name}`, () => {
+  test(`Compose files are grouped into projects: ${name}`, () => {
     const found = read(files);
     const wording = found.workloads.map(({ environment }) => environment.find(({ key }) => key === 'A')?.value ?? '');
     assert.deepEqual([wording.join(' '), found.leftOut.length], [values, leftOut]);
   });
 }
 
-test('an override, extends, anchors, .env and env_file make one service', () => {
+test('override files, extends, anchors, .env and env_file are merged into one service', () => {
   const found = read({
     'docker-compose.yml':
       'x-mq: &mq\n  image: apache/rocketmq:${RELEASE}\nservices:\n  broker:\n    <<: *mq\n    extends: { file: base.yml, service: mq }\n    env_file: mq.env',
@@ -196,7 +196,7 @@ test('an override, extends, anchors, .env and env_file make one service', () => 
   );
 });
 
-test('what a service says itself counts, whatever `<<` takes over', () => {
+test("a service's own keys override those merged in with `<<`", () => {
   const found = read({
     'compose.yaml': `x-a: &a { NAMESRV_ADDR: "other:9876", A: 1 }
 x-b: &b { A: 2, B: 2 }
@@ -206,7 +206,7 @@ ${service('command: mqbroker', 'environment: { <<: [*a, *b], NAMESRV_ADDR: "ns:9
   assert.equal(environment.map(({ key, value }) => `${key}=${value}`).join(' '), 'NAMESRV_ADDR=ns:9876 A=1 B=2');
 });
 
-test('what a command fills into its file before it starts the program is open', () => {
+test('a placeholder that the command substitutes before starting the program is unresolved', () => {
   const text = service(
     "command: sh -c 'sed -i s/__IP__/$$IP/ /b.conf && mqbroker -c /b.conf'",
     'volumes: ["./b.conf:/b.conf"]',
@@ -215,7 +215,7 @@ test('what a command fills into its file before it starts the program is open', 
   assert.deepEqual(settings(found), [':1 brokerName=b', ':2 brokerIP1=__IP__?']);
 });
 
-test('an env_file that was not given may name the NameServers', () => {
+test('a missing env_file makes namesrvAddr unresolved, unless the environment sets it', () => {
   const lines = ['command: mqbroker', 'env_file: [secret.env]'];
   assert.deepEqual(settings(read({ 'compose.yaml': service(...lines) })), [
     'compose.yaml:5 namesrvAddr=$NAMESRV_ADDR?',
@@ -243,13 +243,13 @@ for (const [name, line, role] of images) {
   });
 }
 
-test('a damaged file is named with its line', () => {
+test('a Compose file with invalid YAML is reported as skipped', () => {
   const { leftOut } = read({ 'compose.yaml': 'services:\n  rocketmq: {\n' });
   assert.equal(leftOut.length, 1);
   assert.match(leftOut[0]!.why, /invalid YAML/);
 });
 
-test('a configuration that no release reads is named with its line', () => {
+test('a malformed escape in an inline configuration is reported with its line', () => {
   const content = ['configs:', '  b:', '    content: |', '      a=1', String.raw`      b=D:\users`];
   const text = [service('command: mqbroker -c /b', 'configs: [b]'), ...content].join('\n');
   const damaged = read({ 'compose.yaml': text }).confs[0]!.pairs.filter(({ damage }) => damage !== undefined);

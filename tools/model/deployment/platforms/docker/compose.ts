@@ -9,7 +9,7 @@ const ofRocketMq = /rocketmq|rmq|mqbroker|mqnamesrv|mqcontroller|mqproxy/i;
 
 /** Reads Docker Compose files: the containers, and the configuration that each of them really reads. */
 export const compose: SourceReader = {
-  // An override may say nothing of RocketMQ but a port.
+  // An override file may not mention RocketMQ at all, so also accept files by name.
   accepts: (name, text) =>
     /\.ya?ml$/i.test(name) &&
     !/^apiVersion:/m.test(text) &&
@@ -24,7 +24,7 @@ export const compose: SourceReader = {
   },
 };
 
-/** Containers of the files; those of one project reach each other. */
+/** The containers of the files, grouped by project. Containers of one project can reach each other. */
 export function networksOf(files: readonly SourceText[], around: Surroundings) {
   const { projects, leftOut } = readProjects(files, around);
   const networks = projects.map((project): Container[] =>

@@ -9,14 +9,14 @@ import type { Surroundings } from '../reader.ts';
 import { hasUnresolvedSettings, markUnresolved, settingsIn } from '../shell/shell-files.ts';
 import type { ConfReading, Mount, PlacedLine } from '../workload.ts';
 
-/** The configuration that a process in a container reads, and where its owner edits it. */
+/** The configuration that a containerized process reads, and the location of its source. */
 export interface ContainerConf {
   readonly reading: ConfReading;
   readonly path: string;
   /** Null when `path` is the configuration itself. */
   readonly within: string | null;
   readonly line: number;
-  /** Null when nobody can tell them from here. */
+  /** The settings; null if the given files do not determine them. */
   readonly pairs: readonly PlacedLine[] | null;
   readonly isPartial?: boolean;
 }
@@ -60,19 +60,21 @@ export function confOf(container: Container, program: ContainerProgram, around: 
   return { ...before, pairs: read && [...read, ...added], isPartial: isPartial || before.isPartial || hasEdits };
 }
 
-/** A script changes lines of the file before it starts the program. */
+/** Whether the container's command edits files with sed or envsubst. */
 function isEdited({ command }: Container): boolean {
   return command?.words.some((word) => /\b(sed|envsubst)\b/.test(word)) === true;
 }
 
-/** A relative path begins in the folder of the release that the image has, not in one that only a mount makes. */
+/**
+ * The mounts that can supply `asked`. A relative path starts in the image's release folder, so other releases' cannot.
+ */
 function mountsFor({ image, mounts }: Container, asked: string): readonly ContainerMount[] {
   const release = isOfficial(image) && !asked.startsWith('/') ? releaseOf(image) : null;
   if (release === null) return mounts;
   return mounts.filter(({ target }) => (/\/rocketmq-(\d+\.\d+\.\d+)\//.exec(target)?.[1] ?? release) === release);
 }
 
-/** The configuration as a volume, a file or the Compose file itself has it; null when nothing is mounted for it. */
+/** The configuration from a volume, a mounted file or an inline config; null if nothing is mounted at its path. */
 function mountedConf(
   container: Container,
   program: ContainerProgram,
@@ -99,8 +101,8 @@ function mountedConf(
 }
 
 /**
- * People hand over the files without the folders above them, or in one folder, whatever the deployment has, and put the name of the
- * machine in front.
+ * Other local paths at which a mount's source may be. Users often copy files without their parent folders, or into one
+ * folder with the host name as a prefix.
  */
 function besides(container: Container, source: string, around: Surroundings): string[] {
   const folder = path.dirname(container.path);
@@ -113,14 +115,14 @@ function besides(container: Container, source: string, around: Surroundings): st
   return [...below, name, ...(renamed.length === 1 ? renamed : [])].map((file) => path.join(folder, file));
 }
 
-/** What the command names, or the place where the program looks without being told. */
+/** The configuration path from the command, or else the program's default path. */
 export function confPathOf({ role, conf, withProxy }: Program): string | null {
   if (conf !== null) return conf;
   if (role === 'proxy') return '../conf/rmq-proxy.json';
   return role === 'broker' && withProxy ? '../conf/broker.conf' : null;
 }
 
-/** Nothing is mounted at the path: the image has it, or nobody. */
+/** The configuration when nothing is mounted at its path: it comes from the image, is missing, or is unknown. */
 function withoutMount(
   container: Container,
   program: ContainerProgram,
@@ -144,7 +146,7 @@ function withoutMount(
   };
 }
 
-/** An image that starts its program itself reads what is mounted for it. */
+/** Guesses the configuration mount by its file name, for an image with a built-in command. */
 function guessed(mounts: readonly ContainerMount[], { role }: ContainerProgram) {
   const pattern = {
     broker: /broker.*\.(conf|properties)$/,
@@ -156,7 +158,9 @@ function guessed(mounts: readonly ContainerMount[], { role }: ContainerProgram) 
   return mount === undefined ? null : { mount, source: mount.source };
 }
 
-/** Where the file at a path in the container comes from. A relative path begins in a folder that only the image knows. */
+/**
+ * Maps a path in the container to its mount and source. A relative path is matched by suffix, as its base is unknown.
+ */
 export function sourceOf<M extends Mount>(mounts: readonly M[], inContainer: string) {
   const asked = path.posix.normalize(inContainer);
   const found = mounts.flatMap((mount) => {
@@ -174,7 +178,9 @@ function below(target: string, asked: string): string | null {
   return asked.startsWith(`${target}/`) ? asked.slice(target.length + 1) : null;
 }
 
-/** Path below a target that ends with the beginning of `asked`: `/opt/rocketmq/conf` and `../conf/broker.conf`. */
+/**
+ * The rest of `asked` below a `target` that ends with its first folders, as `/opt/mq/conf` does for `../conf/b.conf`.
+ */
 function ending(target: string, asked: string): string | null {
   const parts = asked.replace(/^((\.\.?|\$[^/]*)\/)+/, '').split('/');
   for (let count = parts.length; count > 0; count--)

@@ -7,7 +7,7 @@ import type { Program } from '../program.ts';
 import type { Surroundings } from '../reader.ts';
 import type { Client, Found, FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
 
-/** What the containers of one network run of RocketMQ, and how each is configured. */
+/** Finds the RocketMQ processes and their configurations among the containers of one network. */
 export function foundIn(containers: readonly Container[], around: Surroundings): Found {
   const programs = containers.flatMap((container) => {
     const program = programIn(container);
@@ -22,7 +22,7 @@ export function foundIn(containers: readonly Container[], around: Surroundings):
   };
 }
 
-/** Containers whose configuration is not here, and those whose image has it. */
+/** Reports the containers whose configuration was not given, or is determined by their image. */
 function leftOutOf(workloads: readonly Workload[]): Found['leftOut'] {
   const unknown = workloads.filter(({ docker }) => docker!.reads.from === 'unknown');
   const [first] = unknown;
@@ -44,7 +44,7 @@ interface Started {
   readonly program: ContainerProgram;
 }
 
-/** Proxies, and containers of others that name a NameServer or wait for a broker. One that shares a network sees what its owner sees. */
+/** Finds the clients: proxies and other containers that refer to a server. Skips those that share another's network. */
 function clientsOf(containers: readonly Container[], programs: readonly Started[]): Client[] {
   const servers = programs.filter(({ program }) => program.role !== 'proxy').map(({ container }) => container);
   const names = new Set(servers.flatMap((server) => server.names));
@@ -68,9 +68,9 @@ function clientsOf(containers: readonly Container[], programs: readonly Started[
 
 const tool = /dashboard|console|exporter/i;
 
-/** Java properties and variables by which a dashboard or an exporter is told its NameServers. */
+/** The NameServer address of a dashboard or exporter, from its Java properties or environment. */
 function namesrvOfTool({ image, environment, onHostNetwork }: Container): PlacedLine | null {
-  // On the network of its machine it may find all there.
+  // On the host network, even a loopback address may reach the NameServer.
   if (onHostNetwork || !/rocketmq/i.test(image) || !tool.test(image)) return null;
   const lines = environment.flatMap((line) => {
     const value = /^NAMESRV_ADDR$/i.test(line.key)
@@ -134,7 +134,7 @@ function findIn(container: Container, program: ContainerProgram, clients: readon
   return { workload, conf };
 }
 
-/** What `-n` and the environment say, each at its own line. */
+/** The NameServer addresses from `-n` and from NAMESRV_ADDR, each with its line. */
 function namesrvAddrOf(container: Container, { namesrvAddr }: Program): [PlacedLine | null, PlacedLine | null] {
   const key = 'namesrvAddr';
   const { path, line } = container.command ?? container;

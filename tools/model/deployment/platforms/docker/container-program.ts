@@ -3,11 +3,11 @@ import type { Container } from './container.ts';
 import { isApaches, isOfficial, isRocketMqImage, roleByName } from '../image.ts';
 import { type Program, programOf, typoIn } from '../program.ts';
 
-/** What runs in a container. `options` are words behind the name of the program. */
+/** The RocketMQ program that a container runs. */
 export interface ContainerProgram extends Program {
-  /** False when only the image knows its command. */
+  /** False if the command is built into the image, and so unknown. */
   readonly isKnown: boolean;
-  /** Neither the container nor its image has a command. */
+  /** True if neither the container nor its image has a command. */
   readonly isIdle?: boolean;
 }
 
@@ -27,7 +27,7 @@ export function programIn(container: Container): ContainerProgram | null {
   }
   if (!isRocketMqImage(image) || (isOfficial(image) && words.length > 0) || /\bjava\b|\.jar\b/.test(words.join(' ')))
     return null;
-  // An image of its own: its name, else that of the service, tells what it runs.
+  // For a custom image, infer the role from the name of the image or the service.
   const role = roleByName(image, name, ...names);
   return role === null ? null : { role, conf: null, namesrvAddr: null, others: [], isKnown: false, withProxy: false };
 }
@@ -35,7 +35,7 @@ export function programIn(container: Container): ContainerProgram | null {
 /** Variables that Java or the start scripts of RocketMQ read. `JAVA_OPTS` is not one of them. */
 export const javaOptions = /^(JAVA_OPT(_EXT)?|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS)$/;
 
-/** Home folder of the process: that of its user, unless Java is told another one. */
+/** The process's home folder: `-Duser.home` if set, else that of the container's user; null if unknown. */
 export function homeOf({ image, user, environment }: Container): string | null {
   const options = environment.filter(({ key }) => javaOptions.test(key)).map(({ value }) => value);
   const declared = /-Duser\.home=(\S+)/.exec(options.toReversed().join(' '))?.[1];

@@ -16,7 +16,9 @@ export function filesOfCommand({ command, environment }: Container): WrittenFile
   );
 }
 
-/** A line with the variables of the container. One may be a whole configuration, whose lines are then those of the variable. */
+/**
+ * Substitutes the container's variables in a line. A multi-line variable expands to its lines, with their own numbers.
+ */
 function filled(line: ShellLine, known: ReadonlyMap<string, PlacedLine>): ShellLine[] {
   if (!line.isUnresolved) return [line];
   const whole = known.get(/^\s*\$\{?(\w+)\}?\s*$/.exec(line.text)?.[1] ?? '');

@@ -4,27 +4,27 @@ import type { ComposeCall, Mount, Place, PlacedLine, Pods, PublishedPort, Subnet
 /** A container as Docker Compose or `docker run` starts it. */
 export interface Container extends Place {
   readonly name: string;
-  /** Names and fixed addresses by which others in its network reach it. */
+  /** The names and static addresses at which other containers in its network reach this one. */
   readonly names: readonly string[];
-  /** Names that its network resolves; null when other files decide that. */
+  /** The names that resolve in the container's network; null if they depend on other files. */
   readonly neighbours: readonly string[] | null;
-  /** See `DockerFacts`. */
+  /** See `DockerFacts.network`. */
   readonly network?: string;
   readonly compose?: ComposeCall;
   readonly image: string;
-  /** Where that is written; absent: nowhere. */
+  /** The location of the image name, if any. */
   readonly imageAt?: Place;
-  /** Words of its command, entry point included; null when the image decides. */
+  /** The command, including the entry point; null if the image's default applies. */
   readonly command: ContainerCommand | null;
   readonly ports: readonly PublishedPort[];
-  /** A published port is known only where the containers are started. */
+  /** True if a published port is known only when the container starts. */
   readonly hasUnresolvedPorts: boolean;
   readonly mounts: readonly ContainerMount[];
   readonly environment: readonly PlacedLine[];
   readonly onHostNetwork: boolean;
-  /** It has the network of another container, whose ports are its own. */
+  /** True if the container uses another container's network namespace, and so its ports. */
   readonly sharesNetwork: boolean;
-  /** Services that it waits for, or is linked to. */
+  /** The services in `depends_on` and `links`. */
   readonly uses: readonly string[];
   readonly subnets?: readonly Subnet[];
   readonly isRemovedOnStop?: boolean;
@@ -35,18 +35,20 @@ export interface Container extends Place {
 
 export interface ContainerCommand extends Place {
   readonly words: readonly string[];
-  /** Where each word begins. */
+  /** The line on which each word starts. */
   readonly lines: readonly number[];
-  /** What Docker Compose drops without a message. */
+  /** The rest of the command, which Docker Compose silently drops. */
   readonly dropped: string;
 }
 
 export interface ContainerMount extends Mount {
-  /** Its lines, when the file that describes the container has them. */
+  /** The content of the mounted file, if it is defined inline. */
   readonly lines?: readonly ShellLine[];
 }
 
-/** `host:container`, each side a port or a range, with an address and a protocol around it; null for one that nobody can know in advance. */
+/**
+ * Parses `[address:]host:container[/protocol]`, where each side is a port or a range; null if it cannot be resolved.
+ */
 export function publishedPorts(text: string, place: Place): PublishedPort[] | null {
   const match = /^(?:(?<address>\[[^\]]*\]|[^:[\]]*):)?(?:(?<from>[\d-]*):)?(?<to>[\d-]+)(?:\/(?<protocol>\w+))?$/.exec(
     text.trim(),
@@ -74,7 +76,7 @@ function range(text: string): number[] | null {
   return Array.from({ length: last - first + 1 }, (_, i) => first + i);
 }
 
-/** `source:target:mode`, also with a drive of Windows in front; a single path is a volume without a name. */
+/** Parses `source:target:mode`. The source may have a Windows drive letter. A single path is an anonymous volume. */
 export function mountOf(text: string, place: Place): Mount {
   const parts = /^(?<source>(?:[A-Za-z]:[\\/])?[^:]*):(?<target>[^:]+)(?::(?<mode>.*))?$/.exec(text)?.groups;
   if (parts === undefined) return { ...place, source: '', target: text, kind: 'volume' };
@@ -84,7 +86,7 @@ export function mountOf(text: string, place: Place): Mount {
   return { ...place, source, target: parts.target!, kind, ...(isReadOnly && { isReadOnly }) };
 }
 
-/** A name without any slash is a volume. */
+/** Whether a mount's source is a host path. A name without a slash is a volume. */
 export function isPath(source: string): boolean {
   return /^([./~]|[A-Za-z]:[\\/]|\$)/.test(source) || /[\\/]/.test(source);
 }

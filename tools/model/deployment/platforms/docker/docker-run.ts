@@ -37,7 +37,7 @@ interface Run {
   readonly isRemovedOnStop: boolean;
 }
 
-/** A name belongs to one container, so equal commands with a name are alternatives, such as in the foreground and detached. */
+/** A key for deduplication. Identical commands with a `--name` are alternatives, such as foreground and detached. */
 function identityOf(run: Run): Run | string {
   const { options, image, command } = run;
   const words = [...options, image, ...command];
@@ -89,7 +89,7 @@ function containerOf(run: Run, all: readonly Run[], script: string, around: Surr
     ...place(run),
     name: names[0] ?? run.image.text,
     names,
-    // The network that Docker makes by itself resolves no names but links.
+    // Docker's default bridge network resolves no container names except links.
     neighbours: [...links.map((link) => link.at(-1)!), ...(network === 'bridge' ? [] : peers), 'host.docker.internal'],
     image: run.image.text,
     imageAt: place(run.image),
@@ -132,7 +132,7 @@ function networkOf({ options }: Run): string {
   return options.findLast(({ name }) => name === '--network')?.text ?? 'bridge';
 }
 
-/** Scripts name their own folder so. */
+/** Replaces a leading `$PWD` or `$(pwd)` with `.`, the script's folder. */
 function withFolder(text: string): string {
   return text.replace(/^((source|src|type=bind,source|type=bind,src)=)?(\$\{?PWD\}?|\$\(pwd\)|`pwd`)/, '$1.');
 }

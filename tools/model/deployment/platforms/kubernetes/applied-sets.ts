@@ -4,16 +4,16 @@ import { isOperated } from './operator.ts';
 import type { Resource } from './manifests.ts';
 import type { Found } from '../workload.ts';
 
-/** Resources that are applied to one place, and know each other by name. */
+/** Resources that are applied together and can refer to each other by name. */
 export interface AppliedSet {
-  /** Folder that the set has for itself. */
+  /** The folder that contains only this set. */
   readonly folder: string;
   readonly resources: readonly Resource[];
 }
 
 /**
- * Kubernetes has each name once. Where folders have the same workload each, as those of several environments do, every folder is a set of
- * its own; within one folder such resources are alternatives, and the first counts.
+ * Splits resources into sets with unique workload names. Folders that define the same workload, such as those of
+ * different environments, become separate sets. Of duplicates within one folder, only the first counts.
  */
 export function appliedSets(resources: readonly Resource[]): {
   sets: AppliedSet[];

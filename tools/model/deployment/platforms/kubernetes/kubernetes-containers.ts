@@ -9,27 +9,27 @@ import { type Program, programOf, typoIn } from '../program.ts';
 import type { PlacedLine } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** What a container runs, in all pods that read the same configuration. */
+/** The RocketMQ process of one container, across all pods that read the same configuration. */
 export interface Run {
   readonly role: Role;
   readonly container: YamlTree;
-  /** Null when the image or a script decides. */
+  /** Null if the image or a script determines the program. */
   readonly program: Program | null;
   readonly words: readonly YamlTree[];
   readonly variables: readonly Variable[];
-  /** The text that the process reads; null when it has none, or when that is not in the manifests. */
+  /** The mounted configuration that the process reads; null if it has none, or the manifests do not contain it. */
   readonly text: MountedText | null;
-  /** How a script makes that file instead. */
+  /** The configuration that a script generates, if none is mounted. */
   readonly made: MadeConf | null;
-  /** What a start script that hides the program may add to `text`; null when the command is no such script. */
+  /** The settings that a wrapper script may add to `text`; null if the command is not a wrapper script. */
   readonly scripted: readonly PlacedLine[] | null;
   readonly version: string | null;
   readonly replicas: number;
-  /** The pod, when others of its set read another text. */
+  /** The pod's name, if other pods of the set read a different configuration. */
   readonly pod: string | null;
 }
 
-/** What the containers of RocketMQ run, those of all pods together that read the same text. */
+/** The RocketMQ processes of a pod template, with one entry per container and distinct configuration. */
 export function runsOf(pods: PodTemplate, maps: ConfigMaps): Run[] {
   const names = pods.podNames.length === 0 ? [null] : pods.podNames;
   return pods.spec.at('containers').items.flatMap((container) => {
@@ -80,7 +80,7 @@ function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, m
   };
 }
 
-/** Texts for this role that any container of the pod can read, each once. */
+/** The distinct configurations for `role` that are mounted in any container of the pod. */
 function textsOf(role: Role, pods: PodTemplate, maps: ConfigMaps): MountedText[] {
   const all = ['initContainers', 'containers'].flatMap((kind) =>
     pods.spec.at(kind).items.flatMap((container) => mountedTexts(container, pods, maps)),
@@ -89,7 +89,7 @@ function textsOf(role: Role, pods: PodTemplate, maps: ConfigMaps): MountedText[]
   return [...byId.values()].filter(({ name, entry }) => roleOfText(name, entry) === role);
 }
 
-/** The text that `-c` names; without a command that tells, the only one that configures this role. */
+/** The mounted file that `-c` names or, if the program is unknown, the only one that configures `role`. */
 function textRead(texts: readonly MountedText[], role: Role, program: Program | null, variables: readonly Variable[]) {
   if (program === null) {
     const fitting = texts.filter(({ name, entry }) => roleOfText(name, entry) === role);
@@ -97,7 +97,7 @@ function textRead(texts: readonly MountedText[], role: Role, program: Program | 
   }
   const asked = confPathOf(program);
   const file = asked === null ? null : expand(asked, variables);
-  // A relative path begins in a folder of the image.
+  // Match a relative path by suffix, since only the image knows the working folder.
   const end = file === null || file.startsWith('/') ? null : file.replace(/^(\.\.?\/)*/, '/');
   return texts.find(({ target }) => target === file || (end !== null && target.endsWith(end))) ?? null;
 }

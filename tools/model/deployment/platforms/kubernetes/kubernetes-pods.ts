@@ -2,15 +2,15 @@ import type { Resource } from './manifests.ts';
 import { sameNamespace } from './manifests.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** Pods that one resource makes, all from one template. */
+/** The pods that one resource creates from its template. */
 export interface PodTemplate {
   readonly resource: Resource;
   readonly metadata: YamlTree;
   readonly spec: YamlTree;
   readonly replicas: number;
-  /** Where the number of pods is written, else the resource. */
+  /** The line of `replicas`, or else of the resource. */
   readonly sizeLine: number;
-  /** The only names that are known before the pods run; none for those of a Deployment. */
+  /** The pod names that are known in advance; empty for a Deployment. */
   readonly podNames: readonly string[];
 }
 
@@ -24,7 +24,7 @@ const templates = new Set([
   'CloneSet',
 ]);
 
-/** Pods that the resource makes; null when it makes none that go on running. */
+/** The resource's pod template; null if it creates no long-running pods. */
 export function podsOf(resource: Resource): PodTemplate | null {
   const { kind, name, tree } = resource;
   if (kind === 'Pod') {
@@ -47,10 +47,10 @@ export function podsOf(resource: Resource): PodTemplate | null {
   };
 }
 
-/** More pods than this are not told apart. */
+/** The most pods of a StatefulSet that are modelled individually. */
 const podsMax = 64;
 
-/** Texts of ConfigMaps and Secrets by their names. */
+/** An index of ConfigMaps and Secrets by name. */
 export class ConfigMaps {
   readonly #resources: readonly Resource[];
   readonly #byName: ReadonlyMap<string, readonly Resource[]>;
@@ -73,7 +73,7 @@ export function entriesOf(map: Resource): readonly (readonly [string, YamlTree])
   return map.tree.at(map.kind === 'Secret' ? 'stringData' : 'data').entries;
 }
 
-/** A variable of a container: its text, and the line to edit. Null when only the running pod knows. */
+/** An environment variable of a container, with its location. `value` is null if it is known only at run time. */
 export interface Variable {
   readonly name: string;
   readonly value: string | null;
@@ -94,7 +94,7 @@ export function variablesOf(
     const ref = source.at(kind === 'Secret' ? 'secretRef' : 'configMapRef');
     const map = maps.find(ref.at('name').text, kind, resource);
     const prefix = source.at('prefix').text ?? '';
-    // One that is not here, or is encoded, may have it.
+    // A ConfigMap or Secret that is missing or Base64-encoded may define NAMESRV_ADDR.
     const isUnresolved =
       (map === null || map.tree.at('data').exists !== (kind === 'ConfigMap')) && namesrvs.startsWith(prefix);
     const unknown: Variable[] = isUnresolved
@@ -120,7 +120,7 @@ export function variablesOf(
   return filledIn([host, ...taken, ...own]);
 }
 
-/** `$(NAME)` in a value stands for a variable before it. */
+/** Expands `$(NAME)` references to earlier variables, as Kubernetes does. */
 function filledIn(variables: readonly Variable[]): Variable[] {
   const known = new Map<string, string | null>();
   return variables.map((variable) => {
@@ -130,7 +130,7 @@ function filledIn(variables: readonly Variable[]): Variable[] {
   });
 }
 
-/** `$(NAME)`, and in a shell `$NAME` and `${NAME}`, by their values; null when one of them is unknown until the pod runs. */
+/** Expands `$(NAME)`, `$NAME` and `${NAME}`; null if any of them is known only at run time. */
 export function expand(text: string, variables: readonly Variable[]): string | null {
   return fill(text, new Map(variables.map(({ name, value }) => [name, value])), /\$\((\w+)\)|\$\{(\w+)\}|\$(\w+)/g);
 }

@@ -7,17 +7,17 @@ import { hasUnresolvedSettings, settingsIn, writtenFiles } from '../shell/shell-
 import { readShell } from '../shell/shell-text.ts';
 import type { PlacedLine } from '../workload.ts';
 
-/** A configuration that a script in the pod makes, mostly from a text of a ConfigMap. */
+/** A configuration that a script in the pod generates, usually from a ConfigMap entry. */
 export interface MadeConf {
-  /** Null when the script has all of it. */
+  /** The ConfigMap entry that the script starts from; null if there is none. */
   readonly template: MountedText | null;
-  /** What the script writes itself. */
+  /** The settings that the script writes itself. */
   readonly added: readonly PlacedLine[];
   readonly line: number;
   readonly isPartial: boolean;
 }
 
-/** How the pod makes the file that `-c` names; null when nothing tells. */
+/** How the pod generates the file that `-c` names; null if unknown. */
 export function madeBy(pods: PodTemplate, conf: string, templates: readonly MountedText[]): MadeConf | null {
   const { resource, spec } = pods;
   const scripts = ['initContainers', 'containers'].flatMap((kind) =>

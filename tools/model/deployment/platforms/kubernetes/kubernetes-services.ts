@@ -3,16 +3,16 @@ import type { PodTemplate } from './kubernetes-pods.ts';
 import type { PublishedPort, Service } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** A Service with what it selects and offers. */
+/** A parsed Service with its manifest. */
 export interface ServiceResource {
   readonly service: Service;
   readonly resource: Resource;
   readonly spec: YamlTree;
 }
 
-/** Services of the manifests by what they select. */
+/** An index of the manifests' Services by selector. */
 export class Services {
-  /** By one of the labels that they ask for. */
+  /** Services by the first label of their selector. */
   readonly #byLabel: ReadonlyMap<string, readonly Resource[]>;
 
   constructor(resources: readonly Resource[]) {
@@ -20,12 +20,12 @@ export class Services {
     this.#byLabel = Map.groupBy(selecting, ({ tree }) => labelId(selectorOf(tree)[0]!));
   }
 
-  /** Those whose selector has the labels of the pods. */
+  /** The Services that select the template's pods. */
   of({ metadata, podNames, resource }: PodTemplate): ServiceResource[] {
     return this.with(metadata.at('labels').entries.map(labelId), podNames, resource);
   }
 
-  /** Those that select pods with these labels, `app=broker`, in the namespace of `user`. */
+  /** The Services in `user`'s namespace that select pods with the given labels, such as `app=broker`. */
   with(given: readonly string[], podNames: readonly string[], user: Resource): ServiceResource[] {
     const labels = new Set(given);
     const own = podNames.map((name) => `${podLabel}=${name}`);
@@ -39,7 +39,7 @@ export class Services {
     );
   }
 
-  /** Those that none of the pods has the labels for. */
+  /** The Services that select none of the pods. */
   idle(templates: readonly PodTemplate[], others: readonly ServiceResource[]): Service[] {
     const found = templates.flatMap((pods) => this.of(pods)).concat(others);
     const used = new Set(found.map(({ resource }) => resource));
@@ -66,7 +66,7 @@ function typeOf(spec: YamlTree): Service['type'] {
   return type === 'NodePort' || type === 'LoadBalancer' || type === 'ExternalName' ? type : 'ClusterIP';
 }
 
-/** Ports of the container that clients outside of Kubernetes can reach, by a Service or on the machine itself. */
+/** The container's ports that are reachable from outside Kubernetes, through a Service or a `hostPort`. */
 export function publishedPorts(
   container: YamlTree,
   services: readonly ServiceResource[],
@@ -93,14 +93,14 @@ export function publishedPorts(
   return [...onHost, ...byService];
 }
 
-/** A port of the container by its number or name. */
+/** Resolves a Service's `targetPort`, which is a number or the name of a container port. */
 function targetPort(port: YamlTree, own: readonly YamlTree[]): number | null {
   const target = port.at('targetPort');
   if (!target.exists) return port.at('port').number;
   return target.number ?? own.find((one) => one.at('name').text === target.text)?.at('containerPort').number ?? null;
 }
 
-/** Ports that the kubelet connects to, to see whether the container is well. */
+/** The ports of the container's startup, readiness and liveness probes. */
 export function probesOf(container: YamlTree, file: string): { port: number; path: string; line: number }[] {
   const probes = ['startupProbe', 'readinessProbe', 'livenessProbe'].flatMap((name) =>
     ['tcpSocket', 'httpGet', 'grpc'].map((way) => container.at(name, way, 'port')),

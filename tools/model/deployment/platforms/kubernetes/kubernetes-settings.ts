@@ -12,7 +12,7 @@ import { withNamesrvAddr } from '../process-pairs.ts';
 import { markUnresolved } from '../shell/shell-files.ts';
 import type { FoundConf, PlacedLine, Workload } from '../workload.ts';
 
-/** The configuration of a container; null when its file is not here, for then nobody knows what it says. */
+/** The configuration of a container; null if its file is not among the given ones. */
 export function confOf(run: Run, pods: PodTemplate, workload: Workload, around: Surroundings): FoundConf | null {
   const { text, made, program, role, version } = run;
   const about = { role, version, workload };
@@ -31,7 +31,7 @@ export function confOf(run: Run, pods: PodTemplate, workload: Workload, around: 
   return { ...about, ...place, pairs: complete([], run, workload.path, workload) };
 }
 
-/** What a script makes of a text, and what it adds. */
+/** A generated configuration: the template's settings, overridden by those that the script appends. */
 function madeConf(made: MadeConf, run: Run, workload: Workload, around: Surroundings): FoundConf {
   const { template, added, line, isPartial } = made;
   const about = { role: run.role, version: run.version, workload, isPartial };
@@ -46,7 +46,7 @@ function madeConf(made: MadeConf, run: Run, workload: Workload, around: Surround
   return { ...about, ...written, pairs: complete([...own, ...ofScript], run, written.path, workload) };
 }
 
-/** A file of the node, or a ConfigMap that `kubectl create configmap --from-file` made: its file is often among those that were given. */
+/** Finds the configuration among the given files, for a hostPath or a ConfigMap created with `--from-file`. */
 function besideManifest(conf: string, run: Run, workload: Workload, around: Surroundings): FoundConf | null {
   const file = fileOf(expand(conf, run.variables) ?? conf, workload, around);
   const pairs = file === null ? null : around.pairs(file);
@@ -70,7 +70,7 @@ function fileOf(conf: string, { mounts, path: manifest }: Workload, around: Surr
   return around.pairs(beside) === null ? (filesMeant(name, manifest, around)[0] ?? null) : beside;
 }
 
-/** What a broker reads beside its file, with the places in the manifest. */
+/** Adds a broker's `namesrvAddr` from `-n` or NAMESRV_ADDR, with its location in the manifest. */
 function complete(pairs: readonly PlacedLine[], run: Run, file: string, workload: Workload): readonly PlacedLine[] {
   if (run.role !== 'broker') return pairs;
   const { program, words, variables } = run;
@@ -87,7 +87,7 @@ function complete(pairs: readonly PlacedLine[], run: Run, file: string, workload
   );
 }
 
-/** Texts that containers see beside the one that their process reads: a script may make that from them. */
+/** The ids of all ConfigMap entries that the pods mount, from which a script may generate a configuration. */
 export function scriptTexts(templates: readonly PodTemplate[], maps: ConfigMaps): ReadonlySet<string> {
   const containers = templates.flatMap((pods) =>
     ['initContainers', 'containers'].flatMap((kind) =>
@@ -97,7 +97,7 @@ export function scriptTexts(templates: readonly PodTemplate[], maps: ConfigMaps)
   return new Set(containers.map(({ id }) => id));
 }
 
-/** Configurations in ConfigMaps that no process reads as they are. */
+/** The configurations in ConfigMaps that no process reads directly. */
 export function unread(
   maps: ConfigMaps,
   read: ReadonlySet<string>,
@@ -117,7 +117,9 @@ export function unread(
   );
 }
 
-/** Where the person edits a text: in the manifest, or in a file beside it that says the same and became the ConfigMap. */
+/**
+ * The source of a ConfigMap entry: a file next to the manifest with the same name and settings, or else the manifest.
+ */
 export function writtenIn({ map, name, entry }: Pick<MountedText, 'map' | 'name' | 'entry'>, around: Surroundings) {
   const pairs = pairsOf(name, entry);
   const file = path.join(path.dirname(map.path), name);

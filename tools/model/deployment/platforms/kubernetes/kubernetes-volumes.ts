@@ -4,19 +4,19 @@ import type { Resource } from './manifests.ts';
 import type { Mount } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** A text of a ConfigMap or Secret as a file in a container. */
+/** A ConfigMap or Secret entry that is mounted as a file in a container. */
 export interface MountedText {
   /** Path in the container. */
   readonly target: string;
   readonly map: Resource;
   /** Key in the map. */
   readonly name: string;
-  /** The same for every container that reads it. */
+  /** Identifies the entry across all containers that mount it. */
   readonly id: string;
   readonly entry: YamlTree;
 }
 
-/** What a container finds in its folders. The place of a mount is the volume, which says where the data is. */
+/** A container's mounts. Each is located at the line of its volume, which determines where the data is stored. */
 export function mountsOf(container: YamlTree, pods: PodTemplate): Mount[] {
   return container.at('volumeMounts').items.flatMap((item) => {
     const name = item.at('name').text ?? '';
@@ -41,7 +41,7 @@ function isNamedAfterPod(mount: YamlTree, container: YamlTree, { podNames }: Pod
     .some((variable) => mount.at('subPathExpr').text?.includes(`$(${variable.at('name').text})`));
 }
 
-/** Every text that the container can open as a file. */
+/** All ConfigMap and Secret entries that are mounted in the container. */
 export function mountedTexts(container: YamlTree, pods: PodTemplate, maps: ConfigMaps): MountedText[] {
   return container.at('volumeMounts').items.flatMap((item) => {
     const volume = pods.spec.at('volumes').items.find((one) => one.at('name').text === item.at('name').text);
@@ -82,7 +82,7 @@ export function textId(map: Resource, key: string): string {
 
 const targetOf = (mount: YamlTree) => path.posix.join('/', mount.at('mountPath').text ?? '');
 
-/** Null when the manifest has no such volume, which Kubernetes refuses. */
+/** Looks up a volume by name; null if the manifest lacks it, which Kubernetes rejects. */
 function volumeOf(
   name: string,
   pods: PodTemplate,
@@ -105,7 +105,7 @@ function volumeOf(
   ] as const;
   const [key, kind] = kinds.find(([one]) => volume.entries.some(([other]) => other === one)) ?? [null, 'volume'];
   const kept = key === null ? null : volume.at(key);
-  // A volume of its name alone is an emptyDir.
+  // A volume with only a name is an emptyDir.
   const isBare = volume.entries.every(([other]) => other === 'name');
   const source = kept?.at('path').text ?? kept?.at('name').text ?? kept?.at('secretName').text ?? name;
   const claim = volume.at('persistentVolumeClaim').exists;

@@ -9,7 +9,7 @@ import type { Resource } from './manifests.ts';
 import type { Pods, Service, Workload } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** What the manifests say of the container that runs a program of RocketMQ. */
+/** Builds the workload of a container that runs a RocketMQ program. */
 export function workloadOf(
   run: Run,
   pods: PodTemplate,
@@ -67,7 +67,7 @@ export function workloadOf(
 
 const hostLabel = 'kubernetes.io/hostname';
 
-/** Whether a pod can run on only one node. Any other label may be on several. */
+/** Whether the pod is pinned to one node. Only the host name label is known to be unique. */
 export function isPinned(spec: YamlTree): boolean {
   const required = spec.at('affinity', 'nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution');
   const terms = required.at('nodeSelectorTerms').items;
@@ -80,14 +80,14 @@ export function isPinned(spec: YamlTree): boolean {
   );
 }
 
-/** `ClusterFirst`, the default, counts as `Default` on the network of the machine. */
+/** Whether the pod's DNS resolves Services. With `hostNetwork`, the default `ClusterFirst` falls back to `Default`. */
 function knowsServices({ spec }: PodTemplate): boolean {
   const policy = spec.at('dnsPolicy').text ?? 'ClusterFirst';
   if (policy === 'None') return true;
   return policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && spec.at('hostNetwork').text !== 'true');
 }
 
-/** Images of Apache run as the user rocketmq, 3000; Java may be told another home. */
+/** The process's home folder. Apache's images run as the user rocketmq (uid 3000), and `-Duser.home` overrides that. */
 function homeOf({ container, variables, words }: Run, { spec }: PodTemplate): string | null {
   const options = variables.filter(({ name }) => javaOptions.test(name)).map(({ value }) => value ?? '');
   const declared = /-Duser\.home=(\S+)/.exec(options.toReversed().join(' '))?.[1];
@@ -95,7 +95,7 @@ function homeOf({ container, variables, words }: Run, { spec }: PodTemplate): st
   const user = container.at('securityContext', 'runAsUser').text ?? spec.at('securityContext', 'runAsUser').text;
   if (user === '0') return '/root';
   const isCopy = isOfficial(container.at('image').text ?? '');
-  // Other images with the folders of that one are copies of it.
+  // An image with the same folder layout is assumed to be a copy of Apache's.
   const hasItsFolders = words.some(({ text }) => /\/home\/rocketmq\/rocketmq-\d/.test(text ?? ''));
   return (isCopy || hasItsFolders) && (user === null || user === '3000') ? '/home/rocketmq' : null;
 }
@@ -111,7 +111,7 @@ const units: Readonly<Record<string, number>> = {
   Ti: 2 ** 40,
 };
 
-/** `resources` as containers have them, and the resources of the operator. */
+/** The memory limit in `resources`, of a container or of an operator resource. */
 export function memoryOf(container: YamlTree, path: string): Pods['memory'] {
   const limit = container.at('resources', 'limits', 'memory');
   const [, amount, unit = ''] = /^([\d.]+)([kKMGT]i?)?$/.exec(limit.text ?? '') ?? [];
@@ -119,7 +119,7 @@ export function memoryOf(container: YamlTree, path: string): Pods['memory'] {
   return { path, line: limit.line, text: limit.text!, bytes: Number(amount) * (units[unit] ?? 1) };
 }
 
-/** Only a Deployment does so, unless it is told to replace its pods one by one. */
+/** Whether an update starts a new pod before the old one stops. Only a Deployment does, unless it disables surge. */
 function overlaps({ kind, tree }: Resource): boolean {
   const strategy = tree.at('spec', 'strategy');
   const surge = strategy.at('rollingUpdate', 'maxSurge').text;

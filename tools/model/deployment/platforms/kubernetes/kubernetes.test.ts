@@ -4,7 +4,7 @@ import { parseProperties } from '../../../../../reference-impl/config/properties
 import { kubernetes } from './kubernetes.ts';
 import type { FoundConf } from '../workload.ts';
 
-/** Reads manifests, with configuration files that stand beside them. */
+/** Runs the Kubernetes reader on `manifests`. `beside` holds other files of the same folder. */
 function read(manifests: Readonly<Record<string, string>>, beside: Readonly<Record<string, string>> = {}) {
   const files = Object.entries(manifests).map(([path, text]) => ({ path, text }));
   assert.deepEqual(
@@ -51,14 +51,14 @@ const texts: readonly (readonly [string, string, string[]])[] = [
   ],
 ];
 for (const [name, entry, wanted] of texts) {
-  test(`manifest: the configuration is ${name}`, () => {
+  test(`a ConfigMap entry keeps its line numbers when written as ${name}`, () => {
     const { confs } = read({ 'm.yaml': map(entry) });
     assert.deepEqual(confs.map(lines), [wanted]);
     assert.deepEqual([confs[0]!.path, confs[0]!.within, confs[0]!.role], ['m.yaml', 'broker.conf', 'broker']);
   });
 }
 
-test('manifest: texts of other programs are no configurations', () => {
+test('ConfigMap entries of other programs are not read as configurations', () => {
   const entries =
     '  broker.conf: "listeners=PLAINTEXT://:9092\\nlog.dirs=/data"\n  nginx.conf: |\n    worker_processes  1;\n';
   assert.deepEqual(read({ 'm.yaml': map(entries) }).confs, []);
@@ -83,7 +83,7 @@ ${container}
           emptyDir: {}
 ${more}`;
 
-test('manifest: the container reads the text that -c names, through items and subPath', () => {
+test('a container reads the ConfigMap entry that -c names, through items and subPath', () => {
   const container = `          command: ["/bin/sh", "-c"]
           args: ["exec ./mqbroker -c $CONF -n ns-0:9876"]
           env: [{ name: CONF, value: /etc/mq/b.conf }]
@@ -109,7 +109,7 @@ test('manifest: the container reads the text that -c names, through items and su
   );
 });
 
-test('manifest: each pod reads the text of its own name', () => {
+test('each pod reads the ConfigMap entry that is named after it', () => {
   const container = `          command: [sh, mqbroker, -c, /conf/$(POD)]
           env: [{ name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }]
           volumeMounts: [{ name: all, mountPath: /conf }]`;
@@ -125,7 +125,7 @@ test('manifest: each pod reads the text of its own name', () => {
   );
 });
 
-test('manifest: Services in front of a container, and the ports that they publish', () => {
+test('a workload has the Services that select it, and their published ports', () => {
   const container = `          args: [broker]
           ports: [{ name: main, containerPort: 10911 }]
           livenessProbe: { tcpSocket: { port: main } }`;
@@ -158,7 +158,7 @@ items:
   assert.deepEqual(workload!.pods!.probes, [{ port: 10911, path: 'a.yaml', line: 14 }]);
 });
 
-test('manifest: a text that stands in a file beside it is that file', () => {
+test('a ConfigMap entry is attributed to an identical file next to the manifest', () => {
   const text = 'brokerName=a\nbrokerId=0\n';
   const { confs } = read(
     { 'k8s/m.yaml': map(`  broker.conf: |\n    ${text.replace('\n', '\n    ')}`) },
@@ -170,7 +170,7 @@ test('manifest: a text that stands in a file beside it is that file', () => {
   );
 });
 
-test('manifest: JSON is read too', () => {
+test('a JSON manifest is read like a YAML one', () => {
   const json = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -182,7 +182,7 @@ test('manifest: JSON is read too', () => {
   ]);
 });
 
-test('manifest: templates of a chart are named once, with the command that renders them; damaged YAML with its line', () => {
+test("a chart's templates are reported once with the helm command, and invalid YAML is reported as skipped", () => {
   const template = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ include "rocketmq.name" . }}\n';
   const { leftOut } = read({
     'mq/templates/a.yaml': template,
@@ -196,7 +196,7 @@ test('manifest: templates of a chart are named once, with the command that rende
   assert.match(leftOut[1]!.why, /invalid YAML/);
 });
 
-test('manifest: values of a chart are named, with the command that renders them, unless its templates are', () => {
+test("a values file is reported with the helm command, unless its chart's templates already are", () => {
   const values = 'broker:\n  image: apache/rocketmq\n  config: |\n    autoCreateTopicEnable=true\n';
   const { leftOut } = read({
     'mq/templates/a.yaml': 'apiVersion: v1\nkind: Service\nmetadata: { name: {{ include "rocketmq.name" . }} }\n',
@@ -265,7 +265,7 @@ spec:
   containers: [{ name: main, image: "apache/rocketmq:5.3.3", command: [sh, mq${role}] }]
 `;
 
-test('manifest: folders with the same workloads are environments, which do not know each other', () => {
+test('folders that define the same workloads are separate environments', () => {
   const service = `---
 apiVersion: v1
 kind: Service
@@ -283,7 +283,7 @@ spec: { selector: { app: ns } }
   assert.equal(one!.network, other!.network);
 });
 
-test('manifest: two resources of one name in a folder are alternatives', () => {
+test('of two resources with the same name in one folder, only the first is read', () => {
   const { workloads, leftOut } = read({ 'a.yaml': pod('mq', 'broker'), 'b.yaml': pod('mq', 'broker') });
   assert.deepEqual(
     workloads.map(({ path }) => path),
@@ -292,7 +292,7 @@ test('manifest: two resources of one name in a folder are alternatives', () => {
   assert.match(leftOut[0]!.why, /^a\.yaml:1 also defines the Pod mq/);
 });
 
-test('manifest: a script makes the configuration from a text, and adds to it', () => {
+test("a configuration that a script generates has the template's settings and the appended ones", () => {
   const script =
     'envsubst < /tpl/b.conf > /data/b.conf; echo "brokerIP1=$IP" >> /data/b.conf; ./mqbroker -c /data/b.conf';
   const container = `          command: [sh, -c, '${script}']
@@ -312,13 +312,13 @@ test('manifest: a script makes the configuration from a text, and adds to it', (
   );
 });
 
-test('manifest: nobody knows what a broker reads whose file comes from elsewhere', () => {
+test('a broker whose configuration file is not in the manifests is reported as skipped', () => {
   const { confs, leftOut } = read({ 'a.yaml': statefulSet('          command: [sh, mqbroker, -c, /data/b.conf]') });
   assert.deepEqual(confs, []);
   assert.match(leftOut[0]!.why, /broker reads \/data\/b\.conf/);
 });
 
-test('manifest: a container that may run anything of RocketMQ is named', () => {
+test('a RocketMQ container with an unknown program is reported as skipped', () => {
   const { workloads, leftOut } = read({ 'a.yaml': pod('mq', 'x').replace('[sh, mqx]', '[start.sh]') });
   assert.equal(workloads.length, 0);
   assert.match(leftOut[0]!.why, /cannot determine which/);
@@ -333,7 +333,7 @@ const sources: readonly (readonly [string, string])[] = [
   ['secretRef: { name: elsewhere }', '$(NAMESRV_ADDR)?'],
 ];
 for (const [source, wanted] of sources) {
-  test(`manifest: the NameServers by envFrom with ${source}`, () => {
+  test(`NAMESRV_ADDR is resolved from envFrom with ${source}`, () => {
     const container = `          command: [sh, mqbroker]\n          envFrom: [{ ${source} }]`;
     const found = read({ 'sts.yaml': statefulSet(container), 'cm.yaml': map('  NAMESRV_ADDR: ns:1\n  ADDR: ns:2\n') });
     const declared = found.workloads[0]!.environment.findLast(({ key }) => key === 'NAMESRV_ADDR');
@@ -346,7 +346,7 @@ const nodeFiles: readonly (readonly [string, string, readonly string[]])[] = [
   ['its folder', '{ name: node, mountPath: /x }', []],
 ];
 for (const [name, mount, wanted] of nodeFiles) {
-  test(`manifest: a pod reads a file of its node: ${name}`, () => {
+  test(`a hostPath configuration is looked up among the given files when the pod mounts ${name}`, () => {
     const volume = '        - { name: node, hostPath: { path: /srv/mq/conf } }\n';
     const container = `          command: [sh, mqbroker, -c, /x/b.conf]\n          volumeMounts: [${mount}]`;
     const text = (file: string) => (file === 'conf/broker.conf' ? 'brokerName=a' : null);

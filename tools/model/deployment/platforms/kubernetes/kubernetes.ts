@@ -13,7 +13,7 @@ import { commonText, isOperated, operatedBrokers, operatedServices, operatedWork
 import type { SourceReader, Surroundings } from '../reader.ts';
 import type { Found, FoundConf, Place, Workload } from '../workload.ts';
 
-/** Manifests of Kubernetes: texts of ConfigMaps that are configurations, and the containers that read them. */
+/** Reads Kubernetes manifests: the configurations in ConfigMaps, and the containers that read them. */
 export const kubernetes: SourceReader = {
   accepts: (name, text) => isManifest({ path: name, text }) || areValues({ path: name, text }),
   read(files, around) {
@@ -53,7 +53,8 @@ function readSet({ folder, resources }: AppliedSet, around: Surroundings): Found
   const hasUnknownReader = unread(maps, read, scriptTexts(unknownPods, maps), around).some(
     ({ isPartial }) => isPartial,
   );
-  // Where a pod of the same role reads what is not here, it may be this; and a file without any that is read may belong to other pods.
+  // Whether an entry is certainly unused. It may be in use if a pod of its role has an unknown configuration, or if its
+  // manifest has no connection to these pods.
   const isSpare = ({ path: file, role, isPartial }: FoundConf) => {
     const own = containers.filter(({ run }) => run.role === role);
     // A chart has one ConfigMap with a text for each role, including the roles that it does not deploy.
@@ -109,7 +110,7 @@ function readOperated(
   };
 }
 
-/** Containers of an image of RocketMQ that may run any of its programs, or several. */
+/** Reports the containers with a RocketMQ image whose program could not be determined. */
 function unclear({ resource, spec }: PodTemplate, known: ReadonlySet<string>): Found['leftOut'] {
   return spec.at('containers').items.flatMap((container) => {
     const place = { path: resource.path, line: container.line };
@@ -121,7 +122,7 @@ function unclear({ resource, spec }: PodTemplate, known: ReadonlySet<string>): F
 
 const placeId = ({ path: file, line }: Place) => `${file}:${line}`;
 
-/** Nobody can tell what a broker or controller does whose configuration is in its image, or made by a script. */
+/** Reports a server whose configuration is unavailable, for example because its image or a script generates it. */
 function withoutText({ role, program }: Run, workload: Workload): Found['leftOut'] {
   const { name, path: file, line } = workload;
   if (isIdle(workload)) return [];

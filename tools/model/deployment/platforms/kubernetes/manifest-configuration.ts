@@ -1,6 +1,6 @@
-// A configuration file that is a text in a manifest, as ConfigMaps have them:
+// Parses a configuration file that is embedded in a manifest, and maps its lines to the manifest's:
 //   broker.conf: |          each line of the text is a line of the manifest
-//   broker.conf: "a=1\nb=2" many lines of the text are one of the manifest, or a word is cut by a backslash at its end
+//   broker.conf: "a=1\nb=2" several lines share one of the manifest, and a backslash can split a word across two
 import { parseAllProperties, type PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import { keysOfRole } from '../../conf-file.ts';
 import { proxyLines } from '../../read/proxy-file.ts';
@@ -16,7 +16,7 @@ export function pairsOf(name: string, entry: YamlTree): PropertyLine[] {
     const pairs = proxyLines(entry.text ?? '');
     return isBlock ? pairs.map((pair) => ({ ...pair, line: pair.line + line })) : placed(pairs, written, line);
   }
-  // The process reads the bytes of the mounted file one by one.
+  // Java reads a properties file as Latin-1.
   const text = Buffer.from(entry.text ?? '', 'utf8').toString('latin1');
   if (isBlock) return parseAllProperties('\n'.repeat(line) + text);
   return placed(parseAllProperties(text), written, line);
@@ -24,7 +24,7 @@ export function pairsOf(name: string, entry: YamlTree): PropertyLine[] {
 
 const isJson = (name: string) => name.endsWith('.json');
 
-/** Finds each key in the text as it is written, one behind the other. */
+/** Assigns manifest lines to the pairs by searching for each key, in order, in the scalar's source text. */
 function placed(pairs: readonly PropertyLine[], written: string, first: number): PropertyLine[] {
   let passed = 0;
   let line = first;
@@ -42,7 +42,7 @@ function placed(pairs: readonly PropertyLine[], written: string, first: number):
   });
 }
 
-/** What the text configures; null for every text that has hardly a key of RocketMQ. */
+/** The role that an entry configures; null if too few of its keys are RocketMQ's. */
 export function roleOfText(name: string, entry: YamlTree): Role | null {
   const text = entry.text ?? '';
   if (isJson(name))

@@ -3,17 +3,17 @@ import { quoted } from '../../../../base/text/own-command.ts';
 import type { Found, Place, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
 
-/** One resource of Kubernetes, as a manifest has it. */
+/** A Kubernetes resource in a manifest. */
 export interface Resource extends Place {
   readonly apiVersion: string;
   readonly kind: string;
   readonly name: string;
-  /** Null when the command that applies it decides. */
+  /** Null if the namespace is left to the command that applies the manifest. */
   readonly namespace: string | null;
   readonly tree: YamlTree;
 }
 
-/** Template syntax of Helm, which no placeholder in a value has. */
+/** Matches Helm template syntax, but not a plain `{{ name }}` placeholder. */
 const helm =
   /\{\{-?\s*(\/\*|\.(Values|Release|Chart|Files|Capabilities)\b|\$|(include|template|define|if|range|with|end|toYaml|tpl|printf|default)\b)/;
 const ofRocketMq = /rocketmq|mqbroker|mqnamesrv|namesrv/i;
@@ -26,14 +26,14 @@ export function isManifest({ path: file, text }: SourceText): boolean {
   );
 }
 
-/** What a Helm chart for RocketMQ is rendered with. */
+/** Whether the file holds the values of a Helm chart for RocketMQ. */
 export function areValues({ path: file, text }: SourceText): boolean {
   return (
     /(^|[-_.])values[\w.-]*\.ya?ml$/i.test(path.basename(file)) && !/^services\s*:/m.test(text) && ofRocketMq.test(text)
   );
 }
 
-/** Every resource of the manifests, and those files that cannot be read as they are. */
+/** Parses the manifests into resources. Helm files and invalid YAML are returned in `leftOut`. */
 export function readManifests(files: readonly SourceText[]): {
   resources: Resource[];
   leftOut: Found['leftOut'][number][];
@@ -73,10 +73,10 @@ export function readManifests(files: readonly SourceText[]): {
   return { resources, leftOut };
 }
 
-/** Kinds that are read here, as Kubernetes writes them. */
+/** The kinds that Switchlab reads, in their canonical spelling. */
 const kinds = ['ConfigMap', 'Secret', 'StatefulSet', 'Deployment', 'DaemonSet', 'Pod', 'Service', 'Job'];
 
-/** A kind in other letters than Kubernetes takes; null for all others. */
+/** Reports a kind that differs from a known one only in case or stray characters; null for any other. */
 function misspeltKind({ path: file, kind, tree }: Resource): Found['leftOut'][number] | null {
   const plain = kind.normalize('NFKC').replace(/\W+$/, '').toLowerCase();
   const meant = kinds.find((known) => known.toLowerCase() === plain);
@@ -95,12 +95,12 @@ function resourcesOf(tree: YamlTree, file: string): Resource[] {
   return [{ path: file, line: tree.line, apiVersion, kind, name, namespace: metadata.at('namespace').text, tree }];
 }
 
-/** Resources of one namespace see each other; without one they go where the others go. */
+/** Whether two resources can refer to each other. A resource without a namespace matches any. */
 export function sameNamespace(a: Pick<Resource, 'namespace'>, b: Pick<Resource, 'namespace'>): boolean {
   return a.namespace === null || b.namespace === null || a.namespace === b.namespace;
 }
 
-/** Folder of the chart that a template belongs to, as a command takes it. */
+/** The folder of the chart that a template belongs to, quoted for the shell. */
 function chartOf(file: string): string {
   const folders = path.dirname(file).split(path.sep);
   const templates = folders.lastIndexOf('templates');

@@ -1,10 +1,10 @@
-// Resources of the RocketMQ operator, rocketmq.apache.org/v1alpha1. From a Broker named b it makes, for each group g of `size` and each
-// of its 1 + replicaPerGroup members r, a StatefulSet of one pod, which is started with the text broker-common.conf of the first volume
-// and, whatever that says:
+// Resources of the RocketMQ operator, rocketmq.apache.org/v1alpha1. For a Broker named b, the operator creates a
+// one-pod StatefulSet for each group g of `size` and each of its 1 + replicaPerGroup members r. The pod starts with
+// broker-common.conf from the first volume, with these overrides:
 //   brokerClusterName=b  brokerName=b-g  brokerId=r  brokerIP1=<its pod>  namesrvAddr=<nameServers>
-//   brokerRole=SLAVE     where r > 0 and the text has a brokerRole
-//   brokerRole=<replicationMode>_MASTER or SLAVE      in early versions, which have that field and no common text
-//   enableControllerMode=true  controllerAddr=<name of the Controller>-svc:9878      with clusterMode: CONTROLLER
+//   brokerRole=SLAVE     if r > 0 and the file sets brokerRole
+//   brokerRole=<replicationMode>_MASTER or SLAVE     in early versions, which have that field and no common file
+//   enableControllerMode=true  controllerAddr=<name of the Controller>-svc:9878     with clusterMode: CONTROLLER
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { Role } from '../../role.ts';
 import { releaseOf } from '../image.ts';
@@ -21,20 +21,20 @@ const kinds = new Map<string, { readonly role: Role; readonly label: string; rea
   ['Broker', { role: 'broker', label: 'broker', image: 'brokerImage' }],
 ]);
 
-/** More are a slip of the pen. */
+/** A cap on `size`. A larger value is assumed to be a typo. */
 const groupsMax = 1_000;
 
 export function isOperated({ kind, apiVersion }: Resource): boolean {
   return kinds.has(kind) && apiVersion.startsWith('rocketmq.apache.org/');
 }
 
-/** Services in front of the pods that the operator makes for a resource. */
+/** The Services that select the pods that the operator creates for a resource. */
 export function operatedServices(resource: Resource, services: Services): ServiceResource[] {
   const { label } = kinds.get(resource.kind)!;
   return services.with([`app=${label}`, `${label}_cr=${resource.name}`], [], resource);
 }
 
-/** What the operator runs for a resource. */
+/** The workload that the operator runs for a resource. */
 export function operatedWorkload(resource: Resource, maps: ConfigMaps, services: Services, network: string): Workload {
   const inFront = operatedServices(resource, services);
   const { kind, path, line, name, namespace, tree } = resource;
@@ -47,7 +47,7 @@ export function operatedWorkload(resource: Resource, maps: ConfigMaps, services:
   );
   const place = { path, line: size.exists ? size.line : line };
   const restart = spec.at('allowRestart');
-  // With addresses of the user's, there is nothing new to tell the brokers.
+  // With explicit `nameServers`, the address list never changes, so the operator restarts nothing.
   const mayRestart = restart.text === 'true' && !spec.at('nameServers').text;
   const alone = {
     names: [],
@@ -83,7 +83,7 @@ export function operatedWorkload(resource: Resource, maps: ConfigMaps, services:
 
 const replicasOf = (spec: YamlTree) => Math.max(0, spec.at('replicaPerGroup').number ?? 0);
 
-/** The operator mounts the data of brokers and controllers at one place, whatever their images. */
+/** The store mount. The operator uses the same path for brokers and controllers, regardless of their image. */
 function storeOf(spec: YamlTree, path: string): Mount[] {
   const mode = spec.at('storageMode');
   if (!mode.exists) return [];
@@ -92,7 +92,7 @@ function storeOf(spec: YamlTree, path: string): Mount[] {
   return [{ path, line: mode.line, source, target: '/root/store', kind }];
 }
 
-/** The text that every broker of the resource starts with. */
+/** The ConfigMap entry that all brokers of the resource start from. */
 export function commonText(broker: Resource, maps: ConfigMaps) {
   const volume = broker.tree.at('spec', 'volumes').items[0]?.at('configMap');
   const map = volume === undefined ? null : maps.find(volume.at('name').text, 'ConfigMap', broker);
@@ -104,7 +104,7 @@ export function commonText(broker: Resource, maps: ConfigMaps) {
 
 const mountedName = 'broker-common.conf';
 
-/** The configurations that the operator writes for a Broker from the common text. */
+/** The configurations that the operator generates for a Broker resource from the common file. */
 export function operatedBrokers(
   broker: Resource,
   common: {
@@ -121,7 +121,7 @@ export function operatedBrokers(
   const spec = broker.tree.at('spec');
   const version = releaseOf(spec.at('brokerImage').text ?? '');
   const mode = spec.at('clusterMode');
-  // A broker of 4.x keeps the role of its file.
+  // A 4.x broker ignores controller mode and keeps its configured role.
   const isElected = mode.text === 'CONTROLLER' && !version?.startsWith('4.');
   const placed = (key: string, value: string | null, at: YamlTree): PlacedLine[] =>
     value === null || value === ''

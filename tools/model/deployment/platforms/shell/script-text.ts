@@ -3,7 +3,7 @@ import { readShell, type ShellCommand } from './shell-text.ts';
 export const isWindowsScript = (name: string) => /\.(cmd|bat)$/i.test(name);
 export const isUnit = (name: string) => /\.service$/i.test(name);
 
-/** Commands of a shell script, a `.cmd` file or a systemd unit, each at its own line. */
+/** Parses the commands of a shell script, a `.cmd` file or a systemd unit, keeping their line numbers. */
 export function commandsIn(name: string, text: string): ShellCommand[] {
   if (isWindowsScript(name)) return readShell(asShell(text, ofWindows));
   return readShell(isUnit(name) ? asShell(text.replace(/^﻿/, ''), ofUnit()) : text);
@@ -31,7 +31,9 @@ function ofWindows(written: string): string {
   return name === undefined ? plain : `${name}="${value}"`;
 }
 
-/** Only what the unit runs, and where. `%i` is known when it is started. */
+/**
+ * Translates a unit's ExecStart, Environment and WorkingDirectory to shell. Specifiers such as `%i` become variables.
+ */
 function ofUnit(): (line: string) => string {
   let isContinued = false;
   return (written) => {

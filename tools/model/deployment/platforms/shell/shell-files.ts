@@ -3,17 +3,19 @@ import type { ShellLine, ShellPiece } from './shell-piece.ts';
 import type { ShellCommand } from './shell-text.ts';
 import type { PlacedLine } from '../workload.ts';
 
-/** A file that a script writes, in the order of its lines. */
+/** A file that a script writes. */
 export interface WrittenFile {
-  /** As the script names it. */
+  /** The path as written in the script. */
   readonly path: string;
   readonly line: number;
   readonly lines: readonly ShellLine[];
-  /** The script only adds to a file that is there before. */
+  /** True if the script only appends to an existing file. */
   readonly isAddition: boolean;
 }
 
-/** Files that the commands write with `cat`, `tee`, `echo` and `printf`. One that is begun anew is another file: of another machine, or role. */
+/**
+ * The files written with `cat`, `tee`, `echo` and `printf`. Overwriting starts a new entry, for another host or role.
+ */
 export function writtenFiles(commands: readonly ShellCommand[]): WrittenFile[] {
   const files: (WrittenFile & { lines: ShellLine[] })[] = [];
   let printed: readonly ShellLine[] = [];
@@ -29,9 +31,9 @@ export function writtenFiles(commands: readonly ShellCommand[]): WrittenFile[] {
   return files;
 }
 
-/** Settings in lines of a script, each at its own. Values that only the run of the script tells are marked. */
+/** Parses the settings in lines of a script. Values that are known only at run time are marked as unresolved. */
 export function settingsIn(lines: readonly ShellLine[]): PlacedLine[] {
-  // Java reads the bytes of the file one by one.
+  // Java reads a properties file as Latin-1.
   const text = Buffer.from(lines.map((line) => line.text).join('\n'), 'utf8').toString('latin1');
   return parseAllProperties(text).flatMap(({ key, value, line: number, damage }): PlacedLine[] => {
     const { line, isUnresolved } = lines[number - 1]!;
@@ -41,7 +43,7 @@ export function settingsIn(lines: readonly ShellLine[]): PlacedLine[] {
   });
 }
 
-/** A variable or command that stands for whole settings: nobody knows which. */
+/** Whether a line starts with a variable or command substitution, and so may expand to unknown settings. */
 export function hasUnresolvedSettings(lines: readonly ShellLine[]): boolean {
   return lines.some(({ text, isUnresolved }) => isUnresolved && /^\s*[$`]/.test(text));
 }
@@ -51,7 +53,7 @@ export function markUnresolved(pairs: readonly PlacedLine[]): PlacedLine[] {
   return pairs.flatMap((pair) => [isFilledIn(pair.value) ? { ...pair, isUnresolved: true } : pair]);
 }
 
-/** `${NAME}`, `$NAME`, `{{ name }}`, `__NAME__`, `@NAME@`, `<name>`. */
+/** Matches placeholders: `${NAME}`, `$NAME`, `{{ name }}`, `__NAME__`, `@NAME@`, `<name>`. */
 function isFilledIn(value: string): boolean {
   return /\$\{?\w|\{\{|__\w+__|@\w+@|<[\w-]+>/.test(value);
 }

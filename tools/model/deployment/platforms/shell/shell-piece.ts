@@ -1,7 +1,7 @@
 /** A piece of shell text without its quotes. */
 export interface ShellPiece {
   readonly text: string;
-  /** Part of it is known only when the script runs: that part stands there as it is written. */
+  /** True if part of the text is known only at run time. That part is left unexpanded. */
   readonly isUnresolved: boolean;
 }
 

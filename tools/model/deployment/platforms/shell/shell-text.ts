@@ -5,19 +5,21 @@ import { ShellVariables } from './shell-variables.ts';
 export interface ShellCommand {
   readonly line: number;
   readonly words: readonly ShellLine[];
-  /** What `>` and `>>` name. */
+  /** The targets of `>` and `>>`. */
   readonly outputs: readonly { readonly path: string; readonly appends: boolean }[];
-  /** Lines of its here-document. */
+  /** The lines of the command's here-document. */
   readonly input: readonly ShellLine[] | null;
-  /** It reads what the command before it prints. */
+  /** True if the command reads the previous command's output. */
   readonly isPiped: boolean;
 }
 
-/** Commands of a script, in order, those inside of conditions, loops and functions too. Never throws: a damaged rest is one word. */
+/**
+ * Parses all commands in order, also in conditions, loops and functions. Never throws: an unparsable rest is one word.
+ */
 export function readShell(script: string, firstLine = 1): ShellCommand[] {
   const text = script.replaceAll(/\r\n?/g, '\n');
   let commands = new ShellReader(text, firstLine, new ShellVariables()).read();
-  // A variable may be made of others: each round resolves one more level.
+  // Variables can refer to other variables. Each round resolves one more level.
   for (let round = 0; round < 3; round++) {
     const variables = new ShellVariables(commands.map(({ words }) => words));
     if (!variables.hasAny) break;
@@ -41,7 +43,7 @@ class ShellReader {
   #redirects: Redirect[] = [];
   #commandLine = 1;
   #isPiped = false;
-  /** Here-documents whose text begins with the next line, each with its command. */
+  /** Pending here-documents, whose text starts on the next line, with the index of their command. */
   #waiting: { readonly redirect: Redirect; readonly command: number }[] = [];
 
   constructor(text: string, firstLine: number, variables: ShellVariables) {
@@ -146,7 +148,7 @@ class ShellReader {
     while (/[^\S\n]/.test(this.#text[this.#at] ?? '')) this.#skip(1);
     const kind = sign.replace(/^\d/, '').replace(/^&/, '').replace('|', '') as Redirect['kind'];
     const word = this.#word();
-    // Of standard error nobody makes a configuration.
+    // Ignore redirections of standard error, which never produce a configuration.
     if (!sign.startsWith('2')) this.#redirects.push({ kind, word });
   }
 
@@ -193,7 +195,7 @@ class ShellReader {
         this.#skip(1);
       }
     }
-    // An operator that no rule above takes must not stop the reader.
+    // Skip an unrecognized operator, so that the reader always advances.
     if (text === '' && !isQuoted && !isUnresolved && /[<>]/.test(this.#text[this.#at] ?? '')) this.#skip(1);
     return { text, isUnresolved, isQuoted };
   }

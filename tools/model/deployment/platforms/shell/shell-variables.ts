@@ -1,11 +1,11 @@
 import { inputLimits } from '../../../../base/input/input-limits.ts';
 import type { ShellPiece } from './shell-piece.ts';
 
-/** Variables that a script sets to one text, wherever it sets them. All others are open until it runs. */
+/** The variables to which a script only ever assigns one value. All others are unresolved. */
 export class ShellVariables {
   readonly #values: ReadonlyMap<string, string>;
   readonly #assigned: ReadonlySet<string>;
-  /** Variables made of each other grow exponentially. Past the limit they stay unresolved. */
+  /** Nested variables can grow exponentially. Past this budget they stay unresolved. */
   #bytesLeft: number = inputLimits.expandedBytes;
 
   constructor(commands: readonly (readonly ShellPiece[])[] = []) {
@@ -23,12 +23,12 @@ export class ShellVariables {
     return this.#assigned.size > 0;
   }
 
-  /** A line of a here-document. */
+  /** Expands a line of a here-document. */
   expandLine(line: string): ShellPiece {
     return this.#expand(line, /[$`\\]/);
   }
 
-  /** What stands between double quotes. */
+  /** Expands the text between double quotes. */
   expandQuoted(text: string): ShellPiece {
     return this.#expand(text, /["$`\\]/);
   }
@@ -81,7 +81,7 @@ export class ShellVariables {
   }
 }
 
-/** `A=1 B=2`, also behind `export`; null stands for a value that the script works out. */
+/** Parses `A=1 B=2`, also after `export`. A value computed at run time is null. */
 function assignments(words: readonly ShellPiece[]): (readonly [string, string | null])[] {
   const [first, ...rest] = words;
   if (first === undefined) return [];

@@ -42,7 +42,8 @@ const scripts: readonly (readonly [string, string, readonly string[]])[] = [
   ['Windows line ends', 'cat > b.conf <<EOF\r\na=1\r\nEOF\r\n', ['b.conf:2 a=1']],
   ['an end that is missing', 'cat > b.conf <<EOF\na=1', ['b.conf:2 a=1']],
 ];
-for (const [name, text, wanted] of scripts) test(`shell: ${name}`, () => assert.deepEqual(written(text), wanted));
+for (const [name, text, wanted] of scripts)
+  test(`the settings that a script writes are read: ${name}`, () => assert.deepEqual(written(text), wanted));
 
 test('docker run starts containers, with the files that the script writes', () => {
   const { confs, workloads } = read(`
@@ -70,7 +71,7 @@ docker run -dp 10911:10911 --name b --net mq -e NAMESRV_ADDR=ns:9876 \\
   assert.equal(confs.length, 2);
 });
 
-test('an --env-file that was not given may name the NameServers', () => {
+test('a missing --env-file makes namesrvAddr unresolved', () => {
   const { confs } = read('docker run --env-file secret.env apache/rocketmq:5.3.3 sh mqbroker');
   assert.deepEqual(
     confs[0]!.pairs.map(({ line, value, isUnresolved }) => [line, value, isUnresolved]),
@@ -78,7 +79,7 @@ test('an --env-file that was not given may name the NameServers', () => {
   );
 });
 
-test('a Compose file that a script writes is read as one, with the lines of the script', () => {
+test('a Compose file that a script writes is parsed, with the line numbers of the script', () => {
   const { confs, workloads } = read(`cat > "$BASE/mq/broker.conf" <<END
 brokerIP1=$IP
 END

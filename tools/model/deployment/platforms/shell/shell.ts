@@ -12,7 +12,7 @@ import type { Found, FoundConf, SourceText } from '../workload.ts';
 const ofRocketMq =
   /rocketmq|mqbroker|mqnamesrv|mqcontroller|broker\w*\.(conf|properties)|brokerName|namesrvAddr|controllerDLeger/i;
 
-/** Reads scripts and units of systemd: the configurations and Compose files that they write, the containers and programs that they start. */
+/** Reads scripts and systemd units: the files that they write, and the containers and programs that they start. */
 export const shell: SourceReader = {
   accepts: (name, text) =>
     (/\.(sh|bash|cmd|bat|service)$/i.test(name) || /^#!.*sh\b/.test(text)) && ofRocketMq.test(text),
@@ -38,7 +38,7 @@ function readScript({ path: script, text }: SourceText, around: Surroundings): F
   return joined([{ confs: others, workloads: [], leftOut: [] }, { workloads: [], ...started }, ...found]);
 }
 
-/** A Compose file in a here-document, each line where the script has it. */
+/** A Compose file from a here-document, padded so that its line numbers match the script's. */
 function composeFile({ path: name, lines }: WrittenFile, script: string): SourceText[] {
   const [first] = lines;
   const text = lines.map((line) => line.text).join('\n');
@@ -46,7 +46,7 @@ function composeFile({ path: name, lines }: WrittenFile, script: string): Source
   return [{ path: script, text: '\n'.repeat(first.line - 1) + text }];
 }
 
-/** Gives mounts the lines of the files that the script writes for them. `folder` is that of the mounts, as the script names it. */
+/** Attaches the files that the script writes to the mounts that use them. `folder` is the base of the mounts' paths. */
 function withWritten(
   containers: readonly Container[],
   folder: string,
@@ -62,7 +62,7 @@ function withWritten(
       taken.add(file);
       return Object.assign(mount, { lines: file.lines });
     });
-    // A Compose file that the script writes is not there for a call of ours.
+    // The Compose file exists only once the script has run, so the call cannot be repeated on its own.
     const call = container.compose && { compose: { ...container.compose, script: container, isUnresolved: true } };
     return { ...container, mounts, ...call };
   });

@@ -5,8 +5,8 @@ import { isUnit } from './script-text.ts';
 import type { Place } from '../workload.ts';
 
 /**
- * Where `mqshutdown` is run to stop what a unit or script starts: in `ExecStop`, in a script beside the unit that `ExecStop` names, in
- * the start script itself, or in the script beside it that has `stop` or `shutdown` in place of `start` in its name.
+ * Finds the `mqshutdown` call that stops the process of a unit or script. Looks in `ExecStop` and the script that it
+ * names, in the start script itself, and in a sibling script named with `stop` or `shutdown` instead of `start`.
  */
 export function shutdownOf(file: string, role: Role, around: Surroundings): Place | undefined {
   const call = new RegExp(String.raw`\bmqshutdown["']?\s+${role}\b`);

@@ -11,7 +11,7 @@ const beside: Readonly<Record<string, string>> = {
   'conf/namesrv.conf': 'listenPort=1',
 };
 
-/** What a script with these lines starts, and which file each process reads. */
+/** Summarizes the processes that a script starts, and the file that each one reads. */
 function started(name: string, text: string): string[] {
   const { starts = [], confs } = shell.read([{ path: name, text }], {
     text: () => null,
@@ -66,7 +66,7 @@ for (const [name, text, wanted] of scripts)
   test(`${name} starts ${wanted.join(', ') || 'nothing'}: ${text.split('\n').at(-1)}`, () =>
     assert.deepEqual(started(name, text), wanted));
 
-test('what a script fills into a file before it starts the program is open', () => {
+test('a placeholder that the script substitutes before starting the program is unresolved', () => {
   const start = 'sh mqbroker -c conf/broker.conf';
   const isUnresolved = (text: string) => {
     const { confs } = shell.read([{ path: 'a.sh', text }], {

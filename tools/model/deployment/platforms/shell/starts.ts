@@ -13,16 +13,16 @@ import { shutdownOf } from './shutdown.ts';
 import type { ShellCommand } from './shell-text.ts';
 import type { Found, FoundConf, Place, PlacedLine, Start } from '../workload.ts';
 
-/** Samples that come with RocketMQ: nobody runs a cluster with them. */
+/** Demo scripts of the RocketMQ distribution, which are not used to run real clusters. */
 const ofDistribution = /^(play|fast-try[\w-]*)\.(sh|cmd)$/;
 
-/** Words in front of a program that run it. Behind all others its name is a text: of a file to copy, a process to end. */
+/** Commands that execute their arguments. After any other, such as `cp` or `grep`, a program's name is just data. */
 const launcher =
   /^(nohup|(ba|da|a|z|k)?sh|exec|sudo|su|runuser|gosu|env|setsid|numactl|taskset|nice|ionice|time|daemon|ssh|start|call|cmd(\.exe)?|if|[A-Za-z_]\w*=.*)$/i;
 
 /**
- * Processes of RocketMQ that a script starts on its machine, each with the file that it reads.
- * @param written configurations that the script makes
+ * The RocketMQ processes that a script starts outside containers, with the file that each one reads.
+ * @param written the configurations that the script writes
  */
 export function startsIn(
   script: string,
@@ -51,7 +51,7 @@ export function startsIn(
 
 interface Call {
   readonly line: number;
-  /** From the name of the program on. */
+  /** The program and its arguments. */
   readonly words: readonly string[];
 }
 
@@ -62,7 +62,7 @@ function startOf({ words, line }: Pick<ShellCommand, 'words' | 'line'>): Call[] 
   const at = words.findIndex(({ text }) => isProgram(text));
   if (at === 0 || (at > 0 && isStarted))
     return [{ line: words[at]!.line, words: words.slice(at).map(({ text }) => text) }];
-  // The first word runs the others: `IP=$(hostname -I)` is no script.
+  // Parse a launcher's quoted arguments as scripts. Skip the first word: `IP=$(hostname -I)` is not a script.
   const inner = isStarted ? words.slice(1).filter(({ text }: ShellLine) => /\s/.test(text)) : [];
   return inner.flatMap(({ text }) => {
     const calls = commandsIn('', text).flatMap((command) => startOf(command));
@@ -82,7 +82,7 @@ function read(words: readonly string[], place: Place, { commands, written, aroun
   const program = programOf(words)!;
   const { role } = program;
   const conf = confPathOf(program);
-  // A wrapper hands on the options of its call.
+  // A wrapper script forwards its own arguments, which may include `-c`.
   const isUnresolved = program.others.some((word) => /^\$[@*]/.test(word));
   const made = written.findLast(({ within }) => conf !== null && isSame(within!, conf));
   const meant = conf === null || made !== undefined ? [] : filesMeant(conf, place.path, around);
@@ -122,7 +122,7 @@ function read(words: readonly string[], place: Place, { commands, written, aroun
   return { start, confs };
 }
 
-/** The script changes lines of the file. */
+/** Whether the script edits the file with sed or envsubst. */
 function isEdited(file: string, commands: readonly ShellCommand[]): boolean {
   return commands.some(
     ({ words }) =>
@@ -148,7 +148,7 @@ function complete(
   );
 }
 
-/** The folder of the program names it, else that in which the script works. */
+/** The release from the program's path, else from the script's working folder or ROCKETMQ_HOME. */
 function releaseOf(program: string, commands: readonly ShellCommand[]): string | null {
   const folder = commands.find(
     ({ words }) => words[0]?.text === 'cd' && releaseOfFolder(words[1]?.text ?? '') !== null,
