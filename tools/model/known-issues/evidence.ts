@@ -4,7 +4,9 @@ import { recordedRuns } from './track-record.ts';
 
 /** How well an issue is established. */
 export interface Evidence {
-  /** `reproduced`: its scenario showed it. `observed`: seen otherwise on a release. `read`: found in the source or a report only. */
+  /**
+   * `reproduced`: by its scenario. `observed`: on a release, by other means. `read`: only in the source or a report.
+   */
   readonly level: 'reproduced' | 'observed' | 'read';
   readonly releases: readonly string[];
 }
@@ -15,7 +17,7 @@ export function evidenceOf({ id, seen }: Pick<KnownIssue, 'id' | 'seen'>, runs =
   return { level: seen.length > 0 ? 'observed' : 'read', releases: seen };
 }
 
-/** `reproduced on 5.3.3`. */
+/** For example `reproduced on 5.3.3`. */
 export function evidenceText({ level, releases }: Evidence): string {
   return level === 'read' ? 'found in the source code, not reproduced' : `${level} on ${releases.join(', ')}`;
 }

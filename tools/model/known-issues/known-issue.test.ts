@@ -12,7 +12,7 @@ import { knownIssues } from './known-issue.ts';
 
 const families = readRequirements();
 
-test('an issue is on each release on which it was seen, and not on the one that is without it', () => {
+test("an issue's affected range includes the releases on which it was seen, and excludes its fixed release", () => {
   for (const { id, affected, seen, fixed } of knownIssues()) {
     assert.notEqual(validRange(affected), null, id);
     for (const version of seen) assert.ok(satisfies(version, affected), `${id}: seen on ${version}`);
@@ -20,7 +20,7 @@ test('an issue is on each release on which it was seen, and not on the one that 
   }
 });
 
-test('every regression of the requirements is one issue', () => {
+test('each CTL-REG requirement corresponds to exactly one issue', () => {
   const { requirements } = families.find(({ family }) => family === 'CTL-REG')!;
   assert.deepEqual(
     regressions().map(({ requirement }) => requirement),
@@ -28,7 +28,7 @@ test('every regression of the requirements is one issue', () => {
   );
 });
 
-test('signatures name scenarios and steps that exist, and log patterns that can fail', () => {
+test('signatures refer to existing scenarios and steps, and no log pattern matches the empty string', () => {
   for (const { id, shows = [], proof } of knownIssues()) {
     if (proof !== undefined) assert.notDeepEqual(scenariosWithId(proof.scenario), [], `${id}: ${proof.scenario}`);
     for (const { log, scenarios = [], steps = [] } of shows) {
@@ -45,7 +45,7 @@ test('signatures name scenarios and steps that exist, and log patterns that can 
   }
 });
 
-test('a signature for lost messages has a log line, except in the scenario that proves its issue', () => {
+test("a signature for lost messages requires a log line, except in its issue's proof scenario", () => {
   for (const { id, shows = [], proof } of knownIssues())
     for (const { log, scenarios, failure } of shows)
       if (log === undefined && failure.some(({ check }) => check?.includes('no-acknowledged-loss')))

@@ -1,5 +1,5 @@
-// matrix/known-issues/<id>.yaml: what is wrong with releases of Apache RocketMQ, one file for each issue. Everything that is said
-// of one, by the doctor, a rehearsal, a report or a page, comes from here.
+// The schema of matrix/known-issues/<id>.yaml, one file per bug in Apache RocketMQ. These files are the single source
+// for the doctor, rehearsals, reports and generated pages.
 import path from 'node:path';
 import { globSync } from 'node:fs';
 import { gtr, satisfies } from 'semver';
@@ -13,7 +13,7 @@ import { procedureReferences } from '../procedures/procedure.ts';
 import { withProcedures } from '../procedures/references.ts';
 import { signature, violationSignature } from './signature.ts';
 
-/** What an issue costs at worst, the worst first. */
+/** The kinds of harm that an issue can cause, most severe first. */
 export const costs = {
   lost: 'messages or consumer progress are lost',
   exposed: 'clients get access that the configuration forbids',
@@ -45,19 +45,19 @@ const logSignature = z.strictObject({
   logged: z.strictObject({ secondsBefore: z.number().min(0), secondsAfter: z.number().min(0) }).optional(),
 });
 
-/** One way in which an issue shows. Everything that is given must match. */
+/** One symptom of an issue. All given fields must match. */
 const shown = logSignature
   .partial()
   .extend({
     /** Ids of scenarios, or of outlines for all of their rows. */
     scenarios: z.array(text).min(1).optional(),
-    /** Words of the steps that it makes fail. */
+    /** Phrases of the steps that the issue makes fail. */
     steps: z.array(text).min(1).optional(),
-    /** The step failed in one of these ways. */
+    /** The failure must match one of these signatures. */
     failure: z.array(signature).min(1),
     /** Replaces `hits.settings`, where a scenario observes the defect with settings under which it does less harm. */
     settings: z.record(z.string(), scalar).optional(),
-    /** It takes a race: a scenario that passes does not show that the entry is wrong. */
+    /** True if the symptom depends on a race, so that a passing scenario does not disprove it. */
     sometimes: z.boolean().optional(),
   })
   .refine(({ log, scenarios, steps }) => log !== undefined || (scenarios !== undefined && steps !== undefined), {
@@ -66,42 +66,42 @@ const shown = logSignature
 
 const auditFinding = violationSignature.required({ check: true }).extend({
   ...logSignature.partial().shape,
-  /** Only after one of these endings. */
+  /** Matches only after one of these endings of the final audit. */
   after: z.array(z.enum(['planned', 'killed', 'succession'])).optional(),
 });
 
 const issueFile = z.strictObject({
-  /** What happens to the user, a sentence. */
+  /** One sentence about the effect on the user. */
   title: text,
   harm: z.enum(Object.keys(costs) as [Cost, ...Cost[]]),
-  /** Whoever is hit has it every day: it takes no rare moment. */
+  /** True if affected clusters hit the issue in normal operation, without any rare timing. */
   always: z.boolean().optional(),
-  /** Whose code has it. */
+  /** The component that has the bug. */
   role: z.enum(['namesrv', 'controller', 'broker', 'proxy']),
-  /** Whose clusters it hits: all of it must hold. */
+  /** The conditions under which a cluster is affected. All must hold. */
   hits: z.strictObject({
     modes: z.array(z.enum(modes)).min(1),
-    /** Settings in effect in a file of that role; a number is a minimum; `set` and `unset`: whether the file has the key. */
+    /**
+     * Required settings in a file of that role. A number is a minimum; `set` and `unset` test whether the key is
+     * present.
+     */
     settings,
-    /** It takes such a process in the cluster, too. */
+    /** Another process or feature that the cluster must also have. */
     beside: z
       .enum(['proxy', 'learner', 'ha-probe', 'dashed-peer', 'old-compressing-broker', 'small-log-files'])
       .optional(),
-    /**
-     * Only a cluster that comes from an older release, changes its mode, or goes back from a newer release is hit: whoever is there has
-     * it behind him.
-     */
+    /** Limits the issue to a transition: an upgrade, a change of mode, or a rollback. It does not apply afterwards. */
     during: z.enum(['upgrade', 'mode-change', 'way-back']).optional(),
   }),
-  /** Releases whose code has it. */
+  /** The releases whose code has the bug. */
   affected: releaseRange,
-  /** Releases on which it was seen. */
+  /** The releases on which the bug was observed. */
   seen: z.array(version),
-  /** First release without it; of two lines the newer one. */
+  /** The first fixed release. If two release lines have the fix, the one in the newer line. */
   fixed: version.nullable(),
-  /** Where the source shows it, and what bounds the range. */
+  /** The location in Apache's source code, and the evidence for the limits of `affected`. */
   source: z.array(text).min(1),
-  /** The way around it; with `settings`, those with which it does no harm. */
+  /** The workaround. `settings` are those with which the issue does no harm. */
   avoid: z
     .strictObject({
       text,
@@ -109,17 +109,17 @@ const issueFile = z.strictObject({
       procedures: procedureReferences.optional(),
     })
     .nullable(),
-  /** For somebody who reads a log or the source. */
+  /** The technical cause, for readers of logs or source code. */
   cause: text,
   references: z.array(z.url()).min(1),
-  /** Id of its regression, by which commands know it. */
+  /** The id of the issue's regression requirement, by which commands refer to it. */
   requirement: requirement.optional(),
   /** Number of the upstream report or fix, if the bug is one of those that the track record counts. */
   upstream: z.int().positive().optional(),
-  /** The scenario that shows it. */
+  /** The scenario that reproduces the issue. */
   proof: z
     .strictObject({
-      /** Its id. */
+      /** The scenario's id. */
       scenario: text,
       /** The affected release to run it on. Default: the newest that is available. */
       on: version.optional(),
@@ -127,22 +127,22 @@ const issueFile = z.strictObject({
       others: version.optional(),
     })
     .optional(),
-  /** Why an attempt to reproduce it failed. */
+  /** Why an attempt to reproduce the issue failed. */
   notReproduced: text.optional(),
-  /** Its signatures. A violation is credited to it only if it matches one, and the mode and settings in `hits` apply. */
+  /** The issue's signatures. A violation is credited to the issue only if it matches one, and `hits` applies. */
   shows: z.array(shown).optional(),
-  /** How the audit at the end of every scenario treats it. Only for issues of brokers. */
+  /** How the final audit of every scenario treats the issue. Only for issues of brokers. */
   audit: z
     .strictObject({
       /** Violations that are reported as this issue. They do not fail the scenario, and the audit continues. */
       findings: z.array(auditFinding).optional(),
-      /** A change of the audit that triggers the issue and would damage the scenario. It is made after all other checks. */
+      /** An audit action that triggers the issue and would spoil other checks, and so runs last. */
       postpones: z.enum(['message-types']).optional(),
     })
     .optional(),
-  /** It takes a race: a run that does not see it proves nothing. */
+  /** True if the issue depends on a race, so that a passing run proves nothing. */
   sometimes: z.boolean().optional(),
-  /** What a reader must know of the evidence. */
+  /** A caveat about the evidence. */
   note: text.optional(),
 });
 
@@ -154,7 +154,7 @@ export type KnownIssue = { readonly id: string } & Readonly<z.output<typeof issu
 const folder = path.join(projectRoot, 'matrix/known-issues');
 let read: readonly KnownIssue[] | undefined;
 
-/** All of them, the worst first. */
+/** All known issues, most harmful first. */
 export function knownIssues(): readonly KnownIssue[] {
   read ??= globSync('*.yaml', { cwd: folder })
     .sort()
@@ -173,7 +173,7 @@ export function workaroundText({ avoid }: KnownIssue): string | null {
   return avoid && withProcedures(avoid.text, avoid.procedures, unknownScope).remedy;
 }
 
-/** `5.0.0 to 5.1.0`, as people write a range. */
+/** Formats a semver range for display, such as `5.0.0 to 5.1.0`. */
 export function rangeText(affected: string): string {
   const parts = affected.split(' || ').map((part) => part.replaceAll(/[<>=]/g, '').split(' '));
   return parts.map(([from, to]) => (to === undefined || to === from ? from : `${from} to ${to}`)).join(' and ');

@@ -5,7 +5,7 @@ import { proceduresFile, proceduresPage } from '../procedures/page.ts';
 import { knownIssuesPage, pageFile } from './page.ts';
 import { headlineFigure, trackRecordFile, trackRecordPage } from './track-record-page.ts';
 
-/** The text of each page that is generated, wholly or in part, from the known issues and their procedures, by its file. */
+/** The text of each page that is wholly or partly generated from known issues and procedures, by file. */
 export function generatedPages(): Map<string, string> {
   return new Map([
     [pageFile, knownIssuesPage()],

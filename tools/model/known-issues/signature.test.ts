@@ -37,7 +37,7 @@ const timeout = (id: string, fields = {}) =>
     ),
   );
 
-/** The issues that a failure would be credited to, if the servers had logged what those need. */
+/** The issues that a failure would be credited to, ignoring their log patterns. */
 function issuesFor(thrown: unknown): string[] {
   const parts = failureParts(failureDetails(thrown));
   return knownIssues()
@@ -52,7 +52,7 @@ function issuesFor(thrown: unknown): string[] {
     .sort();
 }
 
-test('every violation needs an issue, and some issues apply only without an ending', async () => {
+test("an issue must explain every violation, and some issues apply only before the audit's ending", async () => {
   const [lone, unconfirmed] = ['lone-master-acknowledges', 'lone-master-gives-out-unconfirmed'];
   assert.deepEqual(issuesFor(await violated('given-out-stays', 'one-value-per-place')), [lone, unconfirmed]);
   assert.deepEqual(issuesFor(await violated('given-out-stays', 'exactly-once')), []);
@@ -69,7 +69,7 @@ test('a wait is recognized by its id and fields, and does not explain an earlier
   assert.deepEqual(issuesFor(new ConditionFailure('the group is online: not within 1 s')), []);
 });
 
-test('only an ordinary message without its keys counts as half written', async () => {
+test('only a non-batch message that lacks its keys is credited as a partial write', async () => {
   const count = async (violations: readonly Violation[]) => issuesFor(await thrownBy(() => violate(violations))).length;
   const invented = (key: string) => count(nothingInvented([], [{ key } as Delivery]));
   assert.deepEqual(await Promise.all(['', 'null with body x', 'stranger-1'].map(invented)), [1, 1, 0]);

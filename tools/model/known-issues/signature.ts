@@ -1,4 +1,4 @@
-// The failure by which a known issue is recognized. A signature names kinds, ids and fields, never the wording of a message.
+// Signatures identify the failures that a known issue causes. They match kinds, ids and fields, never message text.
 import { z } from 'zod';
 import { type FailureDetails, type Fields, failureKinds, type ViolatedInvariant } from '../../base/failure.ts';
 import { text } from '../../base/input/settings-file.ts';
@@ -16,7 +16,7 @@ export const violationSignature = z.strictObject({
 
 export const signature = violationSignature.extend({
   kind: z.enum(failureKinds),
-  /** Only if no unexpected failover came before, and the final audit had not begun its ending. */
+  /** If true, matches only when there was no unexpected failover and the final audit's ending had not begun. */
   undisturbed: z.boolean().optional(),
 });
 
@@ -37,7 +37,8 @@ export interface FailurePart extends Partial<ViolatedInvariant> {
 }
 
 /**
- * The parts that known issues must explain. A step that misses its deadline after a violation adds none: that is its consequence.
+ * The parts of a failure that known issues must explain. A timeout after a violation is its consequence, and adds no
+ * part.
  */
 export function failureParts(failure: FailureDetails): FailurePart[] {
   const { consequence, failover, phase } = failure;

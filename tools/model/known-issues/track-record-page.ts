@@ -12,7 +12,7 @@ const isReproduced = (issue: KnownIssue) =>
   issue.notReproduced === undefined && evidenceOf(issue).level === 'reproduced';
 const upstreamBugs = () => knownIssues().filter(({ upstream }) => upstream !== undefined);
 
-/** `20 of 62`. */
+/** The number of reproduced upstream bugs out of all, such as `20 of 62`. */
 export function headlineFigure(separator: string): string {
   return `${upstreamBugs().filter(isReproduced).length}${separator}${upstreamBugs().length}`;
 }
@@ -63,7 +63,7 @@ function reproducedTable(issues: readonly KnownIssue[]): string {
   return markdownTable(['Bug', 'Releases', 'Id', 'Reproduced', 'Passes after the fix'], rows).join('\n');
 }
 
-/** `5.3.3: 3 of 3`. */
+/** Counts the decisive runs with the wanted outcome per release, such as `5.3.3: 3 of 3`. */
 function tally(runs: readonly RecordedRun[], wanted: RecordedRun['outcome']): string {
   const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, own]) => {
     const decided = own.filter(({ outcome }) => outcome !== 'inconclusive');

@@ -9,9 +9,9 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 const recordedRun = z.strictObject({
   release: version,
   date: z.iso.date(),
-  /** `reproduced`: it failed with the issue's signature. `failed`: it failed in another way, or with another known issue. */
+  /** `reproduced`: the scenario failed with the issue's signature. `failed`: it failed in any other way. */
   outcome: z.enum(['reproduced', 'passed', 'failed', 'inconclusive', 'unsupported']),
-  /** Why it did not pass. */
+  /** Why the scenario did not pass. */
   reason: z.string().optional(),
 });
 

@@ -1,4 +1,4 @@
 import { writePages } from './pages.ts';
 
-// Run it when an issue has changed.
+// Run this script after changing a known issue.
 writePages();
