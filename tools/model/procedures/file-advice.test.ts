@@ -1,5 +1,5 @@
-// Advice that changes files of a store or a controller must be a reference to a tested procedure. This test finds it in prose.
-// Upgrade plans are not searched: a rehearsal runs their steps.
+// Advice to change a store's or controller's files must refer to a tested procedure. This test searches prose for such
+// advice. Upgrade plans are exempt, because rehearsals run their steps.
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -21,7 +21,7 @@ const patterns = [
   /\b(?:queues rebuilt|(?:copy|restore) it (?:over|from)|file named abort|delete it and start|dataVersion\.counter in)/i,
 ];
 
-/** Matches that are no advice about a store. */
+/** Known false positives. */
 const harmless = new Set([
   'tools/operate/convert/room.ts: or replace the old store',
   'tools/operate/doctor/rules/D95-tables/rule.ts: or empty table without a .bak',
@@ -60,7 +60,10 @@ function codeProse(): Prose[] {
   });
 }
 
-/** Pages that describe upgrade plans, or are generated from what is searched already, are left out. */
+/**
+ * Paragraphs of the manual, except pages about upgrade plans and pages generated from sources that are searched
+ * already.
+ */
 function pageProse(): Prose[] {
   const pages = filesOf('docs/{concepts,doctor,errors,explain,follow,limits,upgrade,watch}.md', 'README.md');
   return pages.flatMap((file) =>
@@ -70,7 +73,7 @@ function pageProse(): Prose[] {
   );
 }
 
-test('no remedy tells in prose how to change files of a store or a controller', () => {
+test("no remedy describes changes to a store's or controller's files outside a tested procedure", () => {
   const issues = knownIssues().map(({ id, avoid }): Prose => [id, avoid?.text ?? '']);
   const found = [...signatureProse(), ...issues, ...codeProse(), ...pageProse()].flatMap(([place, text]) =>
     fileAdviceIn(text).map((advice) => `${place}: ${advice}`),

@@ -21,7 +21,7 @@ const [group, topic] = ['broker-a', 'orders'];
 const fileBytes = 64 * 1024;
 const profile = readProfile('tuned');
 const waiting = { deadlineMs: 90_000 };
-/** Recovery trusts the checkpoint only for files that are this much older. */
+/** Recovery trusts the checkpoint only for files that are older than it by this margin. */
 const checkpointMarginMs = 3000;
 
 const config = {
@@ -72,7 +72,7 @@ export class FilledGroup implements AsyncDisposable {
       controllers: [],
       brokers: [{ group, release, roles, replicas: mode === 'dledger' ? 3 : 2, guests: [], config }],
     };
-    // A slave with a fixed role copies topics only once a minute, so `fill` gives it the table before it starts.
+    // A fixed-role slave syncs topics only once a minute, so `fill` copies the topic table before starting it.
     const heldBack = mode === 'fixed-roles' ? [`${group}-1`] : [];
     const options = { targets, profile, seed: 0, toxiproxyUrl: null, evidenceFolder, heldBack };
     return new FilledGroup(await Cluster.start(topology, options), mode);
@@ -138,7 +138,7 @@ export class FilledGroup implements AsyncDisposable {
     this.#acknowledged = this.#acknowledged.filter(({ logOffset }) => logOffset >= fileBytes);
   }
 
-  /** Every broker returns every acknowledged message, at the queue offset of its acknowledgement. */
+  /** Asserts that every broker returns every acknowledged message at its acknowledged queue offset. */
   async assertReadable(): Promise<void> {
     await this.#online();
     for (const broker of this.brokers) {

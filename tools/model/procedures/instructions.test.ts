@@ -12,13 +12,13 @@ test('a procedure exists only for its tested modes, and its printed commands beg
       if (instructions === null) continue;
       const { script } = instructions.scripts[0]!;
       assert.match(script, /^mkdir "\$\{(BACKUP|NEW):\?\}" && cp -aL "\$\{STORE:\?\}\/\." "\$\1" &&\n/);
-      // Whatever is known of the broker, the output has the script that the long test runs.
+      // With a known or unknown scope, the output must contain the script that the long test runs.
       for (const printed of proceduresText([instructions, instructionsFor(id, unknownScope)!], 60))
         assert.ok(printed.replaceAll(/^ +/gm, '').includes(script), `${id} in ${mode}`);
     }
 });
 
-test('a remedy says for which modes a procedure holds, or that none holds for the known mode', () => {
+test('a remedy names the modes in which its procedure is tested, or says that the given mode has none', () => {
   const remedy = (mode: 'dledger' | 'fixed-roles' | null) =>
     withProcedures('Look.', { 'rebuild-queues': 'If so' }, { mode, release: null }).remedy;
   assert.equal(remedy('fixed-roles'), 'Look. If so, follow the procedure rebuild-queues (docs/procedures.md).');

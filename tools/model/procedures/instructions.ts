@@ -1,4 +1,4 @@
-// A procedure as it is given to one operator: only the parts for their mode and release, as values and as text.
+// Tailors a procedure to an operator's mode and release, and renders it as text.
 import { satisfies } from 'semver';
 import { wrap } from '../../base/text/wrap.ts';
 import {
@@ -10,7 +10,7 @@ import {
   testedModes,
 } from './procedure.ts';
 
-/** What is known of the server to repair. Null: unknown. */
+/** The mode and release of the server to repair. Null means unknown. */
 export interface Scope {
   readonly mode: BrokerMode | null;
   readonly release: string | null;
@@ -21,7 +21,7 @@ export const unknownScope: Scope = { mode: null, release: null };
 export interface Instructions {
   readonly id: ProcedureId;
   readonly title: string;
-  /** Only the mode of the scope, if that is known. */
+  /** The tested releases by mode, limited to the scope's mode if that is known. */
   readonly testedOn: Procedure['testedOn'];
   readonly before: readonly string[];
   /** The meaning of each shell variable. */
@@ -41,7 +41,7 @@ const modeNames: Readonly<Record<BrokerMode, string>> = {
 
 const inWords = new Intl.ListFormat('en-GB');
 
-/** The last output of a script in which every command succeeded. */
+/** The word that a script prints last if every command succeeded. */
 export const finished = 'finished';
 
 /** Null if the procedure was not tested in the mode of the scope. */
@@ -117,7 +117,10 @@ function copyVariables({ server, keepsOriginal }: Procedure): Record<string, str
     : { STORE, BACKUP: 'a folder outside the store that does not exist yet, with room for all of it' };
 }
 
-/** The copy is not part of the data, so no procedure can omit it. `mkdir` keeps a second attempt from overwriting the backup. */
+/**
+ * Builds the script. The backup copy is added here, so that no procedure can omit it, and `mkdir` keeps a retry from
+ * overwriting it.
+ */
 function scriptOf({ keepsOriginal, commands }: Procedure, mode: BrokerMode): string {
   const target = keepsOriginal ? 'NEW' : 'BACKUP';
   const copy = `mkdir "\${${target}:?}" && cp -aL "\${STORE:?}/." "$${target}"`;

@@ -24,7 +24,7 @@ export type BrokerMode = (typeof brokerModes)[number];
 export const procedureReferences = z.partialRecord(z.enum(procedureIds), text);
 export type ProcedureReferences = Readonly<z.output<typeof procedureReferences>>;
 
-/** Limits a part of a procedure. Default: every mode, every release. */
+/** Restricts a part of a procedure to certain modes or releases. Default: all of them. */
 const limits = z.strictObject({
   modes: z.array(z.enum(brokerModes)).min(1).optional(),
   releases: text.refine((range) => validRange(range) !== null).optional(),
@@ -36,9 +36,9 @@ const instruction = limits.extend({ text });
 const procedure = z.strictObject({
   title: text,
   server: z.enum(['broker', 'controller']).default('broker'),
-  /** The releases on which it is tested, by mode. It is offered for these modes only. */
+  /** The releases on which the procedure is tested, by mode. It is offered for these modes only. */
   testedOn: z.partialRecord(z.enum(brokerModes), z.array(version).min(1)),
-  /** The data is copied to `$NEW`, and the untouched original is the backup. Default: it is copied to `$BACKUP`. */
+  /** If true, the data is copied to `$NEW` and the original is the backup. Otherwise it is copied to `$BACKUP`. */
   keepsOriginal: z.literal(true).optional(),
   /** Shell variables that the operator sets, besides `STORE` and the target of the copy. */
   variables: z.record(z.string().regex(/^[A-Z]+$/), instruction).default({}),

@@ -1,14 +1,14 @@
-// Turns the references of a remedy into the procedures that are offered, and into sentences.
+// Expands a remedy's procedure references into instructions and sentences.
 import { type Instructions, instructionsFor, modesText, type Scope } from './instructions.ts';
 import { type ProcedureId, procedureNamed, type ProcedureReferences, testedModes } from './procedure.ts';
 
 export const proceduresPageName = 'docs/procedures.md';
 
-/** For advice that only controller mode needs. */
+/** The scope for advice that applies only to controller mode. */
 export const controllerScope: Scope = { mode: 'controller', release: null };
 
 export interface Remedy {
-  /** With one sentence for each procedure. */
+  /** The remedy's text, with one sentence appended per procedure. */
   readonly remedy: string;
   readonly procedures: readonly Instructions[];
 }

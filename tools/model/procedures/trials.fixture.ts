@@ -9,7 +9,7 @@ import type { BrokerMode, ProcedureId } from './procedure.ts';
 
 export interface Subject {
   readonly group: FilledGroup;
-  /** The stopped server to repair, and its data. */
+  /** The name of the stopped server to repair. `store` is its data folder. */
   readonly server: string;
   readonly store: string;
   /** Another broker of the group: the master, if the server is a slave. */
@@ -22,7 +22,7 @@ export interface Trial {
   readonly on: 'controller' | 'master' | 'slave';
   /** Default: every mode of the procedure. */
   readonly only?: BrokerMode;
-  /** It would hide the failure of another trial, so it gets its own restart. The others share one. */
+  /** True if the trial would mask another's failure, and so needs its own restart. The others share one. */
   readonly isAlone?: true;
   /** Damages the data, and returns the values of the procedure's own variables. */
   prepare(subject: Subject): Promise<Record<string, string>> | Record<string, string>;
@@ -39,7 +39,7 @@ const move = {
   },
 };
 
-/** In the order in which they run. */
+/** The trials of each procedure, in the order in which they run. */
 export const trials: Readonly<Record<ProcedureId, readonly Trial[]>> = {
   'move-controller-data': [{ on: 'controller', ...move }],
   'restore-file': [
@@ -97,7 +97,7 @@ export const trials: Readonly<Record<ProcedureId, readonly Trial[]>> = {
   ],
 };
 
-/** The only member of the SyncStateSet starts without its brokerIdentity, and gets an id that the controllers never elect. */
+/** Starts the SyncStateSet's only member without its brokerIdentity, so that it gets an id that is never elected. */
 async function registerWithNewId({ group, server, store, scratch }: Subject): Promise<Record<string, string>> {
   const [file, former] = [path.join(store, 'brokerIdentity'), path.join(scratch, 'brokerIdentity')];
   renameSync(file, former);
