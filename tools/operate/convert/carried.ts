@@ -11,29 +11,34 @@ import { SetupError } from '../../base/errors.ts';
 /** Offsets by a name, such as `TopicA@GroupA`, and by queue or delay level. */
 export type Offsets = Readonly<Record<string, Readonly<Record<string, number>>>>;
 
-/** The last unit of a queue. */
+/** The last entry of a consume queue. */
 export interface QueueEnd {
   readonly topic: string;
   readonly queueId: number;
-  /** Queue offset that its next message gets. */
+  /** The queue offset of the next message. */
   readonly next: number;
   readonly physicalOffset: number;
   readonly size: number;
 }
 
-/** What a member knows that does not stand in its log. The members of a group may know different parts of it. */
+/**
+ * A member's state outside its log, which must be carried over. Members of a group may each have different parts of it.
+ */
 export interface Carried {
   /** Tables of `consumerOffset.json` by their names. */
   readonly progress: Readonly<Record<string, Offsets>>;
   /** `delayOffset.json`: queue offset by level. */
   readonly delayProgress: Readonly<Record<string, number>>;
-  /** Queues whose messages were all deleted: only their last unit says where they go on. */
+  /** Queues whose messages have all expired. Only their last entry records the next queue offset. */
   readonly spentQueues: readonly QueueEnd[];
 }
 
 export const progressTables = ['offsetTable', 'pullOffsetTable'] as const;
 
-/** @param queueEnds of the same store @param logBegin first place that the log still has */
+/**
+ * @param queueEnds the queue ends of the same store
+ * @param logBegin the log's first remaining offset
+ */
 export function readCarried(root: string, queueEnds: readonly QueueEnd[], logBegin: number): Carried {
   const offsets = readTable(root, 'consumerOffset.json');
   const delays = readTable(root, 'delayOffset.json');
@@ -44,7 +49,7 @@ export function readCarried(root: string, queueEnds: readonly QueueEnd[], logBeg
   };
 }
 
-/** The content of a file below `config`, or of its `.bak`; null without any. Throws `SetupError` when neither can be read. */
+/** Loads a file in `config`, or its `.bak`; null if neither exists. Throws `SetupError` if neither is readable. */
 export function readTable(root: string, name: string): Record<string, unknown> | null {
   try {
     return new ConfigFile(path.join(root, 'config', name), silentLog).load();
@@ -53,7 +58,7 @@ export function readTable(root: string, name: string): Record<string, unknown> |
   }
 }
 
-/** The largest of each: members that were never leader may know nothing, none knows too much. */
+/** Takes the maximum of each offset. A member that was never leader may be behind, but none is ever too far ahead. */
 export function mergeCarried(all: readonly Carried[]): Carried {
   const spent = new Map<string, QueueEnd>();
   for (const queue of all.flatMap(({ spentQueues }) => spentQueues)) {
@@ -84,7 +89,7 @@ function largest(tables: readonly Readonly<Record<string, number>>[]): Record<st
   return merged;
 }
 
-/** The last unit of every queue that has any. */
+/** The last entry of every non-empty consume queue. */
 export function readQueueEnds(root: string): QueueEnd[] {
   const folder = path.join(root, 'consumequeue');
   const folders = (name: string) => systemDisk.list(name).filter((entry) => entry.isDirectory);
@@ -96,7 +101,7 @@ export function readQueueEnds(root: string): QueueEnd[] {
   );
 }
 
-/** Size of the queue files of a store; null without any. */
+/** The size of a store's consume queue files; null if it has none. */
 export function queueFileBytes(root: string): number | null {
   const folder = path.join(root, 'consumequeue');
   const files = systemDisk.list(folder).flatMap((topic) =>

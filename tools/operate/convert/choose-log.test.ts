@@ -7,7 +7,7 @@ import { expected, groups, temporaryFolder, unpack } from './convert.fixture.ts'
 import { readMember } from './group.ts';
 import { formatMemberLog, type MemberLog, memberLogsIn, parseMemberLog } from './member-log.ts';
 
-/** `n2 1:0-65 3:66-224`: terms with their first and last index. */
+/** Parses `n2 1:0-65 3:66-224`: a member's id, then each term with its first and last index. */
 function member(text: string, more: Partial<MemberLog> = {}): MemberLog {
   const [id, ...terms] = text.split(' ');
   const runs = terms.map((run) => {
@@ -54,15 +54,15 @@ const refused: [title: string, members: MemberLog[], groupSize: number, why: Reg
   ['segments of two sizes', [member('n0 1:0-9'), member('n1 1:0-9', { segmentBytes: 9 })], 3, /1024 bytes/],
 ];
 for (const [title, members, groupSize, why] of refused) {
-  test(`refused: ${title}`, () => assert.throws(() => chooseLog(members, groupSize), why));
+  test(`chooseLog rejects ${title}`, () => assert.throws(() => chooseLog(members, groupSize), why));
 }
 
-test('one member that stopped cleanly speaks for its group', () => {
+test('one cleanly stopped member is enough to choose the log', () => {
   assert.equal(chooseLog([member('n1 1:0-9', { stoppedCleanly: true })], 3).winner.id, 'n1');
 });
 
 for (const group of groups) {
-  test(`${group}: the winner and the common beginnings, also from lines`, (t) => {
+  test(`${group}: the winner and the common prefixes are right, and summary lines round-trip`, (t) => {
     const members = unpack(group, temporaryFolder(t)).map((store) => readMember(store).log);
     const lines = members.map(formatMemberLog);
     assert.deepEqual(lines.map(parseMemberLog), members);
@@ -73,14 +73,14 @@ for (const group of groups) {
   });
 }
 
-test('a line that was cut is refused', () => {
+test('a truncated summary line is rejected', () => {
   const line = formatMemberLog(member('n0 1:0-9'));
   for (const part of [line.slice(0, -5), line.slice(5), line.replace('0-9', '0-')]) {
     assert.throws(() => parseMemberLog(part), /not a complete summary/);
   }
 });
 
-test('a file of lines says the same however it was saved; one that is not there is named', (t) => {
+test('a file of summary lines is read in UTF-8 or UTF-16, and a missing file is reported', (t) => {
   const file = path.join(temporaryFolder(t), 'group.txt');
   const members = [member('n0 1:0-9'), member('n1 1:0-9')];
   const text = `> npm says what it runs\r\n${members.map(formatMemberLog).join('\r\n')}\r\n\r\n`;

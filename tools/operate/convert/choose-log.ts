@@ -2,17 +2,17 @@ import { SetupError } from '../../base/errors.ts';
 import type { MemberLog } from './member-log.ts';
 import type { TermRun } from './term-runs.ts';
 
-/** Which log a group goes on with. */
+/** The authoritative log of a group. */
 export interface Choice {
   readonly winner: MemberLog;
-  /** By member: last index of its log that the winner's has too, -1 for none. */
+  /** By member id, the last index at which its log matches the winner's; -1 for none. */
   readonly common: ReadonlyMap<string, number>;
 }
 
 /**
- * The log that would win an election: highest last term, then highest last index. Among a majority it has every message that
- * a client was told about. `committedIndex` says less: it is written every few seconds.
- * @param groupSize members that the group has
+ * Chooses the log that would win a Raft election: highest last term, then highest last index. Among a majority, that
+ * log has every acknowledged message. `committedIndex` is less reliable, because it is saved only every few seconds.
+ * @param groupSize the total number of members in the group
  */
 export function chooseLog(members: readonly MemberLog[], groupSize: number): Choice {
   const [first, ...others] = members;
@@ -23,7 +23,7 @@ export function chooseLog(members: readonly MemberLog[], groupSize: number): Cho
     throw new SetupError(`Two of the stores belong to ${twice.id}. Specify the members of one group, each only once.`);
   }
   const majority = Math.floor(groupSize / 2) + 1;
-  // A clean stop leaves all members alike, so one of them tells of all.
+  // After a clean stop all members have the same log, so one is enough.
   if (members.length < majority && !winner.stoppedCleanly) throw new SetupError(fewText(members, groupSize));
   return { winner, common: new Map(members.map((member) => [member.id, commonEnd(member.runs, winner.runs)])) };
 }
@@ -32,7 +32,7 @@ export function lastIndex({ runs }: Pick<MemberLog, 'runs'>): number {
   return runs.at(-1)?.last ?? -1;
 }
 
-/** Last index up to which two logs of a group are the same: that of the last term that both have. */
+/** The last index at which two logs of a group match, which is in the last term that both have. */
 export function commonEnd(own: readonly TermRun[], winners: readonly TermRun[]): number {
   for (const { term, last } of own.toReversed()) {
     const same = winners.find((run) => run.term === term);

@@ -6,8 +6,6 @@ import type { TestContext } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { convert, type Converted, type ConvertOptions } from './convert.ts';
 
-// What the tests of this folder share.
-
 const golden = new URL('../../../golden/dledger/', import.meta.url);
 
 /** Stores of real groups: `golden/dledger/<name>.tar.gz`. */
@@ -15,7 +13,7 @@ export const groups = readdirSync(golden)
   .filter((name) => name.endsWith('.tar.gz'))
   .map((name) => name.slice(0, -'.tar.gz'.length));
 
-/** What stands in them, read from their bytes and told by their client. */
+/** A golden group's expected contents, from its raw bytes and from the client that wrote the messages. */
 export interface Expected {
   readonly wins: string;
   readonly members: Readonly<Record<string, { readonly lastIndex: number; readonly equalToLongestUpTo: number }>>;
@@ -43,7 +41,7 @@ export function unpack(group: string, folder: string): string[] {
   return ['n0', 'n1', 'n2'].map((id) => path.join(folder, id));
 }
 
-/** The sizes of the golden stores, and more settings. */
+/** Writes a broker.conf with the golden stores' file sizes and the given settings. */
 export function newConf(folder: string, settings = ''): string {
   const file = path.join(folder, 'broker.conf');
   const sizes = 'mappedFileSizeCommitLog=32768\nmappedFileSizeConsumeQueue=6000\nmaxHashSlotNum=100\nmaxIndexNum=400\n';
@@ -51,7 +49,7 @@ export function newConf(folder: string, settings = ''): string {
   return file;
 }
 
-/** Converts without a word. */
+/** Runs a conversion without progress output. */
 export function converted(options: Partial<ConvertOptions> & Pick<ConvertOptions, 'stores'>): Promise<Converted[]> {
   const all = { to: null, conf: null, inPlace: false, others: [], groupSize: 3, ...options };
   return convert(all, { planned() {}, progress() {} });

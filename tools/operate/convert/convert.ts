@@ -14,9 +14,9 @@ import { refuseStore } from './refusals.ts';
 import { isWithin, realPath } from '../../base/paths/real-path.ts';
 
 export interface ConvertOptions {
-  /** Store folders of stopped members, absolute. */
+  /** The absolute store folders of stopped members. */
   readonly stores: readonly string[];
-  /** Takes the new store; with several members a folder for each. Null: beside each store. */
+  /** The output folder, with one subfolder per member if there are several. Null: next to each old store. */
   readonly to: string | null;
   /** The new broker.conf. */
   readonly conf: string | null;
@@ -27,23 +27,23 @@ export interface ConvertOptions {
   readonly stepBytes?: number;
 }
 
-/** One new store. */
+/** The conversion of one member's store. */
 export interface Converted {
   readonly member: MemberConversion;
-  /** Null when the conversion began in an earlier process, which has removed parts of the old store since. */
+  /** The source member; null if an in-place conversion was resumed after parts of the old store were deleted. */
   readonly from: Member | null;
 }
 
 export interface Listener {
-  /** What was decided, before anything is written. */
+  /** Receives the plan before anything is written. */
   planned(group: GroupPlan): void;
-  /** @param done old bytes of `total` that are read, all members together */
+  /** Reports that `done` of `total` source bytes have been read, across all members. */
   progress(done: number, total: number): void;
 }
 
 /**
- * Converts the stores of a group, or goes on where an earlier process was interrupted. Throws `SetupError` before anything is
- * written when something cannot be carried over, and `ProofFailure` when what was written is not what was read.
+ * Converts the stores of a group, or resumes an interrupted conversion. Throws `SetupError`, before writing anything,
+ * if the stores cannot be converted, and `ProofFailure` if the output differs from the input.
  */
 export async function convert(options: ConvertOptions, listener: Listener): Promise<Converted[]> {
   if (options.inPlace && options.to !== null) {
@@ -67,7 +67,7 @@ export async function convert(options: ConvertOptions, listener: Listener): Prom
   return work;
 }
 
-/** Null when nothing was removed yet: then everything can be decided anew. */
+/** Resumes an in-place conversion. Returns null if nothing was deleted yet, so that it can be planned afresh. */
 function resumed({ stores, conf }: ConvertOptions): Converted[] | null {
   const work = stores.map((store) => ({ member: new MemberConversion(store), from: null }));
   const plan = work.find(({ member }) => member.hasFreed)?.member.plan;
@@ -107,7 +107,7 @@ async function begun(options: ConvertOptions, listener: Listener): Promise<Conve
   return work;
 }
 
-/** In place a log from which other members take what they lack is used up last. */
+/** Puts last any log that other members copy from, because an in-place conversion deletes it. */
 function inOrder(work: readonly Converted[]): Converted[] {
   const used = new Set(
     work.flatMap(({ member: { plan, folder } }) =>
@@ -134,13 +134,13 @@ function assertFree({ folder, plan, hasOtherLog }: MemberConversion, stores: rea
   const around = stores.find((store) => isWithin(realPath(folder), realPath(store)));
   if (around !== undefined)
     throw new SetupError(`${folder} is inside the old store ${around}. Specify a folder outside it.`);
-  // A file system of its own has that folder from the beginning.
+  // Ignore `lost+found`, which a freshly created file system already has.
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => !ownNames.has(name)) : [];
   if ((plan !== null && !hasOtherLog) || names.length === 0) return;
   throw new SetupError(`${folder} is not empty. Specify a new folder for the converted store.`);
 }
 
-/** Among the lines of a group is that of each member itself: it must be about the log that is there now. */
+/** Whether a summary line is that of a local member. Throws if it is stale. */
 function isLineOf(line: MemberLog, { log, store }: Member): boolean {
   if (line.id !== log.id) return false;
   if (lastIndex(line) === lastIndex(log)) return true;

@@ -3,14 +3,14 @@ import { isBodyIntact, propertiesLengthPosition } from '../../../reference-impl/
 import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
 import type { LogCursor } from './log-cursor.ts';
 
-/** The header of the entry that the cursor is at; null in the plain part of a log. */
+/** The header of the DLedger entry at the cursor; null in the plain (pre-DLedger) part of a log. */
 export function entryOf(cursor: LogCursor): EntryPlace | null {
   return cursor.file!.isPlain ? null : entryPlaceAt(cursor.view, cursor.at - entryHeaderBytes);
 }
 
 /**
- * Whether the frame at the cursor is whole and follows on `previous`. DLedger keeps no checksum: what a crash cut short is
- * told by the record itself.
+ * Whether the frame at the cursor is intact and follows `previous`. DLedger stores no checksum, so a torn write is
+ * detected from the record itself.
  */
 export function isWhole(cursor: LogCursor, previous: EntryPlace | null): boolean {
   const { bytes, view, at, size, position } = cursor;

@@ -2,7 +2,7 @@ import { DLedgerFraming } from '../../../reference-impl/store/dledger-framing.ts
 import { entryMagic } from '../../../reference-impl/dledger/entry-format.ts';
 import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
 
-/** Entries as a real group has them: one without a body, with which a leader begins its term, holds no record. */
+/** DLedger framing that also accepts the empty entry with which a leader starts its term. */
 export class EntryFraming extends DLedgerFraming {
   override frameSizeAt(view: DataView, at: number, available: number): number {
     const isEmpty =

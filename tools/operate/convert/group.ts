@@ -17,7 +17,7 @@ export interface Member {
   readonly queueEnds: readonly QueueEnd[];
 }
 
-/** Reads what a stopped member has; of its log only the ends of terms. Throws `SetupError`. */
+/** Reads a stopped member's store. Of its log, only the term boundaries are read. Throws `SetupError`. */
 export function readMember(root: string): Member {
   const store = readSourceStore(root);
   const survey = surveyLog(store);
@@ -35,7 +35,7 @@ export function readMember(root: string): Member {
   return { store, survey, log, queueEnds };
 }
 
-/** What becomes of each store at hand. */
+/** The conversion plan for each local store. */
 export interface GroupPlan {
   readonly choice: Choice;
   readonly plans: ReadonlyMap<Member, MemberPlan>;
@@ -50,8 +50,9 @@ export interface GroupOptions {
 }
 
 /**
- * Every member goes on with the log that would win an election. Where that is at hand all new stores are the same; from other
- * machines each takes its own log as far as it is the same, and the first master sends it the rest.
+ * Plans the conversion of every local member to the log that would win an election. If the winner is local, all new
+ * stores are identical. Otherwise each member keeps the prefix that matches the winner, and later replicates the rest
+ * from the first master.
  */
 export function planGroup(members: readonly Member[], options: GroupOptions): GroupPlan {
   const { others, groupSize, settings, inPlace } = options;
@@ -84,7 +85,7 @@ export function planGroup(members: readonly Member[], options: GroupOptions): Gr
   return { choice, plans: new Map(plans) };
 }
 
-/** In place each member uses up its own segments, as far as they are the winner's too. */
+/** The source files for a member. In place, it uses its own segments as far as they match, and then the winner's. */
 function filesFor(member: Member, winner: Member, common: number, inPlace: boolean): readonly LogFile[] {
   if (!inPlace || member === winner) return winner.store.files;
   if (common === lastIndex(winner.log) && common === lastIndex(member.log)) return member.store.files;
@@ -101,12 +102,15 @@ function nothingInCommon({ log }: Member): SetupError {
   );
 }
 
-/** With segments of another size, or records that grow, the place of a record depends on where the log begins. */
+/**
+ * Rejects plans whose logs would diverge: with a new segment size or growing records, offsets depend on the log's
+ * start.
+ */
 function assertPlaces(plans: readonly (readonly [Member, MemberPlan])[], options: GroupOptions): void {
   const { settings, others, groupSize } = options;
   const begins = new Set([...plans.map(([, { files }]) => files[0]!.startOffset), ...others.map(({ begin }) => begin)]);
   const [, { segmentBytes, files }] = plans[0]!;
-  // In DLedger's part a record grows by less than the header of its entry takes.
+  // Growth matters only in the plain part: in the DLedger part, the dropped entry header is larger than the checksum.
   const grows = settings.forceVerifyPropCRC && files[0]!.isPlain;
   if (segmentBytes === settings.mappedFileSizeCommitLog && !grows) return;
   const isAlike = begins.size === 1 && (begins.has(0) || plans.length + others.length >= groupSize);

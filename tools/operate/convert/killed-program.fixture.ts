@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import type { ConvertOptions } from './convert.ts';
 
-// Converts, and ends with SIGKILL at one of its changes to the disk. Arguments: options as JSON, number of that change or 0.
-// Prints how many changes there were.
+// Runs a conversion and kills itself with SIGKILL at the nth disk change. Arguments: the options as JSON, and n (0 for
+// never). Prints the number of changes.
 
 const [, , options, killAt] = process.argv;
 let changes = 0;

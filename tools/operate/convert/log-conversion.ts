@@ -19,29 +19,29 @@ import {
   writeWithChecksum,
 } from './record-changes.ts';
 
-/** A log to be converted, and what for. */
+/** The input and settings for converting one log. */
 export interface LogTask {
-  /** Ascending. Those of another member serve where this one has no more. */
+  /** The source segments in ascending order. They may include another member's where this one's log ends early. */
   readonly files: readonly LogFile[];
   readonly segmentBytes: number;
-  /** Index of the last entry to be taken; -1: only the plain part. */
+  /** The index of the last entry to convert; -1 for only the plain part. */
   readonly lastIndex: number;
   readonly settings: NewSettings;
-  /** Gets the new store. */
+  /** The folder of the new store. */
   readonly folder: string;
   /** File for `PlaceMap`. */
   readonly placesFile: string;
-  /** Old bytes that are converted, proved and noted at a time; at least a segment. */
+  /** Source bytes per step of converting, verifying and checkpointing. A step is at least one segment. */
   readonly stepBytes: number;
-  /** The machine was started again since the last step: only what was made durable is sure to be there. */
+  /** True if the machine has rebooted since the last step, so that data that was not fsynced may be lost. */
   readonly isAfterRestart: boolean;
-  /** Files that are removed as soon as what they held is proved to be in the new store. */
+  /** Source files to delete as soon as their contents are verified in the new store. */
   readonly freed: ReadonlySet<LogFile>;
 }
 
-/** How far a conversion is; everything before is durable and proved. */
+/** A conversion's checkpoint. Everything before it has been written and verified. */
 export interface LogProgress {
-  /** First position of the next old segment. */
+  /** The start offset of the next source segment. */
   readonly next: number;
   readonly store: StoreMark;
   readonly places: number;
@@ -52,14 +52,14 @@ export interface LogProgress {
   readonly shifted: number;
 }
 
-/** Old bytes between two points from which an interrupted conversion goes on. */
+/** The default number of source bytes between two checkpoints. */
 export const usualStepBytes = 256 * 1048576;
 const recordsBetweenReports = 4096;
 
 /**
- * Moves the records of an old log into a new store, step by step: write, read again and compare, note it, free what is old.
- * With segments of the old size each old one becomes the new one of the same name. So the place of a record does not depend
- * on where the log begins, and members agree that have deleted more or less of it.
+ * Copies the records of an old log into a new store in steps: write, reread and compare, checkpoint, delete the source.
+ * If the segment size is unchanged, each old segment becomes the new one of the same name. A record's offset then does
+ * not depend on where the log starts, so members agree even if they have expired different amounts of it.
  */
 export class LogConversion {
   readonly #task: LogTask;
@@ -69,7 +69,7 @@ export class LogConversion {
   readonly #next: number;
   #lastEntry: EntryPlace | null;
   #records: number;
-  /** End of the new log when it was made durable last. */
+  /** The end of the new log at the last fsync. */
   #syncedEnd: number;
   #scratch = Buffer.alloc(0);
 
@@ -77,7 +77,7 @@ export class LogConversion {
     this.#task = task;
     const { files, segmentBytes, settings, folder } = task;
     const { mappedFileSizeCommitLog: newBytes } = settings;
-    // What queues say of deleted messages must lie before the new log.
+    // Round up, so that queue entries of expired messages point before the start of the new log.
     const begin = Math.ceil(files[0]!.startOffset / newBytes) * newBytes;
     this.#store = new NewStore(folder, settings, progress?.store ?? null, begin, task.isAfterRestart);
     this.#places = new PlaceMap(task.placesFile, progress?.places ?? 0);
@@ -91,9 +91,9 @@ export class LogConversion {
   }
 
   /**
-   * Converts what is left. Throws `SetupError` for damage, `ProofFailure` when the new log is not the old one.
-   * @param onProgress has to keep it: files are removed after it
-   * @param onRead hears now and then how many old bytes are done
+   * Converts the rest of the log. Throws `SetupError` for a damaged log, and `ProofFailure` if verification fails.
+   * @param onProgress must persist the checkpoint, because source files are deleted afterwards
+   * @param onRead periodically receives the offset reached in the old log
    */
   run(onProgress: (progress: LogProgress) => void, onRead: (position: number) => void): NewStore {
     const { files, segmentBytes, stepBytes, freed } = this.#task;
@@ -105,7 +105,7 @@ export class LogConversion {
       this.#places.write();
       const store = this.#store.mark();
       this.#proof.run(step, firstPlace, count);
-      // Queues and key index can be made again from the log.
+      // Sync only the log: consume queues and the key index can be rebuilt from it.
       if (freed.size > 0) this.#syncLog();
       this.#records += count;
       onProgress({
@@ -126,7 +126,7 @@ export class LogConversion {
 
   #syncLog(): void {
     const { placesFile, folder, settings } = this.#task;
-    // The mark that closes a segment is written with the first record of the next one.
+    // A segment's end marker is written together with the first record of the next segment.
     const isChanged = ({ startOffset }: LogFile) => startOffset + settings.mappedFileSizeCommitLog > this.#syncedEnd;
     for (const file of this.#store.files.filter(isChanged)) sync(file.path);
     for (const name of [placesFile, path.join(folder, 'commitlog')]) sync(name);
@@ -155,13 +155,13 @@ export class LogConversion {
       if (count % recordsBetweenReports === 0) onRead(cursor.position);
     }
     cursor.close();
-    // Behind the last entry are bytes of a write that a crash cut short, or those of a former leader.
+    // Bytes after the last entry are not damage: they come from a torn write or from a former leader.
     const isEnd = !cursor.file!.isPlain && (this.#lastEntry?.index ?? -1) === lastIndex;
     if (!cursor.isBehindLast && !isEnd) throw damage(cursor);
     return { firstPlace, count };
   }
 
-  /** Puts the record at the cursor behind the others; returns its place. */
+  /** Appends the record at the cursor to the new log, and returns its new offset. */
   #move(cursor: LogCursor): number {
     const { view, at, size } = cursor;
     let { bytes } = cursor;

@@ -4,61 +4,61 @@ import { blankRecord, blankSize, incompleteRecord } from '../../../reference-imp
 import { type Framing, plainFraming } from '../../../reference-impl/store/framing.ts';
 import { EntryFraming } from './entry-framing.ts';
 
-/** One file of a log, wherever it lies. */
+/** One segment file of a log. */
 export interface LogFile {
   readonly path: string;
   readonly startOffset: number;
-  /** Records back to back; otherwise each in a DLedger entry. */
+  /** True if the file holds bare records, and false if each is wrapped in a DLedger entry. */
   readonly isPlain: boolean;
 }
 
 const windowBytes = 256 * 1024;
-/** No broker stores so much in one record: a larger size is that of damaged bytes. */
+/** The largest plausible frame. A larger size field means corruption. */
 const frameBytesMax = 128 * 1048576;
 const entryFraming = new EntryFraming();
-/** Of closed cursors: the garbage collector would let dozens of them pile up. */
+/** Buffers of closed cursors, for reuse. The garbage collector would let dozens of them accumulate. */
 const spareWindows: Buffer[] = [];
 const noBytes = Buffer.alloc(0);
 
 /**
- * Reads a log record by record, through one window of memory. After `next` returned true, the record is `size` bytes of
- * `bytes` at `at`: valid, and free to be changed, until the next call.
+ * Reads a log record by record through a single buffer. After `next` returns true, the record is the `size` bytes at
+ * `at` in `bytes`. They are valid, and may be modified, until the next call.
  */
 export class LogCursor {
   bytes = spareWindows.pop() ?? Buffer.allocUnsafeSlow(windowBytes);
   view = viewOf(this.bytes);
-  /** Of the record; what stands before it lies there too. */
+  /** The record's position in `bytes`. Its entry header, if any, directly precedes it. */
   at = 0;
   /** 0 for an entry without a record. */
   size = 0;
-  /** Place of the frame in its log. */
+  /** The frame's offset in the log. */
   position = 0;
-  /** The file that the frame lies in. */
+  /** The file that contains the frame. */
   file: LogFile | null = null;
   readonly #files: readonly LogFile[];
   readonly #fileBytes: number;
   #fd = -1;
   #fileNumber = -1;
   #framing: Framing = plainFraming;
-  /** Position in the file of the first byte of the window, and how many it has. */
+  /** The file position of the buffer's first byte. */
   #windowStart = 0;
   #windowLength = 0;
   #nextAt = 0;
 
-  /** @param files ascending, each of `fileBytes` */
+  /** @param files in ascending order, each `fileBytes` long */
   constructor(files: readonly LogFile[], fileBytes: number) {
     this.#files = files;
     this.#fileBytes = fileBytes;
   }
 
-  /** Goes to the frame at `position`. */
+  /** Positions the cursor so that `next` reads the frame at `position`. */
   seek(position: number): void {
     const number = this.#files.findIndex(({ startOffset }) => position < startOffset + this.#fileBytes);
     if (!this.#open(number === -1 ? this.#files.length : number)) return;
     this.#windowStart = Math.max(0, position - this.file!.startOffset);
   }
 
-  /** False where the log ends: behind the last frame, or before bytes that are none. `position` is that place. */
+  /** Advances to the next frame. Returns false at the end of the log or at invalid bytes, with `position` set there. */
   next(): boolean {
     if (this.#fileNumber === -1 && !this.#open(0)) return false;
     for (;;) {
@@ -79,7 +79,7 @@ export class LogCursor {
     }
   }
 
-  /** Whether `next` was false because no file is left. */
+  /** Whether `next` returned false because it passed the last file. */
   get isBehindLast(): boolean {
     return this.#fileNumber === this.#files.length;
   }
@@ -109,7 +109,7 @@ export class LogCursor {
     return true;
   }
 
-  /** Reads on from the frame at `at`; false when the file has no more than the `available` bytes that are here. */
+  /** Refills the buffer from the frame at `at`. Returns false if the file has no more than the `available` bytes. */
   #fill(at: number, available: number): boolean {
     const start = this.#windowStart + at;
     const needed =

@@ -16,16 +16,16 @@ import { removeOwned } from '../../lab/machine/ownership.ts';
 import { filesBelow } from '../../lab/machine/results-contents.ts';
 import { SetupError } from '../../base/errors.ts';
 
-/** Everything that decides what one member's new store becomes. It is kept beside the store until that is whole. */
+/** All inputs that determine one member's new store. It is saved in the work folder until the store is complete. */
 export interface MemberPlan extends Pick<LogTask, 'files' | 'segmentBytes' | 'lastIndex' | 'settings'> {
-  /** Place behind the last record. */
+  /** The offset after the last record. */
   readonly end: number;
-  /** The store whose progress files and timers are the base. */
+  /** The store from which offset files and timers are taken. */
   readonly from: string;
   /** Files of `config`, by name. */
   readonly tables: Tables;
   readonly carried: Carried;
-  /** The old store becomes the new one: its files are removed on the way. */
+  /** True if the new store replaces the old one, whose files are deleted during the conversion. */
   readonly inPlace: boolean;
 }
 
@@ -36,25 +36,25 @@ interface Kept {
   /** Null before the first step. */
   readonly log: LogProgress | null;
   readonly phase: Phase;
-  /** `systemId` when this was written. */
+  /** The `systemId` at the time of saving. */
   readonly system: string;
-  /** Of the new store, once it is whole. */
+  /** The new store's queues; empty until it is complete. */
   readonly queues: readonly QueueSummary[];
 }
 
 export const workName = 'converting';
-/** In the work folder, beside the new store. */
+/** The files that a conversion keeps in its work folder, next to the new store. */
 const workFiles = /^(progress\.json(\.tmp)?|places|lock)$/;
-/** Of an old store, and in no new one. */
+/** Entries of an old store that a converted store does not have. */
 const formerNames = /^(dledger-.*|consumequeue_ext|abort|abort\.bak|lock|rocksdbstore)$/;
 
 /**
- * The new store of one member, in its folder. It grows in `converting/` there, and is moved out when it is whole: until then
- * no broker takes it for a store, and whatever ends the process, the next one goes on.
+ * The conversion of one member. The new store is built in the subfolder `converting/` and moved out when complete, so
+ * that no broker opens a partial store. After any interruption, the next process resumes.
  */
 export class MemberConversion {
   readonly folder: string;
-  /** Takes everything until the new store is whole. */
+  /** Holds all output until the new store is complete. */
   readonly workFolder: string;
   #kept: Kept | null;
 
@@ -65,26 +65,26 @@ export class MemberConversion {
     this.#kept = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Kept) : null;
   }
 
-  /** Of a conversion that was interrupted here; null for none. */
+  /** The saved plan of the conversion in this folder; null if there is none. */
   get plan(): MemberPlan | null {
     return this.#kept?.plan ?? null;
   }
 
-  /** Whether parts of the old store may be gone: then only this plan leads to the new one. */
+  /** Whether parts of the old store may have been deleted, so that only the saved plan can finish the conversion. */
   get hasFreed(): boolean {
     return (
       this.#kept !== null && this.#kept.plan.inPlace && (this.#kept.log !== null || this.#kept.phase !== 'converting')
     );
   }
 
-  /** Whether the folder has a log that this conversion did not put there, which its end would replace. */
+  /** Whether the folder has a foreign commit log, which finishing the conversion would overwrite. */
   get hasOtherLog(): boolean {
     const log = path.join(this.folder, 'commitlog');
     const names = existsSync(log) ? readdirSync(log) : [];
     return this.#kept?.phase === 'converting' && names.some((name) => !name.startsWith(unfinishedMark));
   }
 
-  /** Where the old log is read from next. */
+  /** The offset in the old log at which `plan` resumes; 0 if it differs from the saved plan. */
   nextOf(plan: MemberPlan): number {
     return this.#isSame(plan) ? (this.#kept?.log?.next ?? 0) : 0;
   }
@@ -101,10 +101,11 @@ export class MemberConversion {
     return this.#kept?.log ?? null;
   }
 
-  /** Goes on with the same plan, or begins with another one. */
+  /** Keeps the saved progress if the plan is unchanged, and otherwise starts over. */
   begin(plan: MemberPlan): void {
     if (this.#isSame(plan)) return;
-    // If this process ends before the new plan is stored, the former one must not count on its store.
+    // Reset the progress first: after a crash before the new plan is saved, the old one must not rely on deleted
+    // output.
     if (this.#kept !== null) this.#keep({ ...this.#kept, log: null, phase: 'converting' });
     this.forget();
     makeFolder(systemDisk, path.join(this.workFolder, 'store'));
@@ -116,8 +117,8 @@ export class MemberConversion {
   }
 
   /**
-   * Does what is left to do, up to a store that a broker can open.
-   * @param onRead hears up to which place the old log is done
+   * Runs the remaining phases, which leave a store that a broker can open.
+   * @param onRead receives the offset reached in the old log
    */
   async run(onRead: (position: number) => void, stepBytes: number): Promise<void> {
     const { plan, phase } = this.#kept!;
@@ -128,14 +129,14 @@ export class MemberConversion {
     }
   }
 
-  /** Removes what was kept to go on with; the store stays. */
+  /** Deletes the work folder. The finished store is not affected. */
   forget(): void {
-    // The plan, which shows whose the folder is, goes after the store.
+    // Delete the plan last, because it proves that the folder belongs to a conversion.
     this.#remove(path.join(this.workFolder, 'store'));
     this.#remove(this.workFolder);
   }
 
-  /** Throws `SetupError` if there is a `converting` that no conversion has made. */
+  /** Throws `SetupError` if a `converting` folder exists that no conversion created. */
   assertOwnWorkFolder(): void {
     if (!existsSync(this.workFolder)) return;
     const isOwn = (name: string) => workFiles.test(name) || (this.plan !== null && name.startsWith('store/'));
@@ -158,14 +159,14 @@ export class MemberConversion {
     const placesFile = path.join(this.workFolder, 'places');
     const freed = new Set(plan.inPlace ? plan.files.filter((file) => isBelow(file.path, this.folder)) : []);
     const isAfterRestart = this.#kept!.system !== systemId();
-    // Without haste: the old store is whole, and nothing was made durable before the end.
+    // After a reboot, start over unless in place: the old store is intact, and the output is synced only at the end.
     if (isAfterRestart && !plan.inPlace) this.#keep({ ...this.#kept!, log: null });
     if (this.log === null) this.#remove(folder);
     for (const name of ['commitlog', 'consumequeue', 'index']) makeFolder(systemDisk, path.join(folder, name));
     const conversion = new LogConversion({ ...plan, folder, placesFile, stepBytes, freed, isAfterRestart }, this.log);
     const store = conversion.run((log) => {
       this.#keep({ ...this.#kept!, log });
-      // Nobody can go back from here, and they take room.
+      // Rollback is no longer possible, so free the space of the old queues and index.
       if (freed.size > 0) for (const name of ['consumequeue', 'index']) this.#remove(path.join(this.folder, name));
     }, onRead);
     store.addSpentQueues(plan.carried.spentQueues);
@@ -176,9 +177,9 @@ export class MemberConversion {
     writeTimers(plan.from, folder, (place) => places.find(place));
     places.close();
     writeTables(folder, plan.tables, plan.carried, plan.from);
-    // Members agree on this epoch wherever their logs begin; the first master adds its own behind it.
+    // Epoch 0 at offset 0 is the same on all members, wherever their logs start. The first master appends its own.
     writeEpochFile(systemDisk, path.join(folder, 'epochFileCheckpoint'), [{ epoch: 0, startOffset: 0 }]);
-    // The user of the old broker is that of the new one, whoever converts.
+    // Give the new store the old store's owner, regardless of who runs the conversion.
     await finishTree(folder, statSync(plan.from));
     this.#keep({ ...this.#kept!, phase: 'moving', queues });
   }
@@ -203,17 +204,17 @@ export class MemberConversion {
   }
 }
 
-/** Another one after every start of the machine, which may have lost what was not durable. */
+/** An id that changes at every reboot, after which unsynced data may be lost. */
 function systemId(): string {
   const file = '/proc/sys/kernel/random/boot_id';
   if (existsSync(file)) return readFileSync(file, 'utf8').trim();
-  // To the minute, in which no machine starts twice; at worst work is done again.
+  // Fall back to the boot time in minutes. A rounding difference only causes work to be repeated.
   return String(Math.round((Date.now() / 1000 - uptime()) / 60));
 }
 
 /**
- * Folders of a log that a broker would open although it is not whole, or would begin anew: a file of another size there keeps
- * it from starting.
+ * The log folders that get a marker file during the conversion. Its wrong size keeps a broker from starting on an
+ * incomplete or empty log.
  */
 function guardedFolders(folder: string, plan: MemberPlan): string[] {
   const own = plan.files.map((file) => path.dirname(file.path)).filter((directory) => isBelow(directory, folder));

@@ -1,8 +1,8 @@
-// The line that says what a member's log holds. The machines of a group exchange it instead of their logs:
+// A one-line summary of a member's log, which the hosts of a group exchange instead of the logs:
 //   n0 begin=0 segment=1073741824 terms=1:0-65:3f2a…,3:66-220:… stopped=cleanly rest=…
 //   terms    term:first index-last index:checksum of the first record
-//   stopped  cleanly: and everything in its log was committed; or killed
-//   rest     progress of consumer groups and spent queues: JSON, deflated, base64url
+//   stopped  `cleanly` after a clean stop with the whole log committed, otherwise `killed`
+//   rest     consumer offsets and fully expired queues, as deflated JSON in base64url
 import { existsSync, readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { SetupError } from '../../base/errors.ts';
@@ -11,11 +11,11 @@ import { decoded } from '../../base/input/decoded.ts';
 import type { Carried } from './carried.ts';
 import type { TermRun } from './term-runs.ts';
 
-/** All that the other members of a group have to know of one of them. */
+/** The summary of a member's log that the other members need for their conversion. */
 export interface MemberLog {
   /** `dLegerSelfId`. */
   readonly id: string;
-  /** Where its log begins, the plain part included. */
+  /** The log's first offset, including the plain part. */
   readonly begin: number;
   readonly segmentBytes: number;
   readonly runs: readonly TermRun[];
@@ -30,7 +30,7 @@ export function formatMemberLog({ id, begin, segmentBytes, runs, stoppedCleanly,
   return `${id} begin=${begin} segment=${segmentBytes} terms=${terms} stopped=${stopped} rest=${rest}`;
 }
 
-/** The lines of a file, or the line that was typed. Throws `SetupError`. */
+/** Parses the summary lines in the file `typed`, or `typed` itself as one line. Throws `SetupError`. */
 export function memberLogsIn(typed: string): MemberLog[] {
   const file = fromUser(typed);
   if (!existsSync(file)) {
@@ -38,11 +38,11 @@ export function memberLogsIn(typed: string): MemberLog[] {
     throw new SetupError(`${typed}: there is no such file of summary lines.`);
   }
   const lines = decoded(readFileSync(file)).split('\n');
-  // npm tells before the output what it runs.
+  // Skip the banner that npm prints before a script's output.
   return lines.filter((line) => line.trim() !== '' && !line.startsWith('>')).map(parseMemberLog);
 }
 
-/** Throws `SetupError` for a line that was cut or changed. */
+/** Throws `SetupError` for a truncated or altered line. */
 export function parseMemberLog(line: string): MemberLog {
   const match = /^(\S+) begin=(\d+) segment=(\d+) terms=(\S*) stopped=(cleanly|killed) rest=([\w-]+)$/.exec(
     line.trim(),
@@ -70,7 +70,7 @@ function parseRest(rest: string, line: string): Carried {
   try {
     return JSON.parse(inflateRawSync(Buffer.from(rest, 'base64url')).toString()) as Carried;
   } catch {
-    // Whatever is wrong with it: the whole line has to come again.
+    // The cause does not matter: the user must copy the whole line again.
     throw damaged(line);
   }
 }

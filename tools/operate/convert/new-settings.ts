@@ -6,7 +6,7 @@ import { type PropertyLine, readProperties } from '../../../reference-impl/confi
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../base/errors.ts';
 
-/** What the new broker is told about its store, by the names of its configuration. */
+/** The new broker's store settings, named as in its configuration. */
 export interface NewSettings {
   readonly mappedFileSizeCommitLog: number;
   readonly mappedFileSizeConsumeQueue: number;
@@ -14,11 +14,11 @@ export interface NewSettings {
   readonly maxIndexNum: number;
   readonly messageIndexEnable: boolean;
   readonly messageDelayLevel: string;
-  /** Recovery cuts the log at the first record without such a checksum, and DLedger brokers write none. */
+  /** If true, recovery truncates the log at the first record without a checksum, and DLedger brokers write none. */
   readonly forceVerifyPropCRC: boolean;
 }
 
-/** Sizes that the old store has, for whoever names no new configuration. */
+/** The old store's file sizes, used if no new configuration is given. */
 export interface OldSizes {
   readonly commitLog: number;
   /** Null when there are no queues. */
@@ -32,8 +32,8 @@ const settingKeys = [...sizeKeys, 'messageIndexEnable', 'messageDelayLevel', 'fo
 const rocksDbKeys = ['timerRocksDBEnable', 'transRocksDBEnable', 'indexRocksDBEnable'];
 
 /**
- * Reads the new `broker.conf`; without one the sizes stay as they were.
- * Throws `SetupError` for a file that cannot be meant, or a broker that would not read what is written for it.
+ * Reads the store settings from the new `broker.conf`. Without one, the old sizes are kept. Throws `SetupError` if the
+ * file is the old configuration, or would make the broker ignore the converted data.
  */
 export function readNewSettings(conf: string | null, old: OldSizes): NewSettings {
   const pairs = conf === null ? [] : pairsOf(conf);
@@ -50,8 +50,8 @@ export function readNewSettings(conf: string | null, old: OldSizes): NewSettings
 }
 
 /**
- * Parts of the store that the new broker looks for in places of their own: there it would find nothing, and begin an empty log.
- * @param folder where the new store is
+ * The moves needed because `conf` expects parts of the store at other paths, where the broker would start an empty log.
+ * @param folder the new store's folder
  */
 export function placesApart(conf: string, folder: string): { readonly from: string; readonly to: string }[] {
   const { storePathRootDir = folder, ...places } = applyProperties(brokerFileKeys, 'new', pairsOf(conf)).values;

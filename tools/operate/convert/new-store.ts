@@ -16,7 +16,7 @@ import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { NewSettings } from './new-settings.ts';
 import { ProofFailure } from './proof-failure.ts';
 
-/** How far a new store is: what lies behind was perhaps written, and does not count. */
+/** A checkpoint of a new store. Data written after it is discarded on resume. */
 export interface StoreMark {
   readonly end: number;
   readonly index: IndexMark | null;
@@ -24,7 +24,7 @@ export interface StoreMark {
   readonly storeTimestamp: number;
 }
 
-/** Messages of one queue: from `first` to before `next`. */
+/** The offset range of one queue: `first` inclusive, `next` exclusive. */
 export interface QueueSummary {
   readonly topic: string;
   readonly queueId: number;
@@ -32,7 +32,7 @@ export interface QueueSummary {
   readonly next: number;
 }
 
-/** A plain store that grows record by record, written by the store of the reference: log, queues and key index at once. */
+/** Builds a plain store record by record with the reference server's code: commit log, consume queues and key index. */
 export class NewStore {
   readonly log: CommitLog;
   readonly queues: QueueTable;
@@ -43,9 +43,9 @@ export class NewStore {
   #markedEnd = 0;
 
   /**
-   * @param mark what is there already; null: nothing
-   * @param begin where the log of an empty store begins
-   * @param isLogAlone of what is there only the log can be trusted
+   * @param mark the checkpoint to resume from; null for an empty store
+   * @param begin the first log offset of an empty store
+   * @param isLogAlone true if only the existing log can be trusted, so that queues and index must be rebuilt
    */
   constructor(folder: string, settings: NewSettings, mark: StoreMark | null, begin: number, isLogAlone: boolean) {
     this.#folder = folder;
@@ -75,7 +75,7 @@ export class NewStore {
     this.#dispatcher.storeTimestamp = storeTimestamp;
   }
 
-  /** Queues and key index come from the log alone: a loss of power may have taken parts of them. */
+  /** Rebuilds the consume queues and key index from the log, because a power failure may have damaged them. */
   #dispatchAgain(end: number): void {
     for (const name of ['consumequeue', 'index']) systemDisk.remove(path.join(this.#folder, name));
     this.log.truncateTo(end);
@@ -90,34 +90,34 @@ export class NewStore {
       throw new ProofFailure(`The new log was flushed up to ${end}, but can be read up to ${reached}.`);
   }
 
-  /** The files of its log. */
+  /** The segment files of the commit log. */
   get files(): LogFile[] {
     return this.log.segments.map(({ path: file, startOffset }) => ({ path: file, startOffset, isPlain: true }));
   }
 
-  /** Where a record of `size` bytes goes next. */
+  /** The log offset at which the next record of `size` bytes will be stored. */
   placeFor(size: number): number {
     return positionFor(this.log.maxOffset, size, this.#segmentBytes);
   }
 
-  /** Appends a record that names `place`, from `placeFor`. */
+  /** Appends a record whose physical offset is already set to `place`, the result of `placeFor`. */
   append(bytes: Buffer, view: DataView, at: number, size: number, place: number): void {
     this.log.appendFrame(place, bytes.subarray(at, at + size));
     this.#dispatcher.record(bytes, view, at, size, place);
   }
 
-  /** Hands everything to the kernel. */
+  /** Writes buffered data to the files, without fsync. */
   write(): void {
     this.log.write();
     this.queues.write();
   }
 
-  /** Hands everything to the kernel; the mark leads back here, whatever this process still writes. */
+  /** Writes buffered data, without fsync, and returns a checkpoint to which the store can later be rewound. */
   mark(): StoreMark {
     this.write();
     const index = this.#index.snapshot();
     const { storeTimestamp } = this.#dispatcher;
-    // Retention goes by the time of the last change: what was old stays old.
+    // Retention uses a file's modification time, so set it to the messages' store time.
     const changed = storeTimestamp === 0 ? new Date() : new Date(storeTimestamp);
     for (const segment of this.log.segments.filter(({ endOffset }) => endOffset > this.#markedEnd)) {
       utimesSync(segment.path, changed, changed);
@@ -126,7 +126,7 @@ export class NewStore {
     return { end: this.log.maxOffset, index, storeTimestamp };
   }
 
-  /** Queues whose messages were all deleted go on where they were: without a unit they would begin again. */
+  /** Adds one entry to each fully expired queue. Without it, the queue's offsets would restart at 0. */
   addSpentQueues(queues: readonly QueueEnd[]): void {
     for (const { topic, queueId, next, physicalOffset, size } of queues) {
       const queue = this.queues.simpleQueue(this.queues.topic(topic), queueId);
@@ -136,7 +136,7 @@ export class NewStore {
     }
   }
 
-  /** Writes what says that the store is whole and was closed well. */
+  /** Writes the index and the checkpoint file, which make the store look cleanly closed. */
   finish(): void {
     this.mark();
     this.#index.write();
@@ -149,7 +149,7 @@ export class NewStore {
     checkpoint.write();
   }
 
-  /** What consumers find in the queues. */
+  /** The range of offsets that consumers can read in each queue. */
   summary(): QueueSummary[] {
     return Array.from(this.queues.all(), (queue) => {
       queue.correctMinOffset(this.log.minOffset);

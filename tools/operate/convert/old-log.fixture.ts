@@ -4,9 +4,9 @@ import { encodeEntry, encodeFiller } from '../../../reference-impl/dledger/entry
 import { blankMagic } from '../../../reference-impl/message/record.ts';
 import { entryHeaderBytes, positionFor } from '../../../reference-impl/raft/entry.ts';
 
-/** The log of a DLedger broker in memory, written frame by frame and by another way than that of the reference. */
+/** An in-memory DLedger log, built frame by frame independently of the reference server's store. */
 export class OldLog {
-  /** Behind the last frame. */
+  /** The offset after the last frame. */
   end = 0;
   readonly #segmentBytes: number;
   readonly #segments = new Map<number, Buffer>();
@@ -14,7 +14,7 @@ export class OldLog {
   #divided = 0;
   #index = 0;
 
-  /** @param beginsPlain the broker had no DLedger at first */
+  /** @param beginsPlain true if the log starts with records from before DLedger was enabled */
   constructor(segmentBytes: number, beginsPlain: boolean) {
     this.#segmentBytes = segmentBytes;
     if (beginsPlain) this.#divided = Infinity;
@@ -24,13 +24,13 @@ export class OldLog {
     return this.end < this.#divided;
   }
 
-  /** As a broker does that is started with enableDLegerCommitLog=true. */
+  /** Simulates a restart of the broker with enableDLegerCommitLog=true. */
   switchToDledger(): void {
     if (this.end % this.#segmentBytes !== 0) this.#close();
     this.#divided = this.end;
   }
 
-  /** @param record the bytes of a record for its place */
+  /** @param record encodes the record for the given log offset */
   append(term: number, size: number, record: (place: number) => Buffer): number {
     const headerBytes = this.isPlain ? 0 : entryHeaderBytes;
     const position = positionFor(this.end, size + headerBytes, this.#segmentBytes);
@@ -40,13 +40,13 @@ export class OldLog {
     return position + headerBytes;
   }
 
-  /** What a crash left behind the end: zeros, or a part of an entry. */
+  /** Simulates a torn write by putting a partial entry after the end of the log. */
   tear(entry: Buffer): void {
     const at = this.end % this.#segmentBytes;
     if (at + entry.length <= this.#segmentBytes) entry.copy(this.#segment(), at);
   }
 
-  /** Writes the files, without those that retention has deleted. @returns where the log begins then */
+  /** Writes the files, omitting the first `deletedSegments` as if they had expired. Returns the log's first offset. */
   write(root: string, deletedSegments: number): number {
     // The last segment always stays.
     const begin = Math.min(deletedSegments * this.#segmentBytes, Math.max(...this.#segments.keys()));

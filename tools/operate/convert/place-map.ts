@@ -1,19 +1,19 @@
 import { closeSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
 
-// Pairs of 16 bytes, ascending:  0 old place f64 | 8 new place f64
+// The file holds 16-byte pairs in ascending order:  0 old offset f64 | 8 new offset f64
 
 const pairBytes = 16;
-/** Pairs in memory: the newest ones, which are asked for most. */
+/** The number of newest pairs kept in memory. They are looked up most often. */
 const recentMax = 65536;
 
-/** Where records went that other records name by their place. Most stand in a file: memory stays flat. */
+/** Maps old to new log offsets for records that others refer to by offset. File-backed, so memory use is constant. */
 export class PlaceMap {
   readonly #fd: number;
   readonly #recent = new Float64Array(2 * recentMax);
   #written: number;
   #count: number;
 
-  /** @param count pairs of the file that count; later ones were added by a run that was interrupted */
+  /** @param count the number of valid pairs in the file; later ones come from an interrupted run and are discarded */
   constructor(path: string, count: number) {
     this.#fd = openSync(path, count === 0 ? 'w+' : 'r+');
     ftruncateSync(this.#fd, count * pairBytes);
@@ -25,7 +25,7 @@ export class PlaceMap {
     return this.#count;
   }
 
-  /** Both are behind those of every earlier call. */
+  /** Adds a pair. Both offsets must be greater than those of every earlier call. */
   add(oldPlace: number, newPlace: number): void {
     if (this.#count - this.#written === recentMax) this.write();
     const at = 2 * (this.#count - this.#written);
@@ -34,7 +34,7 @@ export class PlaceMap {
     this.#count++;
   }
 
-  /** Undefined for a record that the log does not have any more. */
+  /** The new offset of a record; undefined if the record has expired from the log. */
   find(oldPlace: number): number | undefined {
     const pair = new Float64Array(2);
     let low = 0;
@@ -49,7 +49,7 @@ export class PlaceMap {
     return undefined;
   }
 
-  /** Hands all pairs to the kernel. */
+  /** Writes the buffered pairs to the file, without fsync. */
   write(): void {
     const bytes = new Uint8Array(this.#recent.buffer, 0, (this.#count - this.#written) * pairBytes);
     for (let done = 0; done < bytes.length; ) {

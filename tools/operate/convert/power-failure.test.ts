@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { converted, newConf, temporaryFolder, unpack } from './convert.fixture.ts';
 
-test('before an old segment goes, the names of the new log and of what guards it are durable', async (t) => {
+test("the new log's folders and the marker file are synced before the first old segment is deleted", async (t) => {
   const folder = temporaryFolder(t);
   const stores = unpack('5.5.0-killed', folder);
   const [store] = stores as [string];

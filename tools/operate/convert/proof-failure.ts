@@ -1,4 +1,4 @@
-/** What was written is not what was read: the new store must not be used. */
+/** Verification found that the new store differs from the old one, so it must not be used. */
 export class ProofFailure extends Error {
   override name = 'ProofFailure';
 }

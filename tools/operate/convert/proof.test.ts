@@ -10,7 +10,7 @@ import { Proof } from './proof.ts';
 import { setPlace } from './record-changes.ts';
 import { readSourceStore } from './source-store.ts';
 
-/** Copies a log of 67 records, and proves it. @param spoil changes the record with this number on its way */
+/** Copies a log of 67 records and verifies the copy. `spoil` may corrupt each record, and `after` the written files. */
 function copy(
   t: TestContext,
   spoil: (cursor: LogCursor, number: number) => void,
@@ -32,7 +32,7 @@ function copy(
   new Proof(store, segmentBytes).run(files, 0, 67);
 }
 
-test('a true copy passes', (t) =>
+test('verification accepts a faithful copy', (t) =>
   copy(
     t,
     () => {},
@@ -45,13 +45,13 @@ const mistakes: [title: string, why: RegExp, spoil: (cursor: LogCursor) => void]
   ['another queue offset', /differs from the record at/, ({ view, at }) => view.setInt32(at + 24, 1000)],
 ];
 for (const [title, why, spoil] of mistakes) {
-  test(`noticed: ${title}`, (t) => {
+  test(`verification detects ${title}`, (t) => {
     const spoilOne = (cursor: LogCursor, number: number) => number === 33 && spoil(cursor);
     assert.throws(() => copy(t, spoilOne, () => {}), { name: 'ProofFailure', message: why });
   });
 }
 
-test('noticed: a disk that kept something else', (t) => {
+test('verification detects bytes that were corrupted on disk', (t) => {
   const damage = (folder: string) => {
     const fd = openSync(path.join(folder, 'commitlog', '0'.repeat(20)), 'r+');
     writeSync(fd, Buffer.alloc(16, 0xff), 0, 16, 10_000);

@@ -9,18 +9,22 @@ import { ProofFailure } from './proof-failure.ts';
 import { hasChecksum, preparedPlacePosition, setPlace, topicLength, topicPosition } from './record-changes.ts';
 
 const unitsAhead = 128;
-/** The end of a record with a checksum: its digits and the end of the property. */
+/** The last bytes of a record with a checksum: 10 digits and the property terminator. */
 const checksumDigits = 11;
 
-/** Reads parts of both logs again, from the files, and compares every record, also with its queue. */
+/** Verifies a conversion: rereads both logs from disk, and compares every record and its consume queue entry. */
 export class Proof {
-  /** Records that are in no queue, as before: their topic was deleted and made again, or two leaders gave the same offset. */
+  /**
+   * Records that are in no queue, as in the old store: their topic was recreated, or two leaders assigned one offset.
+   */
   hidden = 0;
-  /** Records that are in their queue at another offset than they name, as before: a leader had left some out. */
+  /**
+   * Records whose queue position differs from their stored queue offset, as in the old store: a leader skipped offsets.
+   */
   shifted = 0;
   readonly #store: NewStore;
   readonly #oldSegmentBytes: number;
-  /** Units read ahead, by queue. */
+  /** A read-ahead cache of consume queue entries, by queue. */
   readonly #ahead = new Map<ConsumeQueue, { readonly from: number; readonly units: Units }>();
 
   constructor(store: NewStore, oldSegmentBytes: number) {
@@ -28,10 +32,7 @@ export class Proof {
     this.#oldSegmentBytes = oldSegmentBytes;
   }
 
-  /**
-   * Compares `count` records: those of `old`, and what the new log has from `newFrom` on.
-   * Throws `ProofFailure`.
-   */
+  /** Compares `count` records of `old` with those of the new log from `newFrom` on. Throws `ProofFailure`. */
   run(old: readonly LogFile[], newFrom: number, count: number): void {
     const before = new LogCursor(old, this.#oldSegmentBytes);
     const after = new LogCursor(this.#store.files, this.#store.log.segmentSize);
@@ -54,7 +55,7 @@ export class Proof {
     }
   }
 
-  /** Whether two records are the same, all but the places that they name and a checksum that was added. */
+  /** Whether two records are equal, apart from the log offsets in them and an added checksum. */
   #isSame(old: LogCursor, { bytes, view, at, size }: LogCursor): boolean {
     const take = (from: number, length: number) => bytes.copy(old.bytes, old.at + from, at + from, at + from + length);
     setPlace(old.view, old.at, physicalOffsetOf(view, at));
@@ -80,7 +81,7 @@ export class Proof {
     const unit = queue && this.#unit(queue, offset);
     if (unit?.offset === place && unit.size === size) return;
     if (queue !== undefined && isIn(queue, place)) this.shifted++;
-    // A queue that begins behind the record began again, without what it had before.
+    // A queue that starts after the record was recreated without its earlier entries.
     else if (unit !== undefined || (queue?.physicalOffsetAt(0) ?? -1) > place) this.hidden++;
     else throw new ProofFailure(`${topic.topic}, queue ${queueId}: offset ${offset} is not in the new queue.`);
   }
@@ -99,7 +100,7 @@ export class Proof {
   }
 }
 
-/** Whether a unit of the queue leads to `place`: they stand in the order of the log. */
+/** Whether an entry of the queue points to `place`. Entries are in log order, which allows a binary search. */
 function isIn(queue: ConsumeQueue, place: number): boolean {
   let low = queue.minOffset;
   let high = queue.maxOffset;

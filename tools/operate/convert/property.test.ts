@@ -15,7 +15,7 @@ import { hasChecksum, preparedPlacePosition, setPlace } from './record-changes.t
 
 const seeds = Number(process.env.CONVERT_SEEDS ?? variants([30, 100]).at(-1));
 const firstSeed = Number(process.env.CONVERT_FIRST_SEED ?? 1);
-/** Where nothing is made durable: that is most of the time for stores of a few kilobytes. */
+/** A RAM disk if available, because fsync would dominate the run time for such small stores. */
 const memory = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 
 async function check(seed: number, folder: string): Promise<void> {
@@ -69,7 +69,7 @@ async function check(seed: number, folder: string): Promise<void> {
   }
 }
 
-/** The record as it was, after its checksum was looked at. */
+/** Verifies a record's checksum, and returns the record without it. */
 function withoutChecksum(found: Buffer, old: Buffer): Buffer {
   const digits = found
     .toString('latin1', found.length - 11, found.length - 1)
@@ -84,7 +84,7 @@ function withoutChecksum(found: Buffer, old: Buffer): Buffer {
   return bytes;
 }
 
-test(`${seeds} random stores have every record, offset and queue end after the conversion`, async () => {
+test(`${seeds} random stores keep every record, offset and queue end through the conversion`, async () => {
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
     const folder = mkdtempSync(path.join(memory, 'convert-'));
     try {

@@ -14,7 +14,7 @@ const cases: [title: string, offsets: number[], next: number, hidden: number, sh
   ['some left out', [0, 1, 5, 6], 4, 0, 2],
 ];
 for (const [title, offsets, next, hidden, shifted] of cases) {
-  test(`queue offsets: ${title}`, async (t) => {
+  test(`hidden and shifted records are counted for these queue offsets: ${title}`, async (t) => {
     const folder = temporaryFolder(t);
     const log = new OldLog(4096, false);
     for (const offset of offsets) {

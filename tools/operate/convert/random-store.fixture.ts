@@ -6,19 +6,19 @@ import { isInQueue, type MessageToStore, SysFlag } from '../../../reference-impl
 import { QueueTable } from '../../../reference-impl/store/queue-table.ts';
 import { OldLog } from './old-log.fixture.ts';
 
-/** A record as it was written, and where. */
+/** A generated record with its queue offset and log offset. */
 export interface WrittenRecord {
   readonly message: MessageToStore;
   readonly queueOffset: number;
   readonly place: number;
   readonly bytes: Buffer;
-  /** The half message that a commit names. */
+  /** The half message that a commit record refers to. */
   readonly half: WrittenRecord | null;
 }
 
 export interface RandomStore {
   readonly segmentBytes: number;
-  /** Those that the log still has and consumers can reach, in its order. */
+  /** The records that have not expired and are reachable through a queue, in log order. */
   readonly records: readonly WrittenRecord[];
   /** Next offset by `topic/queueId`, also of queues whose messages are all deleted. */
   readonly queueEnds: ReadonlyMap<string, number>;
@@ -26,7 +26,7 @@ export interface RandomStore {
 
 export const halfTopic = 'RMQ_SYS_TRANS_HALF_TOPIC';
 const topics = ['TopicA', 'TopicB', 'Ünicode', '%RETRY%GroupA', 'SCHEDULE_TOPIC_XXXX', halfTopic];
-/** Its messages are all at the beginning. */
+/** A topic that is used only by the first records, so that its queues can expire completely. */
 const earlyTopic = 'Early';
 const [v4, v6] = [
   { ip: Buffer.from([127, 0, 0, 1]), port: 10911 },
@@ -34,8 +34,8 @@ const [v4, v6] = [
 ];
 
 /**
- * Writes a store as a DLedger broker leaves it: of any segment size, perhaps with a plain part before, with a deleted beginning,
- * with terms that begin without a record, and an end that a crash cut short.
+ * Writes a random DLedger store. It has any segment size, and may have a plain prefix, expired segments, empty leader
+ * entries and a torn last write.
  */
 export function writeRandomStore(root: string, random: Random): RandomStore {
   const segmentBytes = 2000 + random.int(6000);
@@ -53,7 +53,7 @@ export function writeRandomStore(root: string, random: Random): RandomStore {
     const half = halves.length > 0 && random.next() < 0.3 ? halves.splice(random.int(halves.length), 1)[0]! : null;
     const message = randomMessage(random, i < 5 ? earlyTopic : topics[random.int(topics.length)]!, half);
     const queue = `${message.topic}/${message.queueId}`;
-    // The topic was deleted, and made again: its offsets begin anew, and what it had is in no queue any more.
+    // Simulate deleting and recreating the topic: its offsets restart, and its earlier records are in no queue.
     if (random.next() < 0.03 && message.topic === 'TopicB') {
       for (const name of queueEnds.keys()) if (name.startsWith('TopicB/')) queueEnds.delete(name);
       for (const record of records) if (record.message.topic === 'TopicB') unreachable.add(record);
@@ -116,7 +116,7 @@ function encode(message: MessageToStore, queueOffset: number, place: number, i: 
   return bytes.subarray(0, size);
 }
 
-/** An entry of which the end never came to the disk. */
+/** An entry that was only partly written. */
 function tornEntry({ bytes }: WrittenRecord, random: Random): Buffer {
   const entry = Buffer.alloc(48 + bytes.length);
   entry.writeInt32BE(1, 0);

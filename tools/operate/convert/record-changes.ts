@@ -8,14 +8,14 @@ import {
 } from '../../../reference-impl/message/record.ts';
 import { SysFlag } from '../../../reference-impl/message/types.ts';
 
-// Checksum of a record, the last of its properties, 20 bytes:  `__CRC32#` 0x01 | 10 digits, the least significant first | 0x02
-//   CRC-32 & 0x7fffffff over the record up to here, with its final length and place.
+// A record's checksum is its last property, 20 bytes:  `__CRC32#` 0x01 | 10 digits, least significant first | 0x02
+//   The value is CRC-32 & 0x7fffffff of the preceding bytes, with the record's final length and offset.
 
 const crcName = Buffer.from('__CRC32#\u0001');
 const crcBytes = 20;
 const propertyEnd = 2;
 
-/** Topics whose records are named by others by their place: half messages by commits, timer messages by the timer log. */
+/** Topics whose records are referenced by log offset: half messages by commits, and timer messages by the timer log. */
 const namedTopics = ['RMQ_SYS_TRANS_HALF_TOPIC', 'rmq_sys_wheel_timer'].map((topic) => Buffer.from(topic));
 
 export function isNamedByPlace(bytes: Buffer, view: DataView, at: number): boolean {
@@ -27,7 +27,7 @@ export function isNamedByPlace(bytes: Buffer, view: DataView, at: number): boole
   return false;
 }
 
-/** Position of the name of its topic in a whole record. */
+/** The position of the topic name in a complete record. */
 export function topicPosition(view: DataView, at: number): number {
   const bodyLengthAt = at + bodyLengthPosition(view.getInt32(at + recordPosition.sysFlag));
   const lengthBytes = view.getInt32(at + recordPosition.magic) === magicV2 ? 2 : 1;
@@ -40,7 +40,7 @@ export function topicLength(view: DataView, at: number, position: number): numbe
   return isLong ? view.getInt16(position - 2) : view.getUint8(position - 1);
 }
 
-/** Position of the place of its half message in a commit record; -1 in any other, which names none. */
+/** The position of the half message's offset in a commit record; -1 for any other record. */
 export function preparedPlacePosition(view: DataView, at: number): number {
   const sysFlag = view.getInt32(at + recordPosition.sysFlag);
   if ((sysFlag & SysFlag.TRANSACTION_COMMIT) === 0) return -1;
@@ -55,11 +55,11 @@ export function setPlace(view: DataView, at: number, place: number): void {
 /** Whether the record ends with a checksum of itself. */
 export function hasChecksum(bytes: Buffer, at: number, size: number): boolean {
   const start = at + size - crcBytes;
-  // Most have none: one byte tells that for less than a call does.
+  // Fast path: most records have no checksum, and testing one byte is cheaper than `compare`.
   return bytes[start] === crcName[0] && bytes.compare(crcName, 0, crcName.length, start, start + crcName.length) === 0;
 }
 
-/** Bytes that a record takes with its checksum; null when its properties become too long. */
+/** The record's size with a checksum added; null if its properties would exceed the limit. */
 export function sizeWithChecksum(bytes: Buffer, view: DataView, at: number, size: number): number | null {
   if (hasChecksum(bytes, at, size)) return size;
   const lengthAt = propertiesLengthPosition(view, at, size);
@@ -69,8 +69,8 @@ export function sizeWithChecksum(bytes: Buffer, view: DataView, at: number, size
 }
 
 /**
- * Writes the record at `at` with its checksum to `to`, which has room for it, at position 0. Everything else of it is final.
- * @param newSize from `sizeWithChecksum`
+ * Copies the record at `at` to the start of `to` and adds its checksum. All other fields must already be final.
+ * @param newSize the result of `sizeWithChecksum`; `to` must be at least that long
  */
 export function writeWithChecksum(
   bytes: Buffer,

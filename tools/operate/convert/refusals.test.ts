@@ -7,7 +7,7 @@ import { converted, newConf, temporaryFolder, unpack } from './convert.fixture.t
 import type { ConvertOptions } from './convert.ts';
 import { readMember } from './group.ts';
 
-/** Changes a clean group before it is converted, and perhaps the options. */
+/** Modifies a clean group's stores before the conversion, and may override options. */
 type Spoil = (stores: readonly string[], folder: string) => Partial<ConvertOptions> | void;
 
 function put(store: string, file: string, content: string | Buffer = 'x'): void {
@@ -97,7 +97,7 @@ const refused: [title: string, why: RegExp, spoil: Spoil][] = [
 ];
 
 for (const [title, why, spoil] of refused) {
-  test(`refused by name, and nothing written: ${title}`, async (t) => {
+  test(`the conversion is rejected with a specific message, and writes nothing: ${title}`, async (t) => {
     const folder = temporaryFolder(t);
     const stores = unpack('4.9.7-clean', folder).slice(0, 1);
     const options = { stores, to: path.join(folder, 'new'), conf: newConf(folder), ...spoil(stores, folder) };
@@ -111,7 +111,7 @@ for (const [title, why, spoil] of refused) {
   });
 }
 
-test('refused: a store that a broker has open', async (t) => {
+test('a store that a broker has open is rejected', async (t) => {
   const folder = temporaryFolder(t);
   const [store] = unpack('4.9.7-clean', folder);
   const lock = await lockFolder(store!);

@@ -6,7 +6,7 @@ import { folderHolder } from '../../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../../base/errors.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
-/** Throws `SetupError` for a store that is in use, or has something that would be lost: nothing was written by then. */
+/** Throws `SetupError` if a store is in use, or holds data that a conversion would lose. */
 export async function refuseStore(root: string): Promise<void> {
   const holder = await folderHolder(root);
   if (holder !== null) throw new SetupError(`${root} is in use by ${holder}: stop this broker first.`);
@@ -40,7 +40,7 @@ function subfolders(folder: string): string[] {
     .map(({ name }) => name);
 }
 
-/** A file with data of a RocksDB in a folder or below it: 5.5 creates empty ones in every store. */
+/** Finds a non-empty RocksDB data file below `folder`. Release 5.5 creates empty ones in every store. */
 function rocksDbData(folder: string): string | undefined {
   for (const { name, isDirectory } of systemDisk.list(folder)) {
     const file = path.join(folder, name);
@@ -52,7 +52,9 @@ function rocksDbData(folder: string): string | undefined {
   return undefined;
 }
 
-/** What the system or a reader of files refused, for people. @param target where the new stores go */
+/**
+ * Converts a file system or parsing error to a `SetupError` for the user. `target` is the folder for the new stores.
+ */
 export function explained(thrown: unknown, target: string): unknown {
   if (thrown instanceof SwitchlabError) return new SetupError(thrown.describe());
   const { code, path: file = 'the disk' } = thrown as NodeJS.ErrnoException;

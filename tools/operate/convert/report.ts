@@ -9,8 +9,8 @@ import type { QueueSummary } from './new-store.ts';
 import { tableLines } from '../../base/text/table.ts';
 
 /**
- * Which log the group goes on with, and what the others lack or lose, a line for each.
- * @param groupSize members that the group has
+ * Lines that say which log was chosen, and which entries each other member lacks or drops.
+ * @param groupSize the total number of members in the group
  */
 export function choiceText({ choice, plans }: GroupPlan, groupSize: number): string[] {
   const { winner, common } = choice;
@@ -50,7 +50,7 @@ function differenceText(log: MemberLog, { winner, common }: Choice, isHere: bool
   return lines;
 }
 
-/** What there is now, and what comes next. @param conf the new configuration */
+/** Lines that summarize the result and the next steps. `conf` is the new configuration file. */
 export function resultText(converted: readonly Converted[], conf: string | null): string[] {
   const whole = converted.filter(({ member }) => member.plan !== null);
   const [{ member: first }] = whole as [Converted];
@@ -77,7 +77,7 @@ export function resultText(converted: readonly Converted[], conf: string | null)
   ];
 }
 
-/** Queues that ended further on in the old store, although its whole log was taken. */
+/** Warnings about queues that were longer in a cleanly stopped member's old store than in the new one. */
 function shorterText({ log, queueEnds }: Member, queues: readonly QueueSummary[]): string[] {
   const ends = new Map(queues.map(({ topic, queueId, next }) => [`${topic}/${queueId}`, next]));
   return queueEnds.flatMap(({ topic, queueId, next }) => {
@@ -87,7 +87,7 @@ function shorterText({ log, queueEnds }: Member, queues: readonly QueueSummary[]
   });
 }
 
-/** What consumers find, a line for each topic. */
+/** A table of message counts and offset ranges, with one line per topic. */
 export function queuesText(queues: readonly QueueSummary[]): string[] {
   const byTopic = Map.groupBy(
     queues.toSorted((a, b) => a.queueId - b.queueId),
@@ -109,7 +109,7 @@ export function queuesText(queues: readonly QueueSummary[]): string[] {
   });
 }
 
-/** A line now and then about how far it is, with the time left. */
+/** Returns a throttled callback that prints the percentage done and the time left. */
 export function progressPrinter(
   print: (line: string) => void,
   now: () => number,
@@ -129,10 +129,12 @@ export function progressPrinter(
 }
 
 const printEveryMs = 2000;
-/** A conversion of hours tells less often. */
+/**
+ * The interval between progress lines grows to the elapsed time divided by this, so long conversions print less often.
+ */
 const linesMax = 20;
 
-/** `120 records, each in its queue at its offset`. */
+/** For example `120 records, each in its queue at its offset`. */
 export function verifiedText(converted: readonly Converted[]): string {
   const logs = converted.filter(({ member }) => member.plan !== null).map(({ member }) => member.log!);
   const counts = logs.map(({ records }) => records);

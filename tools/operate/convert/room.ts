@@ -6,13 +6,13 @@ import { ownCommand } from '../../base/text/own-command.ts';
 import { usualStepBytes } from './log-conversion.ts';
 import type { MemberPlan } from './member-conversion.ts';
 
-/** For queues, key index and progress, beside the log. */
+/** The space for queues, key index and progress files, as a fraction of the log's size. */
 const besideShare = 0.1;
 const besideBytes = 64 * 1024 * 1024;
 
 /**
- * Refuses when the new stores do not fit on their disk; a conversion that goes on needs only the rest.
- * @param done old bytes that are converted already
+ * Throws `SetupError` if the new stores do not fit on their disks. A resumed conversion needs space only for the rest.
+ * @param done the offset in the old log up to which it is already converted
  */
 export function assertRoom(work: readonly { folder: string; plan: MemberPlan; done: number }[]): void {
   const byDisk = new Map<number, { folder: string; needed: number }>();
@@ -22,7 +22,7 @@ export function assertRoom(work: readonly { folder: string; plan: MemberPlan; do
     const found = byDisk.get(dev) ?? { folder: near, needed: 0 };
     const left = plan.files.filter(({ startOffset }) => startOffset >= done);
     const logBytes = left.reduce((sum, file) => sum + statSync(file.path).blocks * 512, 0);
-    // In place the old queues and the old index make room for the new ones.
+    // In place, deleting the old queues and index frees the space for the new ones.
     found.needed += plan.inPlace
       ? Math.min(logBytes, Math.max(usualStepBytes, plan.segmentBytes)) + besideBytes
       : logBytes * (1 + besideShare) + besideBytes;
@@ -38,7 +38,7 @@ export function assertRoom(work: readonly { folder: string; plan: MemberPlan; do
   }
 }
 
-/** The folder, or what is there of the path to it. */
+/** The folder if it exists, or else its nearest existing ancestor. */
 export function nearestPlace(folder: string): string {
   return existsSync(folder) ? folder : nearestPlace(path.dirname(folder));
 }

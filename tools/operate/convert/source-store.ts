@@ -1,5 +1,5 @@
 // A DLedger broker's store:  dledger-<selfId>/data/<20 digits>  entries | dledger-<selfId>/{checkpoint,currterm}
-//   commitlog/<20 digits>    records from before DLedger was switched on, up to the first segment of the entries
+//   commitlog/<20 digits>    records from before DLedger was enabled, up to the first segment of entries
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
@@ -8,31 +8,31 @@ import { type Checkpoint, readCheckpoint } from '../../../reference-impl/dledger
 import { SetupError } from '../../base/errors.ts';
 import type { LogFile } from './log-cursor.ts';
 
-/** A stopped store, as its files say; nothing was read of the log yet. */
+/** The file layout of a stopped DLedger store, determined without reading its log. */
 export interface SourceStore {
   readonly root: string;
   /** `dLegerSelfId`: the name of this member in its group. */
   readonly selfId: string;
-  /** `dledger-<selfId>`. */
+  /** The folder `dledger-<selfId>`. */
   readonly folder: string;
   readonly segmentBytes: number;
-  /** Ascending, plain ones first, without gaps. */
+  /** The segments in ascending order and without gaps, plain ones first. */
   readonly files: readonly LogFile[];
   readonly checkpoint: Checkpoint | null;
-  /** Its process was killed. */
+  /** True if the broker did not shut down cleanly. */
   readonly aborted: boolean;
 }
 
-/** The marker file that keeps every broker from opening a log that is only half there. */
+/** The marker file that keeps a broker from opening a partly converted log. */
 export const unfinishedMark = 'CONVERSION-UNFINISHED';
 
-/** Throws `SetupError` when the folder is no store of a DLedger broker, or its files do not fit together. */
+/** Throws `SetupError` if the folder is not a DLedger store, or its segments are inconsistent. */
 export function readSourceStore(root: string): SourceStore {
   const folder = dledgerFolderOf(root);
   const entries = segmentsOf(path.join(folder, 'data'), false);
   const plain = segmentsOf(path.join(root, 'commitlog'), true);
   const first = entries[0]?.startOffset ?? Infinity;
-  // What lies behind the first entry was made in advance, and never written.
+  // Plain segments at or after the first entry were preallocated and never written.
   const files = [...plain.filter(({ startOffset }) => startOffset < first), ...entries];
   if (files.length === 0) {
     throw new SetupError(
@@ -88,7 +88,7 @@ function segmentsOf(folder: string, isPlain: boolean): LogFile[] {
     .filter((name) => /^\d{20}$/.test(name))
     .sort()
     .map((name) => ({ path: path.join(folder, name), startOffset: Number(name), isPlain }));
-  // Created, and not yet given its size when the process died.
+  // Ignore a last segment that was created but not yet allocated when the process died.
   if (files.length > 0 && statSync(files.at(-1)!.path).size === 0) files.pop();
   return files;
 }

@@ -10,17 +10,17 @@ import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { SourceStore } from './source-store.ts';
 import { type Entry, termStarts, type TermRun } from './term-runs.ts';
 
-/** What the log of a member holds, in the terms of its group. */
+/** The terms and extent of a member's log. */
 export interface Survey {
-  /** Ascending; none when DLedger has no entry yet. */
+  /** The terms in ascending order; empty if DLedger has no entry yet. */
   readonly runs: readonly TermRun[];
-  /** Behind its last whole record. */
+  /** The offset after the last intact record. */
   readonly end: number;
-  /** Of each segment of entries: the index of its first one. */
+  /** The index of the first entry in each DLedger segment. */
   readonly firstIndexes: ReadonlyMap<LogFile, number>;
 }
 
-/** Reads the last segment, and of the others only as much as it takes. Throws `SetupError` when an entry is damaged. */
+/** Scans the last segment, and samples the others to find term boundaries. Throws `SetupError` for a damaged entry. */
 export function surveyLog(store: SourceStore): Survey {
   const files = store.files.filter(({ isPlain }) => !isPlain);
   const heads = files.map((file) => entryAt(file, 0));
@@ -49,11 +49,11 @@ export function damageText(file: string, position: number, { folder }: SourceSto
   return `${file}, byte ${position}: the log entry there is unreadable, and more entries follow. ${folder} is damaged. Use the stores of the other members.`;
 }
 
-/** The last whole entry, and where it ends. A first entry that a crash cut short leaves the segment before it the last one. */
+/** The last intact entry and its end. If a segment's first entry is torn, the search continues in the previous one. */
 function lastEntry(store: SourceStore, files: readonly LogFile[]): { last: Entry | null; end: number } {
   const committed = indexedPosition(store, store.checkpoint?.committedIndex ?? -1);
   for (const file of files.toReversed()) {
-    // What was committed some seconds before the end is on disk, and is looked at when it is converted.
+    // Start at the committed entry: earlier ones are on disk, and are checked during the conversion.
     const isInside = committed > file.startOffset && committed < file.startOffset + store.segmentBytes;
     const known = isInside ? readOn(store, file, committed) : null;
     const found = known ?? readOn(store, file, file.startOffset);
@@ -62,7 +62,7 @@ function lastEntry(store: SourceStore, files: readonly LogFile[]): { last: Entry
   return { last: null, end: files[0]?.startOffset ?? 0 };
 }
 
-/** The last whole entry of a segment from `position` on; null when there is none. */
+/** The last intact entry of a segment from `position` on; null if there is none. */
 function readOn(store: SourceStore, file: LogFile, position: number): { last: Entry; end: number } | null {
   const cursor = new LogCursor([file], store.segmentBytes);
   cursor.seek(position);
@@ -72,7 +72,7 @@ function readOn(store: SourceStore, file: LogFile, position: number): { last: En
   return last === null ? null : { last, end: last.pos + last.size };
 }
 
-/** An entry by its index: where the index of the log says, or else by reading on from the nearest one that is known. */
+/** Finds an entry through DLedger's index file, or else by scanning from the nearest known entry. */
 function findEntry(store: SourceStore, files: readonly LogFile[], known: readonly Entry[], index: number): Entry {
   const pos = indexedPosition(store, index);
   const file = files.find(({ startOffset }) => pos >= startOffset && pos < startOffset + store.segmentBytes);
@@ -88,7 +88,7 @@ function findEntry(store: SourceStore, files: readonly LogFile[], known: readonl
   throw new SetupError(damageText(cursor.file!.path, cursor.position - cursor.file!.startOffset, store));
 }
 
-/** -1 when the index of the log has nothing about the entry. */
+/** An entry's offset according to DLedger's index file; -1 if the index lacks it. */
 function indexedPosition({ folder }: SourceStore, index: number): number {
   if (index < 0) return -1;
   const position = index * indexUnitBytes;
@@ -116,7 +116,7 @@ function crcAt(store: SourceStore, position: number): number {
   return crc;
 }
 
-/** Null when the file does not have so many. */
+/** Reads exactly `length` bytes; null if the file is missing or too short. */
 function readBytes(file: string, position: number, length: number): Buffer | null {
   if (!existsSync(file)) return null;
   const fd = openSync(file, 'r');

@@ -3,7 +3,7 @@ import { open, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 
-/** Files that are made durable at a time. */
+/** The number of files synced concurrently. */
 const atOnce = 32;
 
 /** Makes the content of a file durable. */
@@ -13,13 +13,13 @@ export function sync(file: string): void {
   opened.close();
 }
 
-/** Copies a file; what it had may go once this returns. */
+/** Copies a file and syncs the copy, so that the source may be deleted afterwards. */
 export function copyDurably(from: string, to: string): void {
   copyFileSync(from, to);
   sync(to);
 }
 
-/** Makes all files below a folder durable, with their names, and gives them to an owner where this process may do that. */
+/** Syncs all files and folders below `folder`. When running as root, also sets their owner. */
 export async function finishTree(folder: string, owner: { readonly uid: number; readonly gid: number }): Promise<void> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = [folder, ...entries.map((entry) => path.join(entry.parentPath, entry.name))];

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { temporaryFolder } from './convert.fixture.ts';
 import { chooseTables, writeTables } from './tables.ts';
 
-test('a topic that only the leader knows yet is in the new store, although a follower has a later table', (t) => {
+test("a topic that only the leader has is kept, even if a follower's table is newer", (t) => {
   const folder = temporaryFolder(t);
   const topics = (perm: number, ...names: string[]) => Object.fromEntries(names.map((name) => [name, { perm }]));
   const roots = [

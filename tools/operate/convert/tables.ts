@@ -5,25 +5,25 @@ import { replaceDurably } from '../../../reference-impl/base/durable-file.ts';
 import { type Carried, type Offsets, progressTables, readTable } from './carried.ts';
 import { copyDurably } from './synced.ts';
 
-/** Files below `config` that are written anew from what all members know. */
+/** Files in `config` that are rebuilt by merging the offsets of all members. */
 const merged = new Set(['consumerOffset.json', 'delayOffset.json']);
 
 /**
- * Where members may lack what the leader was told in its last seconds. Versions do not say who knows more: followers of 4.9 and
- * 5.3 put the time at which they copied a table into it. A name too many is an empty topic, a missing one hides its messages.
+ * Tables whose entries are merged across members, because followers may lack the leader's latest changes. Versions
+ * cannot decide: followers of 4.9 and 5.3 stamp a table with the time of copying. An extra name is only an empty topic,
+ * while a missing one hides its messages.
  */
 const named: Readonly<Record<string, string>> = {
   'topics.json': 'topicConfigTable',
   'subscriptionGroup.json': 'subscriptionGroupTable',
 };
 
-/** Files of each name: the one to take, and those of the other members. */
+/** By file name, the paths of all members' copies, with the preferred one first. */
 export type Tables = Readonly<Record<string, readonly [string, ...string[]]>>;
 
 /**
- * The file below `config` to take of each name, first: of a table the newest, which followers copy from their leader every few
- * seconds, of others that of the first member.
- * @param roots stores at hand
+ * Chooses a copy of each file in `config`: the newest for a JSON table, and the first member's for any other file.
+ * @param roots the local stores
  */
 export function chooseTables(roots: readonly string[]): Tables {
   const chosen: Record<string, [string, ...string[]]> = {};
@@ -49,7 +49,7 @@ function isNewer(root: string, rival: string, name: string): boolean {
   return own.timestamp > others.timestamp || (own.timestamp === others.timestamp && own.counter > others.counter);
 }
 
-/** Writes `config` of a new store. @param tables from `chooseTables` */
+/** Writes the `config` folder of a new store. `tables` is the result of `chooseTables`. */
 export function writeTables(folder: string, tables: Tables, carried: Carried, from: string): void {
   const config = path.join(folder, 'config');
   mkdirSync(config, { recursive: true });
@@ -74,7 +74,7 @@ export function writeTables(folder: string, tables: Tables, carried: Carried, fr
   write('delayOffset.json', { ...readTable(from, 'delayOffset.json'), offsetTable: carried.delayProgress });
 }
 
-/** The table with the topics or groups that only other members have; null when it has all of them. */
+/** The table plus the topics or groups that only other members have; null if none are missing. */
 function withMissingNames(name: string, file: string, others: readonly string[]): object | null {
   const key = named[name];
   if (key === undefined) return null;

@@ -1,14 +1,14 @@
-/** Entries of one term, one behind the other; no log has two runs of a term. */
+/** The consecutive entries of one term. A log has at most one run per term. */
 export interface TermRun {
   readonly term: number;
-  /** Index of its first entry that the log still has. */
+  /** The index of the term's first entry that is still in the log. */
   readonly first: number;
   readonly last: number;
   /** CRC-32 of the record of `first`, which is the same in every log of a group. */
   readonly crc: number;
 }
 
-/** Where an entry is, and which. */
+/** The index, term and log offset of a DLedger entry. */
 export interface Entry {
   readonly index: number;
   readonly term: number;
@@ -16,10 +16,8 @@ export interface Entry {
 }
 
 /**
- * The first entry of every term between two entries of a log, without reading what lies between: terms never fall.
- * @param low an entry
- * @param high a later one
- * @param entry finds an entry by its index
+ * Finds the first entry of every term after `low` up to `high` by bisection, which works because terms never decrease.
+ * @param entry looks up an entry by its index
  */
 export function termStarts(low: Entry, high: Entry, entry: (index: number) => Entry): Entry[] {
   if (low.term === high.term) return [];

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { temporaryFolder } from './convert.fixture.ts';
 import { writeTimers } from './timer-log.ts';
 
-test('units of the timer log name the new places; all else of it stays', (t) => {
+test('only the commit log offsets in the timer log are rewritten', (t) => {
   const folder = temporaryFolder(t);
   const [from, to] = ['old', 'new'].map((name) => path.join(folder, name)) as [string, string];
   mkdirSync(path.join(from, 'timerlog'), { recursive: true });
@@ -17,7 +17,7 @@ test('units of the timer log name the new places; all else of it stays', (t) => 
     log.writeBigInt64BE(BigInt(1000 * unit), unit * 52 + 28);
     log.fill(unit % 256, unit * 52 + 36, unit * 52 + 52);
   }
-  // The mark that closes a file.
+  // The end-of-file marker.
   log.writeInt32BE(30, 45_000 * 52);
   writeFileSync(path.join(from, 'timerwheel'), wheel);
   writeFileSync(path.join(from, 'timerlog', '0'.repeat(20)), log);

@@ -3,14 +3,14 @@ import path from 'node:path';
 import { readInt64, viewOf, writeInt64 } from '../../../reference-impl/base/bytes.ts';
 import { copyDurably, sync } from './synced.ts';
 
-// timerlog/<20 digits>, units of 52 bytes, big-endian:  0 size = 52 i32 | 28 place of the message in the commit log i64 | …
-//   `timerwheel` and `config/timercheck` name units and queue offsets, which stay.
+// timerlog/<20 digits>, units of 52 bytes, big-endian:  0 size = 52 i32 | 28 commit log offset of the message i64 | …
+//   `timerwheel` and `config/timercheck` refer to units and queue offsets, which do not change.
 
 const unitBytes = 52;
 const placeAt = 28;
 const windowBytes = unitBytes * 20000;
 
-/** Copies the timers of a store for the new places of their messages. @param find the new place of an old one */
+/** Copies a store's timer files, translating commit log offsets with `find`. */
 export function writeTimers(from: string, to: string, find: (oldPlace: number) => number | undefined): void {
   const wheel = path.join(from, 'timerwheel');
   if (!existsSync(wheel)) return;
@@ -35,7 +35,7 @@ function writeFile(from: string, to: string, find: (oldPlace: number) => number 
         if (place !== undefined) writeInt64(view, end + placeAt, place);
       }
       writeSync(fd, bytes, 0, end, position);
-      // Behind the last unit are a mark and zeros.
+      // Only an end marker and zeros follow the last unit.
       if (end < windowBytes) return;
     }
   } finally {
