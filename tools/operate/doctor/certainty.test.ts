@@ -26,7 +26,7 @@ async function check(files: Record<string, string>, request: Partial<Request> = 
   };
 }
 
-test('a volume beside the store is an error only for an image that is known', async () => {
+test('a volume that misses the store is an error only for a known image', async () => {
   const compose = sample('93-image-of-ones-own/compose.yaml');
   const conf = { 'broker.conf': sample('93-image-of-ones-own/broker.conf') };
   const own = await check({ ...conf, 'compose.yaml': compose });
@@ -37,7 +37,7 @@ test('a volume beside the store is an error only for an image that is known', as
   assert.deepEqual(known.errors, ['D33/missed']);
 });
 
-test('a file that only the image can have is no error', async () => {
+test('a configuration file that a custom image may contain is not an error', async () => {
   const compose = (image: string) => ({
     'compose.yaml': `services:\n  b:\n    image: ${image}\n    command: mqbroker -n 10.0.0.1:9876 -c /etc/own.conf\n`,
   });
@@ -48,7 +48,7 @@ test('a file that only the image can have is no error', async () => {
 const master = 'brokerName=a\nbrokerRole=SYNC_MASTER\nbrokerIP1=10.0.0.1\nnamesrvAddr=10.0.0.9:9876\n';
 const slave = 'brokerName=a\nbrokerId=1\nbrokerRole=SLAVE\nbrokerIP1=10.0.0.2\nnamesrvAddr=10.0.0.9:9876\n';
 
-test('what only 5.x does is an error once the release is named, or a key implies it', async () => {
+test('a problem specific to 5.x is an error only if the release is given or implied by a key', async () => {
   const files = { 'broker-a.conf': master, 'broker-s.conf': slave };
   const assumed = await check(files);
   assert.deepEqual(assumed.errors, []);
@@ -58,7 +58,7 @@ test('what only 5.x does is an error once the release is named, or a key implies
   assert.deepEqual(implied.errors, ['D18/waits-for-nobody']);
 });
 
-test('ports collide for certain only on a host that is named', async () => {
+test('a port collision is an error only if the shared host is given', async () => {
   const broker = (name: string) => `brokerName=${name}\nnamesrvAddr=127.0.0.1:9876\nstorePathRootDir=/data/${name}\n`;
   const files = { 'broker-a.conf': broker('a'), 'broker-b.conf': broker('b') };
   const inferred = await check(files);
@@ -68,7 +68,7 @@ test('ports collide for certain only on a host that is named', async () => {
   assert.ok(named.errors.includes('D13/between'));
 });
 
-test('files that pods may read are not taken for processes of one host', async () => {
+test('files that pods may read are not assumed to share a host', async () => {
   const [a, s] = ['broker-a', 'broker-a-s'].map((name) => sample(`95-configmap-from-files/conf/${name}.properties`));
   const files = { 'k8s.yaml': sample('95-configmap-from-files/brokers.yaml'), 'm.properties': a!, 's.properties': s! };
   const { errors, of } = await check(files);
@@ -86,7 +86,7 @@ test('a key that a script may add is not missing, and a wrong line is still an e
   assert.deepEqual(wrong.errors, ['D6/value']);
 });
 
-test('the text of a role that no pod runs is not a server', async () => {
+test('the configuration of a role that no pod runs is not treated as a server', async () => {
   const documents = chart.split('---\n').filter((text) => !text.includes('name: ctl }'));
   const { read } = await check({ 'mq.yaml': documents.join('---\n') });
   assert.deepEqual(read.deployment.controllers, []);
@@ -101,7 +101,7 @@ test('an array whose indexes are uncertain is listed as not checked', async () =
   assert.match(read.leftOut[0]!.why, /namesrvAddr, controllerAddr/);
 });
 
-test('a template takes the variables of hosts and groups in the order of Ansible', async () => {
+test("a template resolves host and group variables with Ansible's precedence", async () => {
   const { read } = await check({
     hosts: '[brokers]\nmq1 id=1\nmq2\n[mq:children]\nbrokers\n[mq:vars]\nid=7\nname=x\n',
     'group_vars/brokers.yml': 'name: a\n',
@@ -119,7 +119,7 @@ test('a template takes the variables of hosts and groups in the order of Ansible
   assert.match(read.leftOut[0]!.why, /files: namesrvAddr$/);
 });
 
-test('a long list of what was not checked is grouped by reason, and cut', () => {
+test('a long list of unchecked items is grouped by reason and truncated', () => {
   const items = (why: (i: number) => string) =>
     Array.from({ length: 123 }, (_, i) => ({ path: `${i}.conf`, line: 1, why: why(i) }));
   assert.deepEqual(notCheckedLines(items(() => 'unused')), [
@@ -167,7 +167,9 @@ test('a published broker without brokerIP1 fails only for remote clients', async
   assert.match(of('D30').assumption!, /^clients connect from another host/);
 });
 
-test('the owner of a folder in a checkout is no error', { skip: process.platform !== 'linux' }, async () => {
+test('a wrong owner of a mounted folder is not an error, because it may differ on the host', {
+  skip: process.platform !== 'linux',
+}, async () => {
   const { errors, of } = await check({
     'compose.yaml': service("volumes: ['./store:/home/rocketmq/store']"),
     'store/lock': '',
@@ -176,7 +178,7 @@ test('the owner of a folder in a checkout is no error', { skip: process.platform
   assert.match(of('D33').assumption!, /same owners/);
 });
 
-test('a file with the name of an entry of a ConfigMap may be a copy of it', async () => {
+test('a file named like a ConfigMap entry may be its copy, so clashes with it are not errors', async () => {
   const conf = `${master.replace('SYNC_', 'ASYNC_')}storePathRootDir=/data\n`;
   const map = `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: mq }\ndata:\n  broker.conf: |\n${conf.replaceAll(/^(?=.)/gm, '    ')}`;
   assert.deepEqual((await check({ 'mq.yaml': map, 'broker.conf': conf })).errors, []);
@@ -198,13 +200,13 @@ test('an early operator derives the roles from replicationMode', async () => {
 
 const runNamesrv = (options: string) => `docker run ${options} -p 9876:9876 apache/rocketmq:5.3.3 sh mqnamesrv\n`;
 
-test('equal commands for one container name are alternatives', async () => {
+test('identical docker run commands with the same name count as one container', async () => {
   const count = async (second: string) =>
     (await check({ 'start.sh': runNamesrv('-d --name a') + runNamesrv(second) })).read.deployment.workloads.length;
   assert.deepEqual([await count('-it --name a'), await count('-d --name b')], [1, 2]);
 });
 
-test('a NameServer whose image has its configuration still has its published port', async () => {
+test('a NameServer whose configuration is in its image still counts with its published port', async () => {
   const files = { 'start.sh': runNamesrv('--name a'), 'broker.conf': 'brokerName=a\nnamesrvAddr=10.0.0.9:29876\n' };
   assert.deepEqual((await check(files, { byRole: { broker: ['broker.conf'] }, paths: ['start.sh'] })).errors, [
     'D28/other-port',
@@ -216,7 +218,7 @@ test('a NameServer whose image has its configuration still has its published por
   assert.deepEqual((await check(own, { byRole: { broker: ['broker.conf'] }, paths: ['start.sh'] })).errors, []);
 });
 
-test('a Compose template is named as one', async () => {
+test('a Compose file with template syntax is reported as a template', async () => {
   const template = service('volumes:\n      - {{ data }}/store:/home/rocketmq/store');
   await assert.rejects(check({ 'compose.yaml': template }), /compose\.yaml:6: it is a template/);
 });

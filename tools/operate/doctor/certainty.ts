@@ -36,7 +36,7 @@ export function assumptionFinder(
     return results.get(rule)!;
   };
   return (rule, diagnostic) => {
-    // Such a diagnostic is about a release that the user named, not about the files.
+    // This diagnostic concerns a release that the user named, and does not depend on the files.
     if (rule.cases[diagnostic.case]?.harm === 'release') return undefined;
     const remains = (alternative: Deployment) =>
       placesOf(diagnostic).some((place) => (trial(alternative, rule).get(place) ?? Infinity) <= rank(rule, diagnostic));
@@ -44,7 +44,9 @@ export function assumptionFinder(
   };
 }
 
-/** The case and text of a diagnostic that depends on `assumption`: never an error, and with advice only for when it holds. */
+/**
+ * Rewords a diagnostic that depends on `assumption`: an error becomes a warning, and the remedy becomes conditional.
+ */
 export function qualified(about: Case, text: string, assumption: Assumption): { about: Case; text: string } {
   const severity = about.severity === 'error' ? 'warning' : about.severity;
   const remedy = `First ${assumption.check}. If the assumption holds, do the following. ${about.remedy}`;

@@ -4,13 +4,13 @@ import type { Setting } from './rule.ts';
 import type { Place, PlacedLine } from '../../model/deployment/platforms/workload.ts';
 import { meantLines } from './text/meant.ts';
 
-/** Lines that do not count as they were meant, or one that is missing. */
+/** Lines that do not have their intended effect, or a setting that is missing. */
 export interface Mistake {
   readonly lacks: Setting | null;
   readonly places: readonly Place[];
 }
 
-/** The cluster as it would be if all lines counted as they were meant; null when that is as it is, or nobody can tell. */
+/** The deployment with these mistakes corrected; null if nothing changes, or the intended values are unknown. */
 export function corrected(cluster: Deployment, mistakes: readonly Mistake[]): Deployment | null {
   const wrong = new Set(
     mistakes.flatMap(({ lacks, places }) => (lacks === null ? places.map(({ path, line }) => `${path}:${line}`) : [])),
@@ -24,7 +24,7 @@ export function corrected(cluster: Deployment, mistakes: readonly Mistake[]): De
     const added = missing
       .filter(({ path }) => path === file.path || lines.some((line) => line.path === path))
       .map(({ lacks: [key, value], path, line }) => ({ key, value, path, line }));
-    // The old lines stay: what is wrong with their text does not go away.
+    // Keep the original lines too, so that findings about their text remain.
     const pairs = [...meant, ...added];
     return pairs.length === lines.length ? file : new ConfFile({ ...file.facts, pairs });
   });

@@ -15,54 +15,54 @@ import { type Instructions, unknownScope } from '../../model/procedures/instruct
 import { withProcedures } from '../../model/procedures/references.ts';
 import { scopeAt } from './procedure-scope.ts';
 
-/** A broken rule at its place, with everything a reader needs. */
+/** A rule violation with its location, explanation and remedy. */
 export interface Finding {
   readonly rule: KnownRule;
   /** Name of the case within the rule. */
   readonly caseName: string;
   readonly severity: Severity;
-  /** As the user named it. */
+  /** The path as the user gave it. */
   readonly file: string;
   readonly line: number;
-  /** Other places of the same cause. */
+  /** Other locations with the same problem. */
   readonly places: readonly Place[];
   readonly text: string;
   readonly about: Case;
-  /** Those that the remedy names, for the mode and release of the server. */
+  /** The procedures that the remedy refers to, tailored to the server's mode and release. */
   readonly procedures: readonly Instructions[];
-  /** What it depends on, as a clause; null if it is certain. */
+  /** The assumption that the finding depends on, as a clause; null if it is certain. */
   readonly assumption: string | null;
-  /** The line that the file needs and does not have; null when that is not the matter. */
+  /** The setting that the file is missing; null for other kinds of findings. */
   readonly lacks: Setting | null;
-  /** The finding that this one goes away with; null when it stands for itself. */
+  /** The finding that causes this one; null for a root cause. */
   readonly follows: Finding | null;
 }
 
-/** Every place of a finding, the one to begin with first. */
+/** All locations of a finding, the primary one first. */
 export function placesOf({ file, line, places }: Finding): Place[] {
   return [{ path: file, line }, ...places];
 }
 
-/** What to do. Whoever corrects a consequence for itself makes things worse. */
+/** The finding's remedy. For a consequence it points to the cause, since fixing the symptom would make things worse. */
 export function remedyOf({ about, follows }: Finding): string {
   if (follows === null) return about.remedy;
   return `Correct ${placeText({ path: follows.file, line: follows.line })}, which causes this.`;
 }
 
-/** Checks each cluster against every rule: causes first, the worst before the others, each with what follows from it. */
+/** Runs every rule on each cluster. Returns root causes, most severe first, each followed by its consequences. */
 export function diagnose(...clusters: readonly Deployment[]): Finding[] {
   const found = clusters.flatMap((cluster) => withCauses(runRules(cluster, assumptionFinder(cluster)), cluster));
   const byCause = Map.groupBy(found, ({ follows }) => follows);
   const causes = merged(byCause.get(null) ?? []).map(({ finding, sources }) => {
     const consequences = merged(sources.flatMap((source) => byCause.get(source) ?? []));
     const following = consequences.map((own) => Object.assign(own.finding, { follows: finding }));
-    // A cause weighs as much as the worst that comes from it.
+    // A cause ranks as high as its most severe consequence.
     return { findings: [finding, ...following], weight: Math.min(...[finding, ...following].map(weight)) };
   });
   return causes.sort((a, b) => a.weight - b.weight).flatMap(({ findings }) => findings);
 }
 
-/** What is wrong, with each of its places, whatever the words. */
+/** Keys that identify a finding by rule, case and file, independently of its wording. */
 export function kindsOf(finding: Finding): string[] {
   return placesOf(finding).map(({ path }) => `${finding.rule.id}/${finding.caseName} ${path}`);
 }
@@ -85,7 +85,7 @@ function runRules(deployment: Deployment, assumptionOf?: ReturnType<typeof assum
   return reported.sort((a, b) => placeOf(a.file) - placeOf(b.file) || a.line - b.line);
 }
 
-/** Whether a runtime finding was there at the previous poll too; true at the first poll. */
+/** Whether a runtime finding was also present in the previous poll; always true in the first poll. */
 function lasts(finding: Finding, { running }: Deployment): boolean {
   const { lasting } = running ?? {};
   return lasting === undefined || kindsOf(finding).some((kind) => lasting.has(kind));
@@ -121,7 +121,7 @@ function findingOf(
   };
 }
 
-/** Gives every finding that another one of its cluster leads to that one as its cause. A chain ends in its first cause. */
+/** Sets `follows` on every finding that another one causes. A chain of causes resolves to its root. */
 function withCauses(findings: readonly Finding[], cluster: Deployment): Finding[] {
   const declared = declaredCauses(findings);
   const byCorrection = causesByCorrection(
@@ -226,7 +226,7 @@ interface Merged {
   readonly sources: readonly Finding[];
 }
 
-/** Findings that say the same become one, at the first place, with the others beside it. */
+/** Merges identical findings into one, at the first location, with the others in `places`. */
 function merged(findings: readonly Finding[]): Merged[] {
   const same = Map.groupBy(findings, ({ rule, caseName, text, about }) =>
     JSON.stringify([rule.id, caseName, text, about.remedy, about.consequence]),
@@ -249,7 +249,7 @@ function weight({ severity, about }: Finding): number {
   return severities.indexOf(severity) * harms.length + harms.indexOf(about.harm ?? 'service');
 }
 
-/** Exit code: 1 when something is an error, or a warning under `strict`; else 0. */
+/** Returns 1 if there is an error, or a warning with `strict`; otherwise 0. */
 export function exitCodeOf(findings: readonly Finding[], strict: boolean): 0 | 1 {
   return findings.some(({ severity }) => severity === 'error' || (strict && severity === 'warning')) ? 1 : 0;
 }

@@ -1,12 +1,12 @@
 import { oneLine } from '../../base/text/one-line.ts';
 import type { Place } from '../../model/deployment/platforms/workload.ts';
 
-/** Whether a place is a running server by its address: it has no lines. */
+/** Whether a finding's path is the address of a running server, which has no line numbers. */
 export function isServer(path: string): boolean {
   return /^[^\s/\\]+:\d+$/.test(path);
 }
 
-/** A place as findings name it. */
+/** Formats a location as `path:line`, or as a server's address. */
 export function placeText({ path, line }: Place): string {
   return isServer(path) ? path : `${oneLine(path)}:${line}`;
 }

@@ -3,7 +3,7 @@ import { type Deployment, inControllerMode } from '../../model/deployment/deploy
 import type { Scope } from '../../model/procedures/instructions.ts';
 import type { BrokerMode } from '../../model/procedures/procedure.ts';
 
-/** The scope of the servers that a file configures. For any other place, that of all brokers. */
+/** The repair scope of the servers that the file at `path` configures, or of all brokers for any other path. */
 export function scopeAt(path: string, { brokers, controllers }: Deployment): Scope {
   const own = [...brokers, ...controllers].filter((file) => file.path === path);
   return scopeOf(own.length > 0 ? own : brokers);
@@ -22,7 +22,7 @@ function modeOf(file: ConfFile): BrokerMode | null {
   const isDledger = file.flag('enableDLegerCommitLog');
   if (inControllerMode(file)) return isDledger ? null : 'controller';
   if (isDledger) return 'dledger';
-  // A part of a file shows that a mode is on, but not that it is off.
+  // A partial file can prove that a mode is on, but not that it is off.
   return file.facts.isPartial ? null : 'fixed-roles';
 }
 

@@ -1,25 +1,25 @@
 import type { Case, Proof } from './rule.ts';
 
-/** What a requirement says, and where. */
+/** A requirement's text and source. */
 export interface RequirementLink {
   readonly id: string;
   readonly text: string;
-  /** Page of the documentation, or issue. */
+  /** The documentation page or upstream issue. */
   readonly page: string;
   readonly url: string | null;
 }
 
-/** Looks up what rules name. */
+/** Resolves the requirement and scenario ids that rules refer to. */
 export interface References {
   requirement(id: string): RequirementLink;
-  /** `features/x.feature:12` of a scenario. */
+  /** A scenario's location, such as `features/x.feature:12`. */
   scenario(proof: Proof): string;
   title(proof: Proof): string;
 }
 
 const docs = 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs';
 
-/** Address of a page as `matrix/requirements.yaml` names it; null for one without a stable address. */
+/** The URL of a page as named in `matrix/requirements.yaml`; null if it has no stable URL. */
 export function pageUrl(page: string): string | null {
   const issue = /^issues? (\d+)/.exec(page)?.[1];
   if (issue !== undefined) return `https://github.com/apache/rocketmq/issues/${issue}`;
@@ -28,7 +28,7 @@ export function pageUrl(page: string): string | null {
   return name === undefined ? null : `${docs}/${language ?? 'en'}/controller/${name}.md`;
 }
 
-/** Why something is a mistake: a documented statement, a page or issue, or a reason of ours. */
+/** The justification for a finding: a documented requirement, a linked page or issue, or Switchlab's own reasoning. */
 export interface Basis {
   readonly requirement: RequirementLink | null;
   readonly text: string;
@@ -42,7 +42,7 @@ export function basisOf({ requirement: id, reason, link }: Case, references: Ref
   return { requirement, text: `${introduction}, ${requirement.text}.`, url: requirement.url };
 }
 
-/** The text, followed by the address if there is one. */
+/** The text, followed by the URL if there is one. */
 export function basisText({ text, url }: Basis): string {
   return [text, url ?? ''].join(' ').trim();
 }

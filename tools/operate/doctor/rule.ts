@@ -3,26 +3,26 @@ import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { Place, PlacedLine } from '../../model/deployment/platforms/workload.ts';
 import type { ProcedureReferences } from '../../model/procedures/procedure.ts';
 
-/** `error`: something will not work, or loses messages. `warning`: it will one day. `note`: worth knowing. */
+/** `error`: something fails or loses messages. `warning`: it may do so later. `note`: worth knowing. */
 export const severities = ['error', 'warning', 'note'] as const;
 export type Severity = (typeof severities)[number];
 
-/** What a mistake does, the worst first: findings of one severity stand in this order. */
+/** The kinds of harm, worst first. Findings of equal severity are sorted in this order. */
 export const harms = [
-  /** A running cluster has it at this moment: it comes before everything that may happen. */
+  /** A current problem of a running cluster. It outranks all potential problems. */
   'now',
-  /** Destroys what is stored. */
+  /** Stored data is destroyed. */
   'data',
-  /** A process ends at its start, or never serves. */
+  /** A process exits at startup, or never serves requests. */
   'start',
-  /** Access control or encryption that its owner relies on is not there. */
+  /** Access control or encryption that the operator relies on is not in effect. */
   'open',
-  /** Part of it does not work, or messages can be lost. */
+  /** Part of the cluster does not work, or messages can be lost. */
   'service',
-  /** A line has no effect, or another one than it seems. */
+  /** A line has no effect, or not the apparent one. */
   'misled',
   'advice',
-  /** It is the release, whatever the files say: what they have wrong comes before it. */
+  /** A known issue of the release. It ranks below all errors in the files. */
   'release',
 ] as const;
 export type Harm = (typeof harms)[number];
@@ -32,59 +32,59 @@ export interface Proof {
   readonly scenario: string;
 }
 
-/** One way to break a rule. */
+/** One way in which a rule can be violated. */
 export interface Case {
   readonly severity: Severity;
   /** Default: `service`. */
   readonly harm?: Harm;
-  /** What is looked for, as a line of the table that `--rules` prints. */
+  /** A description of what the case detects, for the table that `--rules` prints. */
   readonly finds: string;
-  /** What happens because of it. */
+  /** The effect on the cluster. */
   readonly consequence: string;
-  /** It never tells how to change files of a store or a controller: `procedures` does. */
+  /** The fix. Changes to a store's or controller's files must be given in `procedures` instead. */
   readonly remedy: string;
   readonly procedures?: ProcedureReferences | undefined;
-  /** The most closely related documented statement. People see it as the explanation, unless the case has a `reason`. */
+  /** The id of the closest documented requirement. It is shown as the explanation unless the case has a `reason`. */
   readonly requirement?: string;
-  /** Address of a page or issue that says so. */
+  /** The URL of a page or issue that documents the problem. */
   readonly link?: string;
   readonly reason?: string;
-  /** Scenario that shows what happens, or why none does. */
+  /** The scenario that demonstrates the effect, or the reason why there is none. */
   readonly proof: Proof | string;
-  /** Findings that go away with this one: `D4/stranger`, or a whole rule, `D13`. */
+  /** The findings that this one causes, as a case (`D4/stranger`) or a whole rule (`D13`). */
   readonly leadsTo?: readonly string[];
   /**
-   * The text of these lines, or of the whole file, is not what its owner means: other findings there go away with this one, and
-   * so does what would not be found if the lines counted.
+   * Marks these lines, or the whole file, as not read the way their author intended. Other findings there count as
+   * consequences of this one, as do those that would disappear if the lines took effect.
    */
   readonly invalidates?: 'lines' | 'file';
-  /** Nobody knows what the file says: nothing else is told of it. */
+  /** The file cannot be interpreted, so all other findings about it are suppressed. */
   readonly hidesFile?: true;
 }
 
-/** A place where a rule is broken. */
+/** A rule violation at one location, as a rule's `check` returns it. */
 export interface Diagnostic {
   /** Name of a case of the rule. */
   readonly case: string;
   readonly file: Pick<ConfFile, 'path'>;
   readonly line: number;
-  /** What is wrong, with the values of the files. */
+  /** The problem, with the actual values from the files. */
   readonly text: string;
-  /** What to do here, when that of the case would do harm. */
+  /** Overrides the case's remedy where that would do harm. */
   readonly remedy?: string;
-  /** Those of its own `remedy`, which does not inherit the procedures of the case. */
+  /** The procedures for the overriding `remedy`, which does not inherit those of the case. */
   readonly procedures?: ProcedureReferences | undefined;
-  /** What happens here, when that of the case is too general. */
+  /** Overrides the case's consequence with a more specific one. */
   readonly consequence?: string;
-  /** Where else the same cause is. Diagnostics with the same words are one finding anyway. */
+  /** Other locations with the same problem. Diagnostics with identical text are merged anyway. */
   readonly places?: readonly Place[];
-  /** The line that the file needs: what would not be found with it goes away with this one. */
+  /** The setting that the file is missing. Findings that it would resolve count as consequences of this one. */
   readonly lacks?: Setting | undefined;
 }
 
 export type Setting = readonly [key: string, value: string];
 
-/** What `rule.ts` in a folder of `rules` exports as `rule`. Number and name are those of the folder. */
+/** The `rule` export of the `rule.ts` in each folder of `rules`. Its id and name come from the folder's name. */
 export interface Rule {
   readonly title: string;
   readonly cases: Readonly<Record<string, Case>>;
@@ -92,21 +92,23 @@ export interface Rule {
 }
 
 export interface KnownRule extends Rule {
-  /** `D1` … */
+  /** For example `D1`. */
   readonly id: string;
-  /** For machines: `loopback-peers`. */
+  /** A machine-readable name, such as `loopback-peers`. */
   readonly name: string;
 }
 
 type Line = Pick<PlacedLine, 'path' | 'line'>;
 
-/** A diagnostic at the place of `key`, or at the first line of the file when nothing sets it. */
+/** A diagnostic at the line of `key`, or at the start of the file if it is unset. */
 export function at(name: string, file: ConfFile, key: string, text: string): Diagnostic {
   const { path, line } = file.place(key);
   return { case: name, file: { path }, line, text };
 }
 
-/** A diagnostic about a line that `file` lacks beside that of `beside`: at the comment that has it, if there is one. */
+/**
+ * A diagnostic for a missing setting, located at its commented-out line if there is one, and else at the key `beside`.
+ */
 export function lacking(name: string, file: ConfFile, lacks: Setting, beside: string, text: string): Diagnostic {
   const comment = file.commentedOut(lacks[0]);
   if (comment?.value.trim() !== lacks[1].trim()) return { ...at(name, file, beside, text), lacks };
@@ -114,7 +116,7 @@ export function lacking(name: string, file: ConfFile, lacks: Setting, beside: st
   return { ...placed(name, file, places, `${text} (the line is commented out)`), lacks };
 }
 
-/** A diagnostic at a line, or at the first of several that have the same fault. */
+/** A diagnostic at a line, or at several lines with the same problem. */
 export function placed(name: string, file: ConfFile, lines: Line | readonly Line[], text: string): Diagnostic {
   const [first, ...places] = [lines].flat().map(({ path = file.path, line }) => ({ path, line }));
   return { case: name, file: { path: first!.path }, line: first!.line, text, places };

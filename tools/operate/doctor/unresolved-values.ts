@@ -6,14 +6,14 @@ import { abridged } from './output/not-checked.ts';
 import type { Diagnostic } from './rule.ts';
 
 /**
- * Tells the findings that stand whatever a script, or the environment of the user, fills in. One at the line of an open value is about
- * that value, unless no release has the key; and so is one that quotes it.
+ * Returns a filter for the diagnostics that hold regardless of unresolved values. It drops those that quote such a
+ * value or are located at its line, unless no release has that line's key.
  */
 export function independentOfUnresolved({ files }: Deployment): (diagnostic: Diagnostic) => boolean {
   const open = files.flatMap((file) =>
     file.facts.pairs.filter(({ isUnresolved }) => isUnresolved === true).map((pair) => ({ file, pair })),
   );
-  // A finding about a key that is not there stands where the configuration begins.
+  // A finding about a missing key is located at the start of the configuration.
   const beginnings = files
     .filter(({ facts }) => facts.isPartial)
     .map(({ path, facts }) => `${path}:${facts.begins ?? 1}`);

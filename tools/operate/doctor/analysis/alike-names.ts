@@ -1,8 +1,8 @@
 const roleWord = /^(m|s|master|slave|backup|bak|replica|standby|follower)\d*$/;
 
-/** Finds things by a name that was not written alike: `broker-a-s`, `Broker_A`, `borker-a` for `broker-a`. */
+/** A lookup by approximate name: `broker-a-s`, `Broker_A` and `borker-a` all find `broker-a`. */
 export class AlikeNames<T> {
-  /** By the letters of the bare name in alphabetical order. */
+  /** Keyed by the sorted letters of the normalized name. */
   readonly #byLetters = new Map<string, { readonly bare: string; readonly value: T }[]>();
 
   constructor(named: readonly (readonly [name: string, value: T])[]) {
@@ -21,7 +21,7 @@ export class AlikeNames<T> {
   }
 }
 
-/** Without case, separators, and words for the role of a replica. */
+/** Normalizes a name by removing case, separators and role words such as `master`. */
 function bareName(name: string): string {
   const [first = '', ...more] = name
     .replaceAll(/([a-z\d])([A-Z])/g, '$1-$2')
@@ -34,7 +34,7 @@ function lettersOf(name: string): string {
   return name.split('').sort().join('');
 }
 
-/** Two neighbours have changed places. Digits can be meant: 12 and 21 are two. */
+/** Whether two names differ by one swap of adjacent letters. Swapped digits do not count: 12 and 21 are distinct. */
 function isTransposed(a: string, b: string): boolean {
   let at = 0;
   while (at < a.length && a[at] === b[at]) at++;

@@ -3,13 +3,13 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { endpoint, isIpAddress, isLoopback, sameAddress } from '../../../model/deployment/host.ts';
 
-/** `controllerAddr` of a broker beside the controllers that the files have. */
+/** A broker's `controllerAddr`, compared with the controllers in the given files. */
 export interface ControllerList {
-  /** Entries between the semicolons, blanks included, as RocketMQ splits them. */
+  /** The entries as RocketMQ splits them: at semicolons, keeping spaces. */
   readonly items: readonly string[];
-  /** Addresses that brokers should list, empty when no file tells. */
+  /** The addresses that the broker should list; empty if no file describes its controllers. */
   readonly wanted: readonly string[];
-  /** One name stands for all of them: it needs a DNS lookup. */
+  /** True if a single DNS name stands for all controllers. */
   readonly isDomain: boolean;
   /** Raft addresses of jRaft controllers, which brokers must not use. */
   readonly raftOnly: readonly string[];
@@ -27,7 +27,7 @@ export function controllerList(broker: ConfFile, deployment: Deployment): Contro
   return { items, wanted, isDomain: isName && wanted.length > 1 && !wanted.includes(sameAddress(only)), raftOnly };
 }
 
-/** The controllers that the entries name, or the only ones that there are. */
+/** The controllers that the entries name, or else the only controller group. */
 function groupOf(items: readonly string[], groups: readonly (readonly ConfFile[])[]): readonly ConfFile[] {
   const listed = new Set(items.map(sameAddress));
   const named = groups.filter((files) => files.flatMap(memberAddresses).some((item) => listed.has(sameAddress(item))));

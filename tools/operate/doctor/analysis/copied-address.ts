@@ -4,7 +4,7 @@ import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { announcedAddress } from '../../../model/deployment/ports.ts';
 
 export interface Copied {
-  /** The broker that has the address too. */
+  /** The first broker with the same address. */
   readonly first: ConfFile;
   readonly address: string;
 }
@@ -12,8 +12,8 @@ export interface Copied {
 const known = new WeakMap<Deployment, ReadonlyMap<ConfFile, Copied>>();
 
 /**
- * Brokers that have address, port and store of an earlier one. These were not put on one machine, which would have shown at
- * the first start: their files were copied. Nobody has to tell them of each port and folder.
+ * Brokers with the same address, port and store as an earlier one. Such a clash would have shown at the first start, so
+ * their files must have been copied between hosts. Rules need not report each port and folder separately.
  */
 export function copiedAddresses(deployment: Deployment): ReadonlyMap<ConfFile, Copied> {
   const found = known.get(deployment) ?? find(deployment);

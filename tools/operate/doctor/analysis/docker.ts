@@ -4,7 +4,7 @@ import { listenPort } from '../../../model/deployment/ports.ts';
 import type { Diagnostic } from '../rule.ts';
 import type { Client, DockerFacts, Place, Workload } from '../../../model/deployment/platforms/workload.ts';
 
-/** A broker in a container of Docker that has a network of its own: what it listens on is reached by published ports alone. */
+/** A broker in a Docker container with its own network, reachable from outside only through published ports. */
 export interface DockerBroker {
   readonly broker: ConfFile;
   readonly workload: Workload;
@@ -23,7 +23,7 @@ export function dockerBrokers({ brokers }: Deployment): DockerBroker[] {
   });
 }
 
-/** Where the owner of a container writes a setting, as a remedy names it. */
+/** The file in which the user should put a container's setting, worded for a remedy. */
 export function confName({ facts: { path, within, workload } }: ConfFile): string {
   const reads = workload?.docker?.reads.from;
   if (reads === 'nothing' || reads === 'image') return 'a file that you mount and pass with -c';
@@ -41,7 +41,7 @@ export function seen(
   return { case: name, file: { path }, line, text, places, ...(remedy !== undefined && { remedy }) };
 }
 
-/** Containers of others beside those of RocketMQ, each once: all programs of a network know the same. */
+/** All client containers, without duplicates: every workload of a network lists the same ones. */
 export function clientsIn({ workloads }: Pick<Deployment, 'workloads'>): Client[] {
   const all = workloads.flatMap(({ docker }) => docker?.clients ?? []);
   return [...new Map(all.map((client) => [`${client.path} ${client.name}`, client])).values()];

@@ -4,7 +4,7 @@ import { type FileRole, releasesWith, specOf } from '../../../../reference-impl/
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 
-/** Spellings that pages, issues and logs have, and the key that RocketMQ reads. */
+/** Misspellings that occur in documentation, issues and logs, mapped to the key that RocketMQ reads. */
 export const misspelled: ReadonlyMap<string, string> = new Map([
   ['slaveActingMaster', 'enableSlaveActingMaster'],
   ['isProcessReadEvent', 'processReadEvent'],
@@ -36,19 +36,19 @@ export const misspelled: ReadonlyMap<string, string> = new Map([
   ['grpcPort', 'grpcServerPort'],
 ]);
 
-/** Keys that AuthConfig has, and that a process writes over at its start: another key counts. */
+/** AuthConfig keys that a process overwrites at startup, mapped to the key that supplies the value. */
 const replaced: Readonly<Partial<Record<Role, Readonly<Record<string, string>>>>> = {
   broker: { clusterName: 'brokerClusterName', configName: 'brokerName' },
   proxy: { clusterName: 'rocketMQClusterName', configName: 'proxyName' },
 };
 
-/** The key that counts in the place of `key`, whether or not the release has that. */
+/** The key whose value overwrites `key`, whether or not the release supports it. */
 export function replacedBy({ role }: Pick<ConfFile, 'role'>, key: string): string | undefined {
   const keys = replaced[role] ?? {};
   return Object.hasOwn(keys, key) ? keys[key] : undefined;
 }
 
-/** The right name for one that is known to have no effect, in whatever case it is written. */
+/** The correct key for one that is known to have no effect. Misspellings are matched case-insensitively. */
 export function rightName(file: Pick<ConfFile, 'role'>, key: string): string | undefined {
   const counting = replacedBy(file, key);
   if (counting !== undefined) return counting;
@@ -56,7 +56,7 @@ export function rightName(file: Pick<ConfFile, 'role'>, key: string): string | u
   return misspelled.get(key) ?? [...misspelled].find(([wrong]) => wrong.toLowerCase() === wanted)?.[1];
 }
 
-/** `the key was added in 5.3.0`, for a key that `version` does not take from the file of a role although other releases do. */
+/** Explains why `version` lacks a key that other releases support, for example `the key was added in 5.3.0`. */
 export function whenKnown(role: FileRole, key: string, version: string): string {
   const releases = releasesWith(role, key);
   const next = releases.find((release) => gt(release, version));
@@ -65,10 +65,7 @@ export function whenKnown(role: FileRole, key: string, version: string): string 
   return next === undefined ? `the key was removed after ${last}` : `the key is missing between ${last} and ${next}`;
 }
 
-/**
- * Lines that no release reads, or that it writes over: the parts of a store have fixed places below `storePathRootDir`. The
- * values are those places.
- */
+/** Path keys that no release honours, mapped to the fixed location below `storePathRootDir` that is used instead. */
 export const fixedPlaces: ReadonlyMap<string, string> = new Map([
   ['storePathConsumeQueue', 'consumequeue'],
   ['storePathConsumerQueue', 'consumequeue'],
@@ -79,9 +76,8 @@ export const fixedPlaces: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Fields of the configuration classes that no key sets. A process that persists its configuration, as after
- * `updateBrokerConfig`, writes them into its file with all others. Each has the value that it always has, or the key that
- * sets it.
+ * Fields of the configuration classes that no key sets, but that a process writes when it persists its configuration,
+ * as after `updateBrokerConfig`. Each maps to a pattern for its constant value, or to the key that sets it.
  */
 export const writtenFields: ReadonlyMap<string, RegExp | string> = new Map<string, RegExp | string>([
   ['brokerContainerIP', /./],
@@ -100,7 +96,7 @@ export const writtenFields: ReadonlyMap<string, RegExp | string> = new Map<strin
   ['timerWarmEnable', /^false$/],
 ]);
 
-/** A line that RocketMQ writes itself and does not read. */
+/** Whether the line is one that RocketMQ writes itself and never reads. */
 export function isWrittenField(file: ConfFile, key: string, value: string): boolean {
   const field = writtenFields.get(key);
   if (typeof field !== 'string') return field?.test(value) === true;
@@ -110,5 +106,5 @@ export function isWrittenField(file: ConfFile, key: string, value: string): bool
   return spec !== undefined && isDefault(spec, value.trim());
 }
 
-/** Keys of a broker's file that its configuration classes lack: they become system properties of the address server. */
+/** Broker keys that are not in the configuration classes, but become system properties for the address server. */
 export const readElsewhere: ReadonlySet<string> = new Set(['rmqAddressServerDomain', 'rmqAddressServerSubGroup']);

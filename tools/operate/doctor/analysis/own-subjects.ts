@@ -1,6 +1,6 @@
 import type { Role } from '../../../model/deployment/role.ts';
 
-/** Keys that a rule about their subject judges, whether or not a release has them; the one about unknown keys leaves them. */
+/** Keys that a dedicated rule checks in every release, and that the unknown-key rule (D6) therefore skips. */
 const subjects: readonly { readonly keys: RegExp; readonly roles: readonly Role[] }[] = [
   // D29
   { keys: /^controller(Listen|Server)?Port$/, roles: ['controller', 'namesrv'] },

@@ -4,7 +4,7 @@ import { isIpAddress, isLoopback, isWildcard, sameAddress, sameName } from '../.
 import { membersOf, ownMember, raftKeys } from '../../../model/deployment/raft-members.ts';
 import { at, type Diagnostic } from '../rule.ts';
 
-/** What the files of one Raft group say against each other: `group-differs`, `peers-differ`, `address`, `self-id-twice`. */
+/** Inconsistencies between the files of one Raft group: `group-differs`, `peers-differ`, `address`, `self-id-twice`. */
 export function disagreements(files: readonly ConfFile[]): Diagnostic[] {
   const [first, ...others] = files as [ConfFile, ...ConfFile[]];
   const keys = raftKeys(first);
@@ -30,7 +30,7 @@ export function disagreements(files: readonly ConfFile[]): Diagnostic[] {
   ];
 }
 
-/** The members in the order of their ids: that of the list does not matter to DLedger, and does to jRaft. */
+/** A canonical member list for comparison. The order matters to jRaft, but not to DLedger. */
 function membersText(file: ConfFile): string {
   const members = membersOf(file);
   if (raftKeys(file).members === 'jRaftInitConf') return members.map(({ address }) => address).join(',');
@@ -40,7 +40,7 @@ function membersText(file: ConfFile): string {
     .join(';');
 }
 
-/** A copied entry: two ids, one address. */
+/** Reports two ids with the same address, usually from a copied entry. */
 function sharedAddress(file: ConfFile, files: readonly ConfFile[]): Diagnostic[] {
   const members = membersOf(file);
   const byAddress = Map.groupBy(members, ({ address }) => sameAddress(address));
@@ -59,7 +59,7 @@ function sharedAddress(file: ConfFile, files: readonly ConfFile[]): Diagnostic[]
   return [{ ...at('address', file, key, `${text}; ${member.id} (${path}) is at ${host}`), remedy }];
 }
 
-/** One id for several processes, most often by a copied file. */
+/** Reports an id that several processes use, usually from a copied file. */
 function sharedId(files: readonly ConfFile[]): Diagnostic[] {
   const key = raftKeys(files[0]!).selfId;
   const byId = Map.groupBy(files, (file) => ownMember(file)?.id);
@@ -82,7 +82,9 @@ function sharedId(files: readonly ConfFile[]): Diagnostic[] {
   });
 }
 
-/** Files that say they are on another machine than their own entry does: ids or addresses were mixed up. */
+/**
+ * Reports files whose host differs from that of their own peer entry, which means that ids or addresses were mixed up.
+ */
 function misplaced(files: readonly ConfFile[]): Diagnostic[] {
   const key = raftKeys(files[0]!).members;
   const byHost = Map.groupBy(files, statedHost);
@@ -90,13 +92,14 @@ function misplaced(files: readonly ConfFile[]): Diagnostic[] {
   const members = files.flatMap((file) => {
     const [own, host] = [ownMember(file), statedHost(file)];
     const isClear = own !== null && host !== null && isIpAddress(host) && isIpAddress(own.host);
-    // Copied addresses and ids are told as such.
+    // Duplicate addresses and ids are reported separately.
     if (!isClear || byHost.get(host)!.length > 1 || byId.get(own.id)!.length > 1) return [];
     const shared = membersOf(file).filter(({ address }) => sameAddress(address) === sameAddress(own.address));
     return own.host === host || shared.length > 1 ? [] : [{ file, own, host, other: memberAt(file) }];
   });
   return members.flatMap(({ file, own, host, other }) => {
-    // A broker can replicate over a network of its own, and a controller can be known by an outer address.
+    // A difference can be legitimate: a broker may replicate over a separate network, and a controller may be behind
+    // NAT.
     const isSlip = file.role !== 'broker' && network(host) === network(own.host);
     if (other === null && !isSlip) return [];
     const also = other === null ? '' : `, the machine of ${other.id}`;
@@ -115,14 +118,14 @@ function network(address: string): string {
   return address.split('.').slice(0, 3).join('.');
 }
 
-/** The entry with the address that the file has by its other keys; null when there is none, or several. */
+/** The peer entry on the file's stated host; null unless there is exactly one. */
 function memberAt(file: ConfFile): Peer | null {
   const host = statedHost(file);
   const members = membersOf(file).filter((member) => sameName(member.host) === host);
   return members.length === 1 ? members[0]! : null;
 }
 
-/** Where a process is, whatever its list says. */
+/** The process's host according to `--host` or its own address key, ignoring the peer list. */
 function statedHost(file: ConfFile): string | null {
   const key = file.role === 'broker' ? 'brokerIP1' : 'bindAddress';
   const host = sameName(file.facts.host ?? file.given(key)?.value ?? '');

@@ -4,7 +4,7 @@ import { isSecret } from '../../../base/secrets.ts';
 import type { SizeKey } from '../../../model/deployment/store/store-facts.ts';
 import { readable } from '../../../model/deployment/text/readable.ts';
 
-/** Where data lies, how its files are cut, whose it is, and when what waits in it is due. */
+/** Keys that determine a store's location, file sizes, identity or delay levels. */
 const patterns = [
   /^ma?pp?edFileSize/i,
   /^(storePath|controllerStorePath|jRaftStorePath|tieredStore|broker(Cluster)?Name$)/i,
@@ -13,9 +13,9 @@ const patterns = [
 ];
 
 /**
- * Whether a store that exists was shaped by the value of `key` that counted so far, in whatever spelling. A line that had no
- * effect left the default in force: correcting it hands the process another value over old data, and it does not start,
- * starts on an empty folder, or deletes its queues.
+ * Whether an existing store depends on the value of `key`, under any spelling. An ineffective line left the default in
+ * force. Correcting it applies another value to old data, so the process may fail to start, start on an empty folder,
+ * or delete its queues.
  */
 export function shapesStore(key: string): boolean {
   return patterns.some((pattern) => pattern.test(key));
@@ -25,8 +25,8 @@ export const lookAtStoreFirst =
   'Check the store first: it was created while this line had no effect. Compare the sizes, folders and names on disk with the line, and correct it only if they agree or there is no store yet.';
 
 /**
- * What to do about a line that has had no effect and that means `key = value`: what has been in force instead is known, and a
- * store that exists was made with it.
+ * The remedy for an ineffective line that was meant as `key = value`. An existing store was created with the value that
+ * was in force instead.
  */
 export function correctOverStore(file: ConfFile, key: string, value: string): string {
   const meant = `${key} = ${isSecret(key) ? 'the same value' : value.trim()}`;
@@ -44,7 +44,7 @@ export function correctOverStore(file: ConfFile, key: string, value: string): st
   return lookAtStoreFirst;
 }
 
-/** Where the process has kept what `key` names while no line counted. */
+/** The folder that the process has actually used for `key`. */
 function folderInForce(file: ConfFile, key: string): string {
   const folder = oneLine(readable(file.text(key)));
   if (folder !== '') return folder;

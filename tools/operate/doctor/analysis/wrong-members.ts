@@ -5,16 +5,16 @@ import { raftKeys } from '../../../model/deployment/raft-members.ts';
 import type { Setting } from '../rule.ts';
 import { withSemicolons } from './separators.ts';
 
-/** What keeps a member of a Raft group from starting: a list that cannot be read, or a self id that is none of it. */
+/** An error that keeps a Raft member from starting: a malformed peer list, or a self id that is not in it. */
 export interface WrongMembers {
   readonly what: 'peers' | 'self-id' | 'no-number';
   readonly key: string;
   readonly text: string;
-  /** The line as it was meant, when that is sure. */
+  /** The corrected setting, if it is certain. */
   readonly lacks?: Setting;
 }
 
-/** null: the process finds itself in its list, or a key is misspelt, which D6 tells. */
+/** Checks a file's peer list and self id. Null if they are valid, or if the key is misspelt, which D6 reports. */
 export function wrongMembers(file: ConfFile): WrongMembers | null {
   const wrong = raftKeys(file).members === 'jRaftInitConf' ? wrongJRaft(file) : wrongDLedger(file);
   const isMisspelt = file.facts.pairs.some(({ key }) => misspelled.get(key) === wrong?.key);
@@ -34,7 +34,7 @@ function wrongDLedger(file: ConfFile): WrongMembers | null {
   if (new Set(peers.map(({ id }) => id)).size < peers.length) {
     return { what: 'peers', key, text: `${key} = ${list} contains a duplicate id` };
   }
-  // A broker makes its own brokerId of the number in it.
+  // A broker derives its brokerId from the number in its self id.
   if (file.role === 'broker' && self !== '' && !/^.\d+$/.test(self)) {
     return { what: 'no-number', key: selfId, text: `${selfId} = ${self} is not one letter followed by a number` };
   }

@@ -36,7 +36,7 @@ test('the operator is not told to wait for a slave that copied nothing between t
   assert.match(remedyWith(0), /waiting will not help.*procedure resync-replica/);
 });
 
-test('a running SYNC_MASTER without a slave is told to start it, and no files are mentioned', () => {
+test('the remedy for a running SYNC_MASTER without a slave is to start the slave', () => {
   const running = alone({ brokerRole: 'SYNC_MASTER', namesrvAddr: '10.0.0.9:9876' }, '4.9.7');
   const [found] = findingsOf('D18', running);
   assert.match(found!.text, /NameServers list no slave/);

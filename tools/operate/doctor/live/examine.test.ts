@@ -18,7 +18,7 @@ import { gone, healthy, namesrvWith, recordOf, replica } from '../../../model/cl
 
 const remark = 'no permission\u001B[2J\n\tat Broker.java';
 
-/** What is said of a broker that also is the NameServer, with these answers beside the usual ones. */
+/** Examines one fake server that is both NameServer and broker. `others` overrides its default responses. */
 async function examined(t: TestContext, name: string, others: Answers) {
   const { address, answers } = await fakeServer(t, new Map([...brokerAnswers(), ...others]));
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ [name]: [address] }));
@@ -26,7 +26,7 @@ async function examined(t: TestContext, name: string, others: Answers) {
   return await examine({ client: clientFor(t), namesrvAddrs: [address], say, pauseMs: 0, to: null, save: null });
 }
 
-test('what servers say is text, and no command for a terminal', async (t) => {
+test('terminal control characters in server responses are escaped', async (t) => {
   const runtime = { code: 0, body: Buffer.from('{"table":{"commitLogDiskRatio":"0.99","timerCongestNum":"3"}}') };
   const answers = new Map<number, ResponseInit>([
     [RequestCode.GET_BROKER_RUNTIME_INFO, runtime],
@@ -49,7 +49,7 @@ function newTopic(facts: Parameters<typeof replica>[1] = {}) {
 }
 const foundIn = (running: ReturnType<typeof healthy>) => diagnose(new Deployment([], [], [], [], running));
 
-test('a second look comes when slaves have had time to copy: once a minute with fixed roles since 5.0', () => {
+test('the second poll waits for slaves to sync their tables, which takes a minute with fixed roles since 5.0', () => {
   const fixed = { settings: new Map([['brokerRole', 'SLAVE']]) };
   const waits = [newTopic(), newTopic(fixed), newTopic({ ...fixed, release: '4.9.7' })].map((running) =>
     patienceMs(foundIn(running), running),
@@ -59,7 +59,7 @@ test('a second look comes when slaves have had time to copy: once a minute with 
   assert.equal(waits[2], waits[0]);
 });
 
-test('a second look at a NameServer that has just started comes when brokers have registered again', () => {
+test('the second poll of a newly started NameServer waits for brokers to register again', () => {
   const started = namesrvWith([], { address: '10.0.0.8:9876', groups: new Map() });
   const running = healthy({ namesrvs: [...healthy().namesrvs, started] });
   assert.ok(patienceMs(foundIn(running), running) > 30_000);
@@ -67,7 +67,7 @@ test('a second look at a NameServer that has just started comes when brokers hav
   assert.ok(patienceMs(foundIn(dead), dead) < 10_000);
 });
 
-test('what lasts at one of several places is told of it', () => {
+test('a finding that persists at only one of several servers is reported only there', () => {
   const running = newTopic();
   const lasting = new Set(foundIn(running).flatMap(kindsOf));
   const [master, first, second] = running.brokers;

@@ -17,11 +17,11 @@ export interface ExamineOptions {
   readonly namesrvAddrs: readonly string[];
   /** Receives progress messages, such as the servers that it is about to contact. */
   readonly say: (line: string) => void;
-  /** The release of an upgrade that is asked about; null: none is. */
+  /** The target release of an upgrade to check; null for none. */
   readonly to: string | null;
-  /** Takes the settings that were found, and says where each file is; null: nothing is written. */
+  /** Saves the live settings and returns each file's path; null to write nothing. */
   readonly save: ((files: readonly RunningFile[]) => ReadonlyMap<RunningFile, string>) | null;
-  /** What the user keeps for these servers; default: nothing. */
+  /** The user's own configuration files for these servers. Default: none. */
   readonly kept?: readonly ConfFile[];
   /** The time between the two polls. Default: `patienceMs`. */
   readonly pauseMs?: number;
@@ -33,9 +33,9 @@ export interface Examined {
 }
 
 /**
- * How long it can take until what is found has passed by itself. Controllers look for dead brokers every 5 s, and brokers register at
- * NameServers every 30 s. Slaves look every 3 s whether their tables are 10 s old, and since 5.0 with fixed roles whether they are a
- * minute old.
+ * How long to wait for transient findings to clear. Controllers scan for dead brokers every 5 s, and brokers register
+ * with NameServers every 30 s. Every 3 s, slaves sync tables older than 10 s, or than a minute with fixed roles since
+ * 5.0.
  */
 export function patienceMs(findings: readonly Finding[], { brokers }: Snapshot): number {
   const placesBy = (name: string) => findings.filter(({ rule }) => rule.name === name).flatMap(placesOf);

@@ -5,12 +5,12 @@ import { examine } from './examine.ts';
 
 const deadlineMs = 60_000;
 
-/** Whom the doctor asks. */
+/** The address and credentials of the cluster to examine. */
 export type Asked = Pick<Cluster, 'account' | 'namesrvAddr'>;
 
 /**
- * Findings as the command tells them, with a short second look.
- * @param answerMs who is silent for so long does not answer
+ * The live doctor's findings as text, with a short delay before the second poll.
+ * @param answerMs the response timeout
  */
 export async function findings({ account, namesrvAddr }: Asked, answerMs = 1_000): Promise<string[]> {
   await using client = new ReadOnlyClient({ account, tls: null, answerMs, perSecond: 500 });
@@ -19,7 +19,7 @@ export async function findings({ account, namesrvAddr }: Asked, answerMs = 1_000
   return examined.findings.map(({ rule, caseName, file, text }) => `${rule.id}/${caseName} ${file}: ${text}`);
 }
 
-/** @param usual findings that say nothing of what happened */
+/** Waits until the first finding matches `expected`, ignoring those that match `usual`. */
 export async function firstIs(asked: Asked, expected: RegExp, usual?: RegExp): Promise<void> {
   const isFirst = (found: readonly string[]) => expected.test(found.find((text) => !usual?.test(text)) ?? '');
   await until(`${expected} comes first`, () => findings(asked), isFirst, { deadlineMs });

@@ -22,7 +22,7 @@ export function possibleDefaults(
     if (typeof byDefault !== 'function') return false;
     const suffix = String(byDefault(anyHome));
     const value = normalized(settings.get(key) ?? '');
-    // Directly below the root directory is where newer releases look anyway.
+    // A path directly below the store root does not move: newer releases use it too.
     return value.endsWith(suffix) && value !== `${root}${suffix.slice(suffix.lastIndexOf('/'))}`;
   };
   return new Map(movedKeys.filter(isPossibleDefault).map((key) => [key, settings.get(key)!]));

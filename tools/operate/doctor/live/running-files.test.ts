@@ -14,7 +14,7 @@ import type { Unreachable } from '../../../model/cluster/unreachable.ts';
 const settingsIn = (file: string) =>
   new Map(readProperties(file, parseAllProperties).map(({ key, value }) => [key, value]));
 
-test('the settings of a sound cluster on many machines are as sound as its files', () => {
+test('the live settings of the production sample yield no findings', () => {
   const folder = path.join(projectRoot, 'configs/samples/production');
   const read = (role: string) =>
     readdirSync(folder)
@@ -37,7 +37,7 @@ test('the settings of a sound cluster on many machines are as sound as its files
   );
 });
 
-test('of a server that this machine alone may not reach, nothing is said that only a dead one leads to', () => {
+test('a server without a route from this machine is not reported as dead', () => {
   const noRoute = { kind: 'no-route', detail: 'not connected in 3000 ms' } as const;
   const toldOf = (unreachable: Unreachable) => {
     const running = healthy({ brokers: [replica(0, { ...gone, unreachable }), replica(1)] });
@@ -51,7 +51,7 @@ const writtenBy = path.join(import.meta.dirname, '../testing/cases/written-by');
 const chosen = ['defaultTopicQueueNums', 'mappedFileSizeCommitLog', 'mappedFileSizeConsumeQueue', 'storePathRootDir'];
 
 for (const release of ['4.9.7', '5.3.3'])
-  test(`of all that a broker of ${release} shows, what somebody has chosen is left`, () => {
+  test(`only the non-default settings of a ${release} broker are kept`, () => {
     const lines = settingsLines('broker', release, settingsIn(path.join(writtenBy, `broker-${release}.conf`)));
     const keys = lines.map(([key]) => key).filter((key) => !/^(broker\w+|listenPort|timerWheelEnable)$/.test(key));
     assert.deepEqual(keys.toSorted(), chosen);

@@ -7,19 +7,19 @@ import { possibleDefaults } from './possible-defaults.ts';
 import { serversOf } from './servers-of.ts';
 import { asConfigured, settingsLines } from './settings-lines.ts';
 
-/** The settings of a running server, as a file that it could be started with. */
+/** A configuration file reconstructed from the settings of a running server. */
 export interface RunningFile {
   readonly role: Role;
   readonly server: ServerSnapshot;
-  /** Assumed if the server reports none. */
+  /** The server's release, or an assumed one if it reports none. */
   readonly release: string;
   readonly lines: readonly Setting[];
-  /** Left out of `lines`: see `ConfFacts`. */
+  /** Settings omitted from `lines` because they may be defaults: see `ConfFacts.possibleDefaults`. */
   readonly possibleDefaults: ReadonlyMap<string, string>;
 }
 
 /**
- * Of every server that told its settings. A controller in a NameServer shares the file of that.
+ * Reconstructs a file for every server that returned its settings. An embedded controller shares its NameServer's file.
  * @param kept the user's own files, which show whether a path is configured or a default
  */
 export function runningFiles(running: Snapshot, kept: readonly ConfFile[] = []): RunningFile[] {
@@ -47,7 +47,7 @@ export function runningFiles(running: Snapshot, kept: readonly ConfFile[] = []):
   ];
 }
 
-/** What tells a member of the controllers' group from all others; '' without a controller. */
+/** A key that identifies a controller within its group; '' if the settings configure no controller. */
 function memberOf(settings: ServerSnapshot['settings']): string {
   const part = (key: string) => settings?.get(key) ?? '';
   const ids = `${part('controllerDLegerSelfId')}${part('jRaftServerId')}`;
@@ -60,9 +60,9 @@ function isOnlyOf(server: ServerSnapshot, file: ConfFile, running: Snapshot): bo
 }
 
 /**
- * The file as rules read it.
- * @param path where it was saved, or the address of its server
- * @param to the release of an upgrade that is asked about; null: none is
+ * Converts a reconstructed file to the form that rules read.
+ * @param path the saved file's path, or the server's address
+ * @param to the target release of an upgrade to check; null for none
  */
 export function confOf(file: RunningFile, path: string, to: string | null): ConfFile {
   const { role, server, release, lines } = file;

@@ -19,7 +19,7 @@ const fileOf = (address: string, ...lines: readonly Setting[]): RunningFile => {
   };
 };
 
-test('each server has a file named after it, and only its owner reads one with a secret', async () => {
+test('each server is saved to a file named after it, readable only by its owner if it has a secret', async () => {
   await using folder = await temporaryFolder();
   const site = path.join(folder.path, 'site');
   assertEmpty(site, 'site');

@@ -6,7 +6,7 @@ import { propertiesText } from '../../../base/text/properties-text.ts';
 import { isSecret } from '../../../base/secrets.ts';
 import type { RunningFile } from './running-files.ts';
 
-/** Throws `SetupError` for a folder with files: those of another day would count among the new ones. */
+/** Throws `SetupError` if the folder is not empty, because old files would be read together with the new ones. */
 export function assertEmpty(folder: string, typed: string): void {
   if (existsSync(folder) && readdirSync(folder).length > 0)
     throw new SetupError(`--save ${typed}: the folder already contains files. Specify a new or empty folder.`);
@@ -36,14 +36,14 @@ export function saveSite(
   );
 }
 
-/** As comments, so that other commands do not take them for configured. */
+/** Writes possible defaults as comments, so that other commands do not treat them as configured. */
 function possibleDefaultsText({ possibleDefaults }: RunningFile): string {
   const advice =
     "# This may be a default that changes in an upgrade. Uncomment it once the server's configuration file contains the line.";
   return Array.from(possibleDefaults, ([key, value]) => `${advice}\n#${propertiesText({ [key]: value })}`).join('');
 }
 
-/** `broker-a-10.0.1.1`: the role is in it, for whoever reads the folder. */
+/** A file name such as `broker-a-10.0.1.1`. It contains the role, so that the role can be inferred from it. */
 function nameOf({ role, server: { address }, lines }: RunningFile): string {
   const name = lines.find(([key]) => key === 'brokerName')?.[1] ?? role;
   const withRole = name.includes(role) ? name : `${role}-${name}`;

@@ -9,7 +9,7 @@ export function serversIn({
   return { broker: brokers, controller: controllers, namesrv: namesrvs, proxy: [] };
 }
 
-/** Those that can have been started with the file. */
+/** The running servers whose identifying settings match the file. */
 export function serversOf(file: ConfFile, running: Snapshot): ServerSnapshot[] {
   const keys = {
     broker: ['brokerClusterName', 'brokerName', 'brokerIP1', 'listenPort'],

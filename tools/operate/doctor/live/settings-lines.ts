@@ -4,20 +4,20 @@ import { keyAt } from '../../../../reference-impl/config/keys-at.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 import type { Setting } from '../rule.ts';
 
-/** What every process shows and no file needs: where it was installed, and what it works out itself. */
+/** Keys that every process reports but no file needs: installation paths and computed values. */
 const ofProcess = new Set(
   'configStorePath rocketmqHome brokerConfigPath configBlackList jraftConfig inBrokerContainer'
     .split(' ')
     .concat(Object.keys({ ...brokerFields('old', 0).constants, ...brokerFields('new', 0).constants })),
 );
-/** What controllers give a broker while it runs. */
+/** Keys that the controllers assign at run time. */
 const ofElection = new Set(['brokerId', 'brokerRole', 'haMasterAddress']);
-/** What tells one server from the next, also where it is the default. */
+/** Keys that identify a server, and are kept even at their default value. */
 const ofIdentity = new Set(['brokerName', 'brokerClusterName', 'brokerIP1', 'listenPort']);
 
 const ratioKey = 'accessMessageInMemoryMaxRatio';
 
-/** Undoes what a 5.x broker does when it starts with `brokerRole = SLAVE`: it takes 10 off this ratio (`BrokerStartup`). */
+/** Undoes an adjustment in `BrokerStartup`: a 5.x broker with `brokerRole = SLAVE` subtracts 10 from this ratio. */
 export function asConfigured(
   settings: ReadonlyMap<string, string>,
   release: string | null,
@@ -27,26 +27,26 @@ export function asConfigured(
   return new Map(settings).set(ratioKey, String(Number(settings.get(ratioKey)) + 10));
 }
 
-/** The settings of a running server as its file would need them: what its release takes anyway is left out. */
+/** The lines that a running server's file would need. Values equal to the release's defaults are omitted. */
 export function settingsLines(role: Role, release: string, settings: ReadonlyMap<string, string>): Setting[] {
   const isElected = settings.get('enableControllerMode') === 'true';
   return Array.from(settings, ([field, value]): Setting => [keyOf(role, release, field), value]).filter(
     ([key, value]) => {
       if (value === '' || value === 'null' || ofProcess.has(key) || (isElected && ofElection.has(key))) return false;
       if (ofIdentity.has(key)) return value !== '0';
-      // Without a line it is the port after that of the broker.
+      // The default HA port is `listenPort` + 1.
       if (key === 'haListenPort' && Number(value) === Number(settings.get('listenPort')) + 1) return false;
       const spec = keyAt(role, release, key)?.spec;
       if (spec === undefined) return true;
       const byDefault = defaultAt(spec, release);
-      // A folder or a name that the machine decides counts as chosen: another machine has another one.
+      // Keep a value whose default depends on the machine, since it would differ on another one.
       const isOfMachine = spec.kind === 'string' && typeof byDefault === 'function';
       return isOfMachine || !isDefault({ ...spec, default: byDefault }, value);
     },
   );
 }
 
-/** RocketMQ shows some settings by the names of its fields: `isEnableBatchPush` for `enableBatchPush`. */
+/** Maps a reported field name to its key: RocketMQ reports `enableBatchPush` as `isEnableBatchPush`, for example. */
 function keyOf(role: Role, release: string, field: string): string {
   const key = field.replace(/^is([A-Z])/, (_, first: string) => first.toLowerCase());
   return keyAt(role, release, field) === undefined && keyAt(role, release, key) !== undefined ? key : field;

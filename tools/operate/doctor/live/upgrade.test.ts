@@ -56,7 +56,7 @@ test('a saved file has a possible default only as a comment', (t) => {
   assert.match(readFileSync(saved, 'utf8'), /^#storePathCommitLog=\/home\/mq\/store\/commitlog$/m);
 });
 
-/** A standalone controller with the keys of `release`, which reports no release, beside brokers of 5.3.3. */
+/** A snapshot with brokers of 5.3.3 and a standalone controller that reports the keys of `release` but no version. */
 function withController(release: string): Snapshot {
   const settings = new Map(Array.from(keysAt('controller', release).keys(), (key) => [key, '']));
   settings.set('controllerStorePath', '/home/mq/DledgerController');
@@ -75,7 +75,7 @@ test('the release of a standalone controller is inferred from its keys, and repo
 
 test('the release is inferred although controllers omit whole classes of keys and add some of their own', () => {
   for (const release of ['5.1.4', '5.3.3', '5.5.0']) {
-    // As real controllers of these releases answer.
+    // These are the keys that real controllers of these releases report.
     const reported = [...keysAt('controller', release).values()]
       .filter(({ configClass }) => configClass !== 'NettyClientConfig' && configClass !== 'JraftConfig')
       .map(({ key }) => key.replace('processReadEvent', 'isProcessReadEvent'));

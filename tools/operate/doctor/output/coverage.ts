@@ -5,7 +5,7 @@ import { oneLine } from '../../../base/text/one-line.ts';
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import { type Deployment, inControllerMode, isEmbedded } from '../../../model/deployment/deployment.ts';
 
-/** More clusters than this are counted. */
+/** Further clusters are only counted. */
 const clustersShown = 8;
 
 const nouns: Readonly<Record<Role, readonly [one: string, several: string]>> = {
@@ -15,17 +15,17 @@ const nouns: Readonly<Record<Role, readonly [one: string, several: string]>> = {
   proxy: ['proxy', 'proxies'],
 };
 
-/** What the rules took for granted, and what they had nothing to look at of: without problems is not yet safe. */
+/** Says what was checked, assumed and not checked, because an absence of findings does not prove a cluster safe. */
 export function coverageText(clusters: readonly Deployment[]): string {
   const files = clusters.flatMap((cluster) => cluster.files);
   const containers = clusters.flatMap((cluster) => cluster.workloads);
-  // A running cluster says of every other part whether it is there.
+  // A live cluster reports all of its servers, so no role can be missing for lack of a file.
   const isLive = clusters.some(({ running }) => running !== null);
   const lacks = isLive ? ['Not checked: stores, accounts and certificates.'] : missing(files, containers);
   return [...apart(clusters), assumed(files, containers, isLive), ...lacks].map(oneLine).join('\n');
 }
 
-/** Where each of several clusters is. */
+/** A line that lists each cluster's location, if there are several. */
 function apart(clusters: readonly Deployment[]): string[] {
   if (clusters.length < 2) return [];
   const shown = clusters.slice(0, clustersShown).map(({ files }) => {

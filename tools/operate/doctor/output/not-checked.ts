@@ -1,7 +1,7 @@
 import { oneLine } from '../../../base/text/one-line.ts';
 import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
 
-/** The line that names a file or an answer that was not checked. */
+/** A line that reports a file or server response as not checked. */
 export function notCheckedText(item: LeftOut): string {
   return lineOf([item]);
 }
@@ -9,7 +9,7 @@ export function notCheckedText(item: LeftOut): string {
 const reasonsShown = 10;
 const placesShown = 3;
 
-/** The same for people: one line for each reason, and a count of what does not fit. */
+/** Reports unchecked items for the terminal: one line per reason, and a count of those omitted. */
 export function notCheckedLines(leftOut: readonly LeftOut[]): string[] {
   const groups = [...Map.groupBy(leftOut, ({ why }) => why).values()];
   const lines = groups.slice(0, reasonsShown).map(lineOf);
@@ -23,12 +23,12 @@ function lineOf(items: readonly LeftOut[]): string {
   return oneLine(`Not checked: ${abridged(places, placesShown)} (${items[0]!.why})`);
 }
 
-/** `a, b and 3 more` */
+/** Abbreviates a list of names: `a, b and 3 more`. */
 export function abridged(names: readonly string[], shown: number): string {
   return `${names.slice(0, shown).join(', ')}${names.length > shown ? ` and ${names.length - shown} more` : ''}`;
 }
 
-/** The sentence of a summary that follows such lines. */
+/** The summary sentence for `count` unchecked items. */
 export function incompleteText(count: number): string {
   return `The check is incomplete: ${count} ${count === 1 ? 'item was' : 'items were'} not checked.`;
 }

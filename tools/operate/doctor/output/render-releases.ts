@@ -15,7 +15,7 @@ const headings: Readonly<Record<Cost, string>> = {
   untidy: 'minor',
 };
 
-/** Which release to use for certain files, why, and what each later one has: for people. */
+/** Renders the recommended release, the reasons for it, and a table of the later releases' known issues. */
 export function renderReleases(releases: readonly ReleaseHits[], from: string, columns: number): string {
   const best = leastHarmful(releases)!;
   const present = releases.find(({ version }) => version === from);
@@ -38,7 +38,7 @@ export function renderReleases(releases: readonly ReleaseHits[], from: string, c
   return lines.map((line) => wrap(line, columns, indentationOf(line))).join('\n');
 }
 
-/** Of the lines that follow one that is too long. */
+/** The indentation for the continuation lines of a wrapped line. */
 function indentationOf(line: string): string {
   if (line.startsWith('- ')) return '  ';
   return ' '.repeat(/^\d[\d. ]+/.exec(line)?.[0].length ?? 0);
@@ -58,7 +58,7 @@ function withWorkaround({ issue }: Hit): string {
     : `- ${titleWithEvidence(issue)} ${workaroundText(issue)}`;
 }
 
-/** A line for each release: how many issues of each kind, and the worst that the best one lacks. */
+/** One row per release: its issue counts by harm, and its worst issue that the recommended release does not have. */
 function table(releases: readonly ReleaseHits[], best: ReleaseHits): string[] {
   const kinds = (Object.keys(costs) as Cost[]).filter((cost) =>
     releases.some(({ hits }) => hits.some(({ issue }) => issue.harm === cost)),

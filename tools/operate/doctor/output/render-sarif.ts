@@ -10,7 +10,7 @@ import type { LeftOut, Place } from '../../../model/deployment/platforms/workloa
 
 const schema = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
-/** Findings as a SARIF 2.1.0 log: each case of a rule is a rule of its own there, `D4/commas`. */
+/** Renders findings as a SARIF 2.1.0 log. Each case of a rule becomes a SARIF rule, such as `D4/commas`. */
 export function renderSarif(
   findings: readonly Finding[],
   references: References,

@@ -15,7 +15,7 @@ import { oneLine } from '../../../base/text/one-line.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
 
 const colours = { error: 'red', warning: 'yellow', note: 'cyan' } as const;
-/** More places than this are counted, and more consequences. */
+/** Further locations and consequences are only counted. */
 const placesShown = 5;
 const consequencesShown = 8;
 
@@ -24,7 +24,9 @@ export interface TextStyle {
   readonly columns: number;
 }
 
-/** Findings for people: causes in the order of their weight, each with what goes away with it; each kind is explained once. */
+/**
+ * Renders findings for the terminal: root causes by severity, each with its consequences. Each kind is explained once.
+ */
 export function renderText(
   { clusters, leftOut }: Pick<Read, 'clusters' | 'leftOut'>,
   findings: readonly Finding[],
@@ -38,7 +40,7 @@ export function renderText(
   );
   const procedures = (byCause.get(null) ?? []).flatMap((finding) => finding.procedures);
   const unread = notCheckedLines(leftOut);
-  // No mistakes: a rehearsal on that server does not try them.
+  // Not findings: these settings are valid, but a rehearsal on Switchlab's own server does not test them.
   const lacks = ownServerLacks(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
   const notRehearsed = lacks.map((setting) => {
     return wrap(`Switchlab's own server ignores ${oneLine(setting)}.`, style.columns, '  ');
@@ -55,7 +57,7 @@ export function renderText(
   ].join('\n');
 }
 
-/** That a release has known issues is no mistake of the files. */
+/** A line about the release's known issues, which are not findings about the files. */
 function issuesOf(cluster: Deployment): string[] {
   const count = issueCount(cluster);
   if (count === null) return [];

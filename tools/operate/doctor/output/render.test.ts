@@ -38,7 +38,7 @@ const plain = { colour: false, columns: 100 };
 const read = { clusters: [deployment], leftOut: [{ path: 'x.properties', line: 1, why: 'cannot tell' }] };
 const text = renderText(read, findings, references, plain);
 
-test('people read the cause, its places and what to do, each kind explained once', () => {
+test('the text output shows the cause, its locations and the remedy, and explains each kind once', () => {
   assert.match(text, /^error {4}broker-0\.conf:8\n {9}D4: commas in controllerAddr = [^]*?also +broker-1\.conf:8$/m);
   assert.equal(text.split('Separate the controllers with semicolons.').length, 2);
   assert.equal(text.split('D4: commas').length, 2);
@@ -52,12 +52,12 @@ test('people read the cause, its places and what to do, each kind explained once
   assert.ok(text.split('\n').every((line) => line.length <= 101));
 });
 
-test('colours are asked for', () => {
+test('colours are used only on request', () => {
   assert.ok(!text.includes('\u001B['));
   assert.ok(renderText(read, findings, references, { ...plain, colour: true }).includes('\u001B[31m'));
 });
 
-test('no output holds the value of a secret', () => {
+test('no output format contains the value of a secret', () => {
   const outputs = [
     text,
     renderJson(read, findings, references),
@@ -70,7 +70,7 @@ test('no output holds the value of a secret', () => {
   }
 });
 
-test('what files say and how they are called is text, and no command for a terminal', () => {
+test('control characters in file names and settings are escaped', () => {
   const path = 'a\u001B[2J\n::error::b.conf';
   const odd = new Deployment([file(path, 'broker', { 'un\u001B[2Jheard': 'x\u0007y' })]);
   const others = new Deployment([file(`2/${path}`, 'broker', { brokerClusterName: 'c\u001B' })]);
@@ -126,7 +126,7 @@ test('SARIF 2.1.0 has what its schema requires', () => {
   for (const rule of rules!) {
     assert.ok(rule.shortDescription!.text && rule.fullDescription!.text && rule.help!.text, rule.id);
     assert.ok(severities.some((severity) => severity === rule.defaultConfiguration!.level));
-    // A reason of ours has no page.
+    // A case based on Switchlab's own reasoning has no link.
     assert.ok(rule.helpUri === undefined || URL.canParse(rule.helpUri));
   }
   assert.equal(run!.results!.length, findings.length);

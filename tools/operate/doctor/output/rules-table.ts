@@ -16,7 +16,7 @@ export function renderRules(references: References): string {
     .join('\n\n');
 }
 
-/** Names of outlines have <words> that Markdown would take for HTML. */
+/** Escapes the <placeholders> in scenario outline names, which Markdown would treat as HTML. */
 function shownProof(text: string): string {
   return text.replaceAll('<', '\\<');
 }

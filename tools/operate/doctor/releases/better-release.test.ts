@@ -24,7 +24,7 @@ function recommendations(cluster: Deployment): string[] {
   return all;
 }
 
-test('a release that needs minInSyncReplicas=2 is recommended to a pair with its cost, in one sentence', () => {
+test('a recommendation of minInSyncReplicas=2 to a two-broker group states its cost in the same sentence', () => {
   for (const sentence of [groupOf(2), groupOf(2, 1)].flatMap(recommendations)) assert.match(sentence, cost);
   for (const sentence of recommendations(groupOf(1))) assert.match(sentence, /single broker refuses all writes/);
   for (const sentence of recommendations(groupOf(3))) assert.doesNotMatch(sentence, /refuses/);

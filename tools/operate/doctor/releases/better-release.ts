@@ -13,23 +13,23 @@ import { asRelease, type Hit, hitsOf } from './known-issues.ts';
 
 type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
 
-/** What a release has for certain files. */
+/** The known issues of one release that apply to a deployment. */
 export interface ReleaseHits {
   readonly version: string;
   readonly hits: readonly Hit[];
-  /** Settings with which some of them do no harm. */
+  /** The settings that work around some of the issues. */
   readonly settings: Settings;
   /** The number of brokers that can be in sync in the smallest group in controller mode; Infinity without such a group. */
   readonly fewestReplicas: number;
 }
 
 /**
- * The known issues of `from` and each later release for these files, the newest first. Releases that know nothing of controller
- * mode are left out for brokers that use it.
+ * The known issues of `from` and each later release for these files, newest first. Releases without controller mode are
+ * omitted if the brokers use it.
  */
 export function laterReleases(deployment: Deployment, from: string): ReleaseHits[] {
   const listed = listedReleases().filter((version) => gte(version, from));
-  // The list lacks old releases, which are no choice any more; somebody may still run one.
+  // The list omits old releases that are no longer recommended, but the user may still run one.
   const later = listed.includes(from) || !tabledReleases.includes(from) ? listed : [...listed, from];
   const switches = deployment.switchingBrokers.length > 0;
   const fewestReplicas = fewestReplicasOf(deployment);
@@ -60,7 +60,7 @@ export function releaseText({ version, settings, fewestReplicas }: ReleaseHits):
   return `${text} (${fewestReplicas === 1 ? `a single broker refuses all writes with that setting; ${pairCost}` : pairCost})`;
 }
 
-/** Which release to take in place of `version`: the only place that names one. */
+/** Recommends a release in place of `version`. Remedies must not name a release themselves. */
 export function releaseAdvice(deployment: Deployment, version: string): string {
   const compared = `${releasesCommand(deployment, version)} compares the releases.`;
   const later = laterReleases(deployment, version);
@@ -78,8 +78,8 @@ export function releasesCommand(deployment: Deployment, version: string): string
 }
 
 /**
- * Whether to go to a release with these files. "Do not" is said where another one spares them what everybody has every day, a loss of
- * messages, or somebody who gets in.
+ * Advises for or against upgrading to `version`. It advises against if a later release avoids an issue that always
+ * occurs, loses messages, or grants unauthorized access.
  */
 export function verdictOn(deployment: Deployment, version: string): string {
   const releases = laterReleases(deployment, version);
@@ -100,10 +100,10 @@ export function verdictOn(deployment: Deployment, version: string): string {
   return `Do not upgrade to ${version} with these files: ${title[0]!.toLowerCase()}${title.slice(1)}${already} ${advice}`;
 }
 
-/** Where the settings of a running cluster will be, if its owner saves them. */
+/** The folder suggested for saving a running cluster's settings. */
 export const unsavedFolder = 'running-conf/';
 
-/** The file, or the folder around all of them, as the user can type it. */
+/** The single file, or the common folder of all files, as a shell argument. */
 function folderOf({ files }: Deployment): string {
   if (files.some((file) => isServer(file.path))) return unsavedFolder;
   const [first, ...others] = files.map((file) => file.path);
@@ -114,14 +114,14 @@ function folderOf({ files }: Deployment): string {
   return quoted(path.relative(userFolder(), folder) || '.');
 }
 
-/** The one with the least harm once its settings are made; of equals the newest. */
+/** The release with the least harm once workaround settings are applied. Ties go to the newest. */
 export function leastHarmful(releases: readonly ReleaseHits[]): ReleaseHits | undefined {
   return releases.toSorted((a, b) => compareHarm(a, b))[0];
 }
 
 /**
- * Compares what is left with the settings, by the number of issues: first those that everybody has every day, then those that
- * take a rare moment, the worst kind of harm first.
+ * Compares two releases by their numbers of issues without a workaround setting. Issues that always occur outrank rare
+ * ones, and within each class the worse harm comes first.
  */
 export function compareHarm(a: ReleaseHits, b: ReleaseHits): number {
   const [ofA, ofB] = [harmOf(a), harmOf(b)];

@@ -22,14 +22,14 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 
 const releases = listedReleases().toSorted(compare);
 
-/** Keys with which an issue hits a file of its role. */
+/** The settings that make a file of the issue's role affected. */
 function keysFor({ hits }: KnownIssue): Keys {
   const wanted = Object.entries(hits.settings).filter(([, value]) => value !== 'unset');
   if (hits.beside === 'small-log-files') wanted.push(['mappedFileSizeCommitLog', 262_144]);
   return Object.fromEntries(wanted.map(([key, value]) => [key, value === 'set' ? 'PROM' : value]));
 }
 
-/** A cluster of that release which the issue hits, if any of that release does. */
+/** A cluster of the given release and mode that meets all of the issue's conditions. */
 function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment {
   const { role, hits } = issue;
   const own = keysFor(issue);
@@ -56,7 +56,7 @@ function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment 
 }
 
 for (const issue of knownIssues().filter(({ hits }) => hits.during === undefined)) {
-  test(`${issue.id}: told of every release that has it, and of no other`, () => {
+  test(`${issue.id} is reported for exactly the affected releases`, () => {
     const isReported = (version: string) => (mode: Mode) =>
       hitsOf(clusterFor(issue, mode, version)).some((hit) => hit.issue === issue);
     const reported = releases.filter((version) => issue.hits.modes.some(isReported(version)));
@@ -67,7 +67,7 @@ for (const issue of knownIssues().filter(({ hits }) => hits.during === undefined
   });
 }
 
-test('an issue is not told where a setting prevents it', () => {
+test('an issue is not reported if a setting prevents it', () => {
   const lone = (keys: Keys) =>
     hitsOf(new Deployment([0, 1].map((i) => broker(i, keys, { version: '5.5.1' })))).some(
       ({ issue }) => issue.id === 'lone-master-acknowledges',
@@ -76,7 +76,7 @@ test('an issue is not told where a setting prevents it', () => {
   assert.equal(lone({ minInSyncReplicas: 2 }), false);
 });
 
-test('releases that are older than the listed ones have their issues, and are compared with the others', () => {
+test('a release older than the listed ones has its issues, and is compared with the others', () => {
   const old = new Deployment([fixedBroker(0, {}, { version: '4.4.0' }), namesrv({}, { version: '4.4.0' })]);
   const exposed = hitsOf(old).flatMap(({ issue: { id, harm } }) => (harm === 'exposed' ? [id] : []));
   assert.deepEqual(exposed, ['advisory-cve-2019-17572', 'advisory-cve-2023-33246', 'advisory-cve-2023-37582']);
@@ -85,7 +85,7 @@ test('releases that are older than the listed ones have their issues, and are co
   assert.ok(!laterReleases(old, '4.4.9').some(({ version }) => version === '4.4.9'));
 });
 
-test('what an upgrade brings is told to those who come from a release without it', () => {
+test('an upgrade issue is reported only when upgrading from an unaffected release', () => {
   const reported = (from: string) =>
     hitsOf(new Deployment([0, 1].map((i) => fixedBroker(i, {}, { version: '5.4.0', from })))).some(
       ({ issue }) => issue.id === 'slave-misses-topics-of-older-master',
@@ -95,14 +95,14 @@ test('what an upgrade brings is told to those who come from a release without it
 });
 
 for (const sample of ['production', 'production-4.9']) {
-  test(`no advice for ${sample} names a release that does more harm to it than another one`, () => {
+  test(`the advice for ${sample} always names the least harmful release`, () => {
     const base = `${projectRoot}/configs/samples/${sample}`;
     const { deployment } = readDeployment({ base, paths: ['.'] });
     for (const from of releases) {
       const later = laterReleases(deployment, from);
       const named = /^Use (\S+?):? /.exec(releaseAdvice(deployment, from))?.[1] ?? from;
       const taken = later.find(({ version }) => version === named);
-      // A release without controller mode is no choice for files that use it.
+      // Skip releases without controller mode if the files use it.
       if (taken === undefined) continue;
       for (const other of later)
         assert.ok(compareHarm(taken, other) <= 0, `from ${from}: ${named}, not ${other.version}`);
@@ -111,7 +111,7 @@ for (const sample of ['production', 'production-4.9']) {
   });
 }
 
-test('only the comparison of releases names one to take', () => {
+test('no remedy of a rule recommends a specific release', () => {
   const names = /\b([Uu]se|[Tt]ake|(?<!an )[Uu]pgrade to|[Gg]o to) (release )?\d+\.\d+/;
   const remedies = rules.flatMap(({ id, cases }) =>
     Object.entries(cases).map(([name, { remedy }]) => [`${id}/${name}`, remedy] as const),
@@ -122,7 +122,7 @@ test('only the comparison of releases names one to take', () => {
   );
 });
 
-test('the command that compares releases names a folder around all files, also of files elsewhere', () => {
+test('the releases command names a folder that contains all files, even those outside the working folder', () => {
   const at = (place: string) => new ConfFile({ ...broker(0, {}, { version: '5.3.3' }).facts, path: place });
   const command = (...places: readonly string[]) => releasesCommand(new Deployment(places.map(at)), '5.3.3');
   assert.match(command('conf/a/b.conf', 'conf/c.conf'), / -- conf --from 5\.3\.3$/);

@@ -5,7 +5,7 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
 import { membersOf } from '../../../model/deployment/raft-members.ts';
 
-/** A known issue of a release, and the files that it hits. */
+/** A known issue and the files that it affects. */
 export interface Hit {
   readonly issue: KnownIssue;
   readonly files: readonly ConfFile[];
@@ -13,7 +13,7 @@ export interface Hit {
 
 let ranked: readonly KnownIssue[] | undefined;
 
-/** The known issues that affect these files on their releases: the worst first, and of equally bad ones those that were seen. */
+/** The known issues that affect these files, most harmful first. Within one harm level, observed issues come first. */
 export function hitsOf(deployment: Deployment): Hit[] {
   const isOnlyRead = (issue: KnownIssue) => Number(evidenceOf(issue).level === 'read');
   ranked ??= [...Map.groupBy(knownIssues(), ({ harm }) => harm).values()].flatMap((same) =>
@@ -25,7 +25,7 @@ export function hitsOf(deployment: Deployment): Hit[] {
   });
 }
 
-/** What is known of the releases that the user named, in a sentence; null when that is nothing. */
+/** A sentence that counts the known issues of the releases that the user named; null if there are none. */
 export function issueCount(deployment: Deployment) {
   const named = hitsOf(deployment).filter(({ files }) => files.some(({ facts }) => facts.versionGiven));
   const versions = [...new Set(named.flatMap(({ files }) => files.map(({ version }) => version)))].toSorted(compare);
@@ -36,7 +36,7 @@ export function issueCount(deployment: Deployment) {
   return { text, version, worst: costs[named[0]!.issue.harm] };
 }
 
-/** The same files, read by another release. */
+/** The same deployment, as another release would read it. */
 export function asRelease(
   { files, probes, workloads, auxiliaryFiles, running }: Deployment,
   version: string,
@@ -49,9 +49,9 @@ function isHit({ role, affected, hits, avoid }: KnownIssue, file: ConfFile, depl
   const isOfRole = role === 'controller' ? deployment.controllers.includes(file) : role === file.role;
   if (!isOfRole || !satisfies(file.version, affected)) return false;
   const { from } = file.facts;
-  // Who comes from a release that has it brought it along.
+  // An upgrade issue applies only when coming from an unaffected release.
   if (hits.during === 'upgrade' && (from === undefined || satisfies(from, affected))) return false;
-  // The files are those of the mode and the release that the cluster is in: that it will leave them is not known here.
+  // The files describe only the current state, so a change of mode or a rollback cannot be predicted.
   if (hits.during === 'mode-change' || hits.during === 'way-back') return false;
   if (!modesOf(file, deployment).some((mode) => hits.modes.includes(mode))) return false;
   if (hits.beside !== undefined && !preconditions[hits.beside](deployment)) return false;
@@ -71,7 +71,7 @@ const preconditions = {
     brokers.some((broker) => broker.flag('compressedRegister') && lt(broker.facts.from ?? broker.version, '5.0.0')),
 } as const;
 
-/** How brokers get their roles: that of a broker, or those of all brokers around another server. */
+/** A broker's mode or, for another server, the modes of the deployment's brokers. */
 function modesOf(file: ConfFile, { brokers, groups, controllers }: Deployment): readonly Mode[] {
   if (file.role === 'broker') {
     if (inControllerMode(file)) return ['controller'];
@@ -84,7 +84,7 @@ function modesOf(file: ConfFile, { brokers, groups, controllers }: Deployment): 
   return around.length === 0 ? ['fixed-roles'] : around;
 }
 
-/** Whether all settings count in the file. A number stands for itself and more. */
+/** Whether the file has all of these settings in effect. A number is a minimum. */
 function holds(file: ConfFile, settings: KnownIssue['hits']['settings']): boolean {
   return Object.entries(settings).every(([key, wanted]) => {
     if (wanted === 'set' || wanted === 'unset') return (file.given(key) !== undefined) === (wanted === 'set');

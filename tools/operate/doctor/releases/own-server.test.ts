@@ -12,12 +12,12 @@ const broker = (version: string, settings: Readonly<Record<string, string>>) => 
   return new ConfFile({ path: 'b.conf', role: 'broker', version, versionGiven: true, host: null, pairs });
 };
 
-test("settings that Switchlab's own server lacks are named with their place, and never with their value", () => {
+test("settings that Switchlab's own server ignores are listed with their location, but not their value", () => {
   const file = broker('5.3.3', {
     brokerName: 'a',
     transientStorePoolEnable: 'true',
     sendMessageThreadPoolNums: '3',
-    // As the server behaves, and as it is by default.
+    // Not listed: these values match the server's behaviour or the default.
     brokerFastFailureEnable: 'false',
     messageStorePlugIn: '',
     metricsGrpcExporterHeader: 'key:hunter2',
@@ -29,7 +29,7 @@ test("settings that Switchlab's own server lacks are named with their place, and
   ]);
 });
 
-test('keys that a release does not know are none of them', () => {
+test('keys that the release does not support are not listed as ignored', () => {
   assert.deepEqual(
     ownServerLacks([broker('4.9.7', { enableCompaction: 'true', coldDataFlowControlEnable: 'true' })]),
     [],

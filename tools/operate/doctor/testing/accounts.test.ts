@@ -15,14 +15,14 @@ interface Known {
   readonly admin: boolean;
 }
 type Outcome = 'refused' | readonly Known[];
-/** Texts of plain_acl.yml, and what brokers made of them: they did not start, or had these accounts. */
+/** A plain_acl.yml and its recorded outcome on real brokers: they failed to start, or loaded these accounts. */
 type Recorded = { name: string; text?: string; base64?: string } & Record<'4.9.7' | '5.3.2', Outcome>;
 
 const golden = new URL('../../../../golden/acl/accounts-files.json', import.meta.url);
 const recorded = JSON.parse(readFileSync(golden, 'utf8')) as readonly Recorded[];
 const secrets = /long-secret|another-secret|bcdef|0123456|ecret"/;
 
-test('a file of accounts is refused when brokers refuse it, with its line, and means the same accounts otherwise', () => {
+test('an accounts file is rejected exactly if real brokers reject it, and otherwise yields the same accounts', () => {
   assert.ok(recorded.length > 70);
   for (const { name, text, base64, ...outcomes } of recorded) {
     const read = readAccounts({
@@ -52,7 +52,7 @@ test('a file of accounts is refused when brokers refuse it, with its line, and m
   }
 });
 
-test('accounts in a Secret are read, written out or in Base64', () => {
+test('accounts in a Secret are read from stringData and from Base64 data', () => {
   const text = "accounts:\n- accessKey: operator\n  secretKey: 'short'\n";
   const block = text.replaceAll(/^/gm, '    ');
   const data = {
@@ -73,7 +73,7 @@ test('accounts in a Secret are read, written out or in Base64', () => {
   }
 });
 
-test('a proxy needs no account when the network of its brokers needs none', () => {
+test("a proxy needs no account if its brokers' subnet is on the allow list", () => {
   const old = { version: '5.2.0', assumed: true };
   const proxy = file('rmq-proxy.json', 'proxy', { rocketMQClusterName: 'production' }, old);
   const foundWith = (white: string) => {

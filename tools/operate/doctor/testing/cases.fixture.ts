@@ -7,7 +7,7 @@ const fixtures = ruleFolders
   .map((folder) => path.join(import.meta.dirname, '../rules', folder, 'clusters.fixture.ts'))
   .filter((file) => existsSync(file));
 
-/** The made-up clusters of every rule. */
+/** The test clusters from every rule's `clusters.fixture.ts`. */
 export const cases: readonly CaseOfClusters[] = (
   await Promise.all(fixtures.map(async (file) => (await import(file)) as { cases: readonly CaseOfClusters[] }))
 ).flatMap(({ cases: own }) => own);

@@ -6,35 +6,35 @@ import { file, found } from './cluster.fixture.ts';
 import { rules } from '../rules/index.ts';
 import { shown } from '../../../model/deployment/shown.ts';
 
-/** Every DLedger group hears that there is a way out, and who names a release what is wrong with it: no mistakes of these clusters. */
+/** Findings to ignore unless expected: the advice to leave DLedger mode, and a named release's known issues. */
 const isNoMistake = (kind: string) =>
   kind === 'D26/leave' || rules.find(({ id }) => id === 'D19')!.cases[kind.slice(4)]?.harm === 'release';
 
 for (const { finds, bad, nearMiss, probes, beside, running, kept } of cases) {
-  test(`${finds.join(' and ')}: found, and not in its near-miss`, () => {
+  test(`${finds.join(' and ')} is reported for the bad cluster, and not for its near miss`, () => {
     const reported = (kinds: readonly string[]) => kinds.filter((kind) => !isNoMistake(kind) || finds.includes(kind));
     assert.deepEqual(reported(found(bad, probes, beside?.[0], running?.[0], kept)), finds);
     assert.deepEqual(reported(found(nearMiss, probes, beside?.[1], running?.[1], kept)), []);
   });
 }
 
-test('values that hold a secret are not shown', () => {
+test('secret values are masked', () => {
   for (const key of ['metricsGrpcExporterHeader', 'metricsPromExporterHeader', 'socksProxyConfig', 'sslKeyPassword'])
     assert.equal(shown(key, 'Bearer abc'), `${key} = ****`);
 });
 
-test('a class within a class is no variable', () => {
+test('a nested Java class name is not reported as a variable', () => {
   const more = (key: string, value: string) => [file('b.conf', 'broker', {}, { more: [{ key, value, line: 1 }] })];
   assert.deepEqual(found(more('authenticationProvider', 'com.acme.Auth$Provider')), []);
   assert.deepEqual(found(more('storePathRootDir', '$HOME/store')), ['D6/variable']);
 });
 
-test('a broker container may name the files of its brokers', () => {
+test('a BrokerContainer file with brokerConfigPaths has no findings', () => {
   const keys = { listenPort: 10811, brokerConfigPaths: '/conf/broker-a.conf:/conf/broker-b.conf' };
   assert.deepEqual(found([file('broker-container.conf', 'broker', keys)]), []);
 });
 
-test('words of a licence at the head are no keys, and keys in there count', () => {
+test('the words of a leading XML licence are not reported as keys, but real keys in it are checked', () => {
   const licence = '<!--\n  Licensed to nobody\n  brokerId = one\n  -->\n';
   const read = (text: string) => found([file('b.conf', 'broker', {}, { more: parseProperties(text, 'b.conf') })]);
   assert.deepEqual(read(licence), ['D6/value']);

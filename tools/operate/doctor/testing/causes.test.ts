@@ -6,7 +6,7 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
 import { rules } from '../rules/index.ts';
 
-/** Findings that stand for themselves, by place and text, in a cluster of files with these texts. */
+/** The root causes, as `path:line rule/case`, in a cluster of broker files with these texts. */
 function causes(texts: Readonly<Record<string, string>>, version?: string): string[] {
   const files = Object.entries(texts).map(([path, text]) => {
     const more = parseProperties(Buffer.from(text).toString('latin1'), path);
@@ -49,12 +49,12 @@ for (const [line, found] of [
   ['//enableControllerMode=true', 'D7/mode-missing'],
   ['', 'D7/mode-missing'],
 ] as const)
-  test(`controller mode does not count: "${line}" is the one finding`, () => {
+  test(`the ineffective controller mode line "${line}" is the only root cause`, () => {
     const place = found === 'D7/mode-missing' && line === '' ? 8 : 7;
     assert.deepEqual(causes({ 'b.conf': elected(line) }), [`b.conf:${place} ${found}`]);
   });
 
-test('a broker that is taken out of controller mode is told about its role', () => {
+test('a broker with controller mode turned off gets a finding about its fixed role', () => {
   const found = ['b.conf:3 D8/slave-id', 'b.conf:8 D7/mode-off'];
   assert.deepEqual(causes({ 'b.conf': elected('enableControllerMode=false') }), found);
 });
@@ -112,12 +112,12 @@ for (const [what, texts, found, version] of [
     'a:6 D6/misspelled',
   ],
 ] as const)
-  test(`${what}: what follows from it has no finding of its own`, () => {
+  test(`${what} is the only root cause`, () => {
     const errors = causes(texts, version).filter((cause) => !/D62\/ends|D10/.test(cause));
     assert.deepEqual(errors, [found]);
   });
 
-test('what each of many groups has wrong is looked at together, and what follows is told at its own group', () => {
+test('a mistake shared by many groups takes few trials, and each consequence is attributed to its own group', () => {
   const groupOf = (path: string) => Number.parseInt(path) >> 1;
   const files = Array.from({ length: 60 }, (_, i) => {
     const address = `10.0.0.${i + 1}`;

@@ -9,18 +9,18 @@ import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/au
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import type { BrokerStore } from '../../../model/deployment/store/store-facts.ts';
 
-/** What a file of a made-up cluster sets; null takes a key of the usual ones away. */
+/** The settings of a test file. Null removes a key that the fixture sets by default. */
 export type Keys = Readonly<Record<string, string | number | boolean | null>>;
 
 export interface Facts extends Partial<Pick<ConfFacts, 'store' | 'controllerStore' | 'host' | 'from'>> {
   readonly version?: string;
-  /** The user did not name the version: known mistakes of it are not told. */
+  /** Treats the version as not given by the user, which suppresses its known issues. */
   readonly assumed?: boolean;
-  /** Lines beyond those that the keys make. */
+  /** Extra lines, appended after those from the keys. */
   readonly more?: ConfFacts['pairs'];
 }
 
-/** One file of a made-up cluster. */
+/** Builds a configuration file for a test cluster. */
 export function file(path: string, role: Role, keys: Keys, facts: Facts = {}): ConfFile {
   const { version, assumed, more = [], ...others } = facts;
   const set = Object.entries(keys).filter(([, value]) => value !== null);
@@ -29,7 +29,7 @@ export function file(path: string, role: Role, keys: Keys, facts: Facts = {}): C
   return new ConfFile({ path, role, pairs, host: null, ...known, ...others });
 }
 
-/** A broker's file with these bytes, each a character. */
+/** A broker's file with these raw bytes, given as Latin-1 characters. */
 export function savedBytes(bytes: string, facts: Facts = {}, path = 'b.conf'): ConfFile {
   return file(path, 'broker', {}, { ...facts, more: parseProperties(bytes, path) });
 }
@@ -58,7 +58,7 @@ export function namesrv(keys: Keys = {}, facts: Facts = {}): ConfFile {
   return file('namesrv.conf', 'namesrv', { listenPort: 9876, ...keys }, facts);
 }
 
-/** A jRaft controller of three, its lists in order. */
+/** The first of three jRaft controllers, with consistent lists. */
 export function jRaft(keys: Keys = {}): ConfFile {
   return file('controller-0.conf', 'controller', {
     controllerType: 'jRaft',
@@ -71,7 +71,7 @@ export function jRaft(keys: Keys = {}): ConfFile {
   });
 }
 
-/** Replica of broker-a on 10.0.1.1, 10.0.1.2 …, in controller mode, with nothing to find. */
+/** A valid controller-mode replica of broker-a, on 10.0.1.1, 10.0.1.2 and so on. */
 export function broker(number = 0, keys: Keys = {}, facts: Facts = {}): ConfFile {
   const host = `10.0.1.${number + 1}`;
   const usual = {
@@ -89,14 +89,14 @@ export function broker(number = 0, keys: Keys = {}, facts: Facts = {}): ConfFile
   return file(`broker-${number}.conf`, 'broker', { ...usual, ...keys }, facts);
 }
 
-/** The same with a fixed role: 0 is master, others are slaves. */
+/** A valid fixed-role replica of broker-a. Number 0 is the master. */
 export function fixedBroker(number = 0, keys: Keys = {}, facts: Facts = {}): ConfFile {
   const off = { enableControllerMode: null, controllerAddr: null, allAckInSyncStateSet: null };
   const role = { brokerRole: number === 0 ? 'ASYNC_MASTER' : 'SLAVE', brokerId: number, slaveReadEnable: true };
   return broker(number, { ...off, ...role, ...keys }, facts);
 }
 
-/** The broker in a container that has the network of its machine. */
+/** Puts a broker in a container on the host's network. */
 export function onHostNetwork({ facts }: ConfFile, more: Partial<Workload> = {}): ConfFile {
   const workload: Workload = {
     path: 'compose.yaml',
@@ -115,17 +115,17 @@ export function onHostNetwork({ facts }: ConfFile, more: Partial<Workload> = {})
   return new ConfFile({ ...facts, workload });
 }
 
-/** Member of a DLedger group of three, n0 on 10.0.1.1 and so on, with nothing to find. */
+/** A valid member of a three-member DLedger group: n0 on 10.0.1.1, and so on. */
 export function dledgerBroker(number = 0, keys: Keys = {}, facts: Facts = {}): ConfFile {
   const members = [0, 1, 2].map((i) => `n${i}-10.0.1.${i + 1}:40911`).join(';');
   const dledger = { enableDLegerCommitLog: true, dLegerGroup: 'a', dLegerPeers: members, dLegerSelfId: `n${number}` };
   return fixedBroker(number, { brokerRole: null, brokerId: null, ...dledger, ...keys }, facts);
 }
 
-/** A whole group of them, each with the same other keys. */
+/** All three members of a DLedger group, each with the extra `keys`. */
 export const dledgerGroup = (keys: Keys = {}) => [0, 1, 2].map((number) => dledgerBroker(number, keys));
 
-/** A store with these facts, others as of a broker that never ran in controller mode. */
+/** A broker store with these facts. The defaults are those of a store that never ran in controller mode. */
 export function store(facts: Partial<BrokerStore>): BrokerStore {
   return {
     path: 'store',
@@ -151,22 +151,22 @@ export function accountsFile(text: string, path = 'plain_acl.yml'): AuxiliaryFil
   }).auxiliaryFiles![0]!;
 }
 
-/** A cluster in which exactly `finds` is found, and one that resembles it in which nothing is. */
+/** A test case: the `bad` cluster yields exactly `finds`, and the similar `nearMiss` yields nothing. */
 export interface CaseOfClusters {
   readonly finds: readonly string[];
   readonly bad: readonly ConfFile[];
   readonly nearMiss: readonly ConfFile[];
   readonly probes?: readonly string[];
-  /** Files beside those of `bad`, and of `nearMiss`. */
+  /** The auxiliary files of each cluster. */
   readonly beside?: readonly [bad: readonly AuxiliaryFile[], nearMiss: readonly AuxiliaryFile[]];
-  /** What the servers of `bad` tell while they run, and those of `nearMiss`. */
+  /** The live snapshot of each cluster. */
   readonly running?: readonly [bad: Snapshot, nearMiss: Snapshot];
-  /** Files that the user keeps for them. */
+  /** The user's own files, to compare with the live snapshots. */
   readonly kept?: readonly ConfFile[];
 }
 
 export const usual = [controller(), broker(0), broker(1)];
-/** The usual cluster with another controller, or another first broker. */
+/** The `usual` cluster with its controller replaced. */
 export const withController = (other: ConfFile) => [other, broker(0), broker(1)];
 export const withBroker = (other: ConfFile, ...more: ConfFile[]) => [controller(), other, broker(1), ...more];
 export const onPairOf = (keys: Parameters<typeof broker>[1]) => [controller(), broker(0, keys), broker(1, keys)];
@@ -176,7 +176,7 @@ export const embedded = { enableControllerInNamesrv: true, ...controllerKeys(0) 
 export const identity = (id: number) => ({ cluster: 'production', broker: 'broker-a', id });
 
 export const loopbackPeer = 'n0-127.0.0.1:9878';
-/** A lab on one machine: nothing to find. */
+/** A valid cluster on a single machine. */
 export const lab = [
   controller(0, { controllerDLegerPeers: loopbackPeer }),
   broker(0, {
@@ -187,7 +187,7 @@ export const lab = [
   }),
 ];
 
-/** Findings about a made-up cluster as `rule/case`, each once. */
+/** The distinct findings for a test cluster, as sorted `rule/case` strings. */
 export function found(
   files: readonly ConfFile[],
   probes: readonly string[] = [],

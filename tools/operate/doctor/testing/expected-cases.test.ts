@@ -42,7 +42,7 @@ function wording({ rule, text, about }: Finding): string {
 }
 
 for (const [name, wanted] of Object.entries(expected)) {
-  test(`${name}: the cause comes first, with its place and what to do`, () => {
+  test(`${name}: the root cause is reported first, with its location and remedy`, () => {
     const { read, findings } = findingsIn([name], wanted.arguments);
     const [first] = findings;
     if (wanted.at === undefined) assert.deepEqual(findings.map(wording), []);
@@ -77,7 +77,7 @@ for (const [name, wanted] of Object.entries(expected)) {
 
 for (const file of readdirSync(path.join(folder, 'written-by'))) {
   const [, role, version] = /^(\w+)-([\d.]+)\.conf$/.exec(file)!;
-  test(`a file that a ${role} of ${version} wrote itself has no key that is wrong`, () => {
+  test(`a file that a ${role} of ${version} generated has no findings about keys`, () => {
     const { findings } = findingsIn([`written-by/${file}`], ['--version', version!]);
     const aboutKeys = findings.filter(({ rule }) => /^D(6|7|5\d|7\d)$/.test(rule.id));
     assert.deepEqual(aboutKeys.map(wording), []);

@@ -13,7 +13,7 @@ import { readYamlTrees, type YamlTree } from '../../../model/deployment/platform
 
 const runs = (numRuns: number) => ({ seed: 1, numRuns });
 
-/** Pieces of a language and any other characters, in any order, some of them repeated many times. */
+/** Random text made of syntax fragments and arbitrary characters, some of them repeated many times. */
 function textOf(...pieces: readonly string[]): fc.Arbitrary<string> {
   const piece = fc.oneof(
     { weight: 8, arbitrary: fc.constantFrom(...pieces) },
@@ -45,7 +45,7 @@ const yaml = textOf(
     '\n    volumes: ·\n    ports: ·\n    environment: ·\n    extends: ·\n    env_file: ·\ninclude: ·\nitems: ·\ndata: ',
   ),
 );
-/** Each level is made of many copies of the one before it. */
+/** Parameters for exponential expansion: each of `count` levels has `copies` references to the previous one. */
 const levels = fc.record({ count: fc.integer({ min: 1, max: 80 }), copies: fc.integer({ min: 1, max: 40 }) });
 const multiplied = (line: (name: string, copies: readonly string[]) => string) =>
   levels.map(({ count, copies }) =>

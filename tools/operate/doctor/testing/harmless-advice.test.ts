@@ -7,7 +7,7 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
 import { rules } from '../rules/index.ts';
 
-/** What the doctor tells to do about each finding, by `rule/case`. */
+/** The remedy of each finding, by `rule/case`. */
 function advice(files: readonly ConfFile[]): ReadonlyMap<string, string> {
   const findings = diagnose(new Deployment(files, []));
   return new Map(findings.map(({ rule, caseName, about }) => [`${rule.id}/${caseName}`, about.remedy]));
@@ -15,13 +15,13 @@ function advice(files: readonly ConfFile[]): ReadonlyMap<string, string> {
 
 const pair = (master: Keys, slave: Keys) => [fixedBroker(0, master), fixedBroker(1, slave)];
 
-test('a master whose slave has another name is not told to wait for one: every send would be refused', () => {
+test('a master whose slave has another name is not advised to raise inSyncReplicas, which would fail every send', () => {
   const remedy = advice(pair({ brokerRole: 'SYNC_MASTER' }, { brokerName: 'broker-a-s' })).get('D18/waits-for-nobody')!;
   assert.match(remedy, /^Check .*same brokerName and brokerClusterName/);
   assert.doesNotMatch(remedy, /inSyncReplicas = 2/);
 });
 
-test('a slave whose cluster name is mistyped is not cut off by a new name', () => {
+test('a slave with a mistyped cluster name is not advised to change its brokerName', () => {
   const remedy = advice(pair({}, { brokerClusterName: 'Production' })).get('D14/namesrvs')!;
   assert.match(remedy, /^Check .*master and slave/);
   assert.doesNotMatch(remedy, /Rename/);
@@ -38,14 +38,14 @@ for (const line of [
   'messageDelaylevel=1s 5s',
   'tieredStoreFilePath=/data/cold',
 ]) {
-  test(`${line}: the store comes before the line`, () => {
+  test(`the remedy for ${line} starts with checking the store`, () => {
     const remedies = advice([file('b.conf', 'broker', {}, { more: parseProperties(line, 'b.conf') })]);
     assert.ok(remedies.size > 0);
     for (const [kind, remedy] of remedies) assert.match(remedy, /^Check the store first/, kind);
   });
 }
 
-test('a guess at a name is no order to write it', () => {
+test('the remedy for a guessed key name asks the user to check it', () => {
   const remedies = advice([file('b.conf', 'broker', { enableLitePopLog: true }, { version: '5.5.0' })]);
   for (const remedy of remedies.values()) assert.match(remedy, /^Check the name/);
 });
@@ -54,18 +54,18 @@ const touchesData =
   /storePath|[Ss]tore\b|[Ff]older|brokerName|brokerIdentity|epochFile|\bclear|\bempty\b|[Rr]ename|[Dd]elete\b|Choose names/;
 
 for (const { id, cases } of rules) {
-  test(`${id}: whoever is told to touch folders, names or identities is told to look first`, () => {
+  test(`${id}: every remedy that touches folders, names or identities starts with a check`, () => {
     for (const [name, { remedy }] of Object.entries(cases))
       if (touchesData.test(remedy)) assert.match(remedy, /^(Look|Compare|Check) /, `${id}/${name}`);
   });
 }
 
-test('a misspelled line is not corrected where another line sets the key already', () => {
+test('the remedy for a misspelled key is removal if another line already sets the correct key', () => {
   const remedy = advice([fixedBroker(0, { nameServerAddr: '10.0.0.1:9876' })]).get('D6/misspelled')!;
   assert.match(remedy, /^Remove the line: line \d+ already sets namesrvAddr/);
 });
 
-test('a misspelled line that says something else than the right one may be what is meant', () => {
+test("the remedy mentions a misspelled line's value only if it differs from the correct key's", () => {
   const remedy = (value: boolean) =>
     advice([fixedBroker(0, { autoCreateTopicEnable: true, enableAutoCreateTopic: value })]).get('D6/misspelled')!;
   assert.match(

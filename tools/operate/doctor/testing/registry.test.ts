@@ -7,7 +7,7 @@ import { rules } from '../rules/index.ts';
 
 const references = readReferences();
 
-test('rules have numbers and names of their own', () => {
+test('rule ids and names are unique', () => {
   assert.equal(new Set(rules.map(({ id }) => id)).size, rules.length);
   assert.equal(new Set(rules.map(({ name }) => name)).size, rules.length);
 });
@@ -23,7 +23,7 @@ for (const { id, cases } of rules) {
   });
 }
 
-test('a requirement or a scenario that does not exist is an error', () => {
+test('an unknown requirement or scenario id throws', () => {
   assert.throws(() => references.requirement('CTL-CFG-99'), /CTL-CFG-99/);
   assert.throws(() => references.scenario({ scenario: 'nobody-wrote-it' }), /nobody-wrote-it/);
 });

@@ -10,7 +10,7 @@ import { ruleFolders, rules } from '../rules/index.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
 interface Expected {
-  /** As the command takes them. */
+  /** Command-line arguments for the doctor. */
   readonly arguments: readonly string[];
   readonly findings: readonly { rule: string; case: string; file: string; line: number }[];
 }
@@ -31,7 +31,7 @@ function read(base: string, args: Partial<Request> = {}) {
 const sortKey = ({ rule, case: name, file, line }: Expected['findings'][number]) =>
   `${file}:${String(line).padStart(4, '0')} ${rule}/${name}`;
 
-/** The options that samples use, each followed by its values. */
+/** Parses the command-line options that the samples use. */
 function optionsOf(args: readonly string[]): Partial<Request> {
   const options: Record<string, string[]> = {};
   let last: string[] = [];
@@ -52,15 +52,15 @@ function expectedOf(sample: string): Expected {
   return JSON.parse(readFileSync(path.join(samples, sample, 'expected.json'), 'utf8')) as Expected;
 }
 
-/** Rules with an example as users have them; small variations are in `clusters.fixture.ts`. */
+/** The rules with realistic sample files. Smaller variations are in `clusters.fixture.ts`. */
 const folders = ruleFolders.filter((folder) => existsSync(path.join(samples, folder, 'bad')));
 
 for (const folder of folders) {
-  test(`${folder}: the bad sample is found, the near-miss is silent`, () => {
+  test(`${folder}: the bad sample yields the expected findings, and the near miss none`, () => {
     const bad = expectedOf(`${folder}/bad`);
     const { id } = rules[ruleFolders.indexOf(folder)]!;
     assert.ok(bad.findings.some(({ rule }) => rule === id));
-    // Who names a release hears what is wrong with it: other samples are not about that.
+    // Ignore the known issues (D19) that naming a release brings, except in D19's own sample.
     const own = (findings: ReturnType<typeof read>) => findings.filter(({ rule }) => rule !== 'D19' || id === 'D19');
     const expected = bad.findings.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
     assert.deepEqual(own(read(path.join(samples, folder, 'bad'), optionsOf(bad.arguments))), expected);
@@ -70,12 +70,12 @@ for (const folder of folders) {
   });
 }
 
-test('every case of every rule is found in a sample, or in a cluster of its own', () => {
+test('every case of every rule is covered by a sample or a test cluster', () => {
   const inSamples = folders.flatMap((folder) =>
     expectedOf(`${folder}/bad`).findings.map((it) => `${it.rule}/${it.case}`),
   );
   const seen = new Set([...inSamples, ...cases.flatMap(({ finds }) => finds)]);
-  // Each known issue has a cluster of its own in known-issues.test.ts.
+  // known-issues.test.ts covers the cases for known issues.
   const all = rules.flatMap(({ id, cases: own }) => Object.keys(own).map((name) => `${id}/${name}`));
   assert.deepEqual(
     all.filter((name) => !seen.has(name) && !Object.keys(issueCases).includes(name.replace('D19/', ''))),
@@ -83,7 +83,7 @@ test('every case of every rule is found in a sample, or in a cluster of its own'
   );
 });
 
-test('nothing is found in the samples that users start from', () => {
+test('the samples for users have no findings', () => {
   assert.deepEqual(read(configs, { paths: ['namesrv.conf', 'broker-0.conf', 'broker-1.conf'] }), []);
   assert.deepEqual(read(path.join(configs, 'production')), []);
   assert.deepEqual(
@@ -92,7 +92,7 @@ test('nothing is found in the samples that users start from', () => {
   );
 });
 
-test('the production samples are judged as what they are', () => {
+test('the production sample is read with the right groups, controllers and NameServers', () => {
   const { deployment } = readDeployment({ base: configs, paths: ['production'] });
   assert.equal(deployment.groups.length, 3);
   assert.equal(deployment.switchingBrokers.length, 6);

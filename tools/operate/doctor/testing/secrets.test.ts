@@ -12,7 +12,7 @@ const settings = {
   initAuthenticationUser: '{"username":"operator","password":"hidden-word"}',
   objectStoreSecretKey: 'hidden-word',
 };
-/** A line as people damage it. */
+/** Typical ways in which users mangle a line. */
 const damaged: readonly ((key: string, value: string) => string)[] = [
   (key, value) => `${key}=${value} # mine`,
   (key, value) => `${key}="${value}"`,
@@ -42,7 +42,7 @@ test('no finding shows a secret, however its line is damaged', () => {
   assert.ok(findings > damaged.length);
 });
 
-test('accounts in options of Java, in addresses and under other names are secrets, too', () => {
+test('credentials in JVM options, in URLs and under keys such as pwd are masked', () => {
   assert.equal(withoutSecrets('-Da.accessKey=hidden-word -Db=1'), '-Da.accessKey=**** -Db=1');
   assert.equal(withoutSecrets('= http://me:hidden-word@10.0.0.1:9876'), '= http://me:****@10.0.0.1:9876');
   assert.equal(shown('db.pwd', 'hidden-word'), 'db.pwd = ****');

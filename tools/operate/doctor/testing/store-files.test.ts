@@ -7,7 +7,7 @@ import { javaCrc32 } from '../../../../reference-impl/base/bytes.ts';
 import { readEpochs } from '../../../model/deployment/store/store-epochs.ts';
 import { readTables } from '../../../model/deployment/store/store-tables.ts';
 
-/** What `read` makes of a folder with these files; null stands for a folder. */
+/** Runs `read` on a temporary folder with these files. A null content creates a subfolder. */
 async function reading<T>(files: Readonly<Record<string, string | null>>, read: (folder: string) => T): Promise<T> {
   const { path: folder, cleanup } = await dir({ unsafeCleanup: true });
   for (const [name, text] of Object.entries(files)) {
@@ -34,7 +34,7 @@ const tables = [
   ['empty, with an empty copy', '', '', ['empty']],
 ] as const;
 for (const [what, own, copy, takes] of tables)
-  test(`a table that is ${what}: the broker takes ${takes[0] ?? 'it'}`, async () => {
+  test(`for a table that is ${what}, the broker loads ${takes[0] ?? 'it'}`, async () => {
     const files = {
       ...(own !== undefined && { 'config/delayOffset.json': own }),
       ...(copy !== undefined && { 'config/delayOffset.json.bak': copy }),
@@ -57,7 +57,7 @@ const epochs = [
   ['cut off, with a copy that is changed', epochFile.slice(0, -3), epochFile.replace('88', '89'), 'lost', 0],
 ] as const;
 for (const [what, own, copy, damage, count] of epochs)
-  test(`an epoch file that is ${what}: ${damage ?? `${count} epochs`}`, async () => {
+  test(`an epoch file that is ${what} yields ${damage ?? `${count} epochs`}`, async () => {
     const read = await reading({ e: own, 'e.bak': copy }, (folder) => readEpochs(path.join(folder, 'e')));
     assert.deepEqual([read.epochDamage, read.epochs.length], [damage, count]);
   });

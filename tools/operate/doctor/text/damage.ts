@@ -6,18 +6,18 @@ import { utf16Mark, utf8Mark } from './byte-order-marks.ts';
 import { readable } from '../../../model/deployment/text/readable.ts';
 import { strayIn, withoutStrays } from './stray.ts';
 
-/** How the text of a line makes it something else to RocketMQ than to its writer. */
+/** A textual flaw that makes RocketMQ read a line differently than its author intended. */
 export interface Damage {
-  /** `put-out`: a comment by marks that Java does not know. It sets nothing, as meant. */
+  /** `put-out` is a line commented out with markers that Java does not know. It sets nothing, as intended. */
   readonly kind: 'put-out' | 'stray' | 'quotes' | 'comment' | 'swallowed' | 'second' | 'prefix' | 'mark';
   readonly line: PropertyLine;
-  /** The key that was meant. */
+  /** The intended key. */
   readonly key: string;
-  /** What is too much, as a finding names it. */
+  /** The offending text, as worded in a finding. */
   readonly what: string;
-  /** The value that was meant. */
+  /** The intended value. */
   readonly meant: string;
-  /** The line sets nothing at all: its key is not read. */
+  /** True if the line sets nothing, because RocketMQ does not recognize its key. */
   readonly isLost: boolean;
 }
 
@@ -25,7 +25,7 @@ type Detect = (file: ConfFile, line: PropertyLine) => Omit<Damage, 'line'> | nul
 
 const found = new WeakMap<ConfFile, readonly Damage[]>();
 
-/** Every damaged line of a file, each by the one cause that explains it. */
+/** The damaged lines of a file, each with the first kind of damage that matches. */
 export function damagesOf(file: ConfFile): readonly Damage[] {
   const known = found.get(file);
   if (known !== undefined) return known;
@@ -42,12 +42,12 @@ export function damagesOf(file: ConfFile): readonly Damage[] {
   return damages;
 }
 
-/** The damage of one line, or of the last one that sets a key. */
+/** The damage of one line, if any. */
 export function damageAt(file: ConfFile, { key, line }: Pick<PropertyLine, 'key' | 'line'>): Damage | undefined {
   return damagesOf(file).find((damage) => damage.line.line === line && damage.line.key === key);
 }
 
-/** Most lines are a word and a value without anything odd. */
+/** A fast path for ordinary lines, which cannot be damaged. */
 function looksRight({ key, value, written }: PropertyLine): boolean {
   return (
     /^[\w.]+$/.test(key) &&
@@ -61,7 +61,7 @@ const isKey = (file: ConfFile, name: string | undefined): name is string =>
   name !== undefined && specOf(file.reader, name) !== undefined;
 
 const nameAtStart = /^\s*([A-Za-z]\w*)/;
-/** Keys with one name, path or address: a semicolon at the end separates nothing. */
+/** Keys that take a single name, path or address, so that a trailing semicolon is not a separator. */
 const single =
   /^(broker(Name|ClusterName|IP\d)|storePath\w+|\w*[sS]torePath|haMasterAddress|dLegerGroup|dLegerSelfId)$/;
 
@@ -118,9 +118,9 @@ const detects: readonly Detect[] = [
     const stray = strayIn(text);
     if (stray === null || spec === undefined) return null;
     const meant = withoutStrays(text).trim();
-    // A name in another script may have the punctuation of that script.
+    // A value in a non-Latin script may legitimately use that script's punctuation.
     if (/[^\s!-~]/.test(meant)) return null;
-    // Every text but true is false.
+    // Java reads any text but `true` as false, so a stray character matters only if true was intended.
     const isRight =
       spec.kind === 'boolean' ? !/^true$/i.test(meant) : convertValue(spec, value, file.version) !== undefined;
     if (spec.kind !== 'string' && isRight) return null;

@@ -9,15 +9,15 @@ import { replacedBy, rightName } from '../analysis/known-keys.ts';
 import type { PlacedLine } from '../../../model/deployment/platforms/workload.ts';
 import { damageAt } from './damage.ts';
 
-/** Files of one cluster have the same mistakes, and each guess compares with every key. */
+/** A cache: a cluster's files repeat the same typos, and each guess compares against every key. */
 const guesses = new Map<string, string | undefined>();
 
-/** The key that a misspelled one surely means. A guess that may be another setting is worse than none. */
+/** The intended key for a misspelled one. Undefined if uncertain, since a wrong guess is worse than none. */
 export function meantKey(file: ConfFile, key: string): string | undefined {
   const known = rightName(file, key);
   if (known !== undefined && file.keys.has(known)) return known;
   const question = `${file.reader} ${file.version} ${key}`;
-  // A release that the tables lack may have brought the key: only a letter of the other case is no new one.
+  // A release newer than the key tables may have added the key, so only a difference in case counts as a typo.
   const isNewer = gt(file.version, tabledReleases.at(-1)!);
   const editsMax = isNewer ? 0 : key.length < 10 ? 1 : 2;
   const guess = () => nearest(key, [...file.keys.keys()], editsMax) ?? (isNewer ? undefined : switchLike(file, key));
@@ -25,7 +25,7 @@ export function meantKey(file: ConfFile, key: string): string | undefined {
   return guesses.get(question);
 }
 
-/** `enableAcl` for aclEnable, `controllerMode` for enableControllerMode: the only switch with the same other words. */
+/** The only boolean key with the same words apart from `enable` and the like: `enableAcl` finds aclEnable. */
 function switchLike(file: ConfFile, key: string): string | undefined {
   const subject = (name: string) => name.replaceAll(/^is(?=[A-Z])|enabled?|mode|switch/gi, '').toLowerCase();
   const own = subject(key);
@@ -36,7 +36,7 @@ function switchLike(file: ConfFile, key: string): string | undefined {
 
 const sizes: Readonly<Record<string, number>> = { k: 1024, m: 1024 ** 2, g: 1024 ** 3 };
 
-/** What the writer of a value that is no text surely means; undefined for a guess. */
+/** The intended value of a malformed enum, boolean or number; undefined if uncertain. */
 export function meantValue(value: string, words: readonly string[]): string | undefined {
   const word = words.find((own) => own.toLowerCase() === value.toLowerCase().replaceAll('-', '_'));
   if (word !== undefined) return word;
@@ -48,7 +48,7 @@ export function meantValue(value: string, words: readonly string[]): string | un
   return /^\d+$/.test(digits) ? digits : undefined;
 }
 
-/** The settings that a line was meant to be: one, or several that run into each other. */
+/** The settings that a line was intended to make: one, or several that ran together. */
 export function meantLines(file: ConfFile, line: PlacedLine): PlacedLine[] {
   const { line: number, path = file.path } = line;
   return apart(file, line).map(({ key, value }) => {
@@ -63,7 +63,7 @@ export function meantLines(file: ConfFile, line: PlacedLine): PlacedLine[] {
   });
 }
 
-/** Nobody writes a line for a switch that is to stay off. */
+/** Guesses a value. A malformed boolean was probably meant as true, since few write a line to leave a flag off. */
 function likely(text: string, { kind, words = [] }: KeySpec<unknown>): string {
   return kind === 'boolean' ? 'true' : (nearest(text, words, 2) ?? text);
 }

@@ -3,12 +3,12 @@ import type { Diagnostic } from '../rule.ts';
 import { correctOverStore, shapesStore } from '../analysis/stored-keys.ts';
 import type { Damage } from './damage.ts';
 
-/** What to do about a damaged line whose correction would meet existing data; nothing for the others. */
+/** Overrides the remedy if correcting a damaged line would change how an existing store is read. */
 export function remedyOverStore(
   file: ConfFile,
   { key, meant }: Pick<Damage, 'key' | 'meant'>,
 ): Pick<Diagnostic, 'remedy'> {
-  // A backslash would be the next mistake.
+  // Suggest forward slashes, because Java would read a backslash as an escape.
   const value = key.includes('Path') ? meant.replaceAll('\\', '/') : meant;
   return shapesStore(key) ? { remedy: correctOverStore(file, key, value) } : {};
 }

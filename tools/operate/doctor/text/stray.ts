@@ -1,16 +1,16 @@
-/** A character that looks like one of ASCII, or like nothing, and is another one to RocketMQ. */
+/** A character that looks like an ASCII one, or is invisible, but differs for RocketMQ. */
 export interface Stray {
-  /** `a no-break space (U+00A0)`, `a full-width ＝ (U+FF1D)`. */
+  /** For example `a no-break space (U+00A0)` or `a full-width ＝ (U+FF1D)`. */
   readonly name: string;
   readonly at: number;
 }
 
 interface Kind {
   readonly characters: RegExp;
-  /** Followed by the character itself when that can be seen. */
+  /** The description in findings. A visible character is appended to it. */
   readonly name: string;
   readonly isVisible?: true;
-  /** What its writer meant. */
+  /** The intended ASCII text. */
   readonly means: string | ((character: string) => string);
 }
 
@@ -35,7 +35,7 @@ const kinds: readonly Kind[] = [
   { characters: /[\u0000-\u0008\u000b\u000e-\u001f\u007f]/, name: 'a control character', means: '' },
 ];
 
-/** Begins as `readable` gives it. */
+/** Finds a stray character in text that `readable` has decoded. */
 export function strayIn(text: string): Stray | null {
   for (const { characters, name, isVisible } of kinds) {
     const at = text.search(characters);
@@ -46,7 +46,7 @@ export function strayIn(text: string): Stray | null {
   return null;
 }
 
-/** The text as its writer would have typed it in ASCII. */
+/** Replaces all stray characters with their intended ASCII equivalents. */
 export function withoutStrays(text: string): string {
   return kinds.reduce(
     (result, { characters, means }) =>

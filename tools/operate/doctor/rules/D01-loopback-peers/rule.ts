@@ -5,7 +5,7 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { endpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { at, type Rule } from '../../rule.ts';
 
-/** What makes loopback wrong here: a member on another machine, or a broker. */
+/** Describes a controller or broker on another machine, which makes a loopback address wrong; null if there is none. */
 function someoneElsewhere(file: ConfFile, deployment: Deployment): string | null {
   const remote = memberAddresses(file).find((address) => !isLoopback(endpoint(address)?.host ?? 'localhost'));
   if (remote !== undefined) return `a controller at ${remote}`;

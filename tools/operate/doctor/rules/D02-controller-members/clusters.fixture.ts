@@ -52,7 +52,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: [0, 1].map((i) => controller(i)),
   },
   {
-    // A controller can be known by an outer address.
+    // A controller behind NAT may bind to a different network than its peer entry's.
     finds: ['D2/address'],
     bad: [controller(0, { bindAddress: '10.0.0.7' })],
     nearMiss: [controller(0, { bindAddress: '172.31.0.7' })],

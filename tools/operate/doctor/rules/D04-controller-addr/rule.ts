@@ -56,7 +56,9 @@ function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: Contr
   return [{ ...lacking, consequence }];
 }
 
-/** As many strangers as are missing, on the same ports, and not all of them IP addresses, which tell apart. */
+/**
+ * Whether the extra addresses may be aliases of the missing ones: same ports, and at least one host name among them.
+ */
 function mayBeTheSame(missing: readonly string[], extra: readonly string[]): boolean {
   const ports = (addresses: readonly string[]) =>
     addresses

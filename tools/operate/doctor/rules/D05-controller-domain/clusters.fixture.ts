@@ -15,7 +15,7 @@ export const cases: readonly CaseOfClusters[] = [
     ],
   },
   {
-    // A name may be that of a single controller: without the files of several nothing tells.
+    // Without the controllers' files, the name may well be that of a single controller.
     finds: ['D5/no-switch'],
     bad: withBroker(broker(0, { controllerAddr: 'controllers.example.com:9878' })),
     nearMiss: [broker(0, { controllerAddr: 'controllers.example.com:9878' })],

@@ -5,7 +5,7 @@ const ignored = {
   proof: { scenario: 'server-default/broker-enableControllerMode' },
 } as const;
 
-/** What can be wrong with the name of a key. */
+/** The cases about the names of keys. */
 export const keyCases = {
   misspelled: {
     severity: 'error',

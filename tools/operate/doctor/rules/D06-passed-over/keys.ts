@@ -14,7 +14,7 @@ import { meantKey } from '../../text/meant.ts';
 import { about, listed } from './lines.ts';
 import { ofOtherReleases } from './other-releases.ts';
 
-/** What is wrong with the names of keys; their values are judged elsewhere. */
+/** Checks the names of keys. `values.ts` checks their values. */
 export function checkKeys(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const idle = lines.filter(
     ({ key, value }) =>
@@ -41,31 +41,31 @@ export function checkKeys(file: ConfFile, lines: readonly PlacedLine[]): Diagnos
   });
 }
 
-/** The release does not have the key, or goes by another one that says something else. */
+/** Whether a line has no effect: the release lacks the key, or another key overrides it with a different value. */
 function isIdle(file: ConfFile, key: string, value: string): boolean {
   const counting = replacedBy(file, key);
   if (counting !== undefined) return value !== '' && value !== file.text(counting);
   return !file.keys.has(key) || (file.role === 'broker' && fixedPlaces.has(key) && value !== '');
 }
 
-/** People write comments into JSON by keys such as `_comment`. */
+/** Whether a proxy's key is a JSON pseudo-comment, such as `_comment`. */
 function isComment({ reader }: ConfFile, key: string): boolean {
   return reader === 'proxy' && /^\W|^_/.test(key);
 }
 
-/** Lines that the release accepts, and that change nothing. */
+/** Reports non-default settings that the release accepts but never uses. */
 export function unread(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const idle = lines.filter(({ key, value }) => {
     const known = file.keys.get(key);
     if (known === undefined || known.isRead || isDefault(known.spec, value.trim())) return false;
-    // Access control has a rule of its own, and a storage that others have written may read any key.
+    // Access control has its own rule, and a third-party storage plugin may read any tiered-store key.
     return key !== 'aclEnable' && known.configClass !== 'TieredMessageStoreConfig';
   });
   if (idle.length === 0) return [];
   return [about('unread', file, idle, `${file.version} accepts ${listed(idle)}, but never uses the value`)];
 }
 
-/** Two letters that have changed places, as in `Fliter`, are no other key. */
+/** Whether `key` is `meant` with two adjacent letters swapped, as in `Fliter`. */
 function isSwapped(key: string, meant: string): boolean {
   return key.length === meant.length && new AlikeNames([[meant, true]]).find(key) === true;
 }
@@ -97,7 +97,7 @@ function unknown(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic {
   return about('unknown', file, lines, `no release up to ${tabledReleases.at(-1)} has ${keys} ${listed(lines)}`);
 }
 
-/** Where a store has its parts is no setting. */
+/** Reports custom paths for parts of the store whose location cannot be configured. */
 function fixedPlace(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const root = file.text('storePathRootDir');
   const elsewhere = lines.filter(
@@ -126,7 +126,10 @@ const processes: Readonly<Record<FileRole, string>> = {
   tiered: 'tiered store',
 };
 
-/** Who reads the key. The connections of a broker in a container are those of the container. */
+/**
+ * The role that reads the key. For a broker in a BrokerContainer, the container is tried first: it owns the
+ * connections.
+ */
 function ownerOf({ reader }: ConfFile, key: string): FileRole | undefined {
   const roles = reader === 'containerBroker' ? (['container', ...fileRoles] as const) : fileRoles;
   return roles.find((role) => specOf(role, key) !== undefined);

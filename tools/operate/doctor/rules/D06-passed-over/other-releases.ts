@@ -11,7 +11,9 @@ import type { PlacedLine } from '../../../../model/deployment/platforms/workload
 import { correctOverStore, shapesStore } from '../../analysis/stored-keys.ts';
 import { about, listed } from './lines.ts';
 
-/** Lines whose keys another release reads. One that wrote its file itself has hundreds: nobody set those with a default. */
+/**
+ * Reports keys that only other releases read. Default values are only a note: a generated file has hundreds of them.
+ */
 export function ofOtherReleases(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const known = lines.filter(({ key }) => !mayHave(file, key));
   const isSet = ({ key, value }: PlacedLine) => !isDefault(specOf(file.readerOf(key)!, key)!, value.trim());
@@ -33,7 +35,7 @@ export function ofOtherReleases(file: ConfFile, lines: readonly PlacedLine[]): D
   ];
 }
 
-/** The tables lack the release of the file, and the next one that they have takes the key. */
+/** Whether the file's release may support the key: the key tables lack that release, and the next one has the key. */
 function mayHave(file: ConfFile, key: string): boolean {
   if (tabledReleases.includes(file.version)) return false;
   const next = tabledReleases.find((release) => gt(release, file.version));
@@ -81,7 +83,7 @@ function unknownHere(file: ConfFile, time: 'newer' | 'older', lines: readonly Pl
   return mode && file.role === 'broker' ? { ...diagnostic, consequence } : diagnostic;
 }
 
-/** The release next to that of the file which has every one of these keys. */
+/** Names the closest release that supports all of these keys. */
 function whenAll(file: ConfFile, time: 'newer' | 'older', lines: readonly PlacedLine[]): string {
   const releases = releasesWith(file.readerOf(lines[0]!.key)!, lines[0]!.key).filter((release) =>
     lines.every(({ key }) => keyAt(file.readerOf(key)!, release, key) !== undefined),

@@ -8,19 +8,19 @@ import { utf16Mark, utf8Mark } from '../../text/byte-order-marks.ts';
 import { checkKeys, unread } from './keys.ts';
 import { checkValues, valueCases } from './values.ts';
 
-/** The mark is part of the first key, and harmless before a comment. */
+/** Reports a byte-order mark, which becomes part of the first key. It is harmless before a comment. */
 function mark(file: ConfFile, { key, line }: PropertyLine): Diagnostic[] {
   const marked = key.slice(utf8Mark.length);
   if (!key.startsWith(utf8Mark) || /^[#!]/.test(marked)) return [];
   return [{ case: 'encoding', file, line, text: `a byte-order mark before ${marked} becomes part of the key` }];
 }
 
-/** Last line of an XML comment at the head, 0 without one: sample files of RocketMQ have their licence in it. */
+/** The last line of a leading XML comment, or 0. Some of RocketMQ's sample files have their licence in one. */
 function licenceEnd({ facts: { pairs } }: ConfFile): number {
   return pairs[0]?.key === '<!--' ? (pairs.find(({ key }) => key === '-->')?.line ?? 0) : 0;
 }
 
-/** Advice that goes before that of the case, for a line that would count over existing data once it is corrected. */
+/** Overrides the case's remedy if correcting the line would change how an existing store is read. */
 function remedyFor(key: string): Pick<Diagnostic, 'remedy'> {
   const name = key.startsWith(utf8Mark) ? key.slice(utf8Mark.length) : key;
   return shapesStore(name) ? { remedy: lookAtStoreFirst } : {};
@@ -39,7 +39,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
       },
     ];
   const end = licenceEnd(file);
-  // Java reads the comment like all else, so a key in it counts; its words are meant to do nothing.
+  // Java parses the XML comment as settings, so real keys in it take effect. Ignore its other words.
   const meant = file.facts.pairs.filter(
     ({ key, line, damage }) => damage === undefined && (line > end || file.keys.has(key)),
   );

@@ -12,9 +12,9 @@ import { meantValue } from '../../text/meant.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 import { about, listed } from './lines.ts';
 
-/** Values that count as something else, and those that only look as if something filled them in. */
+/** Checks for values that RocketMQ reads differently than intended, including unexpanded variables. */
 export function checkValues(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
-  // Of an open value a script, or Docker Compose, fills something in.
+  // Skip unresolved values, which a script or Docker Compose fills in.
   const whole = lines.filter((line) => !line.isUnresolved && damageAt(file, line) === undefined);
   return [
     ...wrong(file, whole),
@@ -25,7 +25,7 @@ export function checkValues(file: ConfFile, lines: readonly PlacedLine[]): Diagn
   ];
 }
 
-/** Over a store that exists, a corrected line is a change. */
+/** Overrides the remedy if correcting the line would change how an existing store is read. */
 function remedyFor(file: ConfFile, key: string, meant: string): Pick<Diagnostic, 'remedy'> {
   return shapesStore(key) ? { remedy: correctOverStore(file, key, meant) } : {};
 }
@@ -44,7 +44,7 @@ function wrong(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   return [...blankBehind(file, padded!), ...others!.flatMap((line) => wrongOne(file, line))];
 }
 
-/** An editor or a script that leaves a blank behind one value leaves it behind many: that is one mistake. */
+/** Reports all values with a trailing space as one finding, since they usually have one cause. */
 function blankBehind(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   if (lines.length === 0) return [];
   const text = `a space at the end of ${listed(lines)}`;
@@ -73,14 +73,14 @@ function wrongOne(file: ConfFile, line: PlacedLine): Diagnostic[] {
   };
   const text = `${shown(key, value)}: ${what[kind as keyof typeof what] ?? `not an integer; ${inForce} is in effect`}`;
   const meant = meantValue(value.trim(), words);
-  // Ratios are percentages: 0.85 falls back to the 85 that was meant.
+  // Ratios are percentages, so 0.85 is harmless if the default that replaces it is 85.
   const isSameRatio = key.endsWith('Ratio') && String(Math.round(Number(value) * 100)) === inForce;
   if (meant === inForce || isSameRatio) return [];
   const remedy = meant === undefined ? {} : { remedy: `Set ${key} = ${meant}.` };
   return [{ ...about('value', file, [line], text), ...remedy, ...remedyFor(file, key, meant ?? value) }];
 }
 
-/** `com.acme.Auth$Provider`: the name of a class within a class. */
+/** Matches the name of a nested Java class, such as `com.acme.Auth$Provider`. */
 const nestedClass = /^(\w+\.)+\w+\$\w+$/;
 
 function variables(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
@@ -97,10 +97,10 @@ function variables(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   return [{ ...diagnostic, remedy }];
 }
 
-/** These have rules of their own. */
+/** Keys whose spaces are checked by other rules. */
 const lists = ['namesrvAddr', 'controllerAddr', 'deleteWhen', 'messageDelayLevel'];
 
-/** Up to 5.1.4 a blank at the end of a name, address or folder is part of it. */
+/** Reports trailing spaces in names, addresses and folders, which releases up to 5.1.4 keep as part of the value. */
 function blanks(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const known = lines.filter(({ key }) => file.keys.get(key)?.spec.kind === 'string' && !lists.includes(key));
   const kept = known.filter(({ value }) => readText(value, file.version) !== value.trimEnd() && value.trim() !== '');

@@ -4,14 +4,14 @@ import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
 import { shown } from '../../../../model/deployment/shown.ts';
 
-/** Without effect under fixed roles. */
+/** Keys that have no effect with fixed roles. */
 const modeOnly = ['allAckInSyncStateSet', 'syncFromLastFile', 'asyncLearner', 'haMaxTimeSlaveNotCatchup'];
-/** Of the acting-master mode: without effect in controller mode. */
+/** Keys of acting-master mode, which have no effect in controller mode. */
 const actingMasterOnly = ['enableAutoInSyncReplicas', 'haMaxGapNotInSync'];
 
 const mode = 'enableControllerMode';
 
-/** Some replica of the group is a slave as its file says. */
+/** Whether the broker's group has a fixed-role slave. */
 function hasFixedSlave(broker: ConfFile, groups: readonly BrokerGroup[]): boolean {
   const group = groups.find(({ replicas }) => replicas.includes(broker));
   return group?.replicas.some((replica) => isFixedSlave(replica) && replica.number('brokerId') > 0) === true;
@@ -23,7 +23,7 @@ function modeOff(broker: ConfFile, groups: readonly BrokerGroup[]): Diagnostic[]
   const text = `${key} is set, but ${mode} is not true`;
   const isFixed = broker.given(mode) !== undefined || hasFixedSlave(broker, groups);
   const off = isFixed ? at('mode-off', broker, key, text) : lacking('mode-missing', broker, [mode, 'true'], key, text);
-  // Only a broker whose role controllers decide has this id in its file.
+  // `brokerId = -1` is used only in controller mode, so that mode must be intended.
   return [broker.text('brokerId') === '-1' ? { ...off, remedy: `Set ${mode} = true.` } : off];
 }
 

@@ -4,12 +4,12 @@ import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
 import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
 import { shown } from '../../../../model/deployment/shown.ts';
 
-/** One finding for all lines of a fixed role: whoever wrote one meant them all. */
+/** Reports all fixed-role settings of a broker in controller mode as one finding. */
 function ignored(broker: ConfFile): Diagnostic[] {
   const keys = ['brokerRole', 'brokerId', 'haMasterAddress'].filter((key) => broker.given(key) !== undefined);
   const [first, ...others] = keys;
   if (first === undefined) return [];
-  // RocketMQ's own sample files say so, and nobody takes -1 for an id.
+  // RocketMQ's own samples use these values, and -1 is clearly not meant as an id.
   const isPlaceholder = broker.number('brokerId') < 0 && broker.text('brokerRole') === 'SLAVE' && keys.length === 2;
   const lines = keys.map((key) => shown(key, broker.given(key)!.value)).join(' and ');
   const name = isPlaceholder ? 'placeholder' : first === 'brokerRole' ? 'ignored' : 'ignored-id';
@@ -21,7 +21,7 @@ function isSlave(broker: ConfFile): boolean {
   return broker.text('brokerRole') === 'SLAVE';
 }
 
-/** Master and slaves of fixed role, and who contradicts himself or another one. */
+/** Checks a group's fixed roles for contradictions within a file and between files. */
 function fixed({ name, replicas }: BrokerGroup): Diagnostic[] {
   const own = replicas.filter(hasFixedRole);
   const idOf = (broker: ConfFile) => broker.number('brokerId');
@@ -49,7 +49,7 @@ function fixed({ name, replicas }: BrokerGroup): Diagnostic[] {
   ];
 }
 
-/** Where the two are: containers by their names, which can share a file. */
+/** Names the locations of two brokers. Containers are given by name, because they can share a file. */
 function bothIn(broker: ConfFile, other: ConfFile): string {
   const [name, otherName] = [broker, other].map(({ facts }) => facts.workload?.name);
   return name === undefined || otherName === undefined || name === otherName
@@ -62,7 +62,7 @@ function slaveId(broker: ConfFile): Diagnostic {
   return at('slave-id', broker, key, `brokerRole = SLAVE with brokerId ${broker.number('brokerId')}`);
 }
 
-/** Beside the master of its group, its id tells that it was meant for a slave. */
+/** Reports a master with a non-zero id. If the group already has a master, the broker was meant to be a slave. */
 function masterId(broker: ConfFile, master: ConfFile | undefined): Diagnostic {
   const id = broker.number('brokerId');
   const key = broker.given('brokerRole') === undefined ? 'brokerId' : 'brokerRole';

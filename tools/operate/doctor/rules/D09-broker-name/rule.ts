@@ -3,7 +3,7 @@ import { at, type Rule } from '../../rule.ts';
 
 const keys = ['brokerClusterName', 'brokerName'] as const;
 
-/** An unset brokerName is the name of a machine that the doctor does not stand on. */
+/** An unset brokerName defaults to the broker's host name, which the doctor does not know. */
 function isHostName(broker: ConfFile, key: (typeof keys)[number]): boolean {
   return key === 'brokerName' && broker.given(key) === undefined;
 }

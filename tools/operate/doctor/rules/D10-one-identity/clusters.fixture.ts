@@ -7,11 +7,11 @@ import {
 } from '../../testing/cluster.fixture.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 
-/** A slave beside the master on its machine, with a store of its own. */
+/** A slave on the master's machine, with its own store. */
 const neighbour = (keys: Parameters<typeof fixedBroker>[1]) =>
   fixedBroker(1, { listenPort: 10921, storePathRootDir: '/data/store-1', ...keys }, { host: '10.0.1.1' });
 
-/** Of a DLedger group on one machine. */
+/** A member of a DLedger group that runs on one machine. */
 const member = (i: number, keys: Parameters<typeof fixedBroker>[1]) =>
   dledgerBroker(i, {
     brokerIP1: '10.0.1.1',
@@ -21,7 +21,7 @@ const member = (i: number, keys: Parameters<typeof fixedBroker>[1]) =>
     ...keys,
   });
 
-/** In a container on the network of its machine, with its store in this folder of the machine. */
+/** Puts a broker in a container on the host's network, with its store mounted from `source`. */
 const mounting = (source: string, broker: ConfFile) =>
   onHostNetwork(broker, {
     mounts: [{ path: 'compose.yaml', line: 1, source, target: '/data/store', kind: 'file' }],

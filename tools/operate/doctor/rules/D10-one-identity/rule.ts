@@ -11,13 +11,13 @@ function identityOf(broker: ConfFile): string | null {
   return identity === null ? null : `${identity.cluster}#${identity.broker}#${identity.id}`;
 }
 
-/** Whether the command of a container names the file: then its folders are not those of the machine. */
+/** Whether a container's command names the file, in which case its paths are not host paths. */
 function isReadInContainer({ path: file }: ConfFile, { workloads }: Deployment): boolean {
   const name = path.basename(file);
   return workloads.some(({ command }) => command?.words.some((word) => word.split(/[\s/]+/).includes(name)));
 }
 
-/** Where a container on the network of its machine has a folder; null for a folder of its own. */
+/** The host path behind a container's folder; null if the folder is private to the container. */
 function mounted({ mounts, docker }: Workload, folder: string): string | null {
   const inside = path.posix.normalize(folder.replace(/^~/, docker?.home ?? '~'));
   const mount = mounts.find(({ target }) => !path.posix.relative(target, inside).startsWith('..'));
@@ -26,7 +26,7 @@ function mounted({ mounts, docker }: Workload, folder: string): string | null {
     : path.posix.join(mount.source, path.posix.relative(mount.target, inside));
 }
 
-/** A folder with its machine, null when nothing tells that. */
+/** Identifies a folder as `host:path`; null if that cannot be determined. */
 function placeOf(broker: ConfFile, deployment: Deployment, folder: string): string | null {
   const host = deployment.hostOf(broker);
   const { workload } = broker.facts;
@@ -39,11 +39,11 @@ function folderOf(broker: ConfFile, deployment: Deployment): string | null {
   return placeOf(broker, deployment, broker.text('storePathRootDir'));
 }
 
-/** The folder that a log is written into, whichever key names it. */
+/** The location of the broker's commit log, from whichever key determines it. */
 function commitLogOf(broker: ConfFile, deployment: Deployment): string | null {
   const root = broker.text('storePathRootDir');
   if (!broker.flag('enableDLegerCommitLog')) {
-    // The default did not follow storePathRootDir at first.
+    // Before 4.9.4, the default did not follow storePathRootDir.
     const usual = lt(broker.version, '4.9.4') ? '~/store/commitlog' : `${root}/commitlog`;
     return placeOf(broker, deployment, broker.text('storePathCommitLog') || usual);
   }
@@ -56,7 +56,7 @@ function logKey(broker: ConfFile): string {
   return broker.given(key) === undefined ? 'storePathRootDir' : key;
 }
 
-/** Brokers of which an earlier one has the same value, with that one. */
+/** The brokers that repeat an earlier broker's value, each with that earlier broker. */
 function repeated(brokers: readonly ConfFile[], valueOf: (broker: ConfFile) => string | null) {
   const firsts = new Map<string, ConfFile>();
   return brokers.flatMap((broker) => {
@@ -68,7 +68,7 @@ function repeated(brokers: readonly ConfFile[], valueOf: (broker: ConfFile) => s
   });
 }
 
-/** One store for two brokers; where only the logs were told apart, the line that does so is the one to look at. */
+/** Reports a store shared by two brokers. If only the commit log was moved, points at the line that moves it. */
 function sharedFolder(broker: ConfFile, first: ConfFile): Diagnostic {
   const folder = broker.text('storePathRootDir');
   const key = 'storePathCommitLog';

@@ -40,7 +40,7 @@ export const cases: readonly CaseOfClusters[] = [
       controller(0, {}, { controllerStore: { path: 'c', exists: true, empty: true } }),
       broker(0, {}, { store: store({ identity: identity(1), epochs: epochs(0) }) }),
     ],
-    // Another member has the data, or may have it.
+    // No finding if another controller has the data, or may have it.
     nearMiss: [
       controller(0, {}, { controllerStore: { path: 'c', exists: true, empty: true } }),
       controller(1, {}, { controllerStore: { path: 'c', exists: true, empty: false } }),

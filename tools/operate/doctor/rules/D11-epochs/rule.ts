@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { BrokerGroup, Deployment } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
-/** Stores whose lists have one epoch at different places: their histories split there. */
+/** Reports stores in which the same epoch starts at different offsets, which means that their logs have diverged. */
 function split({ replicas }: BrokerGroup) {
   return replicas.flatMap((broker, i) => {
     const own = broker.facts.store?.epochs ?? [];
@@ -20,7 +20,7 @@ function split({ replicas }: BrokerGroup) {
 
 function stale(deployment: Deployment) {
   const stores = deployment.controllers.flatMap(({ facts }) => facts.controllerStore ?? []);
-  // One that was not given may have the data.
+  // A controller whose store was not given may still have the data.
   if (stores.length === 0 || stores.length < deployment.controllers.length || !stores.every(({ empty }) => empty))
     return [];
   return deployment.switchingBrokers.flatMap((broker) => {
@@ -39,7 +39,7 @@ function stale(deployment: Deployment) {
 
 const [key, root] = ['storePathEpochFile', 'storePathRootDir'] as const;
 
-/** What a broker makes of the file in its store. */
+/** Reports an epoch file in the given store that the broker cannot read. */
 function unread(broker: ConfFile): Diagnostic[] {
   const damage = broker.facts.store?.epochDamage ?? null;
   const place = broker.text(key) || `${broker.text(root)}/epochFileCheckpoint`;
@@ -54,7 +54,7 @@ function unread(broker: ConfFile): Diagnostic[] {
   return damage === null ? [] : [at(damage, broker, key, texts[damage])];
 }
 
-/** `storePathEpochFile` is the folder of the store, or one around it, where no file can be written. */
+/** Reports a `storePathEpochFile` that names the store's folder, or an ancestor of it, instead of a file. */
 function folder(broker: ConfFile): Diagnostic[] {
   const asFolder = (place: string) => path.posix.normalize(`${place}/`);
   if (broker.text(key) === '' || !asFolder(broker.text(root)).startsWith(asFolder(broker.text(key)))) return [];

@@ -14,7 +14,7 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D12/ha-unset'],
     bad: [broker(0, { brokerIP2: null })],
-    // Its replicas have a protocol and ports of their own.
+    // DLedger replicates over its own ports, and does not use brokerIP2.
     nearMiss: dledgerGroup({ brokerIP2: null }),
   },
   {

@@ -6,7 +6,7 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const keys = ['brokerIP1', 'brokerIP2'] as const;
 
-/** Somebody on another machine may dial the HA port of the broker. */
+/** Whether a replica on another machine may connect to the broker's HA port. */
 function isReplicated(broker: ConfFile, deployment: Deployment): boolean {
   const replicas = deployment.groups.find((group) => group.replicas.includes(broker))?.replicas ?? [];
   if (replicas.length < 2) return inControllerMode(broker);
@@ -22,7 +22,7 @@ function announced(broker: ConfFile, deployment: Deployment) {
   });
   const wildcard = given.find(({ host }) => isWildcard(host));
   if (wildcard !== undefined) return [at('wildcard', broker, wildcard.key, `${wildcard.key} = ${wildcard.host}`)];
-  // Of the other addresses of a container D30 tells: they depend on the ports that are published.
+  // D30 checks a container's other addresses, which depend on its published ports.
   if (broker.facts.workload?.docker !== undefined && !broker.facts.workload.onHostNetwork) return [];
   const loopback = given.find(({ host }) => isLoopback(host));
   const other = deployment.elsewhere(broker);
@@ -44,7 +44,7 @@ function announced(broker: ConfFile, deployment: Deployment) {
   return [at('ha-unset', broker, 'brokerIP1', `brokerIP1 = ${first.host}, but brokerIP2 is not set`)];
 }
 
-/** Whoever leaves brokerIP2 out does so in every file: that is one mistake. */
+/** Merges all `ha-unset` diagnostics into one, since brokerIP2 is usually missing from every file. */
 function asOne(found: readonly Diagnostic[]): Diagnostic[] {
   const [first, ...others] = found.filter((diagnostic) => diagnostic.case === 'ha-unset');
   if (first === undefined) return [...found];
@@ -52,7 +52,7 @@ function asOne(found: readonly Diagnostic[]): Diagnostic[] {
   return [...found.filter((diagnostic) => diagnostic.case !== 'ha-unset'), { ...first, places }];
 }
 
-/** A slave of fixed role that is told a master which no file of its group is. */
+/** Reports a fixed-role slave whose haMasterAddress matches no master of its group. */
 function fixedMaster({ replicas }: BrokerGroup) {
   const masters = replicas.filter((broker) => broker.text('brokerRole') !== 'SLAVE');
   const known = masters.flatMap((master) => {

@@ -31,7 +31,7 @@ const other = { ...unplaced, brokerName: 'broker-b', brokerRole: 'ASYNC_MASTER',
 
 export const cases: readonly CaseOfClusters[] = [
   {
-    // Docker starts the containers of one file on one machine, and Kubernetes puts such pods on several.
+    // Docker runs all containers of a file on one machine, while Kubernetes spreads pods with conflicting ports.
     finds: ['D13/between'],
     bad: [fixedBroker(0, unplaced), fixedBroker(0, other)].map((one) => onHostNetwork(one)),
     nearMiss: [fixedBroker(0, unplaced), fixedBroker(0, other)].map((one) =>
@@ -44,7 +44,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: withBroker(broker(0, { haListenPort: 10910 })),
   },
   {
-    // A release 4.9 knows no other HA port than the one after listenPort.
+    // Release 4.9 ignores haListenPort and always uses listenPort + 1.
     finds: ['D13/between'],
     bad: [
       fixedBroker(0, { haListenPort: 20912 }, { version: '4.9.7' }),
@@ -84,7 +84,7 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D13/raft'],
     bad: oneMachine(['n0-127.0.0.1:30921', 'n1-127.0.0.1:30931', 'n2-127.0.0.1:30941']),
-    // A member has no HA port.
+    // A DLedger member has no HA port, so listenPort + 1 is free.
     nearMiss: oneMachine(['n0-127.0.0.1:30912', 'n1-127.0.0.1:30922', 'n2-127.0.0.1:30932']),
   },
   {

@@ -7,13 +7,13 @@ export interface Taken extends Port {
   readonly file: ConfFile;
 }
 
-/** One port of a machine with two uses. */
+/** Two uses of the same port on one machine. */
 export interface Collision {
   readonly first: Taken;
   readonly second: Taken;
 }
 
-/** Each key of a file collides once with each key of another: whoever moves listenPort moves what hangs on it. */
+/** Finds port collisions, one per pair of keys, because changing listenPort also moves the ports derived from it. */
 export function collisions(deployment: Deployment): Collision[] {
   const taken = new Map<string, Taken[]>();
   const found = new Map<string, Collision>();
@@ -24,7 +24,7 @@ export function collisions(deployment: Deployment): Collision[] {
       const place = `${port.port} ${machine}`;
       const earlier = taken.get(place) ?? [];
       const first = earlier.find((other) => other.file === file || canMeet(other.file, file));
-      // All later ones meet the first that listens everywhere.
+      // Record only uses that do not collide: any later use will collide with the same earlier one.
       if (first === undefined) taken.set(place, [...earlier, second]);
       else {
         const keys = [first.file.path, first.key, file.path, port.key].join('\n');
@@ -35,7 +35,7 @@ export function collisions(deployment: Deployment): Collision[] {
   return [...found.values()];
 }
 
-/** A port that a line names comes second: that is the one to change, not what follows from it. */
+/** Puts the explicitly configured port second, since it is the one to change, and the derived port first. */
 function turned(collision: Collision): Collision {
   const { first, second } = collision;
   const isDerived = ({ use }: Taken) => use.includes('(');
@@ -44,11 +44,11 @@ function turned(collision: Collision): Collision {
     : collision;
 }
 
-/** Without bindAddress a process takes its port on every loopback address, so these are one machine. */
+/** The file's machine. All loopback addresses count as one, since without bindAddress a process listens on them all. */
 function machineOf(file: ConfFile, deployment: Deployment): string | null {
   const host = deployment.hostOf(file);
   const { workload } = file.facts;
-  // Docker starts all containers of a file on one machine, and Kubernetes puts pods that need one port on several.
+  // Docker runs all containers of a file on one machine, while Kubernetes spreads pods with conflicting ports.
   if (host === null) return workload?.kind === 'compose' && workload.onHostNetwork ? `of ${workload.path}` : null;
   return isLoopback(host) ? '127.0.0.1' : host;
 }

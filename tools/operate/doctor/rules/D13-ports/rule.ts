@@ -19,8 +19,8 @@ function findProblems(deployment: Deployment): Diagnostic[] {
 }
 
 /**
- * Brokers of which nothing tells the machine. Whoever takes the port next to that of another broker has both on one: on machines of
- * their own all have 10911.
+ * Reports brokers on unknown hosts whose listen port is another's HA port. Adjacent ports suggest a shared machine,
+ * since on separate machines both would use 10911.
  */
 function neighbours(deployment: Deployment): Diagnostic[] {
   const unplaced = deployment.brokers.filter(
@@ -36,7 +36,7 @@ function neighbours(deployment: Deployment): Diagnostic[] {
   });
 }
 
-/** D3 tells of a controller on the port of its NameServer, D2 and D24 of two members of a group that are one. */
+/** D3 reports a controller on its NameServer's port, and D2 and D24 report duplicate members of a group. */
 function isReportedElsewhere({ first, second }: Collision): boolean {
   if (first.file === second.file) return second.use === 'controller port' && first.use === 'NameServer port';
   if (first.use !== second.use) return false;
@@ -57,7 +57,7 @@ function diagnostic({ first, second }: Collision): Diagnostic {
   return { ...found, remedy };
 }
 
-/** The ports of a group stand in one list, which every member has: one finding for all of them. */
+/** Reports all Raft port collisions of a group as one finding, since every member has the same peer list. */
 function raftDiagnostics(found: readonly Collision[], deployment: Deployment): Diagnostic[] {
   const byList = Map.groupBy(found, ({ first, second }) => listOf(second.key === raftKey ? second : first));
   return [...byList].flatMap(([list, same]) => {

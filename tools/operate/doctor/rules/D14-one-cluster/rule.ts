@@ -4,7 +4,7 @@ import { isFixedMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { sameAddress } from '../../../../model/deployment/host.ts';
 import { at, type Rule } from '../../rule.ts';
 
-/** Both know one controller, or one NameServer. */
+/** Whether two groups have an address in common in the list `key`. */
 function shares(key: string, a: BrokerGroup, b: BrokerGroup): boolean {
   const addresses = (group: BrokerGroup) =>
     group.replicas.flatMap((broker) => splitAddresses(broker.text(key)).map(sameAddress));

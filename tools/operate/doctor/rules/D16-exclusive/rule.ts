@@ -33,7 +33,7 @@ function broker(file: ConfFile) {
   ];
 }
 
-/** Keys of the Raft kernel that the file does not choose. */
+/** Reports keys of the Raft implementation that `controllerType` does not select. */
 function kernel(file: ConfFile) {
   const begin = isJRaft(file) ? 'controllerDLeger' : 'jRaft';
   const idle = file.facts.pairs.find(({ key }) => key.startsWith(begin) && file.given(key) !== undefined);

@@ -7,7 +7,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: onPairOf({ minInSyncReplicas: 1 }),
   },
   {
-    // A learner is never in the set: two replicas and a learner are two.
+    // A learner never joins the SyncStateSet, so two replicas and a learner count as two.
     finds: ['D17/min-all'],
     bad: [...onPairOf({ minInSyncReplicas: 2 }), broker(2, { asyncLearner: true })],
     nearMiss: [...onPairOf({ minInSyncReplicas: 2 }), broker(2, { minInSyncReplicas: 2 })],

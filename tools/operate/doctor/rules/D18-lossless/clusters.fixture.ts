@@ -33,7 +33,7 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D18/waits-in-vain'],
     bad: [fixedBroker(0, { brokerRole: 'SYNC_MASTER', inSyncReplicas: 3 }), fixedBroker(1)],
-    // The file of its slave is on another machine.
+    // With only one file given, the slave's file may be on another machine.
     nearMiss: [fixedBroker(0, { brokerRole: 'SYNC_MASTER', inSyncReplicas: 3 })],
   },
   {

@@ -16,7 +16,7 @@ function acknowledged(broker: ConfFile, deployment: Deployment) {
     return [at('memory', broker, allAck, `${allAck} with minInSyncReplicas 1 and ASYNC_FLUSH`)];
   }
   if (broker.number('inSyncReplicas') > 1) return [];
-  // A broker that persists its configuration writes down the role that it has at the moment.
+  // Check this before brokerRole: a broker that persists its configuration also writes its current role.
   if (broker.given(allAck) !== undefined) return [at('chosen', broker, allAck, `${allAck} = false`)];
   if (broker.text('brokerRole') === 'SYNC_MASTER') {
     return [at('sync-master', broker, 'brokerRole', `brokerRole = SYNC_MASTER in controller mode, without ${allAck}`)];
@@ -24,12 +24,12 @@ function acknowledged(broker: ConfFile, deployment: Deployment) {
   return [at('default', broker, 'enableControllerMode', `${allAck} is not set and defaults to false`)];
 }
 
-/** What speaks for or against a slave whose file was not given. */
+/** Evidence about whether a master has slaves whose files were not given. */
 interface Known {
-  /** The files are of several machines, or there is one machine. */
+  /** Whether the files are presumably complete: they cover several machines, or everything runs on one. */
   hasAllFilesOf(master: ConfFile): boolean;
   readonly hasLostSlaves: boolean;
-  /** The settings come from running servers. */
+  /** True if the settings come from running servers. */
   readonly isLive: boolean;
 }
 
@@ -49,7 +49,7 @@ function knownOf(deployment: Deployment): Known {
   };
 }
 
-/** A 4.9 SYNC_MASTER waits for a slave; a new one waits for inSyncReplicas, which is 1: itself. */
+/** Checks SYNC_MASTERs. In 4.9 one waits for a slave. In 5.x it waits for inSyncReplicas, by default only itself. */
 function syncMasters({ replicas }: BrokerGroup, known: Known): Diagnostic[] {
   const slaves = replicas.filter(isFixedSlave).length;
   const masters = replicas.filter((broker) => isFixedMaster(broker) && broker.text('brokerRole') === 'SYNC_MASTER');

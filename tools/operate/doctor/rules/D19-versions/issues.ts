@@ -24,7 +24,7 @@ const harms: Readonly<Record<Cost, Harm>> = {
   untidy: 'advice',
 };
 
-/** Where to point when no setting of the file has to do with it. */
+/** By role, the key whose line is reported if the issue involves no setting. */
 const usualKeys = {
   broker: 'enableControllerMode',
   controller: 'controllerDLegerPeers',
@@ -42,7 +42,7 @@ const cases = Object.fromEntries(
     const { role, title, affected, fixed, avoid, harm, always, references, requirement, proof } = issue;
     const common = {
       severity: severityOf(issue),
-      // Most take a rare moment; what the files have wrong is there every day.
+      // Rare issues rank below errors in the files, which apply all the time.
       harm: always ? harms[harm] : 'release',
       finds: `a ${role} of ${rangeText(affected)}: ${title}`,
       consequence: `${capital(costs[harm])}. Releases: ${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}. ${capital(evidenceText(evidenceOf(issue)))}.`,
@@ -57,7 +57,7 @@ const cases = Object.fromEntries(
   }),
 );
 
-/** A case for each known issue, and one that sums them up. */
+/** One case per known issue, and one for their summary. */
 export const issueCases: Readonly<Record<string, Case>> = {
   release: {
     severity: 'note',
@@ -72,14 +72,14 @@ export const issueCases: Readonly<Record<string, Case>> = {
   ...cases,
 };
 
-/** A diagnostic for each known issue, and one that sums them up. Only versions that the user named tell. */
+/** One diagnostic per known issue, and a summary. Only files whose release was given are considered. */
 export function issues(deployment: Deployment): Diagnostic[] {
   const named = hitsOf(deployment).flatMap(({ issue, files }) => {
     const own = files.filter(({ facts }) => facts.versionGiven);
     return own.length === 0 || !told.includes(issue) ? [] : [{ issue, files: own }];
   });
   const folded = named.filter(({ issue }) => !standsAlone(issue));
-  // What runs is as good as its release: only what its owner can change is wrong with it.
+  // For a running cluster, report only the issues that always occur or that a setting prevents.
   if (deployment.running !== null)
     return named.flatMap(({ issue, files }) => (standsAlone(issue) ? [observationOf(issue, files)] : []));
   const diagnostics = named.map(({ issue, files }) => observationOf(issue, files));
@@ -94,26 +94,26 @@ export function issues(deployment: Deployment): Diagnostic[] {
       ];
 }
 
-/** What can be changed is told at its line; the rest stands together. */
+/** Locates a standalone issue at its setting's line. All others share one location per file. */
 function observationOf(issue: KnownIssue, files: readonly ConfFile[]): Diagnostic {
   const [file] = files as [ConfFile];
   const key = standsAlone(issue) ? Object.keys(issue.hits.settings)[0] : undefined;
   return at(caseOf(issue), file, key ?? usualKeys[issue.role], `${file.version}: ${issue.title.replace(/\.$/, '')}`);
 }
 
-/** How many there are in all, and which release has less. */
+/** Counts the known issues and recommends a release with fewer. */
 function summary(deployment: Deployment, files: readonly ConfFile[]): Diagnostic {
   const { text, worst, version } = issueCount(deployment)!;
   const remedy = releaseAdvice(deployment, version);
   return { ...at('release', files[0]!, usualKeys.broker, text), consequence: `At worst, ${worst}.`, remedy };
 }
 
-/** What everybody has every day, and what a setting prevents, is told in full. */
+/** Whether an issue is reported as its own finding: it always occurs, or a setting prevents it. */
 function standsAlone({ always, avoid }: KnownIssue): boolean {
   return always === true || avoid?.settings !== undefined;
 }
 
-/** It affects even a single broker with default settings. */
+/** Whether the issue affects even a single broker with default settings. */
 function affectsDefaults({ role, hits }: KnownIssue): boolean {
   const isUnchanged = ([key, value]: [string, unknown]) => {
     const spec = specOf(role, key);
@@ -123,7 +123,7 @@ function affectsDefaults({ role, hits }: KnownIssue): boolean {
   return hits.modes.includes('single') && isUnconditional && Object.entries(hits.settings).every(isUnchanged);
 }
 
-/** No release fixes it, and it harms no data. */
+/** Whether the issue is unfixed and harms no data. */
 function isLimitation({ fixed, harm }: KnownIssue): boolean {
   return fixed === null && harms[harm] !== 'data';
 }
@@ -132,7 +132,7 @@ function caseOf({ id, requirement }: KnownIssue): string {
   return requirement?.replace('CTL-', '').toLowerCase() ?? id;
 }
 
-/** What an operator can act on is a warning: a regression that a newer release lacks, or a setting. */
+/** An issue is a warning if the operator can act on it, by a setting or by a release that fixes the regression. */
 function severityOf({ always, requirement, fixed, avoid }: KnownIssue): Severity {
   if (always) return 'error';
   return avoid?.settings !== undefined || (requirement !== undefined && fixed !== null) ? 'warning' : 'note';

@@ -3,7 +3,7 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 import { issueCases, issues } from './issues.ts';
 
-/** First release that knows brokers by id instead of address. */
+/** The first release whose controllers identify brokers by id instead of by address. */
 const byId = '5.1.1';
 
 function pairs({ switchingBrokers, controllers, namesrvs }: Deployment): Diagnostic[] {
@@ -35,7 +35,7 @@ function mixedControllers({ controllerGroups }: Deployment): Diagnostic[] {
   });
 }
 
-/** A release before 5.0.0 knows none of the keys of these files, so every other finding about them would be false. */
+/** Reports controller and proxy files with a release before 5.0.0. All other findings about them would be false. */
 function missingPrograms({ files }: Deployment): Diagnostic[] {
   return files
     .filter(

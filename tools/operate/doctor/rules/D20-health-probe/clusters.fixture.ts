@@ -8,7 +8,7 @@ export const cases: readonly CaseOfClusters[] = [
     probes: ['10.0.1.1:20912'],
   },
   {
-    // The port is that of this broker, the machine is another one.
+    // In the near miss, the probe has the broker's HA port but another host.
     finds: ['D20/ha'],
     bad: [broker(1, { haListenPort: 20912 }, { version: '5.3.1', assumed: true })],
     nearMiss: [broker(0, { haListenPort: 20912 }, { version: '5.3.1', assumed: true })],

@@ -5,7 +5,7 @@ import { endpoint, sameName } from '../../../../model/deployment/host.ts';
 import { haPort } from '../../../../model/deployment/ports.ts';
 import { at, type Rule } from '../../rule.ts';
 
-/** `10912`, or `host:10912` of this broker. */
+/** Finds a probe of the broker's HA port, given as `10912` or as `host:10912`. */
 function probed(
   broker: ConfFile,
   { probes, hostOf }: { probes: readonly string[]; hostOf: string | null },

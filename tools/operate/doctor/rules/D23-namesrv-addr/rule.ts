@@ -14,7 +14,7 @@ function syntax(broker: ConfFile) {
     return [lacking('put-out', broker, [key, comment.value], key, `${key} is not set`)];
   if (given !== undefined && (damageAt(broker, given) !== undefined || isPlaceholder(key, given.value))) return [];
   const text = broker.text(key);
-  // RocketMQ drops empty entries at the end only: any other is an address without a port to it.
+  // RocketMQ drops only trailing empty entries. Any other empty entry is an address without a port.
   const list = text.replace(/;+$/, '');
   const items = list === '' ? [] : list.split(';');
   if (text.includes(','))
@@ -31,7 +31,7 @@ function syntax(broker: ConfFile) {
   return [at('blank', broker, key, `a space ${place} ${key} = ${text.trim()}`)];
 }
 
-/** A proxy starts with any text. */
+/** Checks a proxy's list. Unlike a broker, a proxy starts with any value, so the consequences differ. */
 function syntaxOfProxy(proxy: ConfFile): Diagnostic[] {
   const consequence =
     'RocketMQ keeps the space as part of the address, so the proxy cannot reach that NameServer. If there is no other, its clients find no topics.';

@@ -38,7 +38,7 @@ export const cases: readonly CaseOfClusters[] = [
   { finds: ['D24/self-id'], bad: [dledgerBroker(0, { dLegerSelfId: 'n3' }), ...others], nearMiss: dledgerGroup() },
   { finds: ['D24/self-id'], bad: [dledgerBroker(0, { dLegerSelfId: null }), ...others], nearMiss: others },
   {
-    // Two groups may name their members alike.
+    // Separate groups may use the same member ids.
     finds: ['D24/self-id-twice'],
     bad: dledgerGroup({ dLegerSelfId: 'n0' }),
     nearMiss: [
@@ -57,7 +57,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: dledgerGroup({ dLegerGroup: 'b' }),
   },
   {
-    // The order does not matter.
+    // The order of the peer list does not matter.
     finds: ['D24/peers-differ'],
     bad: [dledgerBroker(0, { dLegerPeers: members.replace('10.0.1.3', '10.0.1.4') }), ...others],
     nearMiss: [dledgerBroker(0, { dLegerPeers: members.split(';').reverse().join(';') }), ...others],
@@ -69,7 +69,7 @@ export const cases: readonly CaseOfClusters[] = [
   },
   { finds: ['D24/loopback'], bad: dledgerGroup({ dLegerPeers: onLoopback }), nearMiss: oneMachine },
   {
-    // Copied from the sample files: the ports say that these are several machines.
+    // Loopback peers copied from the samples: identical listen ports show that the brokers are on several machines.
     finds: ['D24/loopback'],
     bad: dledgerGroup({ dLegerPeers: onLoopback, brokerIP1: null, brokerIP2: null }),
     nearMiss: oneMachine,
@@ -91,7 +91,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: dledgerGroup({ preferredLeaderId: 'n0;n1' }),
   },
   {
-    // A network of its own for replication is no mistake.
+    // A separate network for replication is legitimate.
     finds: ['D24/address'],
     bad: [dledgerBroker(0, { dLegerSelfId: 'n1' }), dledgerBroker(1, { dLegerSelfId: 'n0' }), dledgerBroker(2)],
     nearMiss: dledgerGroup({ dLegerPeers: members.replaceAll('10.0.1.', '10.9.1.') }),

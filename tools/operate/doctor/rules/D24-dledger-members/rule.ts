@@ -10,7 +10,7 @@ import { wrongMembers } from '../../analysis/wrong-members.ts';
 
 const key = 'dLegerPeers';
 
-/** One finding a group for each kind of mistake: whoever names one member wrong names all of them so. */
+/** Reports each kind of peer list error once per group, since all members usually share it. */
 function alone(files: readonly ConfFile[]): Diagnostic[] {
   const wrong = files.flatMap((file) => {
     const found = wrongMembers(file);
@@ -34,7 +34,7 @@ function incomplete(file: ConfFile): Diagnostic[] {
   ];
 }
 
-/** Loopback addresses of a group whose members are on several machines. */
+/** Reports loopback peer addresses in a group whose members are on several machines. */
 function loopback(files: readonly ConfFile[], deployment: Deployment): Diagnostic[] {
   return files.flatMap((file) => {
     const member = membersOf(file).find(({ host }) => isLoopback(host));
@@ -45,13 +45,13 @@ function loopback(files: readonly ConfFile[], deployment: Deployment): Diagnosti
   });
 }
 
-/** What shows that the group has more than one machine. */
+/** Describes the evidence that the group spans several machines; null if there is none. */
 function elsewhere(file: ConfFile, files: readonly ConfFile[], deployment: Deployment): string | null {
   const remote = membersOf(file).find(({ host }) => !isLoopback(host));
   if (remote !== undefined) return `${remote.id} at ${remote.address}`;
   const hosts = [...new Set(files.flatMap((other) => deployment.hostOf(other) ?? []))];
   if (hosts.length > 1) return `its brokers are on ${hosts.join(', ')}`;
-  // On one machine each would have a port of its own.
+  // On one machine, each broker would need its own port.
   const ports = new Set(files.map((other) => listenPort(other, 10911)));
   return hosts.length === 0 && ports.size === 1 && files.length > 1
     ? `its brokers all use listenPort ${[...ports][0]}, so they must be on different machines`

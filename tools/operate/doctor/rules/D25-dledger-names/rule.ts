@@ -3,7 +3,7 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { dledgerGroups } from '../../../../model/deployment/dledger-groups.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
-/** One finding for all files that have to change: those without the name that most have. */
+/** Reports the files whose value of `key` differs from the most common one, with one text so that they merge. */
 function differing(
   files: readonly ConfFile[],
   key: string,
@@ -17,7 +17,7 @@ function differing(
   return files.filter((file) => !most.includes(file)).map((file) => at(name, file, key, text));
 }
 
-/** Without a brokerName a broker is called as its machine is. */
+/** Without a brokerName, a broker is named after its host. */
 function nameOf(deployment: Deployment) {
   return (file: ConfFile) =>
     file.given('brokerName') === undefined
@@ -25,7 +25,7 @@ function nameOf(deployment: Deployment) {
       : file.text('brokerName');
 }
 
-/** Groups that share a name, each by its first file. */
+/** Reports DLedger groups that share a broker name, at each group's first file. */
 function sharedNames(groups: readonly (readonly ConfFile[])[]): Diagnostic[] {
   const firsts = groups.map(([first]) => first!).filter((file) => file.given('brokerName') !== undefined);
   return firsts.flatMap((file, i) => {

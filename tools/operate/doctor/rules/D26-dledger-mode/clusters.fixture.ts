@@ -14,7 +14,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: dledgerGroup(),
   },
   {
-    // What a member writes into its own file.
+    // The near miss has the role that a leader persists in its own file.
     finds: ['D26/slave'],
     bad: dledgerGroup({ brokerRole: 'SLAVE' }),
     nearMiss: [dledgerBroker(0, { brokerRole: 'SYNC_MASTER', brokerId: 0 }), ...others],

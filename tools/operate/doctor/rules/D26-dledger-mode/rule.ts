@@ -8,7 +8,7 @@ import { membersOf } from '../../../../model/deployment/raft-members.ts';
 import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'enableDLegerCommitLog';
-/** A warning of the broker says so from here on. */
+/** The first release whose broker logs that DLedger mode is deprecated. */
 const deprecatedSince = '5.5.1';
 
 function findProblems(broker: ConfFile): Diagnostic[] {
@@ -21,19 +21,21 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   ];
 }
 
-/** The same words for every member, so that all of them are one finding. */
+/** Advises leaving DLedger mode. The text is the same for every member, so that they merge into one finding. */
 function leaving(broker: ConfFile): Diagnostic[] {
   if (gte(broker.version, deprecatedSince)) return [at('deprecated', broker, key, `${key} = true`)];
   return isTrial(broker) ? [] : [at('leave', broker, key, `${key} = true`)];
 }
 
-/** As in the sample files of RocketMQ: all members on this machine, and nothing that a reboot leaves. */
+/**
+ * Whether this is a demo setup like RocketMQ's samples: all members on loopback, and the store in a temporary folder.
+ */
 function isTrial(broker: ConfFile): boolean {
   const members = membersOf(broker);
   return members.every(({ host }) => isLoopback(host)) && temporaryFolder.test(broker.text('storePathRootDir'));
 }
 
-/** Members are listed, and nothing says that the mode is off on purpose. */
+/** Reports a peer list without enableDLegerCommitLog, unless the mode is explicitly turned off. */
 function forgotten(broker: ConfFile): Diagnostic[] {
   const members = broker.given('dLegerPeers')?.value.trim() ?? '';
   const isMentioned = broker.facts.pairs.some((pair) => /^enableDLed?gerCommitLog$/i.test(pair.key));

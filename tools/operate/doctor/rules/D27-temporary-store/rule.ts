@@ -9,7 +9,7 @@ const keys = ['storePathRootDir', 'storePathCommitLog', 'storePathDLedgerCommitL
 function findProblems(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const key = keys.find((name) => temporaryFolder.test(broker.given(name)?.value.trim() ?? ''));
   if (key === undefined) return [];
-  // In a container the path says nothing of the disk.
+  // In a container, the path does not show whether the storage is persistent.
   if (broker.facts.workload != null) return [];
   const isTrial = isLoopback(deployment.hostOf(broker) ?? '');
   return [

@@ -13,7 +13,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: [namesrv({ listenPort: 9877 }), fixedBroker(0, { namesrvAddr: 'mq.example.com:9877' })],
   },
   {
-    // One of several that were not all given.
+    // The near miss gives the file of only one of the two listed NameServers.
     finds: ['D28/not-dialled'],
     bad: [namesrv({}, { host: '10.0.0.7' }), ...masters([both])],
     nearMiss: [namesrv({}, { host: '10.0.0.8' }), ...masters([both])],
@@ -25,13 +25,13 @@ export const cases: readonly CaseOfClusters[] = [
   },
   { finds: ['D28/lacks'], bad: masters([both, one, both]), nearMiss: masters([both, both, both]) },
   {
-    // Whoever runs a NameServer may call it localhost.
+    // A broker may list the NameServer on its own machine as localhost.
     finds: ['D28/lacks'],
     bad: masters([both, '127.0.0.1:9876;10.0.0.8:9876']),
     nearMiss: masters(['10.0.1.1:9876;10.0.1.2:9876', '10.0.1.1:9876;127.0.0.1:9876']),
   },
   {
-    // Two environments.
+    // Lists without a common NameServer belong to separate environments.
     finds: ['D28/lacks'],
     bad: masters([both, one]),
     nearMiss: masters([one, '10.0.0.9:9876']),

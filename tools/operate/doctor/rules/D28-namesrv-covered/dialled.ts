@@ -8,8 +8,8 @@ export interface NamesrvAddress {
 }
 
 /**
- * NameServers that a broker registers with, loopback ones by the machine of the broker. Empty when a lookup finds them, or
- * when the list cannot be read.
+ * The NameServers that a broker registers with. Loopback is replaced by the broker's host. Empty if the broker looks
+ * them up dynamically, or if the list is malformed.
  */
 export function namesrvsOf(broker: ConfFile, deployment: Deployment): NamesrvAddress[] {
   if (broker.flag('fetchNameSrvAddrByDnsLookup') || broker.flag('fetchNamesrvAddrByAddressServer')) return [];

@@ -5,16 +5,16 @@ import { isIpAddress, isLoopback } from '../../../../model/deployment/host.ts';
 import { at, type Diagnostic } from '../../rule.ts';
 import { namesrvsOf, textOf } from './dialled.ts';
 
-/** Brokers of a cluster that lack a NameServer which most others have. */
+/** Reports brokers that omit a NameServer that most others in their cluster list. */
 export function differingLists(deployment: Deployment): Diagnostic[] {
   const lists = deployment.brokers.flatMap((broker) => {
     const list = namesrvsOf(broker, deployment);
-    // A name may stand for any machine, and a loopback address for that of a broker that does not say where it is.
+    // Compare only non-loopback IP addresses: a host name or loopback address could be any machine.
     const isClear = list.length > 0 && list.every(({ host }) => isIpAddress(host) && !isLoopback(host));
     return isClear ? [{ broker, list: new Set(list.map(textOf)) }] : [];
   });
   const byCluster = Map.groupBy(lists, ({ broker }) => broker.text('brokerClusterName'));
-  // Two environments can have one name, and no NameServer in common.
+  // Separate environments can share a cluster name, so compare only lists that overlap.
   return [...byCluster.values()].flatMap((same) => connected(same, ({ list }) => list).flatMap(lacking));
 }
 

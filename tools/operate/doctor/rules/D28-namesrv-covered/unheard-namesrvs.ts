@@ -7,20 +7,20 @@ import { type NamesrvAddress, namesrvsOf, textOf } from './dialled.ts';
 
 interface Namesrv {
   readonly file: ConfFile;
-  /** Null when nothing tells. */
+  /** Null if unknown. */
   readonly host: string | null;
-  /** Its own, and those that a container publishes for it. */
+  /** The NameServer's listen port, and the host ports to which its container publishes it. */
   readonly ports: readonly number[];
 }
 
-/** NameServers of the files that no broker reaches, told at the brokers whose ports are wrong, else at the NameServer. */
+/** Reports given NameServers that no broker lists: at the brokers if their ports are wrong, else at the NameServer. */
 export function unreachedNamesrvs(deployment: Deployment): Diagnostic[] {
-  // Services of Kubernetes stand between, with names and ports of their own.
+  // Skip pods: brokers reach them through Services, which have their own names and ports.
   const given = deployment.namesrvs.filter(({ facts }) => facts.workload?.pods === undefined);
   const lists = deployment.brokers.map((broker) => ({ broker, list: namesrvsOf(broker, deployment) }));
   if (given.length === 0 || lists.every(({ list }) => list.length === 0)) return [];
   const namesrvs = given.map((file) => namesrvOf(file, deployment));
-  // A container whose image decides its configuration has no file, but it has its ports.
+  // A container configured by its image has no file, but its published ports still count.
   const containers = deployment.workloads.filter(
     ({ role, docker }) => role === 'namesrv' && docker?.reads.from === 'unknown',
   );
@@ -52,7 +52,7 @@ function namesrvOf(file: ConfFile, deployment: Deployment): Namesrv {
   return { file, host: deployment.hostOf(file), ports: [own, ...published.map((port) => port.published)] };
 }
 
-/** Only IP addresses tell machines apart: a name may stand for any of them. */
+/** Whether a broker may reach the NameServer. Only IP addresses can be compared: a host name could be any machine. */
 function isReached({ host, ports }: Namesrv, dialled: ReadonlyMap<string, NamesrvAddress>): boolean {
   if (host === null || !isIpAddress(host)) return true;
   if (ports.some((port) => dialled.has(`${host}:${port}`))) return true;

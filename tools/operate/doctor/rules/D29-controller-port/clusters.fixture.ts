@@ -21,7 +21,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: [controller(0, { controllerPort: 9878 }), broker(0)],
   },
   {
-    // listenPort is that of the NameServer here, and 0 is what a controller writes itself.
+    // In the near miss, listenPort is the NameServer's own port.
     finds: ['D29/invented'],
     bad: [namesrv({ ...embedded, controllerPort: 9879 })],
     nearMiss: [namesrv({ ...embedded, listenPort: 9879 })],

@@ -5,9 +5,9 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { endpoint, sameAddress } from '../../../../model/deployment/host.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 
-/** What people write for the port of a controller; no release has these. */
+/** Keys that users invent for a controller's port. No release reads them. */
 const inventions = ['controllerPort', 'controllerListenPort', 'controllerServerPort'];
-/** What a controller writes into its own file. */
+/** Values of listenPort that a controller writes when it persists its configuration. */
 const unset = new Set([0, 19876]);
 
 function findProblems(file: ConfFile, dialled: ReadonlySet<string>): Diagnostic[] {

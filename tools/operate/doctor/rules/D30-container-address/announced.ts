@@ -3,7 +3,7 @@ import { isLoopback } from '../../../../model/deployment/host.ts';
 import type { Diagnostic } from '../../rule.ts';
 import type { PublishedPort, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
-/** What is wrong with the address that clients are told of a broker. */
+/** Checks that clients can reach the address that a containerized broker announces. */
 export function announced(broker: DockerBroker, all: readonly DockerBroker[]): Diagnostic[] {
   const { workload, docker, listen, address } = broker;
   if (docker.hasUnresolvedPorts || broker.broker.isUnresolved('brokerIP1') || broker.broker.isUnresolved('listenPort'))
@@ -17,7 +17,7 @@ export function announced(broker: DockerBroker, all: readonly DockerBroker[]): D
       : [unreached(broker, deaf)];
   }
   if (isLoopback(address)) return loopback(broker);
-  // A name or fixed address of the containers' network is meant for clients in there.
+  // A name or static address of the container network is meant for clients inside that network.
   if (docker.neighbours === null || [...docker.neighbours, ...docker.names].includes(address)) return [];
   const direct = published.filter((port) => port.published === listen);
   const bound = direct.find(({ boundTo }) => boundTo !== undefined && isLoopback(boundTo));
@@ -26,7 +26,7 @@ export function announced(broker: DockerBroker, all: readonly DockerBroker[]): D
     const remedy = `Publish "${listen}:${listen}" without an address, or announce 127.0.0.1 for clients on this machine.`;
     return [seen('unpublished', bound, text, remedy)];
   }
-  // Clients of the proxy alone need no other port.
+  // If clients use only the embedded proxy, the broker's port need not be published.
   if (direct.length > 0 || (published.length === 0 && ofProxy.length > 0)) return [];
   if (published.length > 0) return [moved(broker, published[0]!, all)];
   const text = `container "${workload.name}" announces ${address}:${listen}, but port ${listen} is not published`;
@@ -40,7 +40,7 @@ function isWithProxy({ command }: Workload): boolean {
   return command?.words.includes('--enable-proxy') === true;
 }
 
-/** What its clients see of it, too. */
+/** Extends the consequence to gRPC clients if the broker has an embedded proxy. */
 function withProxy(workload: Workload, diagnostic: Diagnostic): Diagnostic {
   if (!isWithProxy(workload)) return diagnostic;
   const consequence =
@@ -48,7 +48,7 @@ function withProxy(workload: Workload, diagnostic: Diagnostic): Diagnostic {
   return { ...diagnostic, consequence };
 }
 
-/** The port of the samples is published, and the broker has moved to another one. */
+/** Reports that the default port 10911 is published, although the broker listens on another. */
 function unreached(broker: DockerBroker, port: PublishedPort): Diagnostic {
   const { workload, listen } = broker;
   const text = `container "${workload.name}" listens on ${listen}, but host port ${port.published} is mapped to ${port.target}, where nothing listens`;
@@ -56,13 +56,13 @@ function unreached(broker: DockerBroker, port: PublishedPort): Diagnostic {
   return seen('unpublished', port, text, remedy, [broker.broker.place('listenPort')]);
 }
 
-/** Without brokerIP1 clients are told the address of the container. */
+/** Reports a missing brokerIP1, without which the broker announces its container's address. */
 function unannounced(
   { broker, workload, docker, address }: DockerBroker,
   port: PublishedPort,
   all: readonly DockerBroker[],
 ) {
-  // A proxy in the process of the broker tells its clients the same address; one in a container of its own tells its own.
+  // An embedded proxy announces the same address as the broker, while a proxy in another container announces its own.
   if (!isWithProxy(workload) && docker.clients.some(({ isTool }) => !isTool))
     return seen('inside-only', port, "the broker's port is published, but brokerIP1 is not set");
   const what = address === null ? 'has no brokerIP1' : 'has an empty brokerIP1';
@@ -76,7 +76,7 @@ function unannounced(
   return seen('unannounced', port, text, remedy);
 }
 
-/** Others are told an address that leads to themselves; clients on the machine itself are not. */
+/** Reports a loopback brokerIP1 if there are client containers. It works only for clients on the host. */
 function loopback({ broker, workload, docker, address }: DockerBroker): Diagnostic[] {
   const [client] = docker.clients.toSorted((a, b) => Number(a.isTool) - Number(b.isTool));
   if (client === undefined) return [];
@@ -85,7 +85,7 @@ function loopback({ broker, workload, docker, address }: DockerBroker): Diagnost
   return [seen(client.isTool ? 'loopback-tool' : 'loopback', broker.place('brokerIP1'), text, remedy, [client])];
 }
 
-/** The port that clients are told is not the one that leads here. */
+/** Reports a listen port that is published under a different number than the broker announces. */
 function moved({ broker, workload, listen, address }: DockerBroker, port: PublishedPort, all: readonly DockerBroker[]) {
   const owner = all.find(
     (other) => other.workload !== workload && other.workload.ports.some((one) => one.published === listen),
@@ -97,7 +97,9 @@ function moved({ broker, workload, listen, address }: DockerBroker, port: Publis
   return seen('moved', port, text, remedy, [broker.place('brokerIP1')]);
 }
 
-/** The published port, or one ten or more above when the ports beside it are those of another broker. */
+/**
+ * Suggests a listen port: the published one, raised in steps of 10 until it does not clash with another broker's ports.
+ */
 function freePort(name: string, published: number, all: readonly DockerBroker[]): number {
   const taken = new Set<number>();
   for (const { workload, listen } of all) {

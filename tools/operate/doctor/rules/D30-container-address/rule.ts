@@ -7,7 +7,7 @@ import { announced } from './announced.ts';
 
 const proof = 'no scenario runs containers';
 
-/** Two containers, perhaps on two machines, that announce one address. */
+/** Reports two containers, possibly on different machines, that announce the same address. */
 function shared(all: readonly DockerBroker[]): Diagnostic[] {
   const owners = new Map<string, DockerBroker>();
   return all.flatMap((broker) => {
@@ -23,7 +23,7 @@ function shared(all: readonly DockerBroker[]): Diagnostic[] {
   });
 }
 
-/** Slaves dial the HA port of their master at its brokerIP2. */
+/** Checks that slaves can reach their master's HA port at its brokerIP2. */
 function replication({ groups }: Deployment, all: readonly DockerBroker[]): Diagnostic[] {
   const groupOf = new Map(groups.flatMap((group) => group.replicas.map((replica) => [replica, group] as const)));
   return all.flatMap(({ broker, workload, docker, address, listen }) => {
@@ -36,7 +36,7 @@ function replication({ groups }: Deployment, all: readonly DockerBroker[]): Diag
       workload.ports.some(({ published, target }) => published === own && target === own);
     const isPublished = publishes(port);
     if (slave === undefined) {
-      // In their own network slaves reach the container, unless it sends them to the machine.
+      // Slaves in the same network reach the container directly, unless brokerIP2 sends them through the host.
       const isOutside = address !== null && broker.given('brokerIP2')?.value.trim() === address && publishes(listen);
       if (!isOutside || isPublished || docker.hasUnresolvedPorts || broker.isUnresolved('brokerIP2')) return [];
       const text = `container "${workload.name}" announces ${address}:${port} to ${nameOf(others[0]!)}, but does not publish that port`;
@@ -153,7 +153,7 @@ export const rule: Rule = {
   },
   check(deployment) {
     const all = dockerBrokers(deployment);
-    // Published ports are those of one machine, and a Compose file describes one.
+    // Published ports are per host, and one Compose file describes one host.
     const machines = Map.groupBy(all, ({ workload }) => workload.path);
     const addresses = [...machines.values()].flatMap((own) => own.flatMap((broker) => announced(broker, own)));
     return [...addresses, ...shared(all), ...replication(deployment, all)];

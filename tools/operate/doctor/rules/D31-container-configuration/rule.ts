@@ -9,10 +9,10 @@ const noFile = 'mqbroker, mqnamesrv and mqcontroller read only the file that -c 
 
 const confOfRole = { broker: /broker/i, namesrv: /name-?srv|nameserver/i, controller: /controller/i, proxy: /proxy/i };
 
-/** Read by RocketMQ without -c, or by something else. */
+/** Matches files that RocketMQ reads without -c, or that belong to other programs. */
 const ofOthers = /tls|ssl|acl|log|auth|application/i;
 
-/** Configurations that are mounted for a container, whatever it reads. */
+/** The mounts that look like the container's configuration, whether or not it reads them. */
 function mountedFor({ mounts, role }: Workload): Mount[] {
   const confs = mounts.filter(
     ({ source, target }) => /\.(conf|properties)$/.test(target) || /\.(conf|properties)$/.test(source),
@@ -62,7 +62,7 @@ function readingOf(workload: Workload): Diagnostic[] {
   ];
 }
 
-/** A process on a machine that could read a file beside its start script. */
+/** Reports a process that a script starts without -c, although a configuration file is nearby. */
 function ignoringOf({ files }: Deployment): Diagnostic[] {
   return files.flatMap(({ facts: { start } }) => {
     if (start?.ignored === undefined) return [];

@@ -66,7 +66,7 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
         ),
       ];
     }
-    // Without a NameServer in the file, nobody knows what its network has.
+    // If the file defines no NameServer, the names in its network are unknown.
     if (
       named !== undefined ||
       known.length === 0 ||
@@ -81,7 +81,7 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
   });
 }
 
-/** Pods that no file, option or variable tells one, though there are some in their manifests. */
+/** Reports broker pods without a NameServer address, although their manifests define NameServers. */
 function untoldPods({ brokers, namesrvs }: Deployment): Diagnostic[] {
   const known = namesrvs.flatMap((namesrv) => {
     const { workload } = namesrv.facts;
@@ -100,18 +100,18 @@ function untoldPods({ brokers, namesrvs }: Deployment): Diagnostic[] {
 function isReported(broker: ConfFile, { command, environment }: Workload): boolean {
   if (broker.text('namesrvAddr').trim() !== '' || broker.isUnresolved('namesrvAddr')) return true;
   const isSearching = broker.flag('fetchNamesrvAddrByAddressServer');
-  // What only the running pod knows is an answer, too.
+  // An address that is known only at run time counts as configured.
   const isOption = command !== null && (programOf(command.words)?.namesrvAddr ?? null) !== null;
   const isVariable = environment.some(({ key, isUnresolved: open }) => key === 'NAMESRV_ADDR' && open === true);
   return isSearching || isOption || isVariable || isProperty(environment);
 }
 
-/** Java can be told the NameServers instead. */
+/** Whether the NameServers are set by a Java system property. */
 function isProperty(environment: Workload['environment']): boolean {
   return environment.some(({ value }) => value.includes('-Drocketmq.namesrv.addr='));
 }
 
-/** Both programs run in one container. */
+/** Whether the broker's container also starts a NameServer. */
 function startsNameServer(words: readonly string[]): boolean {
   return words.join(' ').includes('mqnamesrv');
 }

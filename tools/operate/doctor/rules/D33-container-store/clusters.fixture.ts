@@ -2,7 +2,7 @@ import { type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { FolderOwner, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
-/** A broker in a container whose messages are in a folder of the machine. */
+/** A containerized broker whose store is mounted from a host folder with this owner. */
 function inContainer(owner: FolderOwner): ConfFile {
   const place = { path: 'compose.yaml', line: 1 };
   const target = '/home/rocketmq/store';

@@ -7,7 +7,7 @@ import type { Mount } from '../../../../model/deployment/platforms/workload.ts';
 const proof = 'no scenario runs containers';
 const layer = 'Data that a process writes outside a volume is stored in the container.';
 
-/** Folder of the messages in the container; null when the image decides. */
+/** The store's path in the container; null if it cannot be determined. */
 function storeOf({ broker, docker }: DockerBroker): string | null {
   if (broker.isUnresolved('storePathRootDir')) return null;
   const root = broker.given('storePathRootDir')?.value.trim() ?? null;
@@ -15,7 +15,7 @@ function storeOf({ broker, docker }: DockerBroker): string | null {
   return docker.home === null ? null : `${docker.home}/store`;
 }
 
-/** Folder on the machine, or volume, with the messages of a broker. */
+/** The host folder or named volume that holds a broker's store. */
 function keptIn(broker: DockerBroker): Kept | null {
   const store = storeOf(broker);
   const kept = store === null ? null : placeOnMachine(store, broker.workload.mounts);
@@ -34,23 +34,23 @@ function unkept(broker: DockerBroker): Diagnostic[] {
   return [seen('missed', meant, text, moveTo(store))];
 }
 
-/** With other volumes Docker makes a new container, and the old one goes with all that is in it. */
+/** The remedy. It starts with a backup, because changing volumes recreates the container and deletes its data. */
 function moveTo(store: string): string {
   return `Check first whether the container has messages that you need. If so, stop it and back up its whole store with docker cp, because recreating the container deletes it. Then mount a volume that contains the store at ${store}.`;
 }
 
-/** The images of Apache run as this user and this group. */
+/** The uid and gid of Apache's images. */
 const rocketmq = 3000;
 
-/** The Compose file names the folder by its own place. */
+/** Whether the mount's source is below the Compose file's folder. */
 function isBeside({ path: file, source }: Mount): boolean {
   return !path.relative(path.dirname(file), source).startsWith('..');
 }
 
-/** Docker makes a folder that is missing for root. */
+/** Reports a store folder that the container's user cannot write to. Docker creates a missing folder as root. */
 function unwritable(broker: DockerBroker): Diagnostic[] {
   const { docker, workload } = broker;
-  // Of older images the folder tells whose home it is in.
+  // For the old rocketmqinc images, infer the user's home from the mount target.
   const isOfOld = docker.home === null && /(^|\/)rocketmqinc\/rocketmq([:@]|$)/.test(docker.image);
   const mount = isOfOld
     ? workload.mounts.find(({ target }) => target === '/home/rocketmq/store')
@@ -60,7 +60,7 @@ function unwritable(broker: DockerBroker): Diagnostic[] {
   const folder = mount.source;
   const remedy = `Check the folder's owner: ls -ldn ${folder}. If it is not ${rocketmq}, run: sudo chown -R ${rocketmq}:${rocketmq} ${folder}`;
   if (mount.owner === 'absent')
-    // Of folders elsewhere only the machine tells on which the containers run.
+    // A folder outside the project may well exist on the real host.
     return !isBeside(mount)
       ? []
       : [seen('no-folder', mount, `${folder} does not exist yet, and the broker runs as user ${rocketmq}`, remedy)];

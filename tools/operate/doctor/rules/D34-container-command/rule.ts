@@ -31,7 +31,7 @@ function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
   }
   if (docker === undefined) return [];
   const dropped = docker.dropped.trim();
-  // A lone & at the end changes nothing.
+  // Dropping only a trailing & is harmless.
   if (/\w/.test(dropped)) {
     const text = `Docker Compose drops "${dropped}" from the command of ${name}`;
     return [seen('cut', command, text, `Use command: ${listOf(command.words, docker.dropped)}`)];
@@ -47,7 +47,7 @@ interface Command {
   readonly others: readonly string[];
 }
 
-/** Words of a command that its program does not take. */
+/** Reports arguments that the program does not accept. */
 function othersOf({ place, name, others }: Command, conf: ConfFile | undefined): Diagnostic[] {
   const option = others.find((word) => /^--?[a-z]/i.test(word));
   if (option !== undefined)
@@ -66,7 +66,7 @@ function othersOf({ place, name, others }: Command, conf: ConfFile | undefined):
   });
 }
 
-/** Start scripts of machines. */
+/** Checks the command of a process that a script starts outside a container. */
 function startOf(conf: ConfFile): Diagnostic[] {
   const { start } = conf.facts;
   return start === undefined ? [] : othersOf({ place: start, ...start }, conf);
@@ -78,9 +78,9 @@ function programFor({ role, mounts }: Workload): string {
   return `sh mq${role}${conf === undefined ? '' : ` ${option} ${conf.target}`}`;
 }
 
-/** The command as a list that means what was written. */
+/** Rewrites the command in list form, which Compose does not truncate. */
 function listOf(words: readonly string[], dropped: string): string {
-  // A text behind > ends with a line break.
+  // A folded YAML scalar (>) ends with a line break.
   const whole = (words.join(' ') + dropped).trimEnd();
   const needsShell = /&&|\|\||[|<>]/.test(dropped);
   return JSON.stringify(needsShell ? ['sh', '-c', whole] : whole.split(/\s+/)).replaceAll('","', '", "');

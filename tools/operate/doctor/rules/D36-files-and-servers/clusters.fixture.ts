@@ -26,7 +26,7 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     kept,
-    // A controller gives the role, and a default needs no line.
+    // Near miss: the role is assigned at run time, and a default needs no line.
     running: [
       runs({ ...usual, minInSyncReplicas: '2' }),
       runs({ ...usual, brokerRole: 'SLAVE', minInSyncReplicas: '1' }),
@@ -44,7 +44,7 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     kept: controllerFile,
-    // One that refuses to tell its settings can have any file.
+    // A server that does not return its settings could be using any file.
     running: [
       healthy({ controllers: [controllerAt(0, { settings: known })] }),
       healthy({ controllers: [controllerAt(0, { settings: null })] }),

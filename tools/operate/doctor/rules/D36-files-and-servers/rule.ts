@@ -6,7 +6,7 @@ import { serversIn, serversOf } from '../../live/servers-of.ts';
 import { asConfigured, settingsLines } from '../../live/settings-lines.ts';
 import { shown } from '../../../../model/deployment/shown.ts';
 
-/** Controllers give these to a broker, and machines those. */
+/** Keys that are not compared, because the controllers or the machine determine their values. */
 const ofOthers =
   /^(brokerId|brokerRole|haMasterAddress|haListenPort|listenPort|brokerIP[12]|namesrvAddr|bindAddress|\w*[pP]ath\w*)$/;
 
@@ -14,7 +14,7 @@ function check({ running, kept }: Deployment): Diagnostic[] {
   if (running === null) return [];
   return kept.flatMap((file) => {
     const servers = serversOf(file, running);
-    // Of several nobody knows which one is meant.
+    // If several servers match, the file cannot be attributed to one.
     if (servers.length > 1) return [];
     const [server] = servers;
     if (server !== undefined) {
@@ -27,7 +27,7 @@ function check({ running, kept }: Deployment): Diagnostic[] {
   });
 }
 
-/** Lines whose value the server does not have. */
+/** Reports lines whose value differs from the running server's. */
 function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnostic[] {
   const lines = new Map(file.facts.pairs.map((pair) => [pair.key, pair]));
   return [...lines.values()].flatMap(({ key, isUnresolved }) => {
@@ -39,7 +39,7 @@ function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnos
   });
 }
 
-/** Settings of the server that the file lacks. */
+/** Reports non-default settings of the running server that the file lacks. */
 function unfiled(file: ConfFile, { address, settings, release }: ServerSnapshot): Diagnostic[] {
   if (file.facts.isPartial || settings === null || release === null) return [];
   return settingsLines(file.role, release, settings)

@@ -15,7 +15,7 @@ const addressed = {
 
 const numberOf = (address: string) => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 
-/** The gateway is the host, which forwards published ports. */
+/** Whether an address is in the subnet's range for containers. The gateway is excluded: it is the host. */
 function isForContainers(address: string, { cidr, gateway }: Subnet): boolean {
   const [base = '', bits] = cidr.split('/');
   if (!isIPv4(base)) return false;

@@ -10,7 +10,7 @@ const lists = {
   controller: { key: 'controllerAddr', lookup: 'fetchControllerAddrByDnsLookup', several: 'controllers' },
 } as const;
 
-/** Entries of the broker's list that stand for several servers, though the broker uses one. */
+/** Reports list entries that name a Service for several servers, of which the broker would reach only one. */
 function findProblems(broker: ConfFile, role: keyof typeof lists, { workloads }: Deployment): Diagnostic[] {
   const { key, lookup, several } = lists[role];
   const isLookedUp = gte(broker.version, '5.1.0') && broker.flag(lookup);

@@ -4,7 +4,7 @@ import { isEmbedded } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
-/** Folder in the container where a process keeps what it must not lose; null when nothing tells. */
+/** The folder in the container that holds the process's persistent data; null if unknown. */
 function dataFolder(file: ConfFile | undefined, { role, pods }: Workload): string | null {
   const home = pods?.home ?? null;
   const isController = role === 'controller' || (file !== undefined && isEmbedded(file));

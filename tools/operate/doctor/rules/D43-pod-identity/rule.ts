@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode, isEmbedded } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
-/** The key that makes a process one of its group, when each pod needs another value; null when they may all be alike. */
+/** The identity key for which each pod needs a different value; null if the pods may be identical. */
 function ownKey(file: ConfFile): string | null {
   if (file.role === 'controller' || isEmbedded(file))
     return file.text('controllerType').toLowerCase() === 'jraft' ? 'jRaftServerId' : 'controllerDLegerSelfId';
@@ -24,7 +24,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
   return [{ ...diagnostic, places: [pods.size] }];
 }
 
-/** Workloads that read one text of a ConfigMap, and so are one broker or member. */
+/** Reports workloads that share one ConfigMap entry, and so have the same identity. */
 function shared(files: readonly ConfFile[]): Diagnostic[] {
   const reading = files.filter(
     ({ facts }) => facts.workload?.kind === 'kubernetes' && facts.within && !facts.isPartial,

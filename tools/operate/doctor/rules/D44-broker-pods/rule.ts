@@ -29,7 +29,7 @@ function ofVolume({ role, replicas, mounts, pods }: Workload): Diagnostic[] {
   ];
 }
 
-/** Without a brokerName a broker is called as its pod, and those of a Deployment have a new name each time. */
+/** Reports a missing brokerName in a Deployment. It defaults to the pod's name, which changes at every restart. */
 function ofName(broker: ConfFile): Diagnostic[] {
   const { workload } = broker.facts;
   const pods = workload?.pods;

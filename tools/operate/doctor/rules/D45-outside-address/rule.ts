@@ -4,7 +4,7 @@ import { listenPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { PublishedPort } from '../../../../model/deployment/platforms/workload.ts';
 
-/** The port of a broker that clients outside of Kubernetes are offered. */
+/** The port on which the broker is exposed outside Kubernetes, if any. */
 function offered(broker: ConfFile): PublishedPort | undefined {
   const { workload } = broker.facts;
   if (!workload?.pods || workload.onHostNetwork) return undefined;
@@ -31,7 +31,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
         : `Set brokerIP1 to the address of the node or load balancer${ports}.`;
     return [{ ...place, case: 'unannounced', text, remedy, places: [own] }];
   }
-  // A name of the cluster is meant for clients in it.
+  // A host name is assumed to be meant for clients inside Kubernetes.
   if (!isMoved || broker.facts.isPartial || !isIpAddress(given.value.trim())) return [];
   const text = `the broker announces ${given.value.trim()}:${listen}, but is exposed through ${outside}`;
   return [

@@ -18,7 +18,7 @@ function addressesOf(file: ConfFile, key: string): Endpoint[] {
   return text.split(';').flatMap((item) => endpoint(item.trim()) ?? []);
 }
 
-/** Why the name of a pod leads nowhere; null when it does, or when the manifests do not tell. */
+/** Reports a pod's DNS name that does not resolve; null if it does, or if the manifests do not define the pod. */
 function ofPod(file: ConfFile, key: string, { host }: Endpoint, { workloads }: Deployment): Diagnostic | null {
   const meant = podMeant(host, workloads);
   if (meant === null) return null;
@@ -37,7 +37,7 @@ function ofPod(file: ConfFile, key: string, { host }: Endpoint, { workloads }: D
   return { ...at('no-pod', file, key, `${key} names ${host}, but the last pod is ${names.at(-1)}`), places: [size] };
 }
 
-/** Why the name of a Service leads nowhere; null when it does, or when the manifests do not have it. */
+/** Reports a Service address that reaches no pod; null if it does, or if the manifests do not define the Service. */
 function ofService(
   file: ConfFile,
   key: string,
@@ -60,7 +60,7 @@ function ofService(
     };
   }
   const { ports, isHeadless } = service;
-  // Its pods may be in manifests that were not given.
+  // Unless servers of that role were given, the Service's pods may be in other manifests.
   const servers = key === 'namesrvAddr' ? namesrvs : controllers;
   if (servers.length > 0 && isIdle(service, workloads))
     return {
@@ -72,7 +72,7 @@ function ofService(
   return { ...at('port', file, key, text), places: [placeOf(service)] };
 }
 
-/** The process asks the DNS of its machine, which has no names of Kubernetes. */
+/** Reports a Kubernetes name used by a pod with the node's DNS, which cannot resolve it. */
 function ofMachine(file: ConfFile, key: string, { host }: Endpoint, { workloads }: Deployment): Diagnostic | null {
   const isName = servicesNamed(host, workloads).length > 0 || podMeant(host, workloads) !== null;
   if (!isName || file.facts.workload?.pods?.knowsServices !== false) return null;

@@ -1,7 +1,7 @@
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { PlacedLine, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
-/** Variables whose heap counts, the strongest first: the start script puts them behind its own options. */
+/** Variables that override the start script's heap size, highest precedence first. */
 const variables = ['JAVA_OPT_EXT', 'HEAP_OPTS', 'BROKER_MEM'];
 const units: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 
@@ -21,7 +21,7 @@ function findProblems({ role, environment, pods, docker, path }: Workload): Diag
   const limit = pods?.memory ?? docker?.memory ?? null;
   const heap = heapOf(environment);
   if (role !== 'broker' || limit === null || heap === null || heap.bytes < limit.bytes) return [];
-  // Docker lends a container as much swap again.
+  // By default, Docker allows a container as much swap as memory.
   if (docker !== undefined && heap.bytes === limit.bytes) return [];
   const place = { file: { path: heap.line.path ?? path }, line: heap.line.line };
   const text = `the heap is ${heap.text}, but the ${docker === undefined ? 'pod' : 'container'} has a memory limit of ${limit.text}`;

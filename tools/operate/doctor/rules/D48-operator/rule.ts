@@ -33,7 +33,9 @@ function roles(broker: ConfFile, name: string, workload: Workload): Diagnostic[]
   return [at('role', broker, 'brokerRole', `the Broker has replicas, but ${name} has no brokerRole`)];
 }
 
-/** The number of controllers stands in the resource alone: the operator makes their list. */
+/**
+ * Checks the number of controllers. It comes from the resource's `size`, since the operator generates the peer list.
+ */
 function controllers({ kind, role, replicas, pods }: Workload): Diagnostic[] {
   if (kind !== 'operator' || role !== 'controller' || (replicas % 2 === 1 && replicas > 1)) return [];
   const failures = Math.floor((replicas - 1) / 2);
@@ -42,7 +44,7 @@ function controllers({ kind, role, replicas, pods }: Workload): Diagnostic[] {
   return [{ case: replicas === 1 ? 'single' : 'even', file: { path }, line, text }];
 }
 
-/** The operator gives its containers no command: their images have to start the server. */
+/** Reports Apache's plain image. The operator sets no command, so the image must start the server itself. */
 function images({ kind, role, name, pods, imageAt }: Workload): Diagnostic[] {
   const image = pods?.image ?? '';
   if (kind !== 'operator' || imageAt === undefined || !isApaches(image)) return [];

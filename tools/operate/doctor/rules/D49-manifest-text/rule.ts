@@ -3,7 +3,7 @@ import { keysOfRole } from '../../../../model/deployment/conf-file.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import { shown } from '../../../../model/deployment/shown.ts';
 
-/** The first line of a text in a manifest that has the settings of several. */
+/** Reports an embedded configuration whose lines YAML has folded into one. */
 function joined({ facts, role }: ConfFile): Diagnostic[] {
   const { pairs, path, within, begins } = facts;
   const own = pairs.filter((pair) => pair.path === undefined);
@@ -19,7 +19,7 @@ function joined({ facts, role }: ConfFile): Diagnostic[] {
   return [{ case: 'joined', file: { path }, line: begins ?? first.line, text }];
 }
 
-/** Variables in a text that the process reads as it stands in the ConfigMap. */
+/** Reports variables in a ConfigMap entry that the process reads without expansion. */
 function variables({ facts }: ConfFile): Diagnostic[] {
   const { pairs, path, within, workload } = facts;
   if (workload?.kind !== 'kubernetes' || !within) return [];

@@ -9,7 +9,7 @@ import {
   withBroker,
 } from '../../testing/cluster.fixture.ts';
 
-/** What a broker of this release writes into its file when it is told to change a setting. */
+/** The settings that a broker of this release persists in its file after `updateBrokerConfig`. */
 function writtenBy(version: string): Keys {
   const machine = { cores: 2, home: '/root', hostName: 'broker-a', address: '10.0.1.1', env: {} };
   const entries = [...keysAt('broker', version).values()].map(
@@ -18,7 +18,7 @@ function writtenBy(version: string): Keys {
   return Object.fromEntries(entries.filter(([key, value]) => value !== '' && key !== 'listenPort'));
 }
 
-/** An upgrade that people ask about, and whose known mistakes they do not want to hear. */
+/** The facts of an upgrade. `assumed` keeps the release's known issues out of the findings. */
 const upgrade = (from: string, version: string) => ({ from, version, assumed: true });
 const oldPlace = { storePathCommitLog: '/root/store/commitlog' };
 

@@ -9,10 +9,10 @@ export interface ChangedDefault {
   readonly after: string;
 }
 
-/** Told by rules of their own, or set by start-up whatever the class says. */
+/** Keys that have their own rules, or whose default the startup code overrides. */
 const reportedElsewhere = /^(storePath|controllerStorePath|listenPort$)/;
 
-/** Keys of both releases with another default in the newer one, as a machine with `cores` processors has them. */
+/** The keys whose default differs between `from` and the file's release, on a machine with `cores` processors. */
 export function changedDefaults(file: ConfFile, from: string, cores = 8): ChangedDefault[] {
   const machine: Machine = { cores, home: '~', hostName: '', address: '', env: {} };
   const textOf = ({ spec }: KeyAt, release: string) => String(defaultOf(spec, release, machine));
@@ -24,7 +24,7 @@ export function changedDefaults(file: ConfFile, from: string, cores = 8): Change
   });
 }
 
-/** Keys whose default follows the processors of the machine, with the value that some machine has. */
+/** The keys set in the file whose default depends on the number of processors. */
 export function sizedForMachine(file: ConfFile): string[] {
   const on = (cores: number): Machine => ({ cores, home: '', hostName: '', address: '', env: {} });
   return [...file.keys.values()].flatMap(({ key, spec, isRead }) => {

@@ -5,16 +5,16 @@ import { at, type Diagnostic } from '../../rule.ts';
 import { shown } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
 
-/** The store folder of a release before 4.9.4 that has everything in one place anyway. */
+/** Matches the default store folder, for which the paths are the same before and after the defaults changed. */
 const isHome = /^(~|\/root|\/home\/[^/]+)\/store$/;
-/** From here on the sizes of files are read under another name. */
+/** The first release that spells `mapedFileSize…` as `mappedFileSize…`. */
 const sizesRenamed = '4.5.2';
 const sizes = [
   ['mapedFileSizeCommitLog', 'mappedFileSizeCommitLog'],
   ['mapedFileSizeConsumeQueue', 'mappedFileSizeConsumeQueue'],
 ] as const;
 
-/** What a broker of the new release looks for in another place, or makes in another size, than the old one has left it. */
+/** Reports data that the new release expects at another path, or with another file size, than the old one used. */
 export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
   const crosses = (release: string) => lt(from, release) && gte(file.version, release);
   const isUnset = (key: string) => (file.given(key)?.value.trim() ?? '') === '';
@@ -23,10 +23,10 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
   const found: Diagnostic[] = [];
   const add = (name: string, unsetKey: string, text: string) =>
     found.push(orPossiblyUnset(at(name, file, 'storePathRootDir', text), file, unsetKey));
-  // A running broker has shown that its paths are elsewhere, whatever its root directory looks like.
+  // Possible defaults of a running broker prove that its paths are outside the root, whatever the root looks like.
   const isElsewhere = !isHome.test(folder) || (file.facts.possibleDefaults?.size ?? 0) > 0;
   const isMoved = file.role === 'broker' && isElsewhere && !file.flag('enableDLegerCommitLog');
-  // A store that was given and has its commit log keeps it.
+  // No risk if the given store already contains its commit log.
   const hasLog = file.facts.store?.sizes.mappedFileSizeCommitLog !== undefined;
   if (isMoved && crosses('4.9.4') && isUnset('storePathCommitLog') && !hasLog)
     add(
@@ -64,7 +64,7 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
   return found;
 }
 
-/** The same for a controller, whose default folder has another name from 5.2.0 on. */
+/** Reports a controller that relies on the default folder, which was renamed in 5.2.0. */
 export function controllerLeftBehind(file: ConfFile, from: string): Diagnostic[] {
   const key = 'controllerStorePath';
   const isOver = lt(from, '5.2.0') && gte(from, '5.0.0') && gte(file.version, '5.2.0');
@@ -74,7 +74,7 @@ export function controllerLeftBehind(file: ConfFile, from: string): Diagnostic[]
   return [orPossiblyUnset(at('controller-left', file, key, text), file, key)];
 }
 
-/** A running server does not show whether its file sets `key`: then the finding asks the user to check that. */
+/** A running server does not show whether its file sets `key`, so reword the finding to ask the user to check. */
 function orPossiblyUnset(diagnostic: Diagnostic, file: ConfFile, key: string): Diagnostic {
   const value = file.facts.possibleDefaults?.get(key);
   if (value === undefined) return diagnostic;

@@ -4,7 +4,7 @@ import { writerOf } from '../../analysis/generated-file.ts';
 import { changedDefaults, sizedForMachine } from './defaults.ts';
 import { controllerLeftBehind, leftBehind } from './moved.ts';
 
-/** Defaults that the new release has otherwise, where no line sets the key. */
+/** Reports unset keys whose default changes in the new release. */
 function otherDefaults(file: ConfFile, from: string): Diagnostic[] {
   const changed = changedDefaults(file, from).filter(({ key }) => file.given(key) === undefined);
   if (changed.length === 0) return [];
@@ -14,7 +14,7 @@ function otherDefaults(file: ConfFile, from: string): Diagnostic[] {
   ];
 }
 
-/** Defaults of the old release in a file that a process of it wrote: there they count as if somebody had chosen them. */
+/** Reports old defaults in a file that an older release generated. They now act as explicit settings. */
 function pinned(file: ConfFile, writer: string): Diagnostic[] {
   const old = changedDefaults(file, writer).filter(({ key, before }) => file.given(key)?.value.trim() === before);
   const [first] = old;

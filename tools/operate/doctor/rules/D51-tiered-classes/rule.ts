@@ -5,7 +5,7 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 const keys = ['tieredBackendServiceProvider', 'tieredMetadataServiceProvider'] as const;
 const prefix = 'org.apache.rocketmq.tieredstore.';
 const movedIn = '5.3.0';
-/** Classes by their names before and from `movedIn` on. */
+/** Pairs of class names: before `movedIn`, and from it on. */
 const moved = [
   ['provider.posix.PosixFileSegment', 'provider.PosixFileSegment'],
   ['provider.memory.MemoryFileSegment', 'provider.MemoryFileSegment'],

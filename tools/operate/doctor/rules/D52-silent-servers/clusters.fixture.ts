@@ -11,13 +11,13 @@ const cases_ = [
   ],
 ] as const;
 
-/** A server that refuses a question answers. */
+/** A server that rejects a request still counts as responding. */
 const refusing = healthy({
   brokers: [replica(0), replica(1, { settings: null })],
   unchecked: [{ subject: replica(1).address, what: 'its settings', reason: 'no permission' }],
 });
 
-/** Those that are listed of a DLedger group of three. */
+/** A snapshot in which only these members of a three-member DLedger group are listed. */
 const members = (...numbers: readonly number[]) => {
   const dLegerPeers = [0, 1, 2].map((number) => `n${number}-10.0.1.${number + 1}:40911`).join(';');
   const brokers = numbers.map((number) => {

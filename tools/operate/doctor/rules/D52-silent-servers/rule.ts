@@ -36,7 +36,7 @@ function check({ running }: Deployment): Diagnostic[] {
   ];
 }
 
-/** NameServers forget a broker that ended. The others of a DLedger group have it in their settings. */
+/** Finds missing DLedger members from their peers' settings, because NameServers drop a stopped broker. */
 function unlistedMembers(running: Snapshot): Diagnostic[] {
   return groupsOf(running).flatMap(({ name, replicas }) => {
     const [first] = replicas;

@@ -4,7 +4,7 @@ import { controllerAt, gone, healthy } from '../../../../model/cluster/snapshot.
 const silent = { ...gone, metadata: null };
 const lost = { ...controllerAt(1).metadata!, controllerLeaderAddress: null, controllerLeaderId: null };
 
-/** One of another cluster under the same NameServers. */
+/** A controller of another cluster that shares the NameServers. */
 const other = (number: number, facts: Parameters<typeof controllerAt>[1] = {}) => {
   const { metadata } = controllerAt(number);
   const own = { ...metadata!, peers: ['n0:10.0.2.1:9878'] };
@@ -31,7 +31,7 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: [],
     running: [
       healthy({ controllers: [controllerAt(0), other(0, { metadata: { ...lost, peers: ['n0:10.0.2.1:9878'] } })] }),
-      // It follows one that has another address here.
+      // Near miss: the follower's leader may be known here under another address.
       healthy({ controllers: [controllerAt(1, { metadata: follower })] }),
     ],
   },

@@ -10,7 +10,7 @@ function check({ running }: Deployment): Diagnostic[] {
   const { controllers } = running;
   const answering = controllers.filter(({ unreachable }) => unreachable === null);
   const silent = controllers.filter(({ unreachable }) => unreachable !== null);
-  // Each cluster can have controllers of its own: they name their members.
+  // Each cluster can have its own controllers, so group them by their reported peers.
   const groups = [
     ...Map.groupBy(answering, ({ metadata }) =>
       [metadata?.group, ...(metadata?.peers.toSorted() ?? [])].join(),

@@ -43,7 +43,7 @@ export const cases: readonly CaseOfClusters[] = [
         namesrvs: [namesrvWith([], { groups: new Map() })],
         brokers: [replica(1), replica(2)],
       }),
-      // The NameServers have not heard of it yet.
+      // Near miss: the controllers have elected a new master.
       healthy({
         records: recordOf(1, 2),
         namesrvs: [namesrvWith([addressOf(1), addressOf(2)])],

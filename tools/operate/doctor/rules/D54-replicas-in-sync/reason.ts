@@ -1,10 +1,10 @@
 import { bytesText } from '../../../../base/text/units.ts';
 import type { BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 
-/** A master sends something at least every 5 s. */
+/** A slave counts as cut off after this long without data. A master sends a heartbeat at least every 5 s. */
 const quietMs = 15_000;
 
-/** Since when a slave is behind, and by how much, as the end of a sentence; as far as it and its master tell. */
+/** A sentence suffix that says since when and by how much a slave lags, as far as that is known. */
 export function reasonOf(slave: BrokerSnapshot, master: BrokerSnapshot | undefined): string {
   const heardMs = slave.ha?.haClientRuntimeInfo.lastReadTimestamp ?? 0;
   const nowMs = clockOf(slave);
@@ -17,7 +17,7 @@ export function reasonOf(slave: BrokerSnapshot, master: BrokerSnapshot | undefin
   ].reduce((text, part) => `${text}: ${part}`, '');
 }
 
-/** What a broker takes for now: its clock may differ from that of this machine. */
+/** The broker's current time, from its boot time and uptime. Its clock may differ from this machine's. */
 function clockOf({ runtime }: BrokerSnapshot): number | null {
   const parts = runtime?.runtime?.match(/\d+/g)?.map(Number);
   if (parts?.length !== 4) return null;
@@ -25,7 +25,7 @@ function clockOf({ runtime }: BrokerSnapshot): number | null {
   return Number(runtime!.bootTimestamp) + (((days * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000;
 }
 
-/** `14:02:11`, with the day when it is another one. */
+/** Formats a time as `14:02:11`, with the date unless it is today. */
 function timeText(ms: number): string {
   const time = new Date(ms);
   const day = time.toDateString() === new Date().toDateString() ? '' : `${time.toLocaleDateString('sv')} `;

@@ -16,7 +16,7 @@ function withoutBrokers({ namesrvs, brokers }: Snapshot): Diagnostic[] {
   return brokers.length > 0 || telling === undefined ? [] : [atServer('no-broker', telling, 'no broker is registered')];
 }
 
-/** Brokers that answer, and that only some of the NameServers list. */
+/** Reports running brokers that only some of the NameServers list. */
 function unlisted({ namesrvs, brokers }: Snapshot): Diagnostic[] {
   const telling = namesrvs.filter(({ groups }) => groups !== null);
   const known = new Set(telling.flatMap(listedBy));
@@ -32,7 +32,7 @@ function unlisted({ namesrvs, brokers }: Snapshot): Diagnostic[] {
   });
 }
 
-/** Groups whose master depends on whom one asks. */
+/** Reports groups on whose master the NameServers disagree with each other or with the controllers. */
 function otherMasters({ namesrvs, records }: Snapshot): Diagnostic[] {
   const names = new Set(namesrvs.flatMap(({ groups }) => [...(groups?.keys() ?? [])]));
   return [...names].flatMap((name) => {

@@ -5,7 +5,7 @@ import { atServer, some } from '../../live/at-server.ts';
 import { groupsOf } from '../../../../model/cluster/groups.ts';
 import { counted } from '../../../../base/text/units.ts';
 
-/** Each broker has its own of these. */
+/** System topics and groups, which each broker maintains for itself. */
 const ofSystem = /^(rmq_sys_|RMQ_SYS_|CID_RMQ_SYS_|%LMQ%)|@(CID_RMQ_SYS_|%LMQ%)/;
 
 function lackedBy(slave: BrokerSnapshot, master: BrokerSnapshot, kind: keyof CopiedTables): string[] {

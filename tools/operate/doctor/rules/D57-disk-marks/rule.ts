@@ -8,14 +8,14 @@ function check(broker: BrokerSnapshot): Diagnostic[] {
   const { runtime, release, settings } = broker;
   const percent = (key: string) => Math.round(Number(runtime?.[key] ?? 0) * 1000) / 10;
   const used = percent('commitLogDiskRatio');
-  // Releases up to 4.9 have the same marks, and no keys for them.
+  // Releases up to 4.9 have the same thresholds, but no keys to change them.
   const isNew = release !== null && gte(release, '5.0.0');
   const mark = (key: string, least: number, most: number) =>
     isNew ? Math.max(least, Math.min(most, Number(settings?.get(key) ?? most))) : most;
   const full = mark('diskSpaceWarningLevelRatio', 35, 90);
   if (used > full)
     return [atServer('full', broker, `the broker's disk is ${used} % full, and it refuses messages above ${full} %`)];
-  // The commit log can have a disk of its own.
+  // The consume queues may be on a different disk than the commit log.
   const ofQueues = percent('consumeQueueDiskRatio');
   if (ofQueues > full) {
     const text = `the broker's consume queue disk is ${ofQueues} % full, and it refuses messages above ${full} %`;

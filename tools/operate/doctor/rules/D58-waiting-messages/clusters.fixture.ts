@@ -11,7 +11,7 @@ export const cases: readonly CaseOfClusters[] = [
     finds: ['D58/later'],
     bad: [],
     nearMiss: [],
-    // A slave delivers nothing, and does not know how far its master is.
+    // A slave's counters are ignored: it delivers nothing, and does not know its master's progress.
     running: [
       healthy({ brokers: [replica(0, waiting), replica(1)] }),
       healthy({ brokers: [replica(0), replica(1, waiting)] }),

@@ -4,10 +4,10 @@ import type { Rule, Diagnostic } from '../../rule.ts';
 import { atServer } from '../../live/at-server.ts';
 import { counted } from '../../../../base/text/units.ts';
 
-/** Any group has some, and reads them in the next moment. */
+/** The smallest backlog to report. A smaller one is normal for any consumer group. */
 const unreadMin = 1000;
 
-/** What a master has stored and will deliver later. */
+/** Reports a master's pending delayed and timer messages. */
 function delayed(broker: BrokerSnapshot): Diagnostic[] {
   if (broker.brokerId !== 0 || broker.runtime === null) return [];
   const levels = Object.entries(broker.runtime).filter(([key]) => key.startsWith('scheduleMessageOffset_'));

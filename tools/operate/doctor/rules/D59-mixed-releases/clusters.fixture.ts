@@ -4,7 +4,7 @@ import { healthy, replica } from '../../../../model/cluster/snapshot.fixture.ts'
 const running = (older: string, newer: string, second: Parameters<typeof replica>[1] = {}) =>
   healthy({ brokers: [replica(0, { release: older }), replica(1, { release: newer, ...second })] });
 const ofItsOwn = { brokerName: 'broker-b', brokerId: 0 };
-/** It shares the NameServers with the first, and nothing else. */
+/** A broker of another cluster that only shares the NameServers. */
 const ofOtherCluster = { ...ofItsOwn, cluster: 'test' };
 
 export const cases: readonly CaseOfClusters[] = [

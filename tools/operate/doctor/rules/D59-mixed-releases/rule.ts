@@ -23,7 +23,7 @@ function ofCluster(brokers: readonly BrokerSnapshot[], files: readonly ConfFile[
   return [atServer('groups', releases[0]![1][0]!, `the brokers run ${list.join(' and ')}`)];
 }
 
-/** The oldest first. */
+/** Groups brokers by release, oldest first. */
 function byRelease(brokers: readonly BrokerSnapshot[]): [release: string, brokers: BrokerSnapshot[]][] {
   const reported = brokers.flatMap((broker) => (broker.release === null ? [] : [{ broker, release: broker.release }]));
   const releases = [...Map.groupBy(reported, ({ release }) => release)].sort(([a], [b]) => compare(a, b));
@@ -49,7 +49,7 @@ function ofGroup(name: string, releases: ReturnType<typeof byRelease>, files: re
 
 const isOf = (name: string, file: ConfFile) => file.role === 'broker' && file.text('brokerName') === name;
 
-/** What hits replicas of a newer release while others of their group are of an older one. */
+/** The known issues that affect these replicas while others in their group still run `from`. */
 function issuesBetween(from: string, files: readonly ConfFile[]) {
   const upgraded = files.map(({ facts }) => new ConfFile({ ...facts, from }));
   return hitsOf(new Deployment(upgraded)).flatMap(({ issue }) => (issue.hits.during === 'upgrade' ? [issue] : []));

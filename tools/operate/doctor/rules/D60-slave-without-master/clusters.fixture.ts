@@ -12,7 +12,7 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D60/other-name'],
     bad: [fixedBroker(0), fixedBroker(1, { brokerName: 'borker-a' })],
-    // The files of one machine: the master of its slave is on another one.
+    // Near miss: with the files of only one machine, the slave's master may be on another.
     nearMiss: [fixedBroker(0), fixedBroker(1, { ...cross, listenPort: 11911 })],
   },
   {

@@ -9,7 +9,7 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 const name = 'brokerName';
 const cluster = 'brokerClusterName';
 
-/** Slaves under whose brokerName there is no master. */
+/** Reports slaves whose brokerName matches no master. */
 function withoutMaster(deployment: Deployment): Diagnostic[] {
   const masters = deployment.brokers.filter(isFixedMaster);
   const named = masters.filter((master) => master.given(name) !== undefined);
@@ -23,7 +23,7 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
     const own = slave.text(name);
     const meant = alike.find(own);
     if (meant !== undefined) return [otherName(slave, meant)];
-    // The files of one machine often have the slave of a master elsewhere.
+    // If only one machine's files were given, the slave's master is probably on another.
     const host = deployment.hostOf(slave);
     const isElsewhere = host !== null && [...hosts].some((other) => other !== null && other !== host);
     if (!isElsewhere) return [];
@@ -38,7 +38,7 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
   });
 }
 
-/** What to write if the only master of the cluster that has no slave is the one that was meant; null with several. */
+/** A remedy that suggests the cluster's only master without a slave; null unless there is exactly one. */
 function remedyFor(slave: ConfFile, { groups }: Deployment): string | null {
   const masters = groups.flatMap(({ replicas }) => (replicas.length === 1 ? replicas.filter(isFixedMaster) : []));
   const [master, ...others] = masters.filter((one) => one.text(cluster) === slave.text(cluster));
@@ -53,7 +53,7 @@ function otherName(slave: ConfFile, meant: ConfFile): Diagnostic {
   return { ...at('other-name', slave, name, text), remedy };
 }
 
-/** Whether two brokers register at a common NameServer; null when host names hide it. */
+/** Whether two brokers register with a common NameServer; null if host names make that undecidable. */
 function shareNamesrv(a: ConfFile, b: ConfFile): boolean | null {
   const [own, theirs] = [a, b].map((broker) => splitAddresses(broker.text('namesrvAddr')).map(sameAddress));
   if (own!.some((address) => theirs!.includes(address))) return true;
@@ -73,7 +73,7 @@ function otherNamesrvs(slave: ConfFile, master: ConfFile): Diagnostic {
   };
 }
 
-/** Master and slave of one name whose clusters are not called the same. */
+/** Reports a slave that has its master's brokerName, but another cluster name or other NameServers. */
 function strangers({ brokers, namesrvs }: Deployment): Diagnostic[] {
   const masters = Map.groupBy(brokers.filter(isFixedMaster), (broker) => broker.text(name));
   return brokers.filter(isFixedSlave).flatMap((slave) => {

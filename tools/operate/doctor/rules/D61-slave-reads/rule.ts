@@ -6,7 +6,7 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'slaveReadEnable';
 
-/** The user has named the release. Many others are content with a slave that only copies. */
+/** Warn only if the user named the release of a real deployment. Many use slaves only for replication. */
 function isAsked(broker: ConfFile): boolean {
   return (broker.facts.versionGiven || broker.facts.from !== undefined) && isDeployed(broker);
 }

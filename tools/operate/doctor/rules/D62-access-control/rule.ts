@@ -2,7 +2,7 @@ import { gte, lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
 
-/** First release without the access control of `aclEnable`, and the first with the one that has taken its place. */
+/** The first release without ACL 1.0 (`aclEnable`). `newSince` is the first release with ACL 2.0. */
 const oldUntil = '5.3.3';
 const newSince = '5.3.0';
 
@@ -20,7 +20,7 @@ const providers = {
   ],
 } as const;
 
-/** Written as true, whether or not the release has the key. */
+/** Whether the file sets `key` to true, whether or not the release supports it. */
 function isWritten(broker: ConfFile, key: string): boolean {
   return (
     broker.facts.pairs
@@ -30,7 +30,7 @@ function isWritten(broker: ConfFile, key: string): boolean {
   );
 }
 
-/** A proxy checks the requests of gRPC clients itself. */
+/** Checks a proxy, which authenticates gRPC clients itself. */
 function checkProxy(proxy: ConfFile): Diagnostic[] {
   if (lt(proxy.version, oldUntil) || !isWritten(proxy, 'enableACL') || isWritten(proxy, switches[0])) return [];
   return [at('gone-from-proxy', proxy, 'enableACL', `enableACL = true has no effect from ${oldUntil} on`)];
@@ -61,10 +61,10 @@ function ending(broker: ConfFile): Diagnostic[] {
   ];
 }
 
-/** Settings that make a user when the broker starts, also when it checks nobody. */
+/** Settings that create a user at startup, even if authentication is off. */
 const makers = ['initAuthenticationUser', 'innerClientAuthenticationCredentials'];
 
-/** Users that the file makes, with the password that documentation and samples have. */
+/** Reports initial users with the password from the documentation and samples. */
 function knownSecrets(broker: ConfFile): Diagnostic[] {
   const known = makers.filter((key) => sampleSecret.test(broker.given(key)?.value ?? ''));
   return known.map((key) =>
@@ -72,7 +72,7 @@ function knownSecrets(broker: ConfFile): Diagnostic[] {
   );
 }
 
-/** With access control and without a user, nobody can make the first one. */
+/** Advice to add an initial user, since none can be created once access control is on. */
 function firstUser(broker: ConfFile): string {
   if (makers.some((key) => broker.given(key) !== undefined) || broker.flag('migrateAuthFromV1Enabled')) return '';
   return ', and initAuthenticationUser = {"username":"…","password":"…"} unless the broker already has users';

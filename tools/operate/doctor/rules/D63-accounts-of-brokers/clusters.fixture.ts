@@ -25,13 +25,13 @@ const inner = (secretKey: string) => ({
   ...users,
   innerClientAuthenticationCredentials: JSON.stringify({ accessKey: 'brokers', secretKey }),
 });
-/** Brokers that check by accounts, and sign as the operator. */
+/** Brokers with ACL 1.0 that sign their requests as the account `operator`. */
 const signing = (secretKey: string) => {
   const innerClientAuthenticationCredentials = JSON.stringify({ accessKey: 'operator', secretKey });
   const keys = { ...users, authenticationEnabled: false, aclEnable: true, innerClientAuthenticationCredentials };
   return [0, 1].map((number) => fixedBroker(number, keys, { version: '5.3.2', assumed: true }));
 };
-/** In a folder of its own. */
+/** Moves a broker's file into a folder named after its host. */
 const onHost = (host: string, { facts }: ConfFile) => new ConfFile({ ...facts, path: `${host}/broker.conf` });
 const pair = (first: Keys, second: Keys) => [controller(), broker(0, first), broker(1, second)];
 
@@ -46,7 +46,7 @@ export const cases: readonly CaseOfClusters[] = [
     finds: ['D62/ends'],
     bad: withAccounts,
     nearMiss: [fixedBroker(0), fixedBroker(1)],
-    // The master does not ask its slave.
+    // Only the slave must be on the allow list, because a master sends no requests to it.
     beside: [[white('10.0.1.{2,3}')], []],
   },
   {

@@ -10,12 +10,12 @@ import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/
 
 const credentials = 'innerClientAuthenticationCredentials';
 
-/** Controllers, or the replicas themselves, decide who is master. */
+/** Whether the broker's role is elected, by controllers or by DLedger. */
 function isElected(broker: ConfFile): boolean {
   return inControllerMode(broker) || broker.flag('enableDLegerCommitLog');
 }
 
-/** Replicas that send requests to a master of their group, and those that may be that master. */
+/** The replicas of a group that may be slaves, and those that may be master. */
 function sidesOf({ replicas }: BrokerGroup) {
   return {
     slaves: replicas.filter((broker) => isElected(broker) || isFixedSlave(broker)),
@@ -23,7 +23,7 @@ function sidesOf({ replicas }: BrokerGroup) {
   };
 }
 
-/** Files of accounts that let no slave pass, each once, with the slaves. */
+/** Reports each accounts file whose allow list omits slaves that do not sign their requests. */
 function refusedAddresses(deployment: Deployment): Diagnostic[] {
   const refused = new Map<AccountsFile, Set<ConfFile>>();
   for (const group of deployment.groups) {
@@ -48,7 +48,7 @@ function refusedAddresses(deployment: Deployment): Diagnostic[] {
   });
 }
 
-/** One whose address nobody knows may be on a list that has some. */
+/** Whether the slave is on an allow list. One with an unknown address is assumed to be on any non-empty list. */
 function isWhite(slave: ConfFile, files: readonly AccountsFile[]): boolean {
   const entries = files.flatMap(({ white }) => white.entries);
   const address = addressOf(slave);
@@ -61,7 +61,7 @@ function addressOf(broker: ConfFile): string | null {
   return isIpAddress(address) ? address : null;
 }
 
-/** Slaves that sign as somebody whom the accounts of their master do not have, and whose address needs an account. */
+/** Reports slaves that are not on the allow list, and sign with an account that their master does not have. */
 function unknownSigners(group: BrokerGroup, deployment: Deployment): Diagnostic[] {
   const { slaves, masters } = sidesOf(group);
   return slaves.flatMap((slave) => {
@@ -81,7 +81,7 @@ function unknownSigners(group: BrokerGroup, deployment: Deployment): Diagnostic[
   });
 }
 
-/** Users are checked, and a slave does not say who it is, or says it with credentials that its master does not have. */
+/** With ACL 2.0, reports slaves that have no credentials, or different ones than their master. */
 function unsigned(group: BrokerGroup): Diagnostic[] {
   const { slaves, masters } = sidesOf(group);
   const checking = masters.filter((broker) => accessControlOf(broker) === 'users');
@@ -91,20 +91,20 @@ function unsigned(group: BrokerGroup): Diagnostic[] {
     if (!signs(slave)) return [at('unsigned', slave, 'authenticationEnabled', `access control without ${credentials}`)];
     const isOther =
       signs(master) && slave.text(credentials).replaceAll(/\s/g, '') !== master.text(credentials).replaceAll(/\s/g, '');
-    // Told once for two replicas that may both be master.
+    // Report only once for two replicas that can both be master.
     if (!isOther || (slaves.includes(master) && slaves.indexOf(master) > slaves.indexOf(slave))) return [];
     return [at('other-credentials', slave, credentials, `${credentials} differs from the value in ${master.path}`)];
   });
 }
 
-/** Brokers of one cluster that check requests, and those that do not. */
+/** Reports brokers without access control in a cluster where others have it. */
 function unprotected({ brokers }: Deployment): Diagnostic[] {
   const byCluster = Map.groupBy(brokers, (broker) => broker.text('brokerClusterName'));
   return [...byCluster.values()].flatMap((own) => {
     const example = own.find((broker) => accessControlOf(broker) !== 'nothing');
     if (example === undefined) return [];
     const key = keyOf[accessControlOf(example)];
-    // Of keys that have no effect another rule tells.
+    // D62 reports brokers whose access control keys have no effect.
     const open = own.filter((broker) => accessControlOf(broker) === 'nothing' && !isMeant(broker));
     return open.map((broker) =>
       lacking('half', broker, [key, 'true'], key, `access control is off here, but ${key} = true in ${example.path}`),
@@ -112,7 +112,7 @@ function unprotected({ brokers }: Deployment): Diagnostic[] {
   });
 }
 
-/** Brokers of one group that know accounts of files, and others that have users. */
+/** Reports a group that mixes ACL 1.0 and ACL 2.0. */
 function mixed({ replicas }: BrokerGroup): Diagnostic[] {
   const [accounts, users] = (['accounts', 'users'] as const).map((control) =>
     replicas.find((broker) => accessControlOf(broker) === control),
@@ -122,7 +122,7 @@ function mixed({ replicas }: BrokerGroup): Diagnostic[] {
   return [at('mixed', accounts, keyOf.accounts, text)];
 }
 
-/** Brokers without a file of accounts, though another one of their group has some. */
+/** Reports brokers without an accounts file, although another in their group has one. */
 function withoutAccounts({ replicas }: BrokerGroup, deployment: Deployment): Diagnostic[] {
   const checking = replicas.filter((broker) => accessControlOf(broker) === 'accounts');
   const [example] = checking.flatMap((broker) => accountsOf(broker, deployment));

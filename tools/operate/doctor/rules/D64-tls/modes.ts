@@ -6,19 +6,19 @@ import type { PlacedLine, Place, Workload } from '../../../../model/deployment/p
 
 type Mode = 'disabled' | 'permissive' | 'enforcing';
 
-/** A process and how it speaks TLS. */
+/** A process and its TLS settings. */
 interface Speaker {
   readonly place: Place;
   readonly name: string;
   readonly isBroker: boolean;
   readonly mode: Mode;
-  /** What it speaks as a client. */
+  /** The protocol that the process uses as a client. */
   readonly asks: 'tls' | 'plain';
 }
 
 type Option = Pick<PlacedLine, 'key' | 'value' | 'line' | 'path'>;
 
-/** The last word counts. */
+/** Derives a process's TLS settings from its JVM options. The last occurrence of an option wins. */
 function speaker(name: string, isBroker: boolean, where: Place, options: readonly Option[]): Speaker {
   const find = (wanted: string) => options.findLast(({ key }) => key === wanted);
   const [mode, enable] = [find('tls.server.mode'), find('tls.enable')];
@@ -29,7 +29,7 @@ function speaker(name: string, isBroker: boolean, where: Place, options: readonl
   return { place, name, isBroker, mode: known, asks: isOn ? 'tls' : 'plain' };
 }
 
-/** Options that Java gets from the environment or the command of a container. */
+/** The TLS settings from a container's environment and command. */
 function ofContainer(workload: Workload): Speaker {
   const { environment, command, path } = workload;
   const texts = [
@@ -43,7 +43,7 @@ function ofContainer(workload: Workload): Speaker {
   return speaker(workload.name, workload.role === 'broker', workload, options);
 }
 
-/** Processes whose options a script beside their configuration has; of the others nobody knows. */
+/** The TLS settings of the processes that have a start script with JVM options. The others are unknown. */
 function byScripts(deployment: Deployment): Speaker[] {
   const files = deployment.files.filter(({ role, facts }) => role !== 'proxy' && !facts.workload);
   return files.flatMap((file) => {
@@ -54,7 +54,9 @@ function byScripts(deployment: Deployment): Speaker[] {
   });
 }
 
-/** Brokers dial NameServers, controllers and each other. One finding: the first server that refuses somebody. */
+/**
+ * Reports the first server whose TLS mode rejects a broker. Brokers connect to NameServers, controllers and each other.
+ */
 export function modeClash(deployment: Deployment): Diagnostic[] {
   const containers = deployment.workloads.filter(({ role }) => role !== 'proxy').map(ofContainer);
   const servers = [...containers, ...byScripts(deployment)];

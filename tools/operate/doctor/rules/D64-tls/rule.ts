@@ -5,10 +5,10 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 import type { TlsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { modeClash } from './modes.ts';
 
-/** Settings that say a connection is to be encrypted, the strongest first. */
+/** Settings that show an intent to encrypt, strongest first. */
 const demands = [/^tls\.server\.mode=enforcing$/, /^tls\.enable=true$/, /^tls\.server\.(certPath|keyPath)=./];
 
-/** All `tls.` lines of a file are one mistake, told at the line that its owner relies on most. */
+/** Reports all `tls.` lines of a configuration file as one finding, at the line with the strongest intent. */
 function inConfiguration(file: ConfFile): Diagnostic[] {
   const lines = file.facts.pairs.filter(({ key }) => key.startsWith('tls.'));
   const demanding = demands
@@ -22,7 +22,7 @@ function inConfiguration(file: ConfFile): Diagnostic[] {
   return [{ ...at(name, file, first.key, `${what} has no effect in a configuration file`), places }];
 }
 
-/** What `tls.properties` says, and what counts of it. */
+/** Checks `tls.properties` for settings that have no effect and for faulty certificates. */
 function inOwnFile(file: TlsFile): Diagnostic[] {
   const pairOf = (key: string) => file.pairs.findLast((pair) => pair.key === key);
   const is = (key: string, value: string) => pairOf(key)?.value.trim() === value;

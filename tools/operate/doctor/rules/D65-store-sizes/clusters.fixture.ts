@@ -9,7 +9,7 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D65/other-size'],
     bad: [fixedBroker(0, { mappedFileSizeConsumeQueue: 300_000 }, queues(6_000_000))],
-    // A file has whole entries of 20 bytes.
+    // The size is rounded up to a multiple of the 20-byte entry.
     nearMiss: [fixedBroker(0, { mappedFileSizeConsumeQueue: 299_990 }, queues(300_000))],
   },
   {
@@ -25,7 +25,7 @@ export const cases: readonly CaseOfClusters[] = [
   },
   {
     finds: ['D65/other-size'],
-    // An older release made the files by the line that 4.5.2 no longer reads.
+    // An older release created the files using the key that 4.5.2 no longer reads.
     bad: [fixedBroker(0, { mapedFileSizeConsumeQueue: 300_000 }, queues(300_000))],
     nearMiss: [fixedBroker(0, { mappedFileSizeConsumeQueue: 300_000 }, queues(300_000))],
   },

@@ -3,9 +3,9 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 import type { Segments, SizeKey } from '../../../../model/deployment/store/store-facts.ts';
 
-/** A queue has whole entries: 20 bytes each. */
+/** The size of a consume queue entry. The file size is rounded up to a multiple of it. */
 const entryBytes = 20;
-/** From here on the keys have two p. */
+/** The first release that spells `mapedFileSize…` as `mappedFileSize…`. */
 const renamedSince = '4.5.2';
 const renamed = {
   mapedFileSizeConsumeQueue: 'mappedFileSizeConsumeQueue',
@@ -17,7 +17,7 @@ function sizeOf(broker: ConfFile, key: SizeKey): number {
   return key === 'mappedFileSizeConsumeQueue' ? Math.ceil(bytes / entryBytes) * entryBytes : bytes;
 }
 
-/** What the files on disk contradict: one finding for a store, as the broker needs all of the sizes. */
+/** Reports configured sizes that differ from the files on disk, in one finding per store. */
 function wrongSizes(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined || broker.flag('enableDLegerCommitLog')) return [];
@@ -36,9 +36,9 @@ function wrongSizes(broker: ConfFile): Diagnostic[] {
   return [{ ...at('other-size', broker, first[0], wording.join('; ')), remedy, places }];
 }
 
-/** Lines of 4.5.1 and older that tutorials go on to copy. One that has the size in force anyway misleads nobody. */
+/** Reports the pre-4.5.2 key names, which tutorials still copy, unless their value equals the effective size. */
 function formerNames(broker: ConfFile): Diagnostic[] {
-  // Before, the lines counted, and the files have their sizes.
+  // Up to 4.5.1 these keys take effect, so the files have their sizes.
   if (!gte(broker.version, renamedSince) || !gte(broker.facts.from ?? broker.version, renamedSince)) return [];
   const keys = Object.keys(renamed) as (keyof typeof renamed)[];
   const lines = keys.flatMap((key) => broker.facts.pairs.findLast((pair) => pair.key === key) ?? []);
@@ -50,7 +50,7 @@ function formerNames(broker: ConfFile): Diagnostic[] {
   const now = renamed[first.key as keyof typeof renamed];
   const real = sizeOf(broker, now);
   const made = broker.facts.store?.sizes[now]?.bytes;
-  // The files are told to have another size already, with what to write.
+  // `wrongSizes` already reports this store, with the value to set.
   if (made !== undefined && made !== real) return [];
   const text = `${first.key} = ${first.value.trim()} has no effect: from ${renamedSince} on the key is ${now}, and new files are ${real} bytes long`;
   const places = others.map(({ key }) => broker.place(key));
@@ -61,7 +61,7 @@ function formerNames(broker: ConfFile): Diagnostic[] {
   return [{ ...at('former-name', broker, first.key, text), places, remedy }];
 }
 
-/** Only the files tell which release made them. */
+/** A remedy that has the user check the file sizes, which alone show whether the old key took effect. */
 function bySize(broker: ConfFile, lines: readonly { readonly key: string; readonly value: string }[]): string {
   const root = broker.text('storePathRootDir').replace(/\/$/, '');
   const advice = lines.map(({ key, value }) => {

@@ -4,12 +4,12 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const [root, log] = ['storePathRootDir', 'storePathCommitLog'] as const;
-/** From here on the commit log is below storePathRootDir unless a line says otherwise. */
+/** The first release whose commit log defaults to a folder below storePathRootDir. */
 const logFollowsSince = '4.9.4';
-/** Where the commit log is without the line, too. */
+/** Matches the commit log's default location. */
 const atHome = /^(~|\/root|\/home\/[^/]+)\/store\/commitlog$/;
 
-/** What a configuration says alone. */
+/** Checks the store paths in the configuration, without looking at the store. */
 function folders(broker: ConfFile): Diagnostic[] {
   const [hasRoot, hasLog] = [root, log].map((key) => (broker.given(key)?.value.trim() ?? '') !== '');
   const folder = normal(broker.text(log));
@@ -28,7 +28,7 @@ function halfMoved(broker: ConfFile, folder: string): Diagnostic {
   return { ...at('half-moved', broker, log, `${log} = ${broker.text(log)} without ${root}`), remedy };
 }
 
-/** What a store says of the place of its log. */
+/** Compares the configured commit log path with the given store. */
 function storedLog(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined) return [];
@@ -106,7 +106,7 @@ export const rule: Rule = {
     },
   },
   check: ({ brokers }) => {
-    // A DLedger log has a place of its own.
+    // A DLedger commit log does not use storePathCommitLog.
     const own = brokers.filter((broker) => !broker.flag('enableDLegerCommitLog'));
     return own.flatMap((broker) => folders(broker).concat(storedLog(broker)));
   },

@@ -8,10 +8,9 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 const cluster = 'rocketMQClusterName';
 const namesrvs = 'namesrvAddr';
 
-/** What the brokers say of themselves. */
+/** The brokers' cluster names and NameServers. */
 interface Brokers {
   readonly clusters: readonly string[];
-  /** Addresses where they register. */
   readonly namesrvs: readonly string[];
 }
 
@@ -35,7 +34,7 @@ function otherCluster(proxy: ConfFile, { clusters }: Brokers): Diagnostic[] {
   return [{ ...at('cluster', proxy, cluster, text), remedy }];
 }
 
-/** Names are not resolved, so only lists of digits can be told apart. */
+/** Reports a proxy that shares no NameServer with the brokers. Only IP addresses are compared. */
 function otherNamesrvs(proxy: ConfFile, { namesrvs: theirs }: Brokers): Diagnostic[] {
   const own = splitAddresses(proxy.text(namesrvs)).map(sameAddress);
   const isReported = [own, theirs].every(
@@ -46,7 +45,7 @@ function otherNamesrvs(proxy: ConfFile, { namesrvs: theirs }: Brokers): Diagnost
   return [at('namesrvs', proxy, namesrvs, text)];
 }
 
-/** What brokers lack that every proxy in front of them relies on. */
+/** Reports brokers that lack a feature that proxies need. */
 function unfit(brokers: readonly ConfFile[]): Diagnostic[] {
   return brokers.flatMap((broker) => {
     if (broker.release === 'old')
@@ -111,7 +110,7 @@ export const rule: Rule = {
   },
   check: (deployment) => {
     const brokers = brokersOf(deployment);
-    // With brokers in its own process, a proxy looks for no others.
+    // A proxy in LOCAL mode uses its embedded broker, and looks for no others.
     const proxies = deployment.files.filter(({ role }) => role === 'proxy');
     const looking = proxies.filter((proxy) => proxy.text('proxyMode').toUpperCase() !== 'LOCAL');
     if (looking.length === 0) return [];

@@ -1,7 +1,7 @@
 import { accountsFile, type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const read = (version: string) => [fixedBroker(0, { aclEnable: true }, { version, assumed: true })];
-/** Nobody reads the file. */
+/** A broker without aclEnable, which does not read the accounts file. */
 const unread = [fixedBroker(0)];
 
 const file = (secret: string, white = '10.0.1.*') =>

@@ -7,9 +7,9 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
-/** From here on a secret is the text that is written, and a key that RocketMQ does not know an error. */
+/** The first release that reads unquoted secrets literally, and rejects unknown keys. */
 const strictSince = '5.1.1';
-/** In the sample file of every distribution. */
+/** The secret in every distribution's sample file. */
 const samples = new Set(['12345678']);
 
 function findProblems(file: AccountsFile, readers: readonly ConfFile[]): Diagnostic[] {
@@ -37,7 +37,7 @@ function findProblems(file: AccountsFile, readers: readonly ConfFile[]): Diagnos
   ];
 }
 
-/** Accounts that one broker of a group has, and another not. */
+/** Reports brokers of one group whose accounts differ. */
 function differing(deployment: Deployment): Diagnostic[] {
   return deployment.groups.flatMap(({ replicas }) => {
     const [first, ...others] = replicas

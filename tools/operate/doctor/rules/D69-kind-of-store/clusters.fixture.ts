@@ -10,7 +10,7 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D69/rocksdb-over-files'],
     bad: over({ sizes: { ...files, ...log } }, rocksDb),
-    // Both are written while a store changes its kind.
+    // During a migration, a store has both kinds of queues.
     nearMiss: over({ sizes: { ...files, ...log }, hasRocksDbQueues: true }, rocksDb),
   },
   {

@@ -8,7 +8,7 @@ function queues(broker: ConfFile): Diagnostic[] {
   if (store === undefined) return [];
   const hasFiles = store.sizes.mappedFileSizeConsumeQueue !== undefined;
   const type = broker.text('storeType');
-  // A store with both is in between, on purpose.
+  // A store with both kinds of queues is being migrated, and one with neither is empty.
   if (hasFiles === store.hasRocksDbQueues) return [];
   const readsRocksDb = type.toLowerCase() === 'defaultrocksdb';
   if (readsRocksDb === store.hasRocksDbQueues) return [];
@@ -26,7 +26,7 @@ function queues(broker: ConfFile): Diagnostic[] {
       ];
 }
 
-/** D16 tells of controller mode over a DLedger log. */
+/** Reports a fixed-role broker on a store of another mode. D16 covers controller mode on a DLedger log. */
 function modes(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined || inControllerMode(broker) || !hasFixedRole(broker)) return [];

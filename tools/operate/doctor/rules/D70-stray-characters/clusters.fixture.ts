@@ -1,7 +1,7 @@
 import { type CaseOfClusters, savedBytes, savedText } from '../../testing/cluster.fixture.ts';
 
 export const cases: readonly CaseOfClusters[] = [
-  // A no-break space, a zero-width one and a full-width sign, in this order.
+  // The lines contain a no-break space, a zero-width space, a full-width = and a full-width colon.
   ...['listenPort\u00a0= 10921', '\u200blistenPort=10921', 'listenPort＝10921', 'brokerIP1：10.0.0.1'].map((line) => ({
     finds: ['D70/key'],
     bad: [savedText(line)],

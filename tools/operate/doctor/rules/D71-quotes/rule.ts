@@ -4,7 +4,7 @@ import { shapesStore } from '../../analysis/stored-keys.ts';
 import { damagesOf } from '../../text/damage.ts';
 import { remedyOverStore } from '../../text/over-store.ts';
 
-/** Who writes one value in quotes writes them all so: that is one mistake. */
+/** Reports all quoted values of a file as one finding. */
 function findProblems(file: ConfFile): Diagnostic[] {
   const quoted = damagesOf(file).filter(({ kind }) => kind === 'quotes');
   if (quoted.length === 0) return [];

@@ -5,7 +5,7 @@ import { lookAtStoreFirst, shapesStore } from '../../analysis/stored-keys.ts';
 import { type Damage, damagesOf } from '../../text/damage.ts';
 import { remedyOverStore } from '../../text/over-store.ts';
 
-/** What a finding says of each damage. */
+/** The finding's text for each kind of damage. */
 const texts: Readonly<Partial<Record<Damage['kind'], (damage: Damage) => string>>> = {
   swallowed: ({ key, what }) => `the ${key} line ends with a backslash, which joins the ${what} line to it`,
   second: ({ key, what }) => `${what} is on the same line as ${key}, and becomes part of its value`,

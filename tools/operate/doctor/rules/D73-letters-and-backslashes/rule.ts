@@ -9,7 +9,7 @@ import { remedyOverStore } from '../../text/over-store.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 import { readable } from '../../../../model/deployment/text/readable.ts';
 
-/** Lines whose value is what its writer typed, as far as other rules can tell. */
+/** String settings with non-ASCII characters or backslashes, except those that other rules report. */
 function typed(file: ConfFile): PlacedLine[] {
   const odd = file.facts.pairs.filter(
     ({ value, written, damage }) => damage === undefined && (/[^\t -~]|\\/.test(value) || written?.includes('\\')),
@@ -24,7 +24,7 @@ function typed(file: ConfFile): PlacedLine[] {
 
 const valueAsWritten = ({ written = '' }: PlacedLine) => written.replace(/^\s*\w+\s*[=:]?\s*/, '').trimEnd();
 
-/** A backslash that was not meant as an escape: it is dropped, or makes a line break or a tab. Escaped quotes are read as intended. */
+/** Whether the value has a backslash that Java treats as an unintended escape. Escaped quotes are read as intended. */
 function isEaten(line: PlacedLine): boolean {
   return /(?<!\\)(?:\\\\)*\\[^\\:=#!"'\su]/.test(valueAsWritten(line));
 }
@@ -41,7 +41,7 @@ function eaten(file: ConfFile, line: PlacedLine): Diagnostic {
   return { ...diagnostic, remedy, ...remedyOverStore(file, { key: line.key, meant }) };
 }
 
-/** Values that another reading of the same file makes something else of. */
+/** Reports values that RocketMQ misreads, or that change when it rewrites the file. */
 function unstable(file: ConfFile): Diagnostic[] {
   const [broken, fine] = [true, false].map((is) => typed(file).filter((line) => isEaten(line) === is));
   const letters = fine!.filter(({ value }) => /[^\t -~]/.test(value));
@@ -55,7 +55,7 @@ function unstable(file: ConfFile): Diagnostic[] {
   ];
 }
 
-/** One name that two files spell with other bytes. */
+/** Reports a name that two files encode differently. */
 function differing({ files }: Deployment): Diagnostic[] {
   return ['brokerClusterName', 'brokerName'].flatMap((key) => {
     const lines = files.flatMap((file) => {

@@ -16,7 +16,7 @@ const open = [
   'brokerName={{ name }}\nlistenPort={{ port }}\nslaveReadEnable={{ reads }}',
 ];
 
-/** Real names that have something of a placeholder. */
+/** Real names that resemble placeholders. */
 const real = [
   'brokerName=yours-truly',
   'dLegerGroup=x.x',

@@ -7,7 +7,7 @@ import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts'
 
 const namedMax = 4;
 
-/** A template that nobody filled in is one mistake, however many lines it has. */
+/** Reports all placeholders of a file as one finding. */
 function findProblems(file: ConfFile): Diagnostic[] {
   const lines = file.facts.pairs.filter(
     (line) =>

@@ -7,9 +7,9 @@ import { damageAt } from '../../text/damage.ts';
 const key = 'messageDelayLevel';
 const machine = { cores: 1, home: '', hostName: '', address: '', env: {} };
 
-/** The list as RocketMQ wants it, for one that it cannot read; null for a list that it reads. */
+/** Corrects a list of delay levels that RocketMQ cannot parse; null if the list is valid. */
 function mended(levels: string): string | null {
-  // RocketMQ drops empty words at the end only.
+  // RocketMQ drops only trailing empty words.
   const words = levels.replace(/ +$/, '').split(' ');
   if (words.every((word) => /^[+-]?\d+[smhd]$/.test(word))) return null;
   const units = { s: 's', m: 'm', h: 'h', d: 'd' } as const;

@@ -6,7 +6,7 @@ import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts'
 
 type Look = (file: ConfFile, key: string) => string | null;
 
-/** Which case a value of a key is, null for a good one. */
+/** By key pattern, a check that returns the name of the violated case, or null for a valid value. */
 const looks: readonly (readonly [RegExp, Look])[] = [
   [
     /^deleteWhen$/,

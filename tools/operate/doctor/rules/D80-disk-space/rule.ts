@@ -2,9 +2,9 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'diskMaxUsedSpaceRatio';
-/** Percent of the disk from which on a broker refuses messages. */
+/** The disk usage, in percent, above which a broker rejects messages. */
 const refusesAt = 90;
-/** Percent from which on 5.x deletes files whatever their age. Neither limit can be raised there. */
+/** The disk usage above which 5.x deletes files regardless of their age. Neither limit can be raised in 5.x. */
 const cleansAt = 85;
 const limits = { diskSpaceWarningLevelRatio: refusesAt, diskSpaceCleanForciblyRatio: cleansAt } as const;
 

@@ -3,10 +3,10 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
-/** A timer writes a message that waits longer into the log again after this time, so it is kept. */
+/** The timer rewrites a pending message to the commit log at this interval, which keeps it from expiring. */
 const rollsAfterHours = 48;
 
-/** The longest of the delay levels, and what it is in hours. */
+/** The longest delay level, and its length in hours. */
 function longestLevel(broker: ConfFile): { readonly level: string; readonly hours: number } {
   const levels = [...broker.text('messageDelayLevel').matchAll(/(\d+)([smhd])(?=\s|$)/g)].map(
     ([level, count, unit]) => ({ level, hours: (Number(count) * unitSeconds[unit!]!) / 3600 }),

@@ -6,7 +6,7 @@ import type { Workload } from '../../../../model/deployment/platforms/workload.t
 const key = 'grpcServerPort';
 const usual = 8081;
 
-/** Port that the proxy in a container listens on for gRPC; null when nobody knows, or when clients may use any other. */
+/** The gRPC port that a containerized proxy announces; null if unknown, or if it echoes the client's port. */
 function grpcPort(workload: Workload, { files }: Deployment): number | null {
   const conf = files.find((file) => file.role === 'proxy' && file.facts.workload === workload);
   if (conf !== undefined) return conf.flag('useEndpointPortFromRequest') ? null : conf.number(key);

@@ -3,7 +3,7 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const threads = 'sendMessageThreadPoolNums';
 const lock = 'useReentrantLockWhenPutMessage';
-/** Sample files of RocketMQ have as many, and work. */
+/** RocketMQ's sample files use this many threads without problems. */
 const usual = 16;
 
 function findProblems(broker: ConfFile): Diagnostic[] {

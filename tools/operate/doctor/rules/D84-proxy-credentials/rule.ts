@@ -15,7 +15,7 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 const key = 'enableAclRpcHookForClusterMode';
 const credentials = 'innerClientAuthenticationCredentials';
 
-/** A proxy in front of a broker that asks who sends. */
+/** Checks that a proxy can authenticate to a broker with access control. */
 function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const isByFile = accessControlOf(broker) === 'accounts';
   if (isByFile && isWhite(proxy, broker, deployment)) return [];
@@ -37,7 +37,7 @@ function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment)
   }
   const signer = signerOf(proxy) ?? toolsOf(proxy, deployment)[0]?.account ?? null;
   if (signer !== null) return isUnknown(signer, broker, deployment) ? [unknown(proxy, broker)] : [];
-  // The tools.yml of the proxy may be there, and was not given.
+  // The proxy may have a tools.yml that was not given.
   if (isByFile && toolsOf(proxy, deployment).length === 0 && accountsOf(proxy, deployment).length === 0) return [];
   return [
     { ...at('no-account', proxy, key, `"${key}" is true, but the proxy has no account to sign requests with`), remedy },
@@ -50,12 +50,12 @@ function isWhite(proxy: ConfFile, broker: ConfFile, deployment: Deployment): boo
   const entries = accountsOf(broker, deployment).flatMap(({ white }) => white.entries);
   return entries.some(({ text }) => {
     if (isForEverybody(text)) return true;
-    // A proxy that does not say where it is may be in the network of the broker.
+    // A proxy with an unknown host is assumed to be in the broker's subnet.
     return whiteAddress(text)?.(host ?? beside) === true && (host !== null || text.includes('*'));
   });
 }
 
-/** Users are in the database of the broker, except for the one of its own file. */
+/** Whether the broker certainly rejects these credentials. Of ACL 2.0 users, only those in its file are known. */
 function isUnknown(signer: Credentials, broker: ConfFile, deployment: Deployment): boolean {
   if (accessControlOf(broker) === 'users') {
     const own = [signerOf(broker), firstUserOf(broker)].find((one) => one?.accessKey === signer.accessKey);
@@ -107,7 +107,7 @@ export const rule: Rule = {
     const checking = deployment.brokers.find((broker) => accessControlOf(broker) !== 'nothing');
     if (checking === undefined) return [];
     const proxies = deployment.files.filter(({ role }) => role === 'proxy');
-    // One in the process of a broker needs no account there.
+    // A proxy embedded in a broker needs no account.
     const apart = proxies.filter(
       (proxy) => proxy.text('proxyMode').toUpperCase() !== 'LOCAL' && proxy.facts.workload?.role !== 'broker',
     );

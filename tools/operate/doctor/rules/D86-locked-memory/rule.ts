@@ -6,7 +6,7 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 const pool = 'transientStorePoolEnable';
 const size = 'transientStorePoolSize';
 const warm = 'warmMapedFileEnable';
-/** The file that is written and the next one hold a buffer each. */
+/** The buffers always in use: one for the current commit log file, and one for the next. */
 const held = 2;
 
 function findProblems(broker: ConfFile): Diagnostic[] {

@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { seen } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 
-/** From here on the proxy in the process of a broker wants NameServers for itself. */
+/** The first release whose embedded proxy needs its own NameServer setting. */
 const since = '5.1.1';
 
 function findProblems(broker: ConfFile): Diagnostic[] {

@@ -2,7 +2,7 @@ import { clientsIn, seen } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
-/** In `- NAME="value"` the quotes stand inside of a YAML text, so they are letters. */
+/** Reports `- NAME="value"`, where the quotes are inside the YAML string and so become part of the value. */
 function quoted({ name, path, environment }: Pick<Workload, 'name' | 'path' | 'environment'>): Diagnostic[] {
   const lines = environment.filter(
     ({ key, value }) => /^(["']).*\1$/.test(value) && /^(JAVA_OPT|NAMESRV_ADDR)/.test(key),
@@ -33,7 +33,7 @@ export const rule: Rule = {
   },
   check: (deployment) => [
     ...deployment.workloads.filter(({ kind }) => kind === 'compose').flatMap(quoted),
-    // What others make of their variables nobody knows.
+    // Check only known tools: other applications may strip the quotes themselves.
     ...clientsIn(deployment)
       .filter(({ isTool }) => isTool)
       .flatMap(quoted),

@@ -5,7 +5,7 @@ import { endpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 
-/** How a container beside it reaches a NameServer of this file. */
+/** The address at which another container reaches the NameServer that the file at `path` defines. */
 function namesrvIn(path: string, { namesrvs }: Deployment): string {
   const namesrv = namesrvs.find(({ facts }) => facts.workload?.path === path);
   const { workload = null } = namesrv?.facts ?? {};

@@ -5,12 +5,12 @@ import { at, type Rule, type Diagnostic } from '../../rule.ts';
 const reserved = 'fileReservedTime';
 const forced = 'diskSpaceCleanForciblyRatio';
 const tight = 'diskMaxUsedSpaceRatio';
-/** A repair takes a day at times. Whoever keeps less has to know what it means for a slave. */
+/** A slave can be offline for a day during a repair, so shorter retention is reported. */
 const awayHours = 24;
-/** Below it the ratio counts as this, percent. */
+/** RocketMQ raises a lower diskSpaceCleanForciblyRatio to this percentage. */
 const forcedLeast = 30;
 
-/** A member of a DLedger group that lacks deleted messages begins anew by itself. */
+/** Whether a slave of the group would stall after missing expired messages. A DLedger member resyncs by itself. */
 const isStuckLater = ({ replicas }: BrokerGroup) =>
   replicas.length > 1 && !replicas.some((replica) => replica.flag('enableDLegerCommitLog'));
 

@@ -7,14 +7,14 @@ import { type Deployment, inControllerMode } from '../../../../model/deployment/
 import { endpoint, isIpAddress } from '../../../../model/deployment/host.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
-/** Code of the request by which a controller tells a broker its role. Controllers do not sign. */
+/** The request code with which a controller notifies a broker of its role. Controllers do not sign requests. */
 const roleChange = '1008';
 const lists = [
   ['authenticationEnabled', 'authenticationWhitelist'],
   ['authorizationEnabled', 'authorizationWhitelist'],
 ] as const;
 
-/** Lists of codes that need no user, and do not have this one. */
+/** With ACL 2.0, reports allow lists of request codes that omit the role change. */
 function byCode(broker: ConfFile): Diagnostic[] {
   const lacking = lists.flatMap(([key, list]) =>
     broker.flag(key) && !codesIn(broker.text(list)).includes(roleChange) ? [list] : [],
@@ -29,7 +29,7 @@ function codesIn(list: string): string[] {
   return list.split(',').map((code) => code.trim());
 }
 
-/** Controllers whose address is known, and needs an account. */
+/** With ACL 1.0, reports controllers whose IP address is not on the allow list. */
 function byAddress(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const files = accountsOf(broker, deployment);
   const [file] = files;
@@ -77,7 +77,7 @@ export const rule: Rule = {
       if (control === 'users') return byCode(broker);
       return control === 'accounts' ? byAddress(broker, deployment) : [];
     });
-    // Brokers may share a file of accounts.
+    // Deduplicate, because brokers may share an accounts file.
     return [...new Map(reported.map((one) => [`${one.file.path}:${one.line} ${one.text}`, one])).values()];
   },
 };

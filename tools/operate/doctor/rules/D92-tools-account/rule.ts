@@ -7,7 +7,7 @@ import type { ToolsFile } from '../../../../model/deployment/auxiliary-files/aux
 
 const firstUser = 'initAuthenticationUser';
 
-/** How a broker sees the account of mqadmin; nothing when it lets it do everything, or nobody can tell. */
+/** Checks mqadmin's account against a broker. Reports nothing if it is an admin, or cannot be verified. */
 function findProblems(tools: ToolsFile, broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const diagnostic = (name: string, text: string) => ({ case: name, file: tools, line: tools.line, text });
   const control = accessControlOf(broker);
@@ -15,7 +15,7 @@ function findProblems(tools: ToolsFile, broker: ConfFile, deployment: Deployment
   const { account, damage } = tools;
   if (account === null) return [diagnostic('unsigned', damage?.why ?? 'accessKey or secretKey is missing')];
   if (control === 'users') {
-    // Others are in the database of the broker.
+    // Only the initial user can be verified. All others are in the broker's database.
     const first = firstUserOf(broker);
     const isOther = first?.accessKey === account.accessKey && first.secretKey !== account.secretKey;
     return isOther ? [diagnostic('unknown', `secretKey differs from the one in ${firstUser} of ${broker.path}`)] : [];
@@ -65,7 +65,7 @@ export const rule: Rule = {
     const reported = deployment.brokers.flatMap((broker) =>
       toolsOf(broker, deployment).flatMap((tools) => findProblems(tools, broker, deployment)),
     );
-    // Brokers may share the file.
+    // Deduplicate, because brokers may share a tools.yml.
     return [...new Map(reported.map((one) => [`${one.file.path} ${one.text}`, one])).values()];
   },
 };

@@ -20,7 +20,7 @@ function findProblems({ groups }: Deployment): Diagnostic[] {
   return alone.length < 2 ? moved : [...moved, ...allAlone(alone)];
 }
 
-/** Its address is all that older controllers know of a broker, and the machine decides that at each start. */
+/** Whether the broker's identity is unstable: before 5.1.1 it is its address, which is auto-detected at each start. */
 function isKnownByChance(broker: ConfFile): boolean {
   return lt(broker.version, '5.1.1') && broker.text('brokerIP1').trim() === '';
 }
@@ -34,11 +34,11 @@ function atNoAddress(broker: ConfFile): Diagnostic {
   );
 }
 
-/** One finding for all: whoever gives each broker a name of its own means all of them. */
+/** Reports all single-broker groups as one finding. */
 function allAlone(brokers: readonly ConfFile[]): Diagnostic[] {
   const named = brokers.filter((broker) => broker.given(key) !== undefined);
   const names = new Set(named.map((broker) => broker.text(key)));
-  // One name in several clusters is another mistake.
+  // D14 reports a name that several clusters use.
   if (names.size < named.length) return [];
   const why =
     named.length < brokers.length
