@@ -15,11 +15,11 @@ import { findLogs } from './input/log-files.ts';
 import { readFiles } from './input/read-files.ts';
 import { type Timeline, timelineOf } from './timeline/timeline.ts';
 
-/** What the logs show. */
+/** The result of analysing the logs. */
 export interface Incident
   extends Timeline,
     Pick<Evidence, 'problems' | 'unrecognized' | 'formats' | 'recognizedFiles'> {
-  /** The most likely first. */
+  /** The causes, most likely first. */
   readonly causes: readonly Diagnosis[];
   readonly notices: readonly RootCause[];
   /** Errors in the configuration files that belong to none of the causes. */
@@ -32,7 +32,7 @@ export interface Incident
 
 /**
  * @param paths files and folders; `-` is standard input
- * @param version looks only for known issues of this release; null: of all
+ * @param version the release whose known issues to look for; null for all releases
  */
 export async function explain(paths: readonly string[], version: string | null = null): Promise<Incident> {
   const files = findLogs(paths);

@@ -1,5 +1,5 @@
-// Completes a cause from the places that own the remedy: the doctor's rules and the known issues.
-// The doctor is imported only when it is needed, because loading its rules takes longer than reading a small log.
+// Adds a remedy to a cause, taken from the doctor's rules or the known issues. The doctor is imported lazily, because
+// loading its rules takes longer than reading a small log.
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
@@ -28,7 +28,7 @@ export function filledIn(template: string, values: Readonly<Record<string, strin
   return template.replaceAll(/\{(\w+)\|([^}]*)\}/g, (_, name: string, absent: string) => values[name] ?? absent);
 }
 
-/** What the configuration files beside the logs show. */
+/** The doctor's results for the configuration files found with the logs. */
 interface Configuration {
   readonly findings: readonly Finding[];
   readonly scope: Scope;
@@ -64,7 +64,7 @@ async function remedyOf(signature: Signature, values: Readonly<Record<string, st
   return withProcedures(remedy, procedures, scope);
 }
 
-/** What the doctor finds in the configuration files beside the logs. A file that it refuses is added to `problems`. */
+/** Runs the doctor on the configuration files found with the logs. A setup error is added to `problems`. */
 export async function checkConfiguration(
   { base, configuration }: FoundFiles,
   version: string | null,

@@ -3,7 +3,7 @@ import { firstIndex } from '../timeline/timed.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { impacts, type Signature } from './signatures.ts';
 
-/** A signature that the logs have. */
+/** A signature that matched in the logs. */
 export interface Symptom {
   readonly signature: Signature;
   readonly match: Match;
@@ -15,20 +15,20 @@ export interface RootCause extends Symptom {
 }
 
 export interface Ranking {
-  /** The most likely first. */
+  /** The causes, most likely first. */
   readonly causes: readonly RootCause[];
   /** Harmless lines, and the side effects of failovers. */
   readonly notices: readonly RootCause[];
 }
 
 const minuteMs = 60_000;
-/** A symptom that ended so long before another began is not its consequence. */
+/** A symptom that ended more than this long before another began is not its consequence. */
 const relatedMs = 60 * minuteMs;
-/** Connections fail and are retried for so long before and after a start or an election. */
+/** Connection failures are normal within this time of a start or an election. */
 const settlingMs = 2 * minuteMs;
 /** Clients and slaves ask the NameServers for new addresses at this interval. */
 const routeRefreshMs = 30_000;
-/** A symptom has stopped if the logs continue for so long without it. */
+/** A symptom has stopped if the logs continue this long without it. */
 const quietMs = 5 * minuteMs;
 
 export function rankCauses({ matches, unexplained, formats }: Evidence, timeline: Timeline): Ranking {
@@ -46,7 +46,7 @@ export function rankCauses({ matches, unexplained, formats }: Evidence, timeline
   const isNotice = (root: RootCause) => isHarmless(root) && root.consequences.every(isHarmless);
   const causes = roots.filter((root) => !isNotice(root));
   const notices = roots.filter(isNotice);
-  // Harmless lines are the answer only if the logs have nothing else.
+  // Report harmless lines as causes only if the logs show nothing else.
   const hasMasters = timeline.groups.some(({ terms, fixed }) => terms.length > 0 || fixed !== null);
   const hasNothingElse = causes.length === 0 && !hasMasters && unexplained.ERROR.size === 0;
   return hasNothingElse ? { causes: notices, notices: [] } : { causes, notices };
@@ -65,7 +65,7 @@ function withConsequences(symptoms: readonly Symptom[]): RootCause[] {
   });
 }
 
-/** A wrong setting is logged once at the start and has consequences for ever, so only the cause's beginning is a limit. */
+/** A wrong setting is logged once at startup but has lasting effects, so only the cause's start time is checked. */
 function canCause(cause: Match, consequence: Match): boolean {
   return cause.atMs === null || consequence.lastMs === null || consequence.lastMs >= cause.atMs - relatedMs;
 }

@@ -1,21 +1,21 @@
 import { fragmentMin, type Signature } from './signatures.ts';
 
-/** A fragment of the catalogue. */
+/** A text fragment from the signature catalogue. */
 export interface Hit {
   readonly text: string;
-  /** The signatures that have it, in the order in which they are tried. The first whose pattern matches wins. */
+  /** The signatures with this fragment, in the order in which they are tried. The first whose pattern matches wins. */
   readonly candidates: readonly { readonly signature: Signature; readonly pattern: RegExp | undefined }[];
 }
 
-/** A fragment in a text. */
+/** An occurrence of a fragment in a text. */
 export interface Located {
-  /** An index inside it. */
+  /** An index in the text that lies within the fragment. */
   readonly at: number;
   readonly hit: Hit;
 }
 
 const sampleLength = 8;
-/** Samples at this distance leave no room for a whole fragment between them. */
+/** The distance between samples. It guarantees that every fragment contains a whole sample. */
 const stride = fragmentMin - sampleLength + 1;
 const hashBits = 18;
 
@@ -35,7 +35,7 @@ function hashAt(bytes: DataView, at: number): number {
  * fragments that have such a sample near their beginning, so the time hardly depends on the size of the catalogue.
  */
 export class Matcher {
-  /** One bit for each key of `#samples`: small enough for the processor's cache. */
+  /** A bitmap of the keys of `#samples`, small enough for the CPU cache. */
   readonly #filter = new Uint8Array(2 ** hashBits / 8);
   readonly #samples: ReadonlyMap<number, readonly { readonly hit: Hit; readonly offset: number }[]>;
 

@@ -7,7 +7,7 @@ export const whereLogsAre =
   'Servers write their logs to ~/logs/rocketmqlogs of the user that runs them, in a container too: `docker logs` and `kubectl logs` ' +
   'show only standard output. Java clients write ~/logs/rocketmqlogs/rocketmq_client.log.';
 
-/** A sentence for each log that would add to the answer. */
+/** A sentence for each missing log that would improve the diagnosis. */
 export function missingLogs(causes: readonly Diagnosis[], { groups }: Timeline, evidence: Evidence): string[] {
   const isAbsent = (file: string) => !evidence.sourcesByLog.has(file.replace(/\.log$/, ''));
   const forCause = causes[0]?.findings.length === 0 ? causes[0].signature.see.filter(isAbsent) : [];

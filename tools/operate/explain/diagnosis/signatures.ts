@@ -10,7 +10,7 @@ import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { brokerModes, procedureReferences } from '../../../model/procedures/procedure.ts';
 
-/** What a fault does, the worst first. A `notice` needs no action. */
+/** The impact of a fault, worst first. A `notice` needs no action. */
 export const impacts = ['start', 'data', 'outage', 'degraded', 'notice'] as const;
 
 /** The shortest fragment determines how densely the matcher must sample all text. */
@@ -19,9 +19,9 @@ export const fragmentMin = 12;
 const fragment = z.strictObject({
   /** Part of a string constant, or `Class.method` for a frame of a stack trace. */
   text: z.string().min(fragmentMin),
-  /** Simple names of the classes that have it. */
+  /** The simple names of the Java classes that contain the text. */
   class: z.array(text).optional(),
-  /** The releases in which that was verified. A line is recognized whatever release wrote it. */
+  /** The releases in which the text was verified. Matching does not depend on the release. */
   releases: text.refine((range) => validRange(range) !== null).optional(),
   /** Instead of a class and releases, for text that is not in RocketMQ's jars. */
   origin: z.enum(['java', 'library', 'script', 'client']).optional(),
@@ -32,32 +32,32 @@ const fragment = z.strictObject({
 const signature = z.strictObject({
   id: z.string().regex(/^[a-z\d-]+$/),
   impact: z.enum(impacts),
-  /** Any one of them identifies it. */
+  /** Any one of these fragments identifies the signature. */
   fragments: z.array(fragment).min(1),
-  /** `{name|default}` stands for a value of the pattern. Absent: the title of `issue`. */
+  /** `{name|default}` inserts a named group of the pattern. Default: the title of `issue`. */
   cause: text.optional(),
-  /** Absent: that of `issue`, or of the first of `rules`. */
+  /** Default: the remedy of `issue`, or of the first of `rules`. */
   remedy: text.optional(),
-  /** Repairs from matrix/procedures.yaml that complete `remedy`, which itself never tells how to change files of a store. */
+  /** Repairs from matrix/procedures.yaml. Changes to a store's files must be given here, not in `remedy`. */
   procedures: procedureReferences.optional(),
-  /** Only brokers in this mode log it. */
+  /** The only broker mode in which the line is logged. */
   mode: z.enum(brokerModes).optional(),
   confirm: text,
-  /** Cases of the doctor that produce it, such as `D65/other-size`, or whole rules. */
+  /** The doctor's cases, such as `D65/other-size`, or whole rules that cause this symptom. */
   rules: z.array(z.string().regex(/^D\d+(\/[a-z-]+)?$/)).default([]),
-  /** Id of the known issue that it shows. It is not matched for a release without that issue. */
+  /** The id of the known issue that the signature indicates. Releases without that issue are not matched. */
   issue: text.optional(),
-  /** Ids of signatures that it is a consequence of, the most direct first. */
+  /** The ids of the signatures that can cause this one, the most direct first. */
   follows: z.array(text).default([]),
-  /** It shows a fault only by what is absent, so it is dropped if the logs have anything more informative. */
+  /** True if the signature is only indirect evidence, to be dropped when the logs have anything more informative. */
   lastResort: z.literal(true).optional(),
-  /** Logs that have its reason, if no signature in `follows` matches. */
+  /** The log files that contain the cause, if no signature in `follows` matches. */
   see: z.array(text).default([]),
-  /** Healthy clusters log it around a start or a failover. */
+  /** True if healthy clusters log the line around a start or a failover. */
   transient: z.literal(true).optional(),
-  /** It shows that something failed but not why, so it ranks below other causes. */
+  /** True if the line shows that something failed but not why. It ranks below other causes. */
   vague: z.literal(true).optional(),
-  /** Other releases log it too: it counts only if the release is known and a replica has truncated its log. */
+  /** For a line that unaffected releases log too: it counts only if the release is known and a log was truncated. */
   onlyAfterLoss: z.literal(true).optional(),
 });
 

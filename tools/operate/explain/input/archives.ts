@@ -6,7 +6,7 @@ import { createGunzip, createInflateRaw } from 'node:zlib';
 
 export type Bytes = AsyncIterable<Buffer>;
 
-/** A file in an archive. Its bytes can be read until the next member is asked for. */
+/** A file in an archive. Its bytes can be read until the next member is requested. */
 export interface Member {
   readonly name: string;
   readonly bytes: () => Bytes;
@@ -25,7 +25,7 @@ export class ByteReader {
     this.#chunks = bytes[Symbol.asyncIterator]();
   }
 
-  /** The next bytes, which stay unread; fewer at the end of the stream. */
+  /** Returns the next bytes without consuming them; fewer at the end of the stream. */
   async peek(count: number): Promise<Buffer> {
     while (this.#ahead.length < count) {
       const next = await this.#chunks.next();
@@ -37,7 +37,7 @@ export class ByteReader {
 
   async *upTo(end = Infinity): AsyncGenerator<Buffer> {
     while (this.position < end && (await this.peek(1)).length > 0) {
-      // A reader that was abandoned after an error can wake up behind its end.
+      // A generator abandoned after an error can resume past its end, so clamp at 0.
       const chunk = this.#ahead.subarray(0, Math.max(0, Math.min(end - this.position, this.#ahead.length)));
       this.#ahead = this.#ahead.subarray(chunk.length);
       this.position += chunk.length;
@@ -56,12 +56,12 @@ export class ByteReader {
   }
 }
 
-/** An error of the source ends the transform with that error, so the reader of the result sees it. */
+/** Pipes bytes through a transform. A source error destroys the transform, so the consumer sees it. */
 function through(bytes: Bytes, transform: Transform): Bytes {
   return pipeline(bytes, transform, () => undefined);
 }
 
-/** The same bytes, decompressed if they are in gzip format. */
+/** A reader of the bytes, decompressed if they are in gzip format. */
 export async function decompressed(bytes: Bytes): Promise<ByteReader> {
   const reader = new ByteReader(bytes);
   const [first, second] = await reader.peek(2);
@@ -103,7 +103,7 @@ export async function* tarMembers(reader: ByteReader): AsyncGenerator<Member> {
 const zipEndMax = 22 + 0xff_ff;
 const zipDirectoryMax = 64 * 1024 * 1024;
 
-/** Files of a zip archive. Its directory is at the end, so it must be a file. */
+/** The files of a zip archive. It cannot be read from a stream, because its directory is at the end. */
 export async function* zipMembers(file: string): AsyncGenerator<Member> {
   await using handle = await open(file);
   const read = async (position: number, length: number) =>

@@ -4,17 +4,17 @@ import type { Signature } from '../diagnosis/signatures.ts';
 import type { Evidence, Occurrences, Place } from './evidence.ts';
 import { exceptionLine, type Level } from './line-format.ts';
 
-/** Lines of one entry. What follows them counts as another entry. */
+/** The most lines in one entry. Further lines start a new entry. */
 const linesMax = 300;
-/** Characters of a line that patterns see. */
+/** Patterns are matched against this many characters of a line. */
 const matchedMax = 4000;
-/** Characters of a line that are quoted. */
+/** Quoted lines are truncated to this length. */
 const quotedMax = 600;
-/** Kinds of unexplained entries that are distinguished, for each level. */
+/** The most kinds of unexplained entries that are tracked per log level. */
 const kindsMax = 500;
 const minutesMax = 240;
 
-/** A substring keeps its whole string in memory, here a chunk of the log. */
+/** Copies a string. In V8 a substring keeps its whole parent in memory, here a chunk of the log. */
 export function ownCopy(part: string): string {
   return Buffer.from(part).toString();
 }
@@ -23,7 +23,7 @@ export function placeOf(file: string, line: number, text: string): Place {
   return { file, line, text: ownCopy(quotableLine(text.slice(0, quotedMax)).trim()) };
 }
 
-/** The current entry of a log: a line with the stack trace that follows it. One object serves all entries of a stream. */
+/** The current log entry: a line and its stack trace. One instance is reused for all entries of a stream. */
 export class Entry {
   readonly #file: string;
   readonly #evidence: Evidence;
@@ -31,7 +31,7 @@ export class Entry {
   readonly #lines: string[] = [];
   readonly #numbers: number[] = [];
   #length = 0;
-  /** Each fragment once, with the index of the first line that has it. */
+  /** Each distinct fragment found, with the index of its first line. */
   #hits: { readonly hit: Hit; readonly index: number }[] = [];
   #level: Level = 'INFO';
   #atMs: number | null = null;
@@ -42,7 +42,7 @@ export class Entry {
     this.#evidence = evidence;
   }
 
-  /** Closes the entry before. */
+  /** Starts a new entry, closing the previous one. */
   open(level: Level, atMs: number | null, headerLength: number): void {
     this.close();
     this.#level = level;
@@ -71,7 +71,7 @@ export class Entry {
     this.#length = 0;
   }
 
-  /** Whether a signature explains the entry. */
+  /** Records the matching signatures, and returns whether one explains the entry. */
   #recordMatches(): boolean {
     const text = this.#length === 1 ? this.#lines[0]! : this.#lines.slice(0, this.#length).join('\n');
     const matched: Signature[] = [];
@@ -122,7 +122,7 @@ export class Entry {
     this.#count(seen, 0);
   }
 
-  /** Returns whether this entry is the earliest so far. Rotated files are not read in the order of their time. */
+  /** Counts an occurrence, and returns whether it is the earliest so far. Rotated files are not read in time order. */
   #count(seen: Occurrences, index: number): boolean {
     const atMs = this.#atMs;
     const isEarliest = seen.count++ === 0 || (atMs !== null && atMs < (seen.atMs ?? Infinity));

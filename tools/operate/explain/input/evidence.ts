@@ -2,15 +2,15 @@ import type { Signature } from '../diagnosis/signatures.ts';
 import type { Activity } from '../timeline/activity.ts';
 import type { EventName } from '../timeline/event-lines.ts';
 
-/** A line of a log, as it is quoted. */
+/** A quoted log line with its location. */
 export interface Place {
   readonly file: string;
   readonly line: number;
-  /** Its message, without time, thread and secrets. */
+  /** The message, without timestamp, thread name and secrets. */
   readonly text: string;
 }
 
-/** A line that is an event of the timeline. */
+/** A log line that is an event of the timeline. */
 export interface Fact {
   readonly what: EventName;
   /** The line's timestamp, read as if it were UTC: logs do not name their time zone. */
@@ -18,7 +18,7 @@ export interface Fact {
   readonly words: Readonly<Record<string, string>>;
   readonly source: string;
   readonly process: string;
-  /** Equal for lines whose order in the file is their order in time. A merged file has a stream for each prefix. */
+  /** Lines with the same stream are in chronological order. A merged file has one stream per prefix. */
   readonly stream: string;
   readonly place: Place;
 }
@@ -26,7 +26,7 @@ export interface Fact {
 /** Log entries of one kind. Only the earliest is kept, so that memory does not grow with the log. */
 export interface Occurrences {
   count: number;
-  /** Of the earliest entry; null if it has no timestamp. */
+  /** The time of the earliest entry; null if it has no timestamp. */
   atMs: number | null;
   lastMs: number | null;
   /** Lines of the earliest entry. */
@@ -36,27 +36,27 @@ export interface Occurrences {
 export interface Match extends Occurrences {
   /** Named groups of the signature's pattern, in the earliest entry. */
   values: Readonly<Record<string, string>>;
-  /** The minutes since 1970 in which it occurred; null if these are too many, or one is unknown. */
+  /** The minutes since the epoch in which the signature occurred; null if there are too many, or one is unknown. */
   minutes: Set<number> | null;
 }
 
-/** Everything that is kept of the logs, collected file after file. */
+/** Everything retained from the logs, accumulated file by file. */
 export class Evidence {
   readonly facts: Fact[] = [];
-  /** By process. */
+  /** The periods in which each process wrote log lines. */
   readonly activity = new Map<string, Activity>();
   readonly matches = new Map<Signature, Match>();
-  /** Entries that match no signature, by their text without numbers. */
+  /** Entries that match no signature, keyed by their text with numbers masked. */
   readonly unexplained = { ERROR: new Map<string, Occurrences>(), WARN: new Map<string, Occurrences>() };
-  /** By the name that releases give to a log, such as `store`: whose logs of that name were read. */
+  /** By standard log name, such as `store`, the sources whose log of that name was read. */
   readonly sourcesByLog = new Map<string, Set<string>>();
-  /** Of the lines that have a timestamp. `release` is Apache's default format. */
+  /** The formats of the timestamped lines. `release` is Apache RocketMQ's default format. */
   readonly formats = new Set<'release' | 'other'>();
-  /** What could not be read. */
+  /** Messages about input that could not be read. */
   readonly problems: string[] = [];
   /** Files without a single log entry, exception or signature. */
   readonly unrecognized: string[] = [];
   recognizedFiles = 0;
-  /** Logs, not archives, of which no line was read. */
+  /** The number of logs, excluding archives, without any line. */
   emptyFiles = 0;
 }

@@ -1,4 +1,4 @@
-// The forms in which a log line arrives: the prefixes of tools that collect logs, and the headers of loggers.
+// Parses the start of a log line: the prefixes that log collectors add, and the headers that loggers write.
 
 export type Level = 'INFO' | 'WARN' | 'ERROR';
 
@@ -9,7 +9,7 @@ export interface Header {
   readonly time: string | null;
   readonly ms: number;
   readonly level: Level;
-  /** Where the message begins. */
+  /** The header's length, which is the index at which the message starts. */
   readonly length: number;
 }
 
@@ -20,13 +20,13 @@ const ofRelease = new RegExp(`^${release}`);
 const behindUnknownPrefix = new RegExp(`^.{1,120}?${release}`);
 /** `16:35:43.123 INFO logger message`, as the lab configures releases. */
 const ofLab = /^(\d\d:\d\d:\d\d\.\d{3}) (DEBUG|INFO|WARN|ERROR) \S+ /;
-/** The logger of an application, or a line that was pasted without its time. */
+/** Matches a log level anywhere, for an application's logger or a line pasted without its timestamp. */
 const anyLevel =
   /(?:^|[\s[|])(DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)(?:ING)?(?:[\s\]:|]|$)|\blevel=(info|warn|error|fatal)/;
 const anyTime = new RegExp(dateTime);
 const headerMax = 140;
 
-/** The header of a line in Apache's default format without a prefix, which nearly all lines of a large log have. */
+/** Parses a header in Apache RocketMQ's default format. This is the fast path for nearly all lines of a large log. */
 export function releaseHeader(line: string, pattern = ofRelease): Header | null {
   const found = pattern.exec(line);
   if (found === null) return null;
@@ -56,14 +56,14 @@ function levelOf(word: string | undefined): Level {
   return word === 'WARN' ? 'WARN' : 'ERROR';
 }
 
-/** A line that names a Java exception, and is no frame of its stack trace. */
+/** Matches a line that names a Java exception and is not a stack frame. */
 export const exceptionLine = /^(?!\s*at ).{0,200}?\b[a-z]\w{0,40}\.[A-Z]\w{0,80}(?:Exception|Error)(?::|\s*$)/;
 
-/** Its groups are the pod, service, path and host. They have no names, which would cost an object for each line. */
+/** Captures pod, service, path and host. The groups are unnamed, because names would cost an object per line. */
 const prefix = new RegExp(
   `^(?:${[
     String.raw`\[pod/([^/\]]+/[^/\]]+)\] ?`, // kubectl logs --prefix
-    String.raw`([a-z][\w.-]*) +\|(?: |$)`, // docker compose logs; a logger's own columns are no lower-case names
+    String.raw`([a-z][\w.-]*) +\|(?: |$)`, // docker compose logs; lower case only, to exclude a logger's own columns
     String.raw`([^\s:]+\.(?:log|out)[^\s:]*):(?:\d+:)?`, // grep -r
     String.raw`[A-Z][a-z]{2} [ \d-]{2,10} [\d:]{8} (?:[A-Z+\d]{2,5} )?(\S+ [^\s[]+)\[\d+\]: ?`, // journalctl
   ].join('|')})?` +
@@ -90,7 +90,7 @@ function dockerMessage(line: string): string {
   try {
     return withoutColors(String((JSON.parse(line) as { log: unknown }).log)).trimEnd();
   } catch {
-    // A line that was cut off is still searched for signatures.
+    // A truncated JSON line is still searched for signatures.
     return line;
   }
 }

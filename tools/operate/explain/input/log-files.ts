@@ -14,10 +14,10 @@ export interface LogFile {
 }
 
 export interface FoundFiles {
-  /** The folder that the user named, or the one above all that were named. */
+  /** The folder that the user named, or the common ancestor of all named paths. */
   readonly base: string;
   readonly logs: readonly LogFile[];
-  /** The paths of the user that are, or contain, configuration files. */
+  /** The given paths that are, or contain, configuration files. */
   readonly configuration: readonly string[];
   /** A sentence for each file or folder that could not be examined. */
   readonly unread: readonly string[];
@@ -27,7 +27,7 @@ export const archiveName = /\.(tar|tgz|zip)\b[^/]*$/i;
 const unsupportedArchive = /\.(7z|rar|zst|xz|bz2)$/i;
 export const configurationName = /\.(conf|properties|ya?ml)$/i;
 
-/** Whether a file in a folder or an archive is read. macOS adds a `._` file with the attributes of each. */
+/** Whether to read a file found in a folder or archive. Skips the `._` attribute files that macOS adds. */
 export function isLogName(name: string): boolean {
   return (logName.test(name) || archiveName.test(name)) && !path.basename(name).startsWith('._');
 }
@@ -67,7 +67,7 @@ function isFolder(asked: string): boolean {
 
 type Skip = (place: string, reason: string) => void;
 
-/** Links are followed. Each file and folder counts once. */
+/** Lists the relevant files below a folder. Follows symbolic links, and visits each file and folder once. */
 function filesBelow(folder: string, skip: Skip, known = new Set<string>()): string[] {
   const names = unlessRefused(folder, skip, () => readdirSync(folder)) ?? [];
   return names.sort().flatMap((name) => {
@@ -80,7 +80,7 @@ function filesBelow(folder: string, skip: Skip, known = new Set<string>()): stri
   });
 }
 
-/** Null when the system refuses. That is reported, except for a link that leads nowhere. */
+/** Runs `read`, returning null on a file system error. The error is reported unless it is a dangling link. */
 function unlessRefused<T>(place: string, skip: Skip, read: () => T): T | null {
   try {
     return read();
@@ -92,7 +92,7 @@ function unlessRefused<T>(place: string, skip: Skip, read: () => T): T | null {
   }
 }
 
-/** The deepest folder that has all of these, or is the only one. */
+/** The deepest common ancestor of the folders. */
 function folderAbove(folders: readonly string[]): string {
   const [first, ...others] = folders.map((folder) => folder.split(path.sep));
   const end = first!.findIndex((name, i) => others.some((other) => other[i] !== name));

@@ -9,7 +9,7 @@ import { Evidence } from './evidence.ts';
 import { archiveName, configurationName, type FoundFiles, isLogName, standardInput } from './log-files.ts';
 import { LogReader } from './read-log.ts';
 
-/** Archives in archives are read to this depth: an archive can contain itself. */
+/** Maximum depth of nested archives. A limit is needed because an archive can contain itself. */
 const nestingMax = 3;
 
 /** Reads all logs as streams. A file that cannot be read is recorded as a problem, and the others are still read. */
@@ -54,7 +54,10 @@ export async function readFiles({ base, logs, unread }: FoundFiles, matcher: Mat
   return evidence;
 }
 
-/** Decodes consecutive chunks. Most are ASCII, which needs only a copy, unless the chunk before ended inside a character. */
+/**
+ * Returns a decoder for consecutive chunks of a file. An ASCII chunk, the usual case, is only copied, unless the
+ * previous chunk ended inside a multi-byte character.
+ */
 function decoderOf(encoding: string): (chunk: Buffer) => string {
   const decoder = new TextDecoder(encoding);
   let isBetweenCharacters = true;

@@ -6,9 +6,15 @@ import type { Evidence } from './evidence.ts';
 import { anyHeader, exceptionLine, type Header, releaseHeader, unwrapped, withoutColors } from './line-format.ts';
 import { processWriter, type Writer, writerOf } from './writers.ts';
 
-/** Characters of a line that are read: a damaged file may have no end of line. A list of 3000 epochs is shorter. */
+/**
+ * Maximum number of characters read from one line, because a damaged file may have no line breaks. A line that lists
+ * 3000 epochs still fits.
+ */
 export const lineMax = 256 * 1024;
-/** Prefixes that are distinguished in one file. Lines with further ones count as the file's own. */
+/**
+ * Maximum number of line prefixes (container names or paths) distinguished in one file. Lines with further prefixes are
+ * attributed to the file itself.
+ */
 const streamsMax = 2000;
 const none: readonly Located[] = [];
 const dayMs = 24 * 60 * 60 * 1000;
@@ -19,7 +25,7 @@ const eventsByInitial = Map.groupBy(Object.entries(eventLines) as [EventName, Ev
 
 interface Log {
   readonly name: string;
-  /** Name of the folder that has all logs. */
+  /** Name of the top folder, which contains all logs. */
   readonly top: string;
   readonly modified: Date;
 }
@@ -29,9 +35,9 @@ interface Stream extends Writer {
   readonly id: string;
   readonly activity: Activity;
   readonly entry: Entry;
-  /** Wordings of repeated events that are recorded already. */
+  /** Messages of repeating events that have already been recorded, so that each is recorded once. */
   readonly recorded: Set<string>;
-  /** The last timestamp, as text and parsed: most lines have that of the line before. */
+  /** Cache of the last timestamp, as text and parsed: most lines have the same timestamp as the previous line. */
   time: string;
   timeMs: number;
 }
@@ -81,7 +87,7 @@ export class LogReader {
       while (next < found.length && found[next]!.at < end) next++;
       this.#read(plain.slice(start, end), next === first ? none : found.slice(first, next));
     }
-    // One character more than is read shows that the line is longer.
+    // Keep one character more than `lineMax`, so that an overlong line can be detected.
     this.#rest = plain.slice(start, start + lineMax + 1);
   }
 
@@ -93,7 +99,7 @@ export class LogReader {
     let header = releaseHeader(text);
     if (header === null && !text.startsWith('\t')) {
       const { text: inner, container, path } = unwrapped(text);
-      // Escapes of JSON can hide a fragment.
+      // Search the unwrapped text again, because JSON escapes can hide a fragment.
       if (text.startsWith('{')) hits = this.#matcher.find(inner);
       text = inner;
       stream = this.#prefixed(container, path) ?? stream;
@@ -136,7 +142,10 @@ export class LogReader {
     return stream;
   }
 
-  /** Once for a file, and only for an event: servers log whole tables in one line too. */
+  /**
+   * Reports a truncated line, at most once per file and only if it is a timeline event: servers also log whole tables
+   * on one line.
+   */
   #noteTruncated(message: string): void {
     const matters = eventsByInitial.get(message.charCodeAt(0))?.some(([, { begins }]) => message.startsWith(begins));
     if (!matters || this.#hasTruncated) return;
@@ -145,7 +154,7 @@ export class LogReader {
     this.#evidence.problems.push(`${where} is longer than ${lineMax} characters: only its beginning was read`);
   }
 
-  /** Null: the line has no timestamp, or an impossible one. */
+  /** Returns null if the line has no timestamp or an invalid one. */
   #timeOf({ time, ms, format }: Header, stream: Stream): number | null {
     if (time === null) return null;
     if (time !== stream.time) {
@@ -159,7 +168,7 @@ export class LogReader {
     return stream.timeMs + ms;
   }
 
-  /** Lines without a date are from the 24 hours before the file was last changed. */
+  /** Completes a time without a date, assuming that it lies within the 24 hours before the file was last modified. */
   #dated(time: string): number {
     const { modified } = this.#log;
     const modifiedMs = modified.getTime() - modified.getTimezoneOffset() * 60_000;
@@ -167,7 +176,7 @@ export class LogReader {
     return atMs > modifiedMs + 1000 ? atMs - dayMs : atMs;
   }
 
-  /** Whether the message that begins at `start` is one of `eventLines`. */
+  /** Records the message that begins at `start` if it matches one of `eventLines`. Returns whether it matched. */
   #recordEvent(line: string, start: number, atMs: number, { source, process, id, recorded }: Stream): boolean {
     for (const [what, { begins, has, repeated, idle }] of eventsByInitial.get(line.charCodeAt(start)) ?? []) {
       if (!line.startsWith(begins, start)) continue;

@@ -1,37 +1,40 @@
 import path from 'node:path';
 
-/** Who wrote a log, as far as its name shows. */
+/** The machine and process that wrote a log, as inferred from the file name. */
 export interface Writer {
   /** The machine or container: processes of one source share a clock. */
   readonly source: string;
-  /** One of these processes; a broker has the name of its source. */
+  /** The process on that machine. For a broker it equals `source`. */
   readonly process: string;
-  /** The name that releases give to this log, such as `store` or `broker_default`; null for any other file. */
+  /** Apache RocketMQ's name for this log, such as `store` or `broker_default`; null for any other file. */
   readonly log: string | null;
 }
 
-/** `broker.log`, `broker.3.log.gz`, `broker.log.2026-12-22.gz`, `kubectl.out` */
+/** Matches log file names such as `broker.log`, `broker.3.log.gz`, `broker.log.2026-12-22.gz` and `kubectl.out`. */
 export const logName = /\.(log|out|txt)\b[^/]*$/i;
 
 const releaseLogs =
   'broker|controller|namesrv|store|storeerror|remoting|dledger|jraft|pop|lite|stats|transaction|watermark|protection|lock|filter|' +
   'coldctr|commercial|auth_audit|timer|proxy|rocksdb|tools|tiered_?store';
 const releaseLog = `(?<log>(?<kind>${releaseLogs})(?:_(?:default|metrics|traffic))?)`;
-/** `store.log`, and in a flat folder `store.mq-1.log`, `store.log.mq-1`, `store-mq-1.log` and `mq-1-store.log`. */
+/**
+ * Supported file naming schemes: `store.log` and, in a flat folder, `store.mq-1.log`, `store.log.mq-1`,
+ * `store-mq-1.log` and `mq-1-store.log`.
+ */
 const namings = [
   new RegExp(String.raw`^${releaseLog}\.(?<host>.*)$`),
   new RegExp(String.raw`^(?<host>.+)[-_.]${releaseLog}(?:\.[\d.-]*)?\.log\b`),
   new RegExp(String.raw`^(?<log>(?<kind>store))[-_](?<host>.*)$`),
   new RegExp(String.raw`^(?<log>(?<kind>broker))[-_](?<host>broker.*)$`),
 ];
-/** Parts of a name that come from rotation and compression. */
+/** Matches the parts of a file name that come from rotation and compression, and so are not part of a host name. */
 const noHost = /^(log|out|txt|gz|\d{1,3}|\d{4}-?\d\d-?\d\d[\d-]*|)$/;
-/** Logs that no broker writes. */
+/** Logs written by processes other than brokers. */
 const besideBrokers = new Set(['controller', 'dledger', 'jraft', 'namesrv', 'proxy', 'tools']);
-/** Folders that releases put their logs into. */
+/** Apache RocketMQ's default log folders, whose names do not identify a machine. */
 const usualFolders = new Set(['rocketmqlogs', 'otherdays', 'logs']);
 
-/** @param top stands for the machine when `name` has no folder of its own */
+/** @param top used as the machine name when `name` contains neither a folder nor a host */
 export function writerOf(name: string, top: string): Writer {
   const named = namings
     .map((naming) => naming.exec(path.basename(name))?.groups)
@@ -45,7 +48,7 @@ export function writerOf(name: string, top: string): Writer {
   return { source, process: besideBrokers.has(named.kind!) ? `${source} ${named.kind}` : source, log: named.log! };
 }
 
-/** Of output that one process has to itself. */
+/** Returns the writer of a file or stream that contains the output of a single process. */
 export function processWriter(name: string): Writer {
   return { source: name, process: name, log: null };
 }

@@ -5,7 +5,7 @@ import type { Incident } from '../explain.ts';
 import type { Occurrences } from '../input/evidence.ts';
 import { clock, day, type TimelineEvent } from '../timeline/cluster-logs.ts';
 
-/** What `--json` prints. Times have no zone, as those of the logs. */
+/** Builds the output of `--json`. Like the times in the logs, its times have no time zone. */
 export function incidentJson(incident: Incident) {
   const { causes, notices, groups, clocks, formats } = incident;
   const roots = [...causes, ...notices];

@@ -1,11 +1,11 @@
 import { oneLine } from '../../../base/text/one-line.ts';
 import type { Place } from '../input/evidence.ts';
 
-/** Characters of a log line that are shown. */
+/** Maximum number of characters shown of a log line. */
 const shownMax = 200;
 export const quoteIndent = ' '.repeat(10);
 
-/** Log lines, each on a new line. */
+/** Formats log lines for quotation: indented, with file and line number, each preceded by a line break. */
 export function quoted(places: readonly Place[]): string {
   const lines = places.map(({ file, line, text }) => {
     const shown = oneLine(text);
@@ -14,7 +14,7 @@ export function quoted(places: readonly Place[]): string {
   return [...new Set(lines)].join('');
 }
 
-/** Empty without entries. */
+/** Formats a title with indented entries. Returns an empty string if there are no entries. */
 export function section(title: string, entries: readonly string[]): string {
   return entries.length === 0 ? '' : [title, ...entries.map((entry) => `  ${entry}`)].join('\n');
 }

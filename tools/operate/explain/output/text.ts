@@ -15,13 +15,13 @@ import { quoted, quoteIndent, section } from './layout.ts';
 import { groupSummary, timelineSections } from './timeline-text.ts';
 
 const width = 110;
-/** Causes that are shown in full. */
+/** Maximum number of causes shown in full. */
 const detailedMax = 3;
 const frequentMax = 5;
-/** Characters of a harmless line: enough to recognize it. */
+/** Maximum number of characters shown of a harmless log line: enough to recognize it. */
 const noticeMax = 90;
 
-/** The answer first, then the timeline, then what is missing or unexplained. */
+/** Formats the report: first the likely causes, then the timeline, then missing logs and unexplained errors. */
 export function incidentText(incident: Incident): string {
   const { causes, groups, missingLogs, notices, otherFindings, otherLosses } = incident;
   const hasAnswer = causes.length + groups.length + otherLosses.length > 0;
@@ -103,7 +103,7 @@ function occurrencesText({ count, atMs, lastMs }: Occurrences): string {
   return `${times}, from ${first} to ${day(lastMs) === day(atMs) ? '' : `${day(lastMs)} `}${clock(lastMs)}`;
 }
 
-/** No log line names its zone, so this is what the format implies. */
+/** Describes the time zone that the log format implies. Log lines do not state their zone. */
 function zoneLines({ formats }: Incident): string[] {
   if (formats.size === 0) return [];
   if (!formats.has('release')) return ['Times are as logged, in the local time zone of the process that wrote them.'];
@@ -121,7 +121,7 @@ function notUnderstood({ problems, unrecognized, errors, warnings, causes }: Inc
   ];
 }
 
-/** The earliest kind, which often causes the others, and the most frequent ones. */
+/** Lists the earliest kind of unexplained message, which often causes the others, and the most frequent kinds. */
 function unexplained(kinds: readonly Occurrences[], noun: string): string[] {
   const timeOf = ({ atMs }: Occurrences) => atMs ?? Number.MAX_SAFE_INTEGER;
   const [first] = kinds.toSorted((a, b) => timeOf(a) - timeOf(b) || a.places[0]!.line - b.places[0]!.line);

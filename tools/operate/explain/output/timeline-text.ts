@@ -6,11 +6,11 @@ import type { FixedMaster } from '../timeline/fixed-roles.ts';
 import { type GroupTimeline, masterChanges, type Timeline } from '../timeline/timeline.ts';
 import { quoted, section } from './layout.ts';
 
-/** Of more failovers than this, the summary has only the last. */
+/** If a group had more failovers than this, the summary lists only the last one. */
 const listedMax = 4;
 const lossTitle = 'acknowledged messages may have been lost';
 
-/** `broker-a had 2 failovers, starting from …: at 14:02:11 … took over because …` */
+/** Summarizes a group in one line: `broker-a had 2 failovers, starting from …: at 14:02:11 … took over because …` */
 export function groupSummary(group: GroupTimeline): string {
   const { name, fixed, losses } = group;
   if (fixed !== null) return oneLine(`${name} has fixed roles: ${fixedSummary(fixed)}`);
@@ -36,7 +36,7 @@ function fixedSummary({ address, absences }: FixedMaster): string {
   return `its master ${address} was unavailable from ${clock(first.atMs)} ${until}${others}, because it ${first.reason}. No slave took over.`;
 }
 
-/** The events of each group, with the lines that show them. */
+/** Formats the events of each group, with the log lines that are evidence for them. */
 export function timelineSections({ groups, otherLosses, clocks }: Timeline): string[] {
   return [
     ...groups.flatMap(groupSections),
@@ -53,7 +53,7 @@ function groupSections({ name, terms, fixed, setChanges, losses }: GroupTimeline
   return [section(oneLine(name), byDay(events)), section(`${oneLine(name)}: where ${lossTitle}`, byDay(losses))];
 }
 
-/** The events of each day follow a line with its date. */
+/** Formats events, with a date line before the first event of each day. */
 function byDay(events: readonly TimelineEvent[]): string[] {
   return events.flatMap(({ atMs, text, places }, i) => {
     const isNew = i === 0 || day(events[i - 1]!.atMs) !== day(atMs);

@@ -16,42 +16,42 @@ async function caseText(name: string, version: string | null = null): Promise<st
   return incidentText(await explain([path.join(import.meta.dirname, 'cases', name)], version)).replaceAll(/\s+/g, ' ');
 }
 
-test('a queue file of another size is the cause, and the failed start its effect', async () => {
+test('a consume queue file of the wrong size is reported as the cause, and the failed start as its effect', async () => {
   assert.match(
     await caseText('broker-does-not-start'),
     /^Likely cause: The broker does not start .* 300000 bytes.* mq-1\/store\.log:4 .* effect The broker aborted its startup .* mappedFileSizeConsumeQueue = 300000.*D65/,
   );
 });
 
-test('broker.log of a failed start alone points to store.log', async () => {
+test('given only the broker.log of a failed start, the report asks for store.log', async () => {
   assert.match(
     await caseText('broker-does-not-start/mq-1/broker.log'),
     /^Likely cause: .* could not load its store.* Missing logs store\.log: .*~\/logs\/rocketmqlogs/,
   );
 });
 
-test('a slave with a longer log than its master is named', async () => {
+test("a slave whose commit log is longer than its master's is reported with its address", async () => {
   assert.match(
     await caseText('slave-out-of-step'),
     /^Likely cause: The slave 10\.4\.0\.22 has a longer log .*SEND_OK.*restart the master/,
   );
 });
 
-test('a handover to the preferred DLedger leader is no fault', async () => {
+test('a handover to the preferred DLedger leader is reported as harmless', async () => {
   assert.match(
     await caseText('dledger-hands-over'),
     /^Harmless: .* handed over to n0, .*Nothing failed.* 11:20:14 .* n1 became a follower.*UTC\+8/,
   );
 });
 
-test('a pasted line needs no time', async () => {
+test('a pasted log line is recognized without a timestamp', async () => {
   assert.match(
     await caseText('pasted-without-times/pasted.txt'),
     /^Likely cause: .* ends at 7340032, but the master sent from 7372800/,
   );
 });
 
-test('a known issue comes with its workaround, and only for releases that have it', async () => {
+test('a known issue is reported with its workaround, and only for affected releases', async () => {
   assert.match(
     await caseText('line-of-a-known-issue', '5.2.0'),
     /reelected-master-loses-its-slaves, in 5\.1\.1 to 5\.3\.3.* fix Restart the slaves/,
@@ -85,11 +85,11 @@ for (const [id, text] of [
     'The broker[broker-a, 10.0.0.1:10911] boot success. serializeType=JSON and name server is ns:9876',
   ],
 ] as const)
-  test(`the values in a line select ${id}`, async () => {
+  test(`the values in a log line select the signature ${id}`, async () => {
     assert.deepEqual(causeIds(await explainText(text)), [id]);
   });
 
-test('causes are ranked by impact, vague ones last, and a remedy can come from the doctor', async () => {
+test('causes are ranked by impact with vague ones last, and a remedy can come from a doctor rule', async () => {
   const incident = await explainText(
     [
       'RemotingTimeoutException',
@@ -101,7 +101,7 @@ test('causes are ranked by impact, vague ones last, and a remedy can come from t
   assert.match(incidentJson(incident).causes[0]!.remedy, /larger disk/);
 });
 
-test('a symptom that ended long before a cause began is not its consequence', async () => {
+test('a symptom that ended long before a cause began is not treated as its consequence', async () => {
   const log = (day: string) =>
     `2026-01-${day} 10:00:00 WARN t - message store is not writeable\n2026-01-05 10:00:00 ERROR t - 0.95, so mark disk full\n`;
   assert.deepEqual(causeIds(await explainText(log('05'))), ['disk-marked-full']);
@@ -109,13 +109,13 @@ test('a symptom that ended long before a cause began is not its consequence', as
 });
 
 for (const release of ['4.9.7', '4.9.7-dledger', '5.1.4', '5.3.3'])
-  test(`the errors around the failovers of ${release} are no causes`, async () => {
+  test(`errors logged during the failovers of ${release} are not reported as causes`, async () => {
     const incident = await explain([path.join(golden, release)]);
     assert.deepEqual(causeIds(incident), []);
     assert.match(incidentText(incident), /^broker-a ha/);
   });
 
-test('an error that goes on after a failover is a cause', async () => {
+test('an error that continues after a failover is reported as a cause', async () => {
   await using copy = await temporaryFolder();
   cpSync(path.join(golden, '5.3.3'), copy.path, { recursive: true });
   const line = '2026-12-22 16:40:00 WARN t - AutoSwitchHAClient connect to master 10.0.0.1:10912 failed\n';
@@ -123,7 +123,7 @@ test('an error that goes on after a failover is a cause', async () => {
   assert.deepEqual(causeIds(await explain([copy.path])), ['master-unreachable']);
 });
 
-test('an error at the start of a broker is a cause, unless the logs go on without it', async () => {
+test('an error during broker startup is reported as a cause, unless the log continues for minutes without it', async () => {
   const log = (end: string) =>
     [
       '10:00:00 INFO main - brokerRole=ASYNC_MASTER',
@@ -135,7 +135,7 @@ test('an error at the start of a broker is a cause, unless the logs go on withou
   assert.deepEqual(causeIds(await explainText(log('10:10:00').join(''))), []);
 });
 
-test('unexplained errors are shown, the first and the most frequent, and a harmless line is then no answer', async () => {
+test('the first and the most frequent unexplained errors are shown, and a harmless line is not offered as the answer', async () => {
   const frequent = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) =>
     `2026-01-05 10:00:01 ERROR t - odd ${name}\n`.repeat(3),
   );
@@ -165,7 +165,7 @@ for (const [line, why] of [
     'the leader n0 sent no heartbeat',
   ],
 ] as const)
-  test(`a DLedger election has the reason "${why}"`, async () => {
+  test(`the reason "${why}" is reported for a DLedger election`, async () => {
     const elected = (time: string, term: number) =>
       [
         'Begin to change to master brokerName=broker-a',
@@ -197,17 +197,17 @@ for (const [text, first] of [
   ['delete topic config OK, topic: TopicConfig [topicName=Orders, readQueueNums=1]', undefined],
   [`${javaOptions}mq | The Name Server boot success. serializeType=JSON`, 'started-on-console'],
 ] as const)
-  test(`${JSON.stringify(text)} shows ${first ?? 'no cause'}, and nothing else`, async () => {
+  test(`the line ${JSON.stringify(text)} yields ${first ?? 'no cause'}, and nothing else`, async () => {
     assert.deepEqual(causeIds(await explainText(text)), first === undefined ? [] : [first]);
   });
 
-test('an empty log is accepted, but not an unreadable archive', async () => {
+test('an empty log is accepted, but an unreadable archive is rejected', async () => {
   assert.match(incidentText(await explainFiles({ 'broker.log': '' })), /^The input has no log lines\./);
   assert.deepEqual((await explainFiles({ 'broker.log': '', 'notes.txt': 'hello\n' })).unrecognized, ['notes.txt']);
   await assert.rejects(explainFiles({ 'logs.tgz': Buffer.from([0x1f, 0x8b, 0, 0]) }), /^SetupError: logs\.tgz/);
 });
 
-test('a character that spans two chunks is decoded whole', async () => {
+test('a multi-byte character that spans two chunks is decoded correctly', async () => {
   const line = '2026-01-05 10:00:00 ERROR main - 错\n';
   const padding = `${'x'.repeat(chunkBytes - line.indexOf('错') - 2)}\n`;
   const { errors } = await explainText(padding + line + padding.repeat(2) + line);

@@ -15,7 +15,7 @@ import { readFiles } from '../input/read-files.ts';
 import { lineMax } from '../input/read-log.ts';
 import { incidentText } from '../output/text.ts';
 
-/** Of each real log, the lines that `explain` learns something from. */
+/** Returns the golden logs of a release, reduced to the lines that `explain` records as events. */
 async function realLogs(release: string): Promise<{ name: string; lines: string[] }[]> {
   const logs = [];
   for (const log of findLogs([path.join(projectRoot, 'golden/logs', release)]).logs) {
@@ -37,7 +37,7 @@ const time = fc.constantFrom(
 );
 const number = fc.constantFrom('', '0', '1', '-1', '9007199254740993', '9'.repeat(400));
 
-/** Damage to one line. */
+/** Generates a function that corrupts one log line. */
 const damage = fc.oneof(
   time.map((other) => (line: string) => other + line.slice(other.length)),
   number.map((other) => (line: string) => line.slice(0, 19) + line.slice(19).replaceAll(/\d+/g, other)),
@@ -71,7 +71,7 @@ const damagedLog = (name: string, real: readonly string[]) =>
     return { name, bytes: encode(lines.join('\n')) };
   });
 
-test('whatever is in the logs, explain gives an answer or refuses with an error of its own', async () => {
+test('for randomly corrupted logs, explain either produces a report or throws a SetupError', async () => {
   const damagedClusters = clusters.map((logs) => fc.tuple(...logs.map(({ name, lines }) => damagedLog(name, lines))));
   let incidents = 0;
   const property = fc.asyncProperty(fc.oneof(...damagedClusters), async (logs) => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { causeIds, explainText } from './text.fixture.ts';
 
-test('the transaction check of a broker without transactions is no missing half message', async () => {
+test('the transaction check warning of a broker without transactions is not reported as an invalid offset', async () => {
   const found = async (status: string) =>
     causeIds(
       await explainText(

@@ -35,7 +35,7 @@ const each = (change: (log: Log) => string, name = (log: Log) => log.file) =>
 const flat = (name: (log: Log) => string) => each(({ text }) => text, name);
 const byLine = (log: Pick<Log, 'text'>, change: (line: string) => string) =>
   `${log.text.trimEnd().split('\n').map(change).join('\n')}\n`;
-/** The entries of all logs in one file, in the order of their time. */
+/** Merges the entries of all logs into one file in time order, with a prefix on each line. */
 const merged = (prefix: (log: Log) => string) => ({
   'all.log': logs
     .flatMap((log) => log.text.split(/^(?=2026-)/m).map((text) => ({ log, text })))
@@ -59,7 +59,7 @@ const forms: Readonly<Record<string, () => Record<string, string>>> = {
 };
 
 for (const [form, files] of Object.entries(forms))
-  test(`the result is the same from ${form}`, async () => {
+  test(`input in the form of ${form} gives the same result as plain log files`, async () => {
     assert.deepEqual(essence(await explainFiles(files())), plain);
   });
 
@@ -69,7 +69,7 @@ for (const [name, tool, ...options] of [
   ['logs.zip', 'zip', '-qr'],
 ] as const) {
   const skip = (await missingTools(tool)).length > 0 && `needs ${tool}`;
-  test(`the result is the same from ${name}, and a damaged one is reported`, { skip }, async () => {
+  test(`${name} gives the same result as the unpacked logs, and a damaged archive is reported`, { skip }, async () => {
     await using folder = await temporaryFolder();
     const archive = path.join(folder.path, name);
     execFileSync(tool, [...options, archive, '.'], { cwd: golden });
@@ -79,7 +79,7 @@ for (const [name, tool, ...options] of [
   });
 }
 
-test('a long name and a compressed log in a tar archive are read', async () => {
+test('a compressed log with a long path inside a tar archive is read', async () => {
   const name = `${'folder/'.repeat(20)}store.1.log.gz`;
   await using folder = await temporaryFolder();
   mkdirSync(path.dirname(path.join(folder.path, name)), { recursive: true });
@@ -96,14 +96,14 @@ test('a truncation is reported even if its broker is unknown', async () => {
   assert.match(text, /the broker that wrote store \(3\)\.log truncated 16610 bytes /);
 });
 
-test('without store.log, data loss is not ruled out', async () => {
+test('without store.log, the report says that data loss cannot be ruled out', async () => {
   const { missingLogs } = await explain([path.join(golden, 'controller-0')]);
   assert.deepEqual(missingLogs, [
     'store.log of broker-a-0:14005, broker-a-1:14009: without it, data loss in broker-a cannot be ruled out',
   ]);
 });
 
-test('the standard output of a container leads to its log files', async () => {
+test("given only a container's standard output, the report says where the log files are", async () => {
   const incident = await explainFiles({ 'docker.txt': 'The Name Server boot success. serializeType=JSON\n' });
   assert.match(incidentText(incident), /Missing logs\n[^]*~\/logs\/rocketmqlogs/);
 });

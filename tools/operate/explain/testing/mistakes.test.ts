@@ -1,5 +1,6 @@
-// golden/logs/mistakes/<mistake>-<release>: a configuration with one mistake, and what that release printed when it was started with it.
-// Paths were changed to /srv/mq, and the list of settings and Logback's status lines were left out.
+// Each folder golden/logs/mistakes/<mistake>-<release> holds a configuration with one mistake and the output of that
+// release when started with it. Paths were changed to /srv/mq; the list of settings and Logback's status lines were
+// removed.
 import assert from 'node:assert/strict';
 import { globSync, readdirSync } from 'node:fs';
 import path from 'node:path';
@@ -11,7 +12,10 @@ import { causeIds } from './text.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs/mistakes');
 
-/** The doctor's case is null where the files alone do not show the mistake. */
+/**
+ * The expected signature and doctor case for each mistake. The case is null if the configuration files alone do not
+ * reveal the mistake.
+ */
 const expected: Readonly<Record<string, readonly [signature: string, doctor: string | null]>> = {
   'address-with-port': ['address-malformed', 'D75/port'],
   'admin-no-namesrv': ['namesrv-not-set', null],
@@ -37,7 +41,7 @@ const expected: Readonly<Record<string, readonly [signature: string, doctor: str
 for (const name of readdirSync(golden)) {
   const [, mistake, release] = /^(.*)-([\d.]+)$/.exec(name)!;
   const [signature, doctor] = expected[mistake!]!;
-  test(`the logs of ${name} show the cause that the doctor finds`, async () => {
+  test(`the logs of ${name} yield the expected cause, linked to the matching doctor finding`, async () => {
     const logs = globSync(path.join(golden, name, '*.{log,out}'));
     assert.equal(causeIds(await explain(logs))[0], signature);
     const [first] = (await explain([path.join(golden, name)], release)).causes;
@@ -46,7 +50,7 @@ for (const name of readdirSync(golden)) {
   });
 }
 
-test('the answer names the line of the configuration file', async () => {
+test('the report names the faulty line of the configuration file', async () => {
   const text = incidentText(await explain([path.join(golden, 'port-twice-5.3.3')]));
   assert.match(text, /\n {2}config {2}line 11 of broker\.conf: HA port and listen port are both /);
 });

@@ -10,7 +10,7 @@ import { incidentText } from '../output/text.ts';
 
 const logs = path.join(import.meta.dirname, 'cases/queue-out-of-step');
 
-test('queues that do not match the log are rebuilt without the checkpoint, after a backup', async () => {
+test('consume queues that do not match the commit log get a procedure to back up, remove the checkpoint and rebuild', async () => {
   const text = incidentText(await explain([logs], '5.3.3'));
   assert.match(text, /^Likely cause: A consume queue does not match the commit log/);
   assert.match(text, /Procedure rebuild-queues: [^.]+\. Tested only for fixed roles /);
@@ -24,7 +24,7 @@ for (const [setting, offered] of [
   ['enableControllerMode=true', ['resync-replica: controller']],
   ['enableDLegerCommitLog=true', ['resync-replica: dledger']],
 ] as const)
-  test(`with ${setting} beside the logs, only the procedures of that mode are offered`, async () => {
+  test(`with ${setting} in a broker.conf next to the logs, only the procedures for that mode are offered`, async () => {
     await using folder = await temporaryFolder();
     cpSync(logs, folder.path, { recursive: true });
     writeFileSync(path.join(folder.path, 'broker.conf'), `brokerName=broker-a\n${setting}\n`);
@@ -35,7 +35,7 @@ for (const [setting, offered] of [
     );
   });
 
-test('a signature with procedures has the remedy that they complete', () => {
+test('every signature that has procedures also has a remedy', () => {
   for (const { id, remedy, procedures } of signatures())
     assert.ok(procedures === undefined || remedy !== undefined, id);
 });

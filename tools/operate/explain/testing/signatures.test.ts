@@ -25,7 +25,7 @@ test('signatures have unique ids, and refer to existing signatures, rules and kn
   assert.deepEqual(broken, []);
 });
 
-test('every signature has a cause and a remedy, and a pattern for each value in them', () => {
+test('every signature has a cause and a remedy, and a capture group for each placeholder in them', () => {
   for (const { id, cause, remedy, confirm, issue, rules: own, fragments } of all) {
     assert.ok((cause ?? issue) !== undefined, `${id} has no cause`);
     assert.ok((remedy ?? issue) !== undefined || own[0]?.includes('/'), `${id} has no remedy`);
@@ -39,7 +39,7 @@ test('every signature has a cause and a remedy, and a pattern for each value in 
   }
 });
 
-test('no signature is its own consequence', () => {
+test('the cause-and-consequence relation between signatures has no cycles', () => {
   const checked = new Set<string>();
   const visit = (id: string, chain: readonly string[]) => {
     assert.ok(!chain.includes(id), [...chain, id].join(' follows '));

@@ -35,7 +35,7 @@ const summary =
 
 const answers = async (...paths: string[]) => (await explain(paths)).groups.map(groupSummary);
 
-/** The golden logs of a release, changed in one way. */
+/** Copies the golden logs of a release to a temporary folder and calls `change` for each file. */
 async function changed(change: (file: string, text: string) => void, release = '5.3.3') {
   const copy = await temporaryFolder();
   cpSync(path.join(golden, release), copy.path, { recursive: true });
@@ -43,17 +43,17 @@ async function changed(change: (file: string, text: string) => void, release = '
   return copy;
 }
 
-test('the first sentence is the answer', async () => {
+test('the summary of a group lists its failovers, their causes and possible data loss', async () => {
   assert.deepEqual(await answers(folder), [summary]);
 });
 
-test('folders and files that are named one by one give the same result', async () => {
+test('passing folders or files individually gives the same result as passing their parent folder', async () => {
   const logs = findLogs([folder]).logs.map((log) => log.path);
   assert.deepEqual(await answers(...new Set(logs.map((log) => path.dirname(log)))), [summary]);
   assert.deepEqual(await answers(...logs, folder), [summary]);
 });
 
-test('links are followed, and one that leads nowhere or to itself does no harm', async () => {
+test('symbolic links are followed, and dangling or circular ones are harmless', async () => {
   await using temporary = await temporaryFolder();
   const link = (to: string, name: string) => symlinkSync(to, path.join(temporary.path, name));
   for (const { path: file, name } of findLogs([folder]).logs) {
@@ -67,7 +67,7 @@ test('links are followed, and one that leads nowhere or to itself does no harm',
   assert.deepEqual(await answers(temporary.path), [summary]);
 });
 
-test('one file for each process gives the same result, whatever its name begins with', async () => {
+test('one log file per process gives the same result, regardless of the file names', async () => {
   await using flat = await changed((file, text) => {
     const machine = path.resolve(file, '../..');
     appendFileSync(path.join(machine, '..', `${path.basename(machine).replaceAll('-', '_')}.log`), text);
@@ -76,27 +76,27 @@ test('one file for each process gives the same result, whatever its name begins 
   assert.deepEqual(await answers(flat.path), [summary]);
 });
 
-test('a master with a fixed role that is gone is replaced by nobody', async () => {
+test('with fixed roles, a killed master is reported as unavailable, without a failover', async () => {
   const away =
     /^broker-a has fixed roles: its master (\S+) was unavailable from 16:53:1[345] to 16:53:(29|30), because it was killed or crashed\./;
   assert.match((await answers(path.join(golden, '4.9.7')))[0]!, away);
-  // Its own logs give the same result without those of the NameServer.
+  // The master's own logs give the same result without the NameServer's logs.
   assert.match((await answers(path.join(golden, '4.9.7/broker-a-0')))[0]!, away);
 });
 
 for (const release of ['5.1.4', '5.3.3', '5.5.0'])
-  test(`masters, times and causes in logs of ${release} are those that the lab saw`, async () => {
+  test(`masters, times and causes derived from the logs of ${release} match those that the lab recorded`, async () => {
     assert.ok(assertAsSeen(await explain([path.join(golden, release)]), path.join(golden, release)) > 0);
   });
 
-test('members of a DLedger group are masters one after the other', async () => {
+test('a leader change in a DLedger group is reported as a failover', async () => {
   assert.deepEqual(await answers(path.join(golden, '4.9.7-dledger')), [
     'broker-a had 1 failover, starting from 127.0.0.1:28409: at 16:55:03 127.0.0.1:28414 took over because 127.0.0.1:28409 was killed or crashed.',
   ]);
 });
 
 for (const release of ['4.9.7', '4.9.7-dledger'])
-  test(`addresses of IPv6 change nothing in the timeline of ${release}`, async () => {
+  test(`IPv6 addresses give the same timeline as IPv4 addresses for ${release}`, async () => {
     const [plain, ipv6] = ['127.0.0.1:', '[fd00:0:0:0:0:0:0:1]:'];
     await using other = await changed((file, text) => writeFileSync(file, text.replaceAll(plain, ipv6)), release);
     const before = await answers(path.join(golden, release));
@@ -106,7 +106,7 @@ for (const release of ['4.9.7', '4.9.7-dledger'])
     );
   });
 
-/** Without what was written before a time. */
+/** Returns a change that removes all log lines before `time`. */
 const since = (time: string) => (file: string, text: string) => {
   const lines = text.split('\n');
   const begin = lines.findIndex((line) => line.startsWith('2026-') && line.slice(11, 19) >= time);
@@ -121,17 +121,17 @@ for (const [time, wanted] of [
   ['16:54:41', 'broker-a had one master: broker-a-2.'],
   ['16:55:04', 'broker-a: these logs do not show which broker was master.'],
 ] as const)
-  test(`masters of a DLedger group whose logs begin at ${time} are those that they name`, async () => {
+  test(`DLedger logs that begin at ${time} yield only the masters that the remaining lines show`, async () => {
     await using late = await changed(since(time), '4.9.7-dledger');
     assert.deepEqual(await answers(late.path), [wanted]);
   });
 
-test('a master is not said to be gone before its logs begin', async () => {
+test('a master is not reported as unavailable for the time before its logs begin', async () => {
   await using late = await changed(since('16:53:22'), '4.9.7');
   assert.match((await answers(path.join(late.path, 'broker-a-0')))[0]!, / was unavailable from 16:53:22 to 16:53:30, /);
 });
 
-test('a broker that crashed a thousand times is explained in seconds', { timeout: 5000 }, async () => {
+test('the log of a broker that crashed a thousand times is explained within seconds', { timeout: 5000 }, async () => {
   await using temporary = await temporaryFolder();
   const lives = Array.from({ length: 1000 }, (_, i) => {
     const time = new Date(Date.UTC(2026, 0, 1) + i * 60_000).toISOString().slice(0, 19).replace('T', ' ');
@@ -147,7 +147,7 @@ test('a broker that crashed a thousand times is explained in seconds', { timeout
   assert.equal(group!.terms.length, 1000);
 });
 
-test('each line of the table is in the logs of the releases that it names, and in no others', () => {
+test('each entry of eventLines occurs in the golden logs of exactly the releases that it lists', () => {
   const logs = findLogs([golden])
     .logs.filter(({ name }) => /^\d/.test(name))
     .map(({ name, path: file }) => {
@@ -163,7 +163,7 @@ test('each line of the table is in the logs of the releases that it names, and i
   assert.deepEqual(Object.fromEntries(found), Object.fromEntries(listed));
 });
 
-test('packed and rolled files, and lines of Windows, give the same result', async () => {
+test('compressed and rotated files with Windows line endings give the same result', async () => {
   await using packed = await changed((file, text) => {
     const lines = text.split('\n');
     const half = Math.floor(lines.length / 2);
@@ -173,7 +173,7 @@ test('packed and rolled files, and lines of Windows, give the same result', asyn
   assert.deepEqual(await answers(packed.path), [summary]);
 });
 
-test('a broker that has another address after its restart is still the same one', async () => {
+test('a broker that restarts with a new address is recognized as the same broker', async () => {
   const now = (line: string) =>
     line.slice(11, 19) < '16:41:20' ? line : line.replaceAll('broker-a-0:22005', 'new:10911');
   await using moved = await changed((file, text) => {
@@ -187,7 +187,7 @@ test('a broker that has another address after its restart is still the same one'
   assert.equal(group!.losses.length, 2);
 });
 
-test('clocks that differ are corrected, and named', async () => {
+test('clock skew is corrected and reported', async () => {
   const later = (line: string) =>
     line.replace(/^2026-12-22 16:(\d\d)/, (_, minute: string) => `2026-12-22 17:${minute}`);
   await using shifted = await changed((file, text) => {
@@ -198,7 +198,7 @@ test('clocks that differ are corrected, and named', async () => {
   assert.match(incidentText(incident), /\n {2}broker-a-1 is 3600 s ahead; its times are corrected in the timeline/);
 });
 
-test('controllers that lost their data and give the same epochs again do not make clocks wrong', async () => {
+test('epochs reused by controllers that lost their data are not mistaken for clock skew', async () => {
   await using twice = await changed((file, text) => {
     writeFileSync(file.replace('.log', '.1.log'), text.replaceAll('2026-12-22', '2026-12-19'));
   });
@@ -215,7 +215,7 @@ test('controllers that lost their data and give the same epochs again do not mak
   );
 });
 
-test('a broker that was stopped, started again and then killed is said to be killed', async () => {
+test('a broker that was stopped, restarted and then killed is reported as killed', async () => {
   const stop = '2026-12-22 16:37:40 INFO Thread-17 - Shutdown hook was invoked, 1\n';
   await using twice = await changed((file, text) => {
     if (file.endsWith('broker.log')) writeFileSync(file, stop + text);
@@ -223,7 +223,7 @@ test('a broker that was stopped, started again and then killed is said to be kil
   assert.deepEqual(await answers(twice.path), [summary]);
 });
 
-test('what others write beside a broker is not taken for a sign of its life', async () => {
+test("logs of other processes in a broker's folder do not count as activity of the broker", async () => {
   await using shared = await changed((file, text) => {
     // While broker-a-1 is paused, the controller writes every second.
     const beats = [39, 40, 41, 42, 43].map((second) => `2026-12-22 16:38:${second} INFO main - beat\n`).join('');
@@ -233,7 +233,7 @@ test('what others write beside a broker is not taken for a sign of its life', as
   assert.deepEqual(await answers(shared.path), [summary]);
 });
 
-test('without the logs of the controllers it says what it does not know', async () => {
+test('without controller logs, the summary says when the reason for a failover is unknown', async () => {
   const [line] = await answers(path.join(folder, 'broker-a-0'), path.join(folder, 'broker-a-1'));
   assert.match(line!, /at 16:38:15 broker-a-1:14009 took over because broker-a-0:14005 was killed or crashed/);
   assert.match(line!, /at 16:38:41 broker-a-0:14005 took over: no controller log here gives the reason/);
@@ -243,7 +243,7 @@ for (const [what, stored] of [
   ['missing', ''],
   ['of the same second', '2026-12-22 16:38:15$1\n'],
 ] as const)
-  test(`a SyncStateSet before an election that is ${what} makes no loss of messages`, async () => {
+  test(`no data loss is reported when the SyncStateSet change before an election is ${what}`, async () => {
     await using odd = await changed((file, text) => {
       writeFileSync(file, text.replace(/^2026-12-22 16:38:09(.* run event alterSyncStateSet, .*)\n/m, stored));
     });
@@ -251,7 +251,7 @@ for (const [what, stored] of [
     assert.deepEqual([losses.length, losses.filter((text) => / became master without /.test(text))], [1, []]);
   });
 
-test('a master that was not in the SyncStateSet is reported as a loss', async () => {
+test('the election of a master outside the SyncStateSet is reported as possible data loss', async () => {
   await using unclean = await changed((file, text) => {
     writeFileSync(file, text.replace('newSyncStateSet=[1, 2]', 'newSyncStateSet=[1, 3]'));
   });
@@ -259,7 +259,7 @@ test('a master that was not in the SyncStateSet is reported as a loss', async ()
   assert.match(loss!.text, /^broker-a-1:14009 became master without being in the SyncStateSet/);
 });
 
-test('an election of which the controllers have dropped the reason is not blamed on an operator, nor on a new controller', async () => {
+test('an election whose reason is missing from the controller log is not attributed to an operator or a new controller', async () => {
   const leads = '2026-12-22 16:38:13 INFO main - Controller n0 change role to leader, try process a initial proposal\n';
   for (const line of ['', leads]) {
     await using dropped = await changed((file, text) => {
@@ -270,7 +270,7 @@ test('an election of which the controllers have dropped the reason is not blamed
   }
 });
 
-test("an election is an operator's also when a controller that knows the master had just begun to lead", async () => {
+test('an election is attributed to an operator even right after a controller that knows the master became leader', async () => {
   const leads = '2026-12-22 16:51:02 INFO main - Controller n0 change role to leader, try process a initial proposal\n';
   await using later = await changed((file, text) => {
     if (file.endsWith('controller.log')) writeFileSync(file, leads + text);
@@ -278,7 +278,7 @@ test("an election is an operator's also when a controller that knows the master 
   assert.equal((await explain([later.path])).groups[0]!.terms.at(-1)!.cause, 'asked');
 });
 
-test('what is in a log stays text, and secrets stay out', async () => {
+test('control characters in log lines are escaped, and secrets are masked', async () => {
   await using odd = await changed((file, text) => {
     const line = '2026-12-22 16:38:20 ERROR main - odd \u001b[2J\u202e: secretKey=abc123\n';
     if (file.endsWith('store.log')) writeFileSync(file, line.repeat(50) + text);
@@ -288,7 +288,7 @@ test('what is in a log stays text, and secrets stay out', async () => {
   assert.ok(!shown.includes('abc123') && !shown.includes('\u001b'));
 });
 
-test('the address of an only master stays text', async () => {
+test("control characters in the address of a group's only master are escaped", async () => {
   await using odd = await changed((file, text) => {
     writeFileSync(file, text.replaceAll(/broker-a-[01]:\d+/g, 'odd\u001b[2J:10911'));
   });
@@ -297,10 +297,10 @@ test('the address of an only master stays text', async () => {
   ]);
 });
 
-test('a file that cannot be opened is named, and the others are read', async () => {
+test('a file that cannot be opened is reported, and the others are read', async () => {
   await using closed = await changed(() => undefined);
   const file = path.join(closed.path, 'closed.log');
-  // Permissions do not keep root out, and a socket does.
+  // A socket cannot be read as a file even by root, who ignores permissions.
   const socket = createServer().listen(file);
   await once(socket, 'listening');
   const incident = await explain([closed.path, file]);
@@ -314,17 +314,17 @@ test('logs in UTF-16, as PowerShell writes them, are read', async () => {
   assert.deepEqual(await answers(wide.path), [summary]);
 });
 
-test('files without a single line of RocketMQ are refused', async () => {
+test('input without any RocketMQ log line is rejected', async () => {
   await using strange = await changed((file) => writeFileSync(file, 'nothing that a server writes\n'));
   await assert.rejects(explain([strange.path]), /^SetupError: No RocketMQ log lines were found in /);
 });
 
-test('lines with an impossible time are passed over', async () => {
+test('lines with an invalid timestamp are ignored', async () => {
   await using odd = await changed((file, text) => writeFileSync(file, text.replaceAll(' 16:38:15', ' 16:38:75')));
   assert.match((await answers(odd.path))[0]!, /^broker-a had one master: broker-a-0:14005\./);
 });
 
-test('a damaged file is read as far as it goes, and files without logs are named', async () => {
+test('a damaged file is read up to the damage, and files without log lines are reported', async () => {
   await using damaged = await changed((file, text) => {
     if (file.endsWith('controller.log')) writeFileSync(`${file}.gz`, gzipSync(text).subarray(0, 300));
   });
@@ -334,7 +334,7 @@ test('a damaged file is read as far as it goes, and files without logs are named
   assert.match(shown, /no RocketMQ log lines in notes\.txt\n/);
 });
 
-test('of a very long line only the beginning is read, and that is reported if the line matters', async () => {
+test('a very long line is truncated, which is reported only if the line is a timeline event', async () => {
   await using logs = await changed((file, text) => {
     const padding = 'x'.repeat(lineMax);
     const cut = `2026-12-22 16:38:20 INFO main - local epoch entries is ${padding} endOffset=1}]`;
@@ -348,12 +348,12 @@ test('of a very long line only the beginning is read, and that is reported if th
   assert.deepEqual(groups.map(groupSummary), [summary]);
 });
 
-test('a folder that cannot be read is named, and the others are read', async (t) => {
+test('a folder that cannot be read is reported, and the others are read', async (t) => {
   await using logs = await changed(() => undefined);
   chmodSync(logs.path, 0o755);
   mkdirSync(path.join(logs.path, 'lost+found'), { mode: 0 });
   symlinkSync('lost+found/broker.log', path.join(logs.path, 'linked.log'));
-  // Root reads everything.
+  // Root ignores permissions, so switch to an unprivileged user.
   const isRoot = process.geteuid?.() === 0;
   if (isRoot) process.seteuid!(65_534);
   const restore = () => isRoot && process.seteuid!(0);

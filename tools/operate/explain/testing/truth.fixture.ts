@@ -5,14 +5,14 @@ import { storedEvent, type RecordEvent, type Timed } from '../../../lab/run/time
 import type { Cause, Term } from '../timeline/terms.ts';
 import type { Incident } from '../explain.ts';
 
-/** A master as the lab saw it. */
+/** A master as recorded in the lab's timeline. */
 interface SeenMaster {
   readonly group: string;
   readonly epoch: number;
-  /** The name of its process. */
+  /** The name of the master's process. */
   readonly master: string;
   readonly atMs: number;
-  /** Null: the lab did nothing before. */
+  /** Null if no action of the lab preceded the election. */
   readonly cause: Cause | null;
 }
 
@@ -23,10 +23,10 @@ const causes: Readonly<Record<string, Cause>> = {
   paused: 'silent',
   disconnected: 'silent',
 };
-/** So long after a fault the controllers elect another master. */
+/** An election is attributed to a fault that began at most this long before it. */
 const afterFaultMs = 20_000;
 
-/** Each master of each group by the lab's own timeline, and what the lab reason to the one before. */
+/** Returns every master of every group from the lab's own timeline, with what the lab did to the previous master. */
 function mastersSeen(folder: string): SeenMaster[] {
   const lines = readFileSync(path.join(folder, 'timeline.ndjson'), 'utf8').trimEnd().split('\n');
   const events = lines.map((line) => storedEvent(JSON.parse(line) as object));
@@ -35,7 +35,7 @@ function mastersSeen(folder: string): SeenMaster[] {
     if (!isOfMaster(event)) continue;
     const { group, masterEpoch: epoch, master, atMs } = event;
     const before = seen.filter((one) => one.group === group);
-    // Controllers that go back to their data of before elect nobody.
+    // Controllers restored from older data report an earlier master again; that is not an election.
     if (before.some((one) => one.epoch === epoch && one.master === master)) continue;
     const former = before.at(-1)?.master;
     const isFirst = epoch === 1 || former === undefined || former === master;
@@ -59,7 +59,10 @@ function causeOf(events: readonly Timed[], { group, atMs }: Timed<RecordEvent>, 
     : null;
 }
 
-/** The name of the broker that has an address; addresses of scenarios have the name or the port. */
+/**
+ * Returns the name of the broker with this address. In scenarios, either the host is the name or the port identifies
+ * the broker.
+ */
 function nameOf(folder: string, address: string): string {
   const [host, port] = address.split(':') as [string, string];
   const line = new RegExp(`^listenPort=${port}$`, 'm');
@@ -71,21 +74,21 @@ function nameOf(folder: string, address: string): string {
 
 const hourMs = 60 * 60 * 1000;
 
-/** Logs do not say their time zone. */
+/** Returns the time difference modulo whole hours, because logs do not state their time zone. */
 function apartMs(term: Term, atMs: number): number {
   const ms = Math.abs(term.atMs - atMs) % hourMs;
   return Math.min(ms, hourMs - ms);
 }
 
 /**
- * The timeline of a scenario's logs names master, time and cause as the lab's timeline beside them has them.
- * Returns how many causes were compared.
+ * Asserts that the masters, times and causes derived from a scenario's logs match the lab's own timeline in `folder`.
+ * Returns the number of causes compared.
  */
 export function assertAsSeen(incident: Incident, folder: string): number {
   const seen = mastersSeen(folder);
   for (const { group, epoch, master, atMs, cause } of seen) {
     const terms = incident.groups.find(({ name }) => name === group)?.terms ?? [];
-    // Controllers that lost their data begin with epoch 1 again.
+    // An epoch can occur twice, because controllers that lost their data restart at epoch 1. Take the nearest in time.
     const [term] = terms.filter((one) => one.epoch === epoch).sort((a, b) => apartMs(a, atMs) - apartMs(b, atMs));
     const about = `${group}, epoch ${epoch}`;
     assert.ok(term !== undefined, `${about}: missing`);

@@ -2,7 +2,9 @@ import { firstIndex } from './timed.ts';
 
 const secondsPerHour = 3600;
 
-/** In which seconds a server wrote to its logs: a bit for each, so that months take little memory. */
+/**
+ * Records in which seconds a server wrote to its logs, as one bit per second so that months of logs need little memory.
+ */
 export class Activity {
   readonly #hours = new Map<number, Uint8Array>();
   /** Keys of `#hours`, ascending. Searches skip the hours between them: a damaged date can be millennia away. */
@@ -29,13 +31,16 @@ export class Activity {
     return this.#firstMs;
   }
 
-  /** Whether it wrote a line between two times. */
+  /** Whether the server wrote a line between the two times. */
   isIn(fromMs: number, toMs: number): boolean {
     const next = this.#nearest(Math.max(fromMs, this.#firstMs), 1);
     return next !== null && next <= toMs;
   }
 
-  /** The longest time without a line that touches this span; null when it is shorter than `leastMs`, or no log is from then. */
+  /**
+   * Returns the longest gap in the log that overlaps the given interval. Null if that gap is shorter than `leastMs` or
+   * the log does not cover the interval.
+   */
   silence(fromMs: number, toMs: number, leastMs: number): { readonly fromMs: number; readonly toMs: number } | null {
     if (fromMs > this.#lastMs || toMs < this.#firstMs) return null;
     let longest: { fromMs: number; toMs: number } | null = null;
@@ -51,7 +56,10 @@ export class Activity {
     return longest;
   }
 
-  /** The beginning of the nearest second with a line, from that of `fromMs` on, forwards or backwards. */
+  /**
+   * Returns the start of the nearest second that has a log line, searching forwards or backwards from the second of
+   * `fromMs`.
+   */
   #nearest(fromMs: number, step: 1 | -1): number | null {
     if (this.#sortedHours.length !== this.#hours.size)
       this.#sortedHours = [...this.#hours.keys()].sort((a, b) => a - b);

@@ -1,20 +1,20 @@
 import type { Fact, Evidence } from '../input/evidence.ts';
 import { firstAfter, firstIndex, lastUpTo } from './timed.ts';
 
-/** How far the clock of some logs is ahead of that of the others. */
+/** The clock skew of one machine: how far its clock is ahead of the controllers' clock. */
 export interface ClockError {
   readonly source: string;
   readonly aheadMs: number;
 }
 
-/** Brokers hear of their election so late at most: they ask every few seconds. */
+/** Maximum normal delay until a broker learns of its election; brokers poll the controller every few seconds. */
 const usualMs = 10_000;
-/** Most logs have whole seconds. */
+/** Tolerance for rounding, because most logs have timestamps in whole seconds. */
 const roundingMs = 1500;
 
 /**
- * Clocks that are wrong, by what has to come at the same time: controllers elect a master, and it becomes one. Logs of servers
- * that never became master cannot be compared.
+ * Detects clock skew by comparing two events that are nearly simultaneous: the controller elects a master, and the
+ * broker becomes master. The skew of a server that never became master cannot be detected.
  */
 export function clockErrors({ facts }: Evidence): ClockError[] {
   const turnOf = ({ words }: Fact) => `${words.group} ${words.epoch} ${words.address}`;
@@ -26,7 +26,7 @@ export function clockErrors({ facts }: Evidence): ClockError[] {
   for (const fact of facts) {
     const { what, source, atMs } = fact;
     if (what !== 'becomesMaster') continue;
-    // Controllers that have lost their data give the same epochs again.
+    // There can be several matches, because controllers that lost their data reuse epochs.
     const same = elections.get(turnOf(fact)) ?? [];
     const [election] = [lastUpTo(same, atMs) ?? [], firstAfter(same, atMs) ?? []]
       .flat()
@@ -40,7 +40,10 @@ export function clockErrors({ facts }: Evidence): ClockError[] {
     .filter(({ aheadMs }) => aheadMs > usualMs || aheadMs < -roundingMs);
 }
 
-/** By most of the turns: the right election of one can be missing, when only a later one with its epoch was logged. */
+/**
+ * Returns the skew that fits the most elections. A single difference can be wrong if the log has only a later election
+ * with the same epoch.
+ */
 function mostLikely(apartMs: readonly number[]): number {
   const sorted = apartMs.toSorted((a, b) => a - b);
   const fitting = (aheadMs: number) =>
@@ -51,7 +54,7 @@ function mostLikely(apartMs: readonly number[]): number {
   return best!.aheadMs;
 }
 
-/** The same facts in one order, by the clock of the controllers. */
+/** Converts the times of the events to the controllers' clock and sorts the events by time. */
 export function inOrder(facts: readonly Fact[], errors: readonly ClockError[]): Fact[] {
   const aheadMs = new Map(errors.map((error) => [error.source, error.aheadMs]));
   return facts

@@ -4,28 +4,28 @@ import type { Broker } from './servers.ts';
 import type { EventName } from './event-lines.ts';
 import { lastUpTo } from './timed.ts';
 
-/** Something that happened, and the lines that show it. */
+/** An event of the timeline, with the log lines that are evidence for it. */
 export interface TimelineEvent {
   readonly atMs: number;
   readonly text: string;
   readonly places: readonly Place[];
 }
 
-/** What all logs say, on one clock, with questions that several parts ask. */
+/** The events of all logs, corrected for clock skew, with the queries that the timeline modules share. */
 export class ClusterLogs {
   readonly #facts: Map<EventName, Fact[]>;
-  /** By the kind of question, then by the values asked for. Each index is built when it is first needed. */
+  /** Indexes of events, keyed by the shape of the query and then by the queried values. Each is built on first use. */
   readonly #indexes = new Map<string, Map<string, Fact[]>>();
   readonly #bySource = new WeakMap<readonly Fact[], readonly (readonly Fact[])[]>();
   readonly #activity: Evidence['activity'];
-  /** Of each source, by its first fact. */
+  /** The position of each source when sources are ordered by their first event. */
   readonly #rank: ReadonlyMap<string, number>;
   readonly #aheadMs: ReadonlyMap<string, number>;
   readonly #brokersByGroup: ReadonlyMap<string, readonly Broker[]>;
   readonly #brokersBySource: ReadonlyMap<string | null, readonly Broker[]>;
   readonly #brokerByAddress: ReadonlyMap<string, Broker>;
 
-  /** @param facts in the order of their time */
+  /** @param facts sorted by time */
   constructor(evidence: Evidence, facts: readonly Fact[], brokers: readonly Broker[], errors: readonly ClockError[]) {
     this.#activity = evidence.activity;
     this.#rank = new Map([...new Set(facts.map(({ source }) => source))].map((source, i) => [source, i]));
@@ -36,7 +36,7 @@ export class ClusterLogs {
     this.#brokerByAddress = new Map(brokers.map((broker) => [broker.address, broker]));
   }
 
-  /** In the order of their time. */
+  /** Returns the events of one kind that match `words` and `source`, sorted by time. */
   of(what: EventName, words: Readonly<Record<string, string>> = {}, source: string | null = null): readonly Fact[] {
     const names = Object.keys(words);
     const keyOf = (fact: Pick<Fact, 'words'>, its: string | null) =>
@@ -50,7 +50,7 @@ export class ClusterLogs {
     return index.get(keyOf({ words }, source)) ?? [];
   }
 
-  /** The last line up to a time that each server has of it. */
+  /** Returns each server's last matching event up to `toMs`. */
   lastOfEach(what: EventName, words: Readonly<Record<string, string>>, toMs: number): Fact[] {
     const facts = this.of(what, words);
     let ofEach = this.#bySource.get(facts);
@@ -62,9 +62,12 @@ export class ClusterLogs {
     return ofEach.flatMap((own) => lastUpTo(own, toMs) ?? []);
   }
 
-  /** Lines that a broker writes without its name; none when several brokers share its logs. */
+  /**
+   * Returns a broker's events of a kind whose log line does not name the broker. Empty if several brokers share its
+   * logs.
+   */
   ownOf(what: EventName, { source, address, group, id }: Broker): readonly Fact[] {
-    // After a restart a broker can have another address, and has its id still.
+    // A broker may restart with a new address, but keeps its id.
     const isOther = (broker: Broker) =>
       broker.address !== address && (id === null || broker.id !== id || broker.group !== group);
     return source === null || this.#brokersBySource.get(source)?.some(isOther) ? [] : this.of(what, {}, source);
@@ -74,7 +77,7 @@ export class ClusterLogs {
     return this.#brokersByGroup.get(group) ?? [];
   }
 
-  /** By the last address that it had. */
+  /** Finds a broker by id. If it had several addresses, returns the entry for the last one. */
   byId(group: string, id: string): Broker | undefined {
     return this.membersOf(group).findLast((broker) => broker.id === id);
   }
@@ -83,7 +86,7 @@ export class ClusterLogs {
     return this.#brokerByAddress.get(address);
   }
 
-  /** The first line of the process that wrote one. */
+  /** Returns the time of the first log line of the process that logged the event. */
   beginOf({ source, process }: Fact): number {
     return (this.#activity.get(process)?.firstMs ?? 0) - (this.#aheadMs.get(source) ?? 0);
   }
@@ -95,7 +98,10 @@ export class ClusterLogs {
     return this.#activity.get(source)?.isIn(fromMs + aheadMs, toMs + aheadMs) ?? false;
   }
 
-  /** When a broker wrote no line for so long around a time; null also when its logs are not here. */
+  /**
+   * Returns the longest gap of at least `leastMs` in a broker's logs that overlaps the interval. Null if there is none
+   * or the logs are missing.
+   */
   silence({ source }: Broker, fromMs: number, toMs: number, leastMs: number): { fromMs: number; toMs: number } | null {
     if (source === null) return null;
     const aheadMs = this.#aheadMs.get(source) ?? 0;
@@ -104,7 +110,7 @@ export class ClusterLogs {
   }
 }
 
-/** `16:35:43`, as the logs have it. */
+/** Formats the time of day as in the logs: `16:35:43`. */
 export function clock(atMs: number): string {
   return new Date(atMs).toISOString().slice(11, 19);
 }

@@ -4,7 +4,7 @@ import type { Fact } from '../input/evidence.ts';
 import type { Broker } from './servers.ts';
 import { firstAfter, firstFrom, lastUpTo } from './timed.ts';
 
-/** Why the controllers, or a NameServer, missed a broker. */
+/** Why the controllers or a NameServer lost contact with a broker. */
 export interface Disconnect {
   readonly cause: 'silent' | 'ended';
   /** Follows the broker's name in a sentence: `was killed or crashed`. */
@@ -12,12 +12,18 @@ export interface Disconnect {
   readonly places: TimelineEvent['places'];
 }
 
-/** Facts that belong together are so far apart at most: logs have whole seconds, and queues before them. */
+/**
+ * Maximum time between related events. It allows for timestamps in whole seconds and for queueing before a line is
+ * logged.
+ */
 export const togetherMs = 2000;
-/** Between a signal and the end of the connections. */
+/** Maximum time from a broker's shutdown signal until its connections close. */
 const stoppingMs = 60_000;
 
-/** The last time that the controllers missed a broker between two moments, if they did not hear of it again by then. */
+/**
+ * Returns the controllers' last loss of contact with a broker in the interval, or null if there was none or the broker
+ * had reconnected by `toMs`.
+ */
 export function disconnectOf(logs: ClusterLogs, broker: Broker, fromMs: number, toMs: number): Disconnect | null {
   const { group, id } = broker;
   if (id === null) return null;
@@ -57,12 +63,15 @@ function silent(logs: ClusterLogs, broker: Broker, missed: Fact): Disconnect {
   };
 }
 
-/** @param missed the line that says that its connection has ended */
+/**
+ * Determines why a broker's connection closed: the broker was stopped, crashed, or the cause is unknown.
+ * @param missed the event that reports the closed connection
+ */
 export function ended(logs: ClusterLogs, broker: Broker, missed: Fact): Disconnect {
   const { atMs, place } = missed;
   const stopped = stoppedBy(logs, broker, missed);
   if (stopped !== null) return stopped;
-  // Its next start finds out that nobody had stopped it.
+  // A crash shows only at the broker's next start, which logs the abnormal shutdown.
   const crash = firstFrom(logs.ownOf('killed', broker), atMs - togetherMs);
   const start = firstAfter(logs.ownOf('started', broker), atMs);
   if (crash !== undefined && (start === undefined || crash.atMs <= start.atMs))

@@ -1,14 +1,19 @@
-/** A log line that is an event of the election timeline. Lines that show a fault are signatures: see `matrix/signatures`. */
+/**
+ * The pattern of a log line that is an event in the election timeline. Lines that indicate a fault are signatures
+ * instead: see `matrix/signatures`.
+ */
 export interface EventLine {
-  /** Its message begins with this. */
+  /** The prefix of the message. */
   readonly begins: string;
-  /** What else its message must have; the names of the groups are those of the words in a fact. */
+  /** A pattern that the message must also match. Its named groups become the event's `words`. */
   readonly has?: RegExp;
-  /** Releases whose failover logs in `golden/logs` have it. */
+  /** The releases whose failover logs in `golden/logs` contain this line. */
   readonly seen: readonly string[];
-  /** It is written again and again: only the first of each wording counts. */
+  /** The line is logged repeatedly, so only the first occurrence of each distinct message is recorded. */
   readonly repeated?: true;
-  /** An error that says nothing: healthy clusters write it too, or another line has said it. */
+  /**
+   * The line is an error that can be ignored: healthy clusters log it too, or another line has the same information.
+   */
   readonly idle?: true;
 }
 

@@ -4,9 +4,9 @@ import type { Fact } from '../input/evidence.ts';
 import type { Broker } from './servers.ts';
 import { firstAfter, lastUpTo } from './timed.ts';
 
-/** A time without the master of a group whose configuration files give the roles: no slave takes over. */
+/** A period in which the master of a group with fixed roles was unavailable. No slave takes over in such a group. */
 export interface Absence extends TimelineEvent, Disconnect {
-  /** Null: it is not back when the logs end. */
+  /** Null if the master had not returned by the end of the logs. */
   readonly backMs: number | null;
 }
 
@@ -15,13 +15,13 @@ export interface FixedMaster {
   readonly absences: readonly Absence[];
 }
 
-/** A start writes a few lines before the one by which it is known. */
+/** A starting broker writes a few lines before the one that identifies the start. They lie within this time. */
 const startingMs = 5000;
 
-/** Null when no line says who the master is, or when there were several. */
+/** Returns the master of a group with fixed roles and its outages. Null if the logs show no master, or several. */
 export function fixedMaster(logs: ClusterLogs, group: string): FixedMaster | null {
   const members = logs.membersOf(group);
-  // They elect among themselves, and the file of each has the role of a master.
+  // DLedger members elect their master, although each configuration file specifies a master role.
   if (members.some((broker) => logs.ownOf('dledgerMode', broker).length > 0)) return null;
   const isMaster = (broker: Broker) => {
     const { address } = broker;
@@ -33,10 +33,13 @@ export function fixedMaster(logs: ClusterLogs, group: string): FixedMaster | nul
   return { address: master.address, absences: absencesOf(logs, master) };
 }
 
-/** Kept, since each change of a master asks for them. */
+/** Cache of `absencesOf`, which is called for every master change. */
 const known = new WeakMap<Broker, readonly Absence[]>();
 
-/** By the NameServers; without their logs by its own next start. In the order of their time. */
+/**
+ * Returns a master's outages in time order. They are taken from the NameServer logs or, without those, from the
+ * master's own restarts.
+ */
 export function absencesOf(logs: ClusterLogs, master: Broker): readonly Absence[] {
   const absences = known.get(master) ?? findAbsences(logs, master);
   known.set(master, absences);
@@ -59,7 +62,7 @@ function findAbsences(logs: ClusterLogs, master: Broker): Absence[] {
   });
 }
 
-/** Each unclean end, at the time of the last line before the next start. */
+/** Returns the broker's crashes, each dated to the last log line before the following start. */
 function crashes(logs: ClusterLogs, master: Broker): Fact[] {
   const begins = logs.ownOf('begins', master);
   return logs.ownOf('killed', master).map((fact) => {

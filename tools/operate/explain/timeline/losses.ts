@@ -5,7 +5,9 @@ import type { Broker } from './servers.ts';
 import { storedSets } from './sync-sets.ts';
 import { findLastUpTo } from './timed.ts';
 
-/** What a replica threw away when it joined a new master: nobody else has it. */
+/**
+ * Returns a group's possible data losses: log truncations by replicas that joined a new master, and unclean elections.
+ */
 export function lossesOf(logs: ClusterLogs, group: string): TimelineEvent[] {
   const brokers = logs
     .membersOf(group)
@@ -15,7 +17,7 @@ export function lossesOf(logs: ClusterLogs, group: string): TimelineEvent[] {
   );
 }
 
-/** Truncations in logs that belong to no known broker, such as a `store.log` that came alone. */
+/** Returns the truncations in logs that belong to no known broker, such as a `store.log` given without other logs. */
 export function unattributedLosses(logs: ClusterLogs, brokers: readonly Broker[]): TimelineEvent[] {
   const attributed = new Set(brokers.flatMap((broker) => logs.ownOf('cutAt', broker)));
   const cuts = logs.of('cutAt').filter((cut) => !attributed.has(cut));
@@ -24,7 +26,7 @@ export function unattributedLosses(logs: ClusterLogs, brokers: readonly Broker[]
 
 function cutsOf(logs: ClusterLogs, broker: Broker): TimelineEvent[] {
   const cuts = logs.ownOf('cutAt', broker).flatMap((cut) => truncation(broker.address, cut, logs));
-  // A log that lies beside its compressed copy has each line twice.
+  // Remove duplicates, which occur when the input has both a log and its compressed copy.
   return cuts.filter(({ atMs, text }, i) => atMs !== cuts[i - 1]?.atMs || text !== cuts[i - 1]!.text);
 }
 
@@ -36,7 +38,10 @@ function truncation(broker: string, cut: Fact, logs: ClusterLogs): TimelineEvent
   return [{ atMs: cut.atMs, text, places: [end!.place, cut.place] }];
 }
 
-/** With enableElectUncleanMaster somebody can be elected who lacks messages. */
+/**
+ * Finds elections of a broker outside the SyncStateSet, which may lack messages. `enableElectUncleanMaster` allows
+ * them.
+ */
 function uncleanElections(logs: ClusterLogs, group: string): TimelineEvent[] {
   return storedSets(logs, group).flatMap(({ fact: { what, words, atMs, place } }, i, sets) => {
     const before = sets[i - 1];

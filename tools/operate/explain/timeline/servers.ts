@@ -1,13 +1,13 @@
 import type { Fact } from '../input/evidence.ts';
 
-/** A broker as the logs name it. */
+/** A broker as identified from the logs. */
 export interface Broker {
-  /** Without a line that has it: what its logs are called. */
+  /** The broker's address or, if no line contains it, the name of its log source. */
   readonly address: string;
   readonly group: string;
-  /** The id that the controllers gave it. */
+  /** The id that the controllers assigned. */
   readonly id: string | null;
-  /** Which logs are its own; null: there are none. */
+  /** The source of the broker's own logs; null if they are not in the input. */
   readonly source: string | null;
 }
 
@@ -20,7 +20,9 @@ interface Seen {
 /** Lines that a broker writes about itself. */
 const ownLines: ReadonlySet<Fact['what']> = new Set(['started', 'becomesMaster', 'hasRole']);
 
-/** Every broker of which a line has the address, or that led a DLedger group. Facts in the order of their time. */
+/**
+ * Returns every broker whose address appears in an event or that led a DLedger group. `facts` must be sorted by time.
+ */
 export function brokersIn(facts: readonly Fact[]): Broker[] {
   const seen = new Map<string, Seen>();
   for (const { what, words, source } of facts) {
@@ -29,7 +31,7 @@ export function brokersIn(facts: readonly Fact[]): Broker[] {
     const broker = seen.get(address) ?? {};
     seen.set(address, broker);
     if (group !== undefined) broker.group = group;
-    // Ids of fixed roles are others than those of controllers.
+    // The NameServer's `routeLost` line has the fixed-role id, which differs from the id assigned by controllers.
     if (id !== undefined && what !== 'routeLost') broker.id = id;
     if (ownLines.has(what)) broker.source = source;
   }

@@ -2,17 +2,17 @@ import type { ClusterLogs, TimelineEvent } from './cluster-logs.ts';
 import { disconnectOf } from './disconnects.ts';
 import type { Fact } from '../input/evidence.ts';
 
-/** A lost connection and the smaller set that follows are so near to each other. */
+/** Maximum time between a lost connection and the resulting shrink of the SyncStateSet. */
 const togetherMs = 5000;
 
-/** A SyncStateSet that controllers stored, and the line that says so. */
+/** A SyncStateSet that the controllers stored, with the event that reports it. */
 interface StoredSet {
   readonly fact: Fact;
-  /** Ids of its brokers. */
+  /** Broker ids. */
   readonly members: readonly string[];
 }
 
-/** All of a group, in order. Line numbers order those of one second. */
+/** Returns a group's SyncStateSets in time order. Those within one second are ordered by line number. */
 export function storedSets(logs: ClusterLogs, group: string): StoredSet[] {
   return [...logs.of('elected', { group }), ...logs.of('setStored', { group })]
     .sort((a, b) => a.atMs - b.atMs || a.place.line - b.place.line)
@@ -23,7 +23,7 @@ export function storedSets(logs: ClusterLogs, group: string): StoredSet[] {
     });
 }
 
-/** Who left the SyncStateSet of a group and came back, by the controllers' record. */
+/** Returns an event for each broker that left or joined a group's SyncStateSet, according to the controller logs. */
 export function setChanges(logs: ClusterLogs, group: string): TimelineEvent[] {
   const events: TimelineEvent[] = [];
   const formerMembers = new Set<string>();

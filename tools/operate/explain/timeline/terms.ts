@@ -6,28 +6,31 @@ import type { Fact } from '../input/evidence.ts';
 import type { Broker } from './servers.ts';
 import { findBetween, firstFrom, firstIndex, lastUpTo } from './timed.ts';
 
-/** Why the controllers, or somebody else, made a broker master. */
+/** Why a broker became master. */
 export type Cause = 'first' | 'silent' | 'ended' | 'asked' | 'new controller' | 'no master' | 'unknown';
 
 /** The time from one broker's election to the next election. */
 export interface Term {
-  /** Its address. */
+  /** The master's address. */
   readonly master: string;
-  /** Of the master among the controllers; null without any. */
+  /** The master's id as assigned by the controllers; null without controllers. */
   readonly id: string | null;
   readonly epoch: number;
   readonly atMs: number;
-  /** Null: it was master when the logs begin. */
+  /** Null if the broker was already master when the logs begin. */
   readonly cause: Cause | null;
-  /** `because …` */
+  /** The reason, worded to follow "because". */
   readonly why: string;
   readonly places: TimelineEvent['places'];
 }
 
-/** Between what makes an election necessary and the election: a new leading controller waits for heartbeats first. */
+/**
+ * Maximum time from the cause of an election to the election. It is long because a new controller leader first waits
+ * for heartbeats.
+ */
 const electionMs = 60_000;
 
-/** Everyone who was master of a group whose masters are elected, in order. */
+/** Returns the terms of all masters of a group with elected masters, in order. */
 export function termsOf(logs: ClusterLogs, group: string): Term[] {
   const elections = logs.of('elected', { group });
   const turns = [...logs.of('becomesMaster', { group }), ...dledgerLeaders(logs, group)];
@@ -40,7 +43,8 @@ export function termsOf(logs: ClusterLogs, group: string): Term[] {
   const isDecided = (turn: Fact) =>
     (electionsByEpoch.get(epochOf(turn))?.[0]!.atMs ?? Infinity) <= turn.atMs + togetherMs;
   const changes = [...elections, ...turns.filter((turn) => !isDecided(turn))];
-  // Epochs are right where clocks are not, unless controllers have lost their data: then they start over.
+  // Order by epoch, which is immune to clock skew. If epochs repeat because the controllers lost their data, order by
+  // time.
   const isAnew =
     new Set(changes.map((fact) => `${epochOf(fact)} ${fact.atMs}`)).size > new Set(changes.map(epochOf)).size;
   const order = (a: Fact, b: Fact) => (isAnew ? a.atMs - b.atMs : epochOf(a) - epochOf(b));
@@ -51,7 +55,7 @@ export function termsOf(logs: ClusterLogs, group: string): Term[] {
     if (terms.length === 0) terms.push(...masterBefore(logs, group, epoch));
     const last = terms.at(-1);
     const isElection = fact.what === 'elected';
-    // Some become master of one epoch twice.
+    // A broker can log twice that it becomes master of the same epoch.
     if (last?.epoch === epoch && last.master === words.address && !(isElection && isAnew)) continue;
     const reason =
       epoch === 1
@@ -67,7 +71,7 @@ export function termsOf(logs: ClusterLogs, group: string): Term[] {
   return terms.length === 0 ? masterBefore(logs, group, Infinity) : terms;
 }
 
-/** Members of a DLedger group elect among themselves, and log no address. */
+/** Returns the events in which a DLedger member became leader, adding its address, which the log line lacks. */
 function dledgerLeaders(logs: ClusterLogs, group: string): Fact[] {
   return logs.membersOf(group).flatMap((broker) => {
     const { address } = broker;
@@ -77,7 +81,7 @@ function dledgerLeaders(logs: ClusterLogs, group: string): Fact[] {
   });
 }
 
-/** Who was master already, by what servers say of a master that no line here elects. */
+/** Infers the master from before the first logged election, from lines in which other servers name it. */
 function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Term[] {
   const members = new Set(logs.membersOf(group).map(({ address }) => address));
   const onRecord = [...members].flatMap((address) => logs.of('onRecord', { address }));
@@ -105,7 +109,7 @@ function reasonForFirst(last: Term | undefined): Reason {
 function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, election: Fact): Reason {
   const { atMs } = election;
   if (last === undefined) return tooLate;
-  // Nobody knows when a master began that was there before the logs.
+  // The start of a term that began before the logs is unknown.
   const sinceMs = last.cause === null ? 0 : last.atMs;
   const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + togetherMs, (fact) =>
     isBefore(fact, election),
@@ -124,7 +128,8 @@ function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, ele
   }
   if (gone !== undefined)
     return { cause: 'no master', why: `there had been no master since ${clock(gone.atMs)}`, places: [gone.place] };
-  // Controllers can have dropped the line that says so, or have begun when it was gone.
+  // The controller log may lack the disconnect: the line was dropped, or the controller started after the master had
+  // gone.
   const absence = former === undefined ? null : absenceAt(logs, former, atMs);
   if (absence !== null) return absence;
   const leader = lastUpTo(logs.of('leads'), atMs);
@@ -134,7 +139,7 @@ function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, ele
     return { cause: 'new controller', why, places: [leader.place] };
   }
   if (atMs - logs.beginOf(election) < togetherMs) return tooLate;
-  // While a master is alive, controllers elect another one only for an operator.
+  // Controllers replace a live master only at an operator's request.
   return {
     cause: 'asked',
     why: `an operator requested it (the controllers still considered ${last.master} alive)`,
@@ -142,7 +147,10 @@ function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, ele
   };
 }
 
-/** Whether a controller had heartbeats of a broker since its own start: brokers send them to those that follow, too. */
+/**
+ * Whether a controller has received a broker's heartbeat since its own start. Brokers send heartbeats to follower
+ * controllers too.
+ */
 function hasHeardOf(logs: ClusterLogs, { source }: Fact, group: string, id: string | null, atMs: number): boolean {
   const begin = lastUpTo(logs.of('begins', {}, source), atMs);
   const last = id === null ? undefined : lastUpTo(logs.of('heard', { group, id }, source), atMs);
@@ -157,7 +165,10 @@ function withoutControllers(logs: ClusterLogs, group: string, last: Term | undef
   return { cause: 'unknown', why: 'no controller log here gives the reason', places: [] };
 }
 
-/** The DLedger library logs to `broker_default.log`, and names members by their ids. */
+/**
+ * Determines the reason for a DLedger election. The DLedger library logs to `broker_default.log` and names members by
+ * id.
+ */
 function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: number): Reason {
   const latest = (what: EventName) =>
     logs
@@ -173,7 +184,9 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
   return { cause: 'silent', why: `the leader ${timeout.words.member} sent no heartbeat`, places: [timeout.place] };
 }
 
-/** Whether a master was gone at a time by its own logs, or those of NameServers. */
+/**
+ * Returns the outage of a master at `atMs` as the reason for an election, if its own or the NameServers' logs show one.
+ */
 function absenceAt(logs: ClusterLogs, master: Broker, atMs: number): Reason | null {
   const absences = absencesOf(logs, master);
   const absence = absences[firstIndex(absences, ({ backMs }) => (backMs ?? Infinity) >= atMs)];

@@ -1,10 +1,13 @@
-// Binary searches in lists that are in the order of time. The questions about one election must not read the whole log again.
+// Binary searches in lists sorted by time, so that analyzing one election does not scan all events.
 
 interface Timed {
   readonly atMs: number;
 }
 
-/** Index of the first item for which `isReached` holds, the length if none: it must hold for all items behind that one too. */
+/**
+ * Returns the index of the first item that satisfies `isReached`, or the length if none does. All later items must
+ * satisfy it too.
+ */
 export function firstIndex<T>(items: readonly T[], isReached: (item: T) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
@@ -27,7 +30,7 @@ export function firstAfter<T extends Timed>(items: readonly T[], afterMs: number
   return items[firstIndex(items, ({ atMs }) => atMs > afterMs)];
 }
 
-/** The first item between two times, both included, that fits. */
+/** Returns the first item from `fromMs` to `toMs`, inclusive, that satisfies `fits`. */
 export function findBetween<T extends Timed>(
   items: readonly T[],
   fromMs: number,
@@ -39,7 +42,7 @@ export function findBetween<T extends Timed>(
   return undefined;
 }
 
-/** The last item up to a time that fits. */
+/** Returns the last item up to `toMs` that satisfies `fits`. */
 export function findLastUpTo<T extends Timed>(
   items: readonly T[],
   toMs: number,

@@ -11,10 +11,10 @@ import { type Term, termsOf } from './terms.ts';
 export interface GroupTimeline {
   readonly name: string;
   readonly terms: readonly Term[];
-  /** Of a group whose configuration files give the roles; null under controllers. */
+  /** The master of a group with fixed roles; null if masters are elected. */
   readonly fixed: FixedMaster | null;
   readonly setChanges: readonly TimelineEvent[];
-  /** Where acknowledged messages can have been lost. */
+  /** Events in which acknowledged messages may have been lost. */
   readonly losses: readonly TimelineEvent[];
   /** Addresses of former masters in controller mode whose truncations are unknown, because their `store.log` is missing. */
   readonly withoutStoreLog: readonly string[];
@@ -27,7 +27,7 @@ export interface Timeline {
   readonly clocks: readonly ClockError[];
   /** When brokers finished starting. */
   readonly starts: readonly { readonly atMs: number }[];
-  /** The time of the last line of all logs. */
+  /** The time of the latest line in any log. */
   readonly endMs: number;
 }
 
@@ -58,12 +58,12 @@ export function timelineOf(evidence: Evidence): Timeline {
   return { groups, otherLosses: unattributedLosses(logs, brokers), clocks, starts: logs.of('started'), endMs };
 }
 
-/** The terms in which the master was another broker than before, and the first. */
+/** Returns the first term and every term whose master differs from the previous one. */
 export function masterChanges({ terms }: GroupTimeline): Term[] {
   return terms.filter(({ master }, i) => master !== terms[i - 1]?.master);
 }
 
-/** Whether a master was replaced, or was gone for a time. */
+/** Whether the group had a failover or its fixed master was unavailable. */
 export function hasOutage(group: GroupTimeline): boolean {
   return masterChanges(group).length > 1 || (group.fixed?.absences.length ?? 0) > 0;
 }
