@@ -10,24 +10,30 @@ import { changedStore, lostStore, type RestartedLogs } from './lost-store.ts';
 import type { Baseline } from './progress.ts';
 import { reasonsText, type Result } from './step-conditions.ts';
 
-/** Where an upgrade stands. Each function here returns the deviations of one kind, and any deviation holds up the next step. */
+/**
+ * The current state of an upgrade. Each function in this file checks it for one kind of deviation from the runbook, and
+ * any deviation blocks the next step.
+ */
 export interface Position {
   readonly runbook: StepsFile;
   /** The number of the last completed step. */
   readonly done: number;
-  /** The next step with a visible effect. */
+  /** The next step whose effect shows in a cluster snapshot. */
   readonly step: Step;
   /** The conditions that the upgrade is waiting for. */
   readonly unmet: readonly Result[];
   readonly previous: Snapshot | null;
   readonly now: Snapshot;
-  /** The group that each broker was master of when it last responded. */
+  /** For each broker, the group that it was master of when it last responded. */
   readonly led: ReadonlyMap<string, string | null>;
   readonly baseline: Baseline;
   readonly restartedLogs: RestartedLogs;
 }
 
-/** Servers that should be running. A single missed response is not reported as a stop, but a refused connection is. */
+/**
+ * Reports servers that should be running but are not. A refused connection counts as a stop at once; a single missed
+ * response does not.
+ */
 export function unexpectedStops({ runbook, done, step, unmet, previous, now, led }: Position): Line[] {
   const inTurn = step.verb === 'stop' || step.verb === 'start' ? step.servers : [];
   return [...expectedAfter(runbook, done)].flatMap(([name, { runs }]): Line[] => {
@@ -50,7 +56,7 @@ export function unexpectedStops({ runbook, done, step, unmet, previous, now, led
   });
 }
 
-/** Later steps that have been run already. */
+/** Reports later steps that the operator has already run. */
 export function runOutOfOrder({ runbook, done, step, now }: Position): Line[] {
   return [...expectedAfter(runbook, done)].flatMap(([name, expected]) => {
     const server = serverNamed(now, name);
@@ -97,7 +103,10 @@ function laterStep({ steps }: StepsFile, { number }: Step, verb: string, name: s
   return steps.find((one) => one.number > number && one.verb === verb && one.servers.includes(name));
 }
 
-/** The first instruction in the runbook that starts the server: the rollback of its stop, or its start. */
+/**
+ * Returns the first instruction in the runbook that starts the server, from a start step or the rollback of a stop
+ * step.
+ */
 function howToStart(name: string, { steps }: StepsFile): string {
   const starts = steps
     .filter(({ verb, servers }) => (verb === 'start' || verb === 'stop') && servers.includes(name))

@@ -5,26 +5,26 @@ import { isStopped } from '../../../model/cluster/unreachable.ts';
 
 export type Step = StepsFile['steps'][number];
 
-/** The state of a server after some step. */
+/** The expected state of a server after a given step. */
 interface Expected {
   readonly runs: boolean;
-  /** The release that it runs, or ran last; null: unknown. */
+  /** The release that the server runs or last ran; null if unknown. */
   readonly release: string | null;
-  /** Of brokers whose writes are forbidden at some step; null for others. */
+  /** Null unless some step forbids writes to this broker. */
   readonly takesWrites: boolean | null;
 }
 
-/** Whether a broker takes writes after each of the steps that change `brokerPermission`. */
+/** Whether a broker accepts writes after a step, for each verb that changes `brokerPermission`. */
 export const permissions: Readonly<Record<string, boolean>> = { 'forbid writes': false, 'allow writes': true };
 
-/** Whether a step changes its servers in a way that a snapshot shows. */
+/** Whether the effect of a step shows in a cluster snapshot. */
 export function isCommand({ verb }: Step): boolean {
   return verb === 'stop' || verb === 'start' || verb in permissions;
 }
 
 type Expectation = ReadonlyMap<string, Expected>;
 
-/** The state of every server after a step; 0: before the first one. */
+/** Returns the expected state of every server after step `number`; 0 means before the first step. */
 export function expectedAfter({ servers, steps }: StepsFile, number: number): Expectation {
   const isForbidden = (name: string) => steps.some((one) => one.verb === 'forbid writes' && one.servers.includes(name));
   const expected = new Map(
@@ -32,7 +32,7 @@ export function expectedAfter({ servers, steps }: StepsFile, number: number): Ex
       return [name, { runs, release, takesWrites: isForbidden(name) || null }];
     }),
   );
-  /** What the next start of each runs. */
+  /** The release that each server will run at its next start. */
   const installed = new Map(servers.map(({ name, release }) => [name, release]));
   for (const { verb, release, servers: own } of steps.slice(0, number))
     for (const name of own) {
@@ -46,8 +46,9 @@ export function expectedAfter({ servers, steps }: StepsFile, number: number): Ex
 }
 
 /**
- * The step that the cluster has reached, going by the servers that run and their releases; null: `done`, or it is unclear. Steps that
- * leave no trace in a snapshot, such as a restart on the same release, are never assumed to be done.
+ * Infers the step that the cluster has reached from the running servers and their releases. Returns null if that step
+ * is `done` or cannot be determined. Steps that leave no trace in a snapshot, such as a restart on the same release,
+ * are never assumed to be done.
  */
 export function stepShownBy(runbook: StepsFile, done: number, now: Snapshot): number | null {
   const before = expectedAfter(runbook, done);
@@ -85,19 +86,19 @@ function matches(expected: Expectation, now: Snapshot): boolean {
   });
 }
 
-/** The server answers without its release, as standalone controllers do. */
+/** Whether the server responds but does not report its release, as is the case for standalone controllers. */
 export function hidesRelease(now: Snapshot, name: string): boolean {
   const server = serverNamed(now, name);
   return responds(server) && server!.release === null;
 }
 
-/** The group that a server is master of; null: none. */
+/** Returns the group that a server is master of, or null. */
 export function groupLedBy(name: string, now: Snapshot): string | null {
   const broker = brokerNamed(now, name);
   return broker !== undefined && groupOf(now, broker.brokerName).master === broker ? broker.brokerName : null;
 }
 
-/** An unknown value matches any other. */
+/** Whether two values are compatible: they are equal, or one is unknown (null). */
 export function canBe<T>(expected: T | null, seen: T | null): boolean {
   return expected === null || seen === null || expected === seen;
 }

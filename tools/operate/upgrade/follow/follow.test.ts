@@ -7,7 +7,7 @@ import type { StepsFile } from '../runbook/steps-file.ts';
 import { follow } from './follow.ts';
 import { atTheBeginning } from './progress.ts';
 
-test('follow reports a refused request, once', async (t) => {
+test('follow reports a rejected request only once, although every poll repeats it', async (t) => {
   const { address, answers, reached } = await fakeServer(t, brokerAnswers());
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
   answers.set(RequestCode.GET_BROKER_RUNTIME_INFO, { code: 16, remark: 'no permission' });

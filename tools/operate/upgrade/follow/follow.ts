@@ -18,22 +18,28 @@ export interface FollowOptions {
   readonly namesrvAddrs: readonly string[];
   readonly runbook: StepsFile;
   readonly progress: Progress;
-  /** Ends it between two polls. */
+  /** Stops `follow` between two polls. */
   readonly signal: AbortSignal;
-  /** Receives the servers that it is about to contact, and the names that it gives to containers. */
+  /** Called with a line that names the servers about to be contacted, or the names assigned to containers. */
   readonly announce: (line: string) => void;
   readonly say: (atMs: number, line: Line) => void;
-  /** Takes every change of the progress. */
+  /** Called whenever the progress changes. */
   readonly save: (progress: Progress) => void;
-  /** Emits `line` when the operator presses Enter, and `close`. Absent: nobody can confirm a step. */
+  /**
+   * Emits `line` when the operator presses Enter, and `close` at the end of input. Without it, steps cannot be
+   * confirmed.
+   */
   readonly keyboard?: Pick<Interface, 'on'> | undefined;
   /** The pause between two polls. Default: 5000, because some requests are expensive for brokers. */
   readonly everyMs?: number;
-  /** How long a commit log must be unchanged to count as not written. Default: a minute. */
+  /** How long a commit log must stay unchanged before writes count as stopped. Default: one minute. */
   readonly quietMs?: number;
 }
 
-/** Polls a cluster until its upgrade is done, and says what to do next. Throws `SetupError` if the runbook is for another cluster. */
+/**
+ * Polls a cluster until its upgrade is done, and tells the operator what to do next. Throws `SetupError` if the runbook
+ * is for another cluster.
+ */
 export async function follow(options: FollowOptions): Promise<Progress> {
   const { client, namesrvAddrs, runbook, signal, announce, say, save, everyMs = 5000 } = options;
   const controllerAddrs = runbook.servers.filter(({ role }) => role === 'controller').map(({ address }) => address);

@@ -10,7 +10,10 @@ import { atTheBeginning, type Progress } from './progress.ts';
 
 export const deadlineMs = 30_000;
 
-/** Copies files of the samples that users have, too. @param pattern `production/{namesrv,broker-a}-*.conf` */
+/**
+ * Copies configuration files from `configs/samples` into a new folder.
+ * @param pattern a glob, such as `production/{namesrv,broker-a}-*.conf`
+ */
 export function copySamples(pattern: string, folder: string): void {
   mkdirSync(folder);
   const samples = path.join(projectRoot, 'configs/samples');
@@ -18,13 +21,13 @@ export function copySamples(pattern: string, folder: string): void {
     cpSync(path.join(samples, conf), path.join(folder, path.basename(conf)));
 }
 
-/** The same servers by their addresses on this machine. */
+/** Returns the runbook with each server's address replaced by its local address in the lab. */
 export function onThisMachine(runbook: StepsFile, { addresses }: Machines): StepsFile {
   const servers = runbook.servers.map((server) => ({ ...server, address: addresses.here(server.address) }));
   return { ...runbook, servers };
 }
 
-/** `follow` with short pauses. */
+/** Starts `follow` in the background with a short poll interval, and collects its output. */
 export function followed(machines: Machines, runbook: StepsFile, progress: Progress = atTheBeginning) {
   const lines: string[] = [];
   const ending = new AbortController();

@@ -1,4 +1,4 @@
-// The only file of `follow` that reads the instructions of a step.
+// This is the only file of `follow` that looks inside the instructions of a step.
 import type { Step } from './expected-state.ts';
 import { type Instruction, type Part, prose } from '../../../lab/upgrade/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
@@ -8,7 +8,7 @@ type Instructions = Step['hand'];
 /** The indentation of a command. `folded` never breaks such a line, so that it can be pasted. */
 export const commandIndent = '    ';
 
-/** Instructions as indented lines, each after a line break. Every command has a line of its own. */
+/** Formats instructions as indented lines, each preceded by a line break. Every command is on its own line. */
 export function instructionBlock(instructions: Instructions): string {
   return instructions
     .flatMap(linesOf)
@@ -20,7 +20,10 @@ function linesOf(instruction: Instruction): string[] {
   return instructionLines(instruction).map((line) => (line.startsWith(commandIndent) ? line : `  ${line}`));
 }
 
-/** A rollback can restore the configuration with `cp` before it starts the server, which a mere restart must not do. */
+/**
+ * Returns the commands of an instruction that start a server. It omits `cp`, with which a rollback restores the
+ * configuration: a plain restart must not do that.
+ */
 export function startCommands({ parts }: Instruction): Part[] {
   return parts.filter(
     (part) => part.kind === 'shell' || (part.kind === 'command' && !part.readOnly && part.argv[0] !== 'cp'),
@@ -28,8 +31,8 @@ export function startCommands({ parts }: Instruction): Part[] {
 }
 
 /**
- * Only the commands of an instruction that starts a server, without the edits that belong to its own step. The instruction for a
- * container stays whole, because its command applies the edit.
+ * Formats only the commands that start a server, without the configuration edits of their step. An instruction for a
+ * container is kept whole, because its command applies the edit.
  */
 export function startBlock(name: string, instructions: Instructions): string {
   const own = (one: Instruction) =>
@@ -44,12 +47,18 @@ export function commandsOf(instructions: Instructions): string[] {
   return instructions.flatMap(({ commands }) => commands);
 }
 
-/** Null stands for the one place where commands for containers are typed. */
+/**
+ * Returns the hosts on which the instructions are run. Null stands for the operator's own terminal, where container
+ * commands are typed.
+ */
 export function hostsOf(instructions: Instructions): (string | null)[] {
   return [...new Set(instructions.map(({ host }) => host))];
 }
 
-/** The instructions for one of a step's servers: there is one for each, unless all are the same. */
+/**
+ * Returns the instructions for one of a step's servers. A step has either one instruction per server or instructions
+ * common to all.
+ */
 export function instructionsFor(name: string, { servers }: Step, instructions: Instructions): Instructions {
   return instructions.length === servers.length ? [instructions[servers.indexOf(name)]!] : instructions;
 }

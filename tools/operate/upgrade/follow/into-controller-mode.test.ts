@@ -13,7 +13,7 @@ before(async () => {
   runbook = await runbookFor(servers, 'cluster-to-controller-mode', '4.9.7');
 });
 
-/** The cluster just before this is done to a server. */
+/** Starts a simulated upgrade and advances it to just before the step that applies `verb` to the server. */
 function beginBefore(verb: string, name: string) {
   const followed = begin(runbook);
   followed.typeUpTo(numberOf(runbook, verb, name) - 1);
@@ -21,7 +21,7 @@ function beginBefore(verb: string, name: string) {
 }
 
 for (const plan of ['cluster-to-controller-mode', 'master-slave-beside-old-nameservers', 'master-slave-aligned'])
-  test(`${plan} is followed to its end without an event`, async () => {
+  test(`the plan ${plan} is followed to the end without a deviation`, async () => {
     const own = await runbookFor(servers, plan, '4.9.7');
     const { tracker, typeUpTo } = begin(own);
     typeUpTo(own.steps.length);
@@ -29,7 +29,7 @@ for (const plan of ['cluster-to-controller-mode', 'master-slave-beside-old-names
     assert.equal(tracker.progress.times.length, own.steps.length);
   });
 
-test('steps that were taken back before the new controllers start are noticed', () => {
+test('a rollback of steps before the new controllers start is detected', () => {
   const { tracker, cluster, poll, typeUpTo } = begin(runbook);
   typeUpTo(3);
   const [stop, install, start] = runbook.steps;
@@ -41,13 +41,13 @@ test('steps that were taken back before the new controllers start are noticed', 
   assert.equal(tracker.progress.done, 0);
 });
 
-test('a NameServer does not stop while no other one answers', () => {
+test('the operator is told not to stop a NameServer while no other NameServer responds', () => {
   const { cluster, poll } = begin(runbook);
   cluster.stop('namesrv-2');
   assert.match(poll().join('\n'), /^Do not run step 1 yet: no other server of its kind responds\.$/m);
 });
 
-test('a slave that stops while its master still takes writes is out of turn', () => {
+test('stopping a slave while its master still accepts writes is reported as out of order', () => {
   const { cluster, poll } = beginBefore('forbid writes', 'broker-a-0');
   cluster.stop('broker-a-1');
   assert.match(
@@ -56,7 +56,7 @@ test('a slave that stops while its master still takes writes is out of turn', ()
   );
 });
 
-test('a slave that stops before it has all messages is out of turn', () => {
+test('stopping a slave before it has all messages is reported as out of order', () => {
   const { tracker, cluster, poll } = beginBefore('forbid writes', 'broker-a-0');
   cluster.behind.add('broker-a-1');
   poll();
@@ -67,7 +67,7 @@ test('a slave that stops before it has all messages is out of turn', () => {
   assert.match(poll().join('\n'), /^broker-a-1 .* It should not be stopped until step 12\. /);
 });
 
-test('writes that are forbidden in another group are out of turn', () => {
+test('forbidding writes in the wrong group is reported as out of order', () => {
   const { cluster, poll } = beginBefore('forbid writes', 'broker-a-0');
   cluster.type(runbook.steps[numberOf(runbook, 'forbid writes', 'broker-b-0') - 1]!);
   assert.match(
@@ -80,7 +80,7 @@ for (const [what, verb] of [
   ['before the old master', 'upgrade'],
   ['while writes are still forbidden', 'allow writes'],
 ] as const)
-  test(`a slave that starts ${what} is out of turn`, () => {
+  test(`starting a slave ${what} is reported as out of order`, () => {
     const { tracker, cluster, poll } = beginBefore(verb, 'broker-a-0');
     const { done } = tracker.progress;
     cluster.start('broker-a-1');
@@ -92,7 +92,7 @@ for (const [what, verb] of [
     assert.match(poll().join('\n'), new RegExp(`^Step ${done + 1} of `, 'm'));
   });
 
-test('a slave that starts with the old release shows the step that was skipped', () => {
+test('when a slave starts with the old release, the skipped step is reported', () => {
   const { cluster, poll } = beginBefore('upgrade', 'broker-a-0');
   const install = runbook.steps[numberOf(runbook, 'upgrade', 'broker-a-0') - 1]!;
   cluster.type({ ...install, servers: ['broker-a-0'] });
@@ -105,19 +105,19 @@ test('a slave that starts with the old release shows the step that was skipped',
   assert.match(lines.at(-1)!, /^broker-a-1 runs 4\.9\.7, not 5\.3\.3: step 14 was skipped\./);
 });
 
-test('without its notes it finds out where the upgrade is', () => {
+test('without saved progress, the current step is inferred from the cluster', () => {
   const { cluster, tracker, poll } = begin(runbook);
   poll();
   for (const step of runbook.steps) {
     cluster.type(step);
     const again = begin(runbook, atTheBeginning, cluster);
-    // Each needs a minute of its own polls for the quiet period.
+    // Each tracker must poll for a minute to observe the quiet period.
     for (const one of [poll, again.poll]) for (let i = 0; i < 14; i++) one();
     assert.equal(again.tracker.progress.done, tracker.progress.done, `after step ${step.number}`);
   }
 });
 
-/** The old master has just been started in controller mode. */
+/** Returns a simulated upgrade in which the old master has just been started in controller mode. */
 function masterStarted() {
   const followed = beginBefore('upgrade', 'broker-a-0');
   const start = numberOf(runbook, 'start', 'broker-a-0');
@@ -125,7 +125,7 @@ function masterStarted() {
   return followed;
 }
 
-test('a master that enters controller mode on an empty store must hand its broker id to the old store', () => {
+test('for a master that enters controller mode on an empty store, the remedy moves its broker id to the old store', () => {
   const { cluster, poll } = masterStarted();
   cluster.emptyStore('broker-a-0');
   assert.match(
@@ -134,7 +134,7 @@ test('a master that enters controller mode on an empty store must hand its broke
   );
 });
 
-test('a master that has registered from two stores gets that remedy, and no other', () => {
+test('a live master that has registered from two stores gets the restore-file remedy, not the controllerAddr advice', () => {
   for (const isAlive of [true, false]) {
     const { cluster, tracker } = masterStarted();
     const records = recordWithNewId(runbook.servers.find(({ name }) => name === 'broker-a-0')!.address, isAlive);
@@ -145,13 +145,13 @@ test('a master that has registered from two stores gets that remedy, and no othe
   }
 });
 
-test('a restarted broker is compared with the last log end before its stop', () => {
+test('the baseline of a restarted broker is its last commit log end before the stop', () => {
   const { tracker, cluster } = beginBefore('upgrade', 'broker-a-0');
   const last = cluster.poll().brokers.find(({ name }) => name === 'broker-a-0')!.logEnd!.offset;
   assert.equal(tracker.progress.baseline!.find(({ name }) => name === 'broker-a-0')!.logEnd, last);
 });
 
-test('confirmed steps have their own times, and a manual check comes with its own step', () => {
+test('each confirmed step gets its own time, and a manual check is shown only with its own step', () => {
   const { tracker, cluster, poll, typeUpTo } = begin(runbook);
   const [first, start] = [numberOf(runbook, 'upgrade', 'broker-a-0'), numberOf(runbook, 'start', 'broker-a-0')];
   typeUpTo(first - 1);
@@ -168,7 +168,7 @@ test('confirmed steps have their own times, and a manual check comes with its ow
   assert.equal(new Set(times.map(({ typedMs }) => typedMs)).size, start - first + 1);
 });
 
-test('the warnings of the runbook come first, and its verification last', () => {
+test("the runbook's warnings are printed first, and its verification checks last", () => {
   const own = { ...runbook, warnings: ['Do not go to 5.3.3.'], verification: ['Check the running cluster'] };
   assert.equal(begin(own).poll()[0], 'The runbook warns: Do not go to 5.3.3.');
   const over = begin(own, { ...atTheBeginning, done: own.steps.length });

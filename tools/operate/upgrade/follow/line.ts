@@ -1,19 +1,22 @@
 import { wrapLines } from '../../../base/text/wrap.ts';
 import { commandIndent } from './instruction.ts';
 
-/** A message for the operator. An `event` is a deviation from the runbook, and goes into the record. */
+/** A message for the operator. An `event` is a deviation from the runbook, and is kept in the upgrade record. */
 export interface Line {
   readonly kind: 'next' | 'waits' | 'done' | 'event';
   readonly text: string;
-  /** Messages with the same topic differ only in figures, such as offsets. Default: the text. */
+  /** Identifies messages that differ only in numbers, such as offsets. Default: the text. */
   readonly topic?: string;
-  /** It is not repeated when its figures change. */
+  /** Do not print the message again when only its numbers change. */
   readonly isOnce?: boolean;
 }
 
 export const event = (text: string): Line => ({ kind: 'event', text });
 
-/** Wraps the prose of a message at spaces. @param columns undefined: the output is not a terminal */
+/**
+ * Wraps the prose of a message at spaces and leaves commands unbroken.
+ * @param columns undefined if the output is not a terminal
+ */
 export function folded(text: string, columns: number | undefined): string {
   if (!columns) return text;
   const fold = (line: string) => {

@@ -11,7 +11,7 @@ const runbook: StepsFile = { ...old, changes: [] };
 const [master, slave] = ['broker-a', 'broker-a-s'];
 type Settings = Readonly<Record<string, string>>;
 
-/** An upgrade up to the start of a broker, whose settings change meanwhile. */
+/** Simulates an upgrade until the broker is stopped, then changes its settings from `before` to `after`. */
 function stopped(name: string, before: Settings, after: Settings, steps = runbook) {
   const upgrade = begin(steps);
   const { cluster, tracker } = upgrade;
@@ -31,7 +31,7 @@ function stopped(name: string, before: Settings, after: Settings, steps = runboo
 const acl = { aclEnable: 'true' };
 const users = { authenticationEnabled: 'true', authorizationEnabled: 'true' };
 
-test('a broker that comes back without access control stops the upgrade until that is fixed', () => {
+test('a broker that restarts without access control blocks the upgrade until that is fixed', () => {
   for (const steps of [runbook, old]) {
     const { cluster, restart, isHeld } = stopped(slave, acl, acl, steps);
     assert.match(
@@ -45,7 +45,7 @@ test('a broker that comes back without access control stops the upgrade until th
   }
 });
 
-test('an announced difference does not stop it, but another value does', () => {
+test('a guarantee change that the runbook announces does not block the upgrade, but a different change does', () => {
   const changes = [{ server: slave, guarantee: 'access', after: 'unlimited for every account' } as const];
   const announced = stopped(slave, acl, { authenticationEnabled: 'true' }, { ...runbook, changes });
   assert.doesNotMatch(announced.restart(), /Do not continue/);
@@ -53,14 +53,14 @@ test('an announced difference does not stop it, but another value does', () => {
   assert.match(stopped(slave, acl, {}, { ...runbook, changes }).restart(), /Do not continue/);
 });
 
-test('a master that has become asynchronous stops it, unless the runbook is too old to announce that', () => {
+test('a master that has become asynchronous blocks the upgrade, unless the runbook format predates announced changes', () => {
   const sync = { brokerRole: 'SYNC_MASTER' };
   assert.match(stopped(master, sync, sync).restart(), /replication was synchronous before the upgrade/);
   assert.doesNotMatch(stopped(master, sync, { ...sync, inSyncReplicas: '2' }).restart(), /Do not continue/);
   assert.doesNotMatch(stopped(master, sync, sync, old).restart(), /Do not continue/);
 });
 
-test('a master on an empty store stops it, also when its new log has outgrown the old one', () => {
+test('a master restarted on an empty store blocks the upgrade, even after its new log has outgrown the old one', () => {
   const { cluster, restart, isHeld, poll, tracker } = stopped(master, {}, {});
   cluster.emptyStore(master);
   assert.match(restart(), /broker-a restarted with an empty or older store.* Stop it, and delete nothing/);
@@ -73,7 +73,7 @@ test('a master on an empty store stops it, also when its new log has outgrown th
   assert.ok(isHeld());
 });
 
-test('a start on the old release is reported alone', () => {
+test('a restart on the old release is reported without the guarantee changes that it causes', () => {
   const { cluster, poll, start } = stopped(master, { brokerRole: 'SYNC_MASTER' }, {});
   cluster.type(runbook.steps[start - 1]!);
   const printed = poll().join('\n');
@@ -81,7 +81,7 @@ test('a start on the old release is reported alone', () => {
   assert.doesNotMatch(printed, /Do not continue/);
 });
 
-test('the baseline survives an interruption, and a missing one is reported', async () => {
+test('the baseline survives a restart of follow, and a missing baseline is reported', async () => {
   await using folder = await temporaryFolder();
   const { tracker, cluster, start } = stopped(slave, acl, {});
   writeProgress(folder.path, tracker.progress);
@@ -92,7 +92,7 @@ test('the baseline survives an interruption, and a missing one is reported', asy
   assert.match([1, 2, 3, 4].flatMap(late.poll).join('\n'), /Not checked: whether broker-a-s has kept its store/);
 });
 
-test('a slave that has caught up from an empty store stops it, but one whose old files have expired does not', () => {
+test('a slave that has caught up from an empty store blocks the upgrade, but one whose old files have expired does not', () => {
   const restarted = (commitLogMinOffset: string, fileReservedTime: string) => {
     const { cluster, restart, isHeld } = stopped(slave, {}, { fileReservedTime });
     cluster.runtime.set(slave, { commitLogMinOffset, earliestMessageTimeStamp: '1' });
@@ -106,7 +106,7 @@ test('a slave that has caught up from an empty store stops it, but one whose old
   assert.deepEqual([emptied.isHeld, restarted('4096', '0').isHeld, restarted('0', '72').isHeld], [true, false, false]);
 });
 
-test('a DLedger member holds the upgrade while its log is shorter than before, without an alarm', () => {
+test('a DLedger member whose log is shorter than before delays the upgrade, but is not a deviation', () => {
   const dledger = { enableDLegerCommitLog: 'true' };
   const { cluster, restart, isHeld, tracker } = stopped(slave, dledger, dledger);
   cluster.emptyStore(slave);
@@ -117,7 +117,7 @@ test('a DLedger member holds the upgrade while its log is shorter than before, w
   assert.deepEqual([isHeld(), tracker.progress.events], [false, []]);
 });
 
-test('under controllers, a master may come back without what its slave had not copied', () => {
+test("in controller mode, a master's baseline includes only what its slave has replicated", () => {
   const { cluster, tracker, poll } = begin(runbook);
   for (const name of [master, slave]) cluster.settings.set(name, { enableControllerMode: 'true' });
   poll();

@@ -21,7 +21,7 @@ import type { Step } from './expected-state.ts';
 import { event, type Line } from './line.ts';
 import type { Baseline, Progress } from './progress.ts';
 
-/** What the checks after a restart compare. */
+/** The input of the checks that run after a broker's restart. */
 export interface Restart {
   readonly runbook: StepsFile;
   readonly step: Step;
@@ -29,7 +29,10 @@ export interface Restart {
   readonly baseline: Baseline;
 }
 
-/** Null: the broker has not reported its settings or its release. */
+/**
+ * Derives the guarantees of a running broker from its settings. Null if it has not reported its settings or its
+ * release.
+ */
 function liveGuarantees({ servers }: StepsFile, broker: BrokerSnapshot | undefined): Guarantees | null {
   if (broker?.settings == null || !responds(broker) || valid(broker.release) === null) return null;
   const pairs = [...broker.settings]
@@ -41,8 +44,9 @@ function liveGuarantees({ servers }: StepsFile, broker: BrokerSnapshot | undefin
 }
 
 /**
- * Adds the brokers that no step has stopped yet to the baseline, and raises their log ends. Returns the same object if nothing changes.
- * @param isRenewed replaces what an earlier run has recorded
+ * Updates the baseline for brokers that no step has stopped yet: adds missing ones and advances their log ends. Returns
+ * the same object if nothing changes.
+ * @param isRenewed replace the entries that an earlier run recorded
  */
 export function withBaseline(runbook: StepsFile, progress: Progress, now: Snapshot, isRenewed: boolean): Progress {
   const stopped = new Set(
@@ -65,14 +69,20 @@ export function withBaseline(runbook: StepsFile, progress: Progress, now: Snapsh
   return { ...progress, baseline: [...kept.filter(({ name }) => !names.has(name)), ...added] };
 }
 
-/** The log end that must survive a restart. Under controllers, a former master truncates what its successor had not copied. */
+/**
+ * Returns the log end that must survive a restart. In controller mode it is the group's lowest, because a former master
+ * truncates what its successor has not replicated.
+ */
 function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): number | null {
   if (broker?.logEnd?.atMs !== now.atMs) return null;
   const replicas = isElected(broker) ? groupOf(now, broker.brokerName).replicas : [broker];
   return Math.min(...replicas.flatMap(({ logEnd }) => logEnd?.offset ?? []));
 }
 
-/** What no plan changes on the way. Only these are compared where the expected value of the others is unknown. */
+/**
+ * Guarantees that no plan changes temporarily. Only these are compared while the expected values of the others are
+ * unknown.
+ */
 const invariants: ReadonlySet<Guarantee> = new Set(['flush', 'access', 'data']);
 
 export const skipping = ({ number }: Step) => `If that is intended, continue with follow --done ${number}.`;
@@ -87,7 +97,7 @@ export function changedGuarantees(name: string, { runbook, step, now, baseline }
     .some((one) => one.verb === 'start' && one.servers.includes(name));
   const isCompared = ({ guarantee }: Difference) =>
     invariants.has(guarantee) || (isLastStart && runbook.changes !== undefined);
-  // A runbook knows the home folder only as `~`.
+  // A runbook writes the home folder as `~`, so such a path cannot be compared.
   const isAnnounced = ({ guarantee, after }: Difference) =>
     runbook.changes?.some(
       (one) => one.server === name && one.guarantee === guarantee && (one.after === after || one.after.includes('~')),
@@ -102,7 +112,7 @@ export function changedGuarantees(name: string, { runbook, step, now, baseline }
     });
 }
 
-/** Says which brokers of a completed start could not be compared. */
+/** Reports the brokers of a completed start step that could not be compared with the baseline. */
 export function notCompared(runbook: StepsFile, { verb, servers }: Step, baseline: Baseline, now: Snapshot): Line[] {
   const restarted = runbook.servers.filter(
     ({ name, group, runs }) => verb === 'start' && runs && group !== null && servers.includes(name),

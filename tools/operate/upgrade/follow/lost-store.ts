@@ -26,9 +26,11 @@ interface LogStart {
 
 interface SinceBoot {
   readonly bootMs: number | null;
-  /** As a master: new messages must not hide that it began with an empty store. */
+  /**
+   * The lowest log end seen while the broker was master, so that new messages cannot hide a start on an empty store.
+   */
   lowestEnd?: number;
-  /** 5.x brokers are asked for it only once per connection. */
+  /** Kept between polls, because it is requested from 5.x brokers only once per connection. */
   start?: LogStart;
 }
 
@@ -58,7 +60,7 @@ export class RestartedLogs {
 const hourMs = 3_600_000;
 const defaultReservedHours = 72;
 
-/** Whether a restarted broker lacks messages that it had before the upgrade. */
+/** Reports a restarted broker that lacks messages that it had before the upgrade. */
 export function lostStore(name: string, restart: Restart & { readonly restartedLogs: RestartedLogs }): Line[] {
   const { step, now, baseline, restartedLogs } = restart;
   const before = baseline.find((one) => one.name === name);
@@ -83,7 +85,8 @@ export function lostStore(name: string, restart: Restart & { readonly restartedL
     const text = `Wait for ${name}. ${ends} If that lasts more than a few seconds, it restarted with an empty or older store. In that case: ${remedy}`;
     return [{ kind: 'waits', text, topic: `${name} has a shorter log` }];
   }
-  // An empty slave copies only the last file of its master. Expiry raises the start too, but leaves the messages of fileReservedTime.
+  // An empty slave copies only its master's last file, which raises the log start. Expiry raises it too, but keeps the
+  // messages of the last `fileReservedTime` hours.
   const reservedHours = Number(broker.settings?.get('fileReservedTime') ?? defaultReservedHours);
   if (start === undefined || before.logStart === undefined) return [];
   if (!(start.offset > before.logStart) || start.ageMs >= reservedHours * hourMs) return [];
@@ -92,7 +95,10 @@ export function lostStore(name: string, restart: Restart & { readonly restartedL
   );
 }
 
-/** The first store to register becomes master, and from 5.1.1 on the controllers know it by an id that is kept in that store. */
+/**
+ * Returns extra advice for controller mode. The first store to register becomes master, and since 5.1.1 the controllers
+ * identify it by an id kept in that store.
+ */
 function identityAdvice(broker: BrokerSnapshot): string {
   if (!isElected(broker) || (valid(broker.release) !== null && lt(broker.release!, '5.1.1'))) return '';
   const text =
@@ -101,7 +107,7 @@ function identityAdvice(broker: BrokerSnapshot): string {
   return withProcedures(text, references, controllerScope).remedy;
 }
 
-/** Whether a restarted broker cannot be elected, because it registered from another store before. */
+/** Reports a restarted broker that cannot be elected because it previously registered from another store. */
 export function changedStore(name: string, { now }: Restart): Line[] {
   const broker = brokerNamed(now, name);
   const record = broker && now.records?.get(broker.brokerName);

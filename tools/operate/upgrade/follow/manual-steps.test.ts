@@ -51,10 +51,10 @@ for (const [name, runbook] of Object.entries(runbooks)) {
   });
 }
 
-test('manual steps that the cluster has passed are still shown, and confirmed, before the next step', () => {
+test('manual steps that the cluster is already past are still shown and confirmed before the next step', () => {
   const runbook = runbooks['fixed-roles-to-users']!;
   const [first, second] = checksIn(runbook) as [number, number];
-  // In the first case follow sees the stop happen, and in the second it starts afterwards.
+  // With `first - 1`, `follow` observes the stop; with 0, it starts after the stop.
   for (const done of [first - 1, 0])
     for (const isInteractive of [true, false]) {
       const { cluster, poll, tracker } = begin(runbook, { ...atTheBeginning, done });

@@ -10,7 +10,10 @@ import { storedFolder, storedRunbook } from './stored.fixture.ts';
 const runbook = storedRunbook('into-controller-mode');
 const [forbid, aligned, stopSlave, stopMaster, allow, startSlave] = [3, 5, 6, 7, 12, 13];
 
-/** An upgrade that is done up to a step. `polls` returns what is printed in so many polls, 5 s apart. */
+/**
+ * Starts a simulated upgrade that is done up to step `number`. `polls(count)` returns the output of `count` polls, 5 s
+ * apart.
+ */
 function after(number: number, steps = runbook) {
   const upgrade = begin(steps);
   upgrade.typeUpTo(number);
@@ -18,7 +21,7 @@ function after(number: number, steps = runbook) {
   return { ...upgrade, polls, run: (step: number) => upgrade.cluster.type(steps.steps[step - 1]!) };
 }
 
-test('the slave is not offered to stop while a producer sends every 15 s, but after a quiet minute', () => {
+test('the step that stops the slave is offered only after a minute without writes, not while a producer sends every 15 s', () => {
   const { cluster, polls, tracker } = after(forbid);
   let printed = '';
   for (let i = 0; i < 10; i++) {
@@ -35,7 +38,7 @@ test('the slave is not offered to stop while a producer sends every 15 s, but af
   assert.equal(tracker.progress.done, aligned);
 });
 
-test('a late message withdraws the offer, and a stop after it is reported at once, with a remedy', () => {
+test('a late message withdraws the offered stop, and stopping anyway is reported at once with a remedy', () => {
   const { cluster, polls, run } = after(aligned);
   cluster.behind.add('broker-a-s');
   cluster.lateWrites.add('broker-a');
@@ -47,14 +50,14 @@ test('a late message withdraws the offer, and a stop after it is reported at onc
   assert.doesNotMatch(printed + polls(5), /Step 7 of/);
 });
 
-test('a stop during the quiet minute is reported in the next poll, with what was still missing', () => {
+test('a stop before the quiet minute has passed is reported at the next poll, with the unmet condition', () => {
   const { polls, run } = after(forbid);
   run(stopSlave);
   assert.match(polls(1), /until step 6\. It is too early: the commit log of broker-a has stayed/);
   assert.equal(polls(10), '');
 });
 
-test('a slave that never gets in sync gets a remedy after two minutes, and --back begins with its start', () => {
+test('a slave that never gets in sync gets a remedy after two minutes, and --back first undoes its start', () => {
   const { cluster, polls, run, tracker } = after(allow);
   cluster.behind.add('broker-a-s');
   run(startSlave);
@@ -73,7 +76,7 @@ test("--back prints the runbook's warnings for the steps that it covers, once ea
   assert.deepEqual(warnings(allow), ['WARNING: early', 'WARNING: late']);
 });
 
-test('an older progress file opens, and the upgrade continues from it', () => {
+test('a progress file from an older version is read, and the upgrade continues from it', () => {
   const progress = readProgress(storedFolder('into-controller-mode'), runbook.steps.length);
   assert.match(rollback(runbook, progress)[1]!, /^Undo step 13, if you have run it:/);
   const { cluster, poll, tracker } = begin(runbook, progress, after(allow).cluster);
@@ -83,7 +86,7 @@ test('an older progress file opens, and the upgrade continues from it', () => {
   assert.match(recordOf(runbook, tracker.progress), /All steps are done/);
 });
 
-test('a step is timed from when it was shown', () => {
+test('the duration of a step is measured from when the step was shown', () => {
   const { polls, run, tracker } = after(aligned);
   const { heldMs: shownMs } = tracker.progress.times.at(-1)!;
   polls(3);
@@ -107,7 +110,7 @@ test('on a narrow terminal, prose is wrapped at spaces and commands stay whole',
 
 const fixedRoles = storedRunbook('fixed-roles');
 
-test('a slave that was started without slaveReadEnable keeps the master from being stopped', () => {
+test('a slave that was started without slaveReadEnable blocks the stop of the master', () => {
   const { cluster, polls, run } = after(4, fixedRoles);
   cluster.refusingReads.add('broker-a-s');
   for (const step of [5, 7]) run(step);
@@ -116,7 +119,7 @@ test('a slave that was started without slaveReadEnable keeps the master from bei
   assert.doesNotMatch(printed, /Step 8 of/);
 });
 
-test('a group keeps its master while a restarted NameServer does not list it yet', () => {
+test('a group is not reported as masterless while a restarted NameServer does not list it yet', () => {
   const { cluster, polls, run } = after(1, fixedRoles);
   cluster.unregistered.add('broker-a').add('broker-a-s');
   for (const step of [2, 3]) run(step);
@@ -125,7 +128,7 @@ test('a group keeps its master while a restarted NameServer does not list it yet
   assert.doesNotMatch(printed, /no master that responds/);
 });
 
-test('steps that no poll can observe are offered one at a time where the operator can confirm them', () => {
+test('in interactive mode, unobservable steps are offered and confirmed one at a time', () => {
   const { polls, run, tracker } = after(stopSlave);
   const offered = () => polls(2).match(/(?<=^Step )\d+(?= of)/gm) ?? [];
   tracker.isInteractive = true;
@@ -139,7 +142,7 @@ test('steps that no poll can observe are offered one at a time where the operato
   assert.equal(tracker.confirm(), false);
 });
 
-test('without confirmations they are offered together, each with what comes next, and none is required', () => {
+test('in non-interactive mode, unobservable steps are offered together and need no confirmation', () => {
   const { polls, run, tracker } = after(stopSlave);
   run(stopMaster);
   assert.match(polls(1), /^follow cannot observe step 8\. When it is done, continue with step 9\.\nStep 9 of/m);

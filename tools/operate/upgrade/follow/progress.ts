@@ -14,12 +14,15 @@ const baseline = z.array(
   }),
 );
 
-/** What each broker guaranteed before the upgrade, where its commit log began, and how far it had come when the broker stopped. */
+/**
+ * For each broker: its guarantees before the upgrade, and the start and end offsets of its commit log before it
+ * stopped.
+ */
 export type Baseline = z.infer<typeof baseline>;
 
 const progressFile = z.strictObject({
   version: z.literal(1),
-  /** Number of the last step that is done; 0: none is. */
+  /** The number of the last completed step; 0 if none. */
   done: z.number().int().min(0),
   /** The number of a later step that was run, and whose postconditions do not hold yet. */
   executed: z.number().int().optional(),
@@ -37,14 +40,17 @@ const progressFile = z.strictObject({
   events: z.array(z.strictObject({ atMs: z.number(), text: z.string() })),
 });
 
-/** How far an upgrade is. */
+/** The progress of an upgrade, as stored in `progress.json`. */
 export type Progress = z.infer<typeof progressFile>;
 
 export const atTheBeginning: Progress = { version: 1, done: 0, times: [], events: [] };
 
 const fileIn = (folder: string) => path.join(folder, 'progress.json');
 
-/** Throws `SetupError`. @param steps how many the runbook has */
+/**
+ * Reads `progress.json`, if it exists. Throws `SetupError` if it is damaged or belongs to another runbook.
+ * @param steps the number of steps in the runbook
+ */
 export function readProgress(folder: string, steps: number): Progress {
   const file = fileIn(folder);
   if (!existsSync(file)) return atTheBeginning;
@@ -62,7 +68,7 @@ export function writeProgress(folder: string, progress: Progress): void {
   renameSync(`${file}.new`, file);
 }
 
-/** Null: it is no JSON. */
+/** Parses a JSON file. Returns null if it is not valid JSON. */
 export function jsonIn(file: string): unknown {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));

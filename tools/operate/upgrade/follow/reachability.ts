@@ -15,7 +15,10 @@ import type { StepsFile } from '../runbook/steps-file.ts';
 import { expectedAfter, isCommand } from './expected-state.ts';
 import type { Line } from './line.ts';
 
-/** Consecutive polls that must fail. NameServers and controllers need more, because no other server reports on them. */
+/**
+ * The number of consecutive failed polls before a server may count as stopped. It is higher for NameServers and
+ * controllers, because no other server reports on them.
+ */
 const failuresLeast = { broker: 2, namesrv: 3, controller: 3 };
 
 const evidences = {
@@ -27,19 +30,20 @@ const evidences = {
 
 interface History {
   readonly hasResponded: boolean;
-  /** Consecutive polls that failed as they do for a vanished container. */
+  /** The number of consecutive polls that failed in a way typical of a removed container. */
   readonly failures: number;
-  /** Why it counts as stopped; null: it does not. */
+  /** Why the server counts as stopped; null if it does not. */
   readonly evidence: string | null;
 }
 
 /**
- * Decides from successive polls what unreachable servers are. A stopped container or pod does not refuse connections, because its
- * address vanishes with it. A running server behind a broken network looks the same, so a failed poll alone proves nothing.
+ * Decides from successive polls whether an unreachable server has stopped. A stopped container or pod does not refuse
+ * connections, because its address disappears with it. A running server behind a network fault looks the same, so a
+ * failed poll alone proves nothing.
  */
 export class Reachability {
   readonly #runbook: StepsFile;
-  /** By role and address. */
+  /** Keyed by role and address. */
   readonly #histories = new Map<string, History>();
 
   constructor(runbook: StepsFile) {
@@ -47,7 +51,7 @@ export class Reachability {
   }
 
   /**
-   * Marks vanished servers as stopped, and removes those that cannot be observed from this machine. Each has a notice.
+   * Marks vanished servers as stopped and removes servers that this machine cannot reach, with a notice for each.
    * @param done the number of the last completed step
    */
   apply(polled: Snapshot, done: number): { readonly now: Snapshot; readonly notices: Line[] } {
@@ -82,7 +86,7 @@ export class Reachability {
 
   /**
    * Records a poll of a server, and returns it as stopped if it has vanished.
-   * @param evidence what else shows in this poll that it has stopped
+   * @param evidence other evidence in this poll that the server has stopped
    */
   #update<S extends ServerSnapshot>(polled: Snapshot, server: S, evidence: string | null): S {
     const before = this.#histories.get(keyOf(server)) ?? { hasResponded: false, failures: 0, evidence: null };
@@ -99,7 +103,10 @@ export class Reachability {
     return found === null ? server : { ...server, unreachable: { kind: 'stopped', evidence: found } };
   }
 
-  /** Brokers can name NameServers and controllers by addresses that only they can reach. */
+  /**
+   * Whether a server has never been reachable and is not in the runbook. Brokers may know NameServers and controllers
+   * by addresses that only brokers can reach.
+   */
   #isHidden(server: ServerSnapshot): boolean {
     return isOutOfReach(server) && !this.#histories.get(keyOf(server))!.hasResponded && !this.#isPlanned(server);
   }
@@ -111,12 +118,15 @@ export class Reachability {
     return new Set([...down, ...(next?.verb === 'stop' ? next.servers : [])]);
   }
 
-  /** Pods that stopped before `follow` started: their addresses are unknown, and no running broker can be one of them. */
+  /**
+   * Creates entries for pods that stopped before `follow` started and whose addresses are therefore unknown, provided
+   * that no running broker could be that pod.
+   */
   #undiscovered(now: Snapshot, due: ReadonlySet<string>): BrokerSnapshot[] {
     return this.#runbook.servers.flatMap(({ name, address, group }): BrokerSnapshot[] => {
       if (group === null || brokerNamed(now, name) !== undefined) return [];
       const running = groupOf(now, group).replicas.filter((replica) => !isStopped(replica));
-      // A NameServer that has just started lists nobody.
+      // An empty group is no evidence, because a NameServer that has just started lists no brokers.
       if (!running.every((replica) => this.#isPlanned(replica)) || (running.length === 0 && !due.has(name))) return [];
       const identity = { name, address, role: 'broker', cluster: '', brokerName: group, brokerId: null } as const;
       const unreachable = { kind: 'stopped', evidence: evidences.undiscovered } as const;
@@ -135,7 +145,7 @@ function mayHaveVanished({ unreachable }: ServerSnapshot): boolean {
   return unreachable !== null && ['no-route', 'closed', 'wrong-protocol'].includes(unreachable.kind);
 }
 
-/** A NameServer lists this broker, or the controllers receive its heartbeats. */
+/** Whether a NameServer lists this broker or the controllers receive its heartbeats. */
 function isRegistered(now: Snapshot, { name, address }: ServerSnapshot): boolean {
   const broker = brokerNamed(now, name);
   if (broker === undefined) return false;

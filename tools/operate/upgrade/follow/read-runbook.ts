@@ -5,12 +5,13 @@ import { type StepsFile, stepsFile, stepsFileName } from '../runbook/steps-file.
 import { permissions } from './expected-state.ts';
 import { jsonIn } from './progress.ts';
 
-/** The verbs that snapshots show, and those that a later start of the server implies. */
+/** The verbs that `follow` supports: their effect shows in a snapshot or is implied by a later start of the server. */
 const followed = ['stop', 'start', 'upgrade', 'set', 'unset', 'restore', 'wait', 'check', ...Object.keys(permissions)];
 
 /**
- * The steps of a runbook. Throws `SetupError`, also for steps that polling cannot observe.
- * @param shown the folder as it was typed
+ * Reads the steps of a runbook. Throws `SetupError` if the file is missing or damaged, or has a step that polling
+ * cannot observe.
+ * @param shown the folder as the user typed it
  */
 export function readRunbook(folder: string, shown: string): StepsFile {
   const file = path.join(folder, stepsFileName);

@@ -3,7 +3,7 @@ import type { StepsFile } from '../runbook/steps-file.ts';
 import { commandsOf, hostsOf } from './instruction.ts';
 import type { Progress } from './progress.ts';
 
-/** The record for a change ticket, as Markdown. */
+/** Formats the record of an upgrade as Markdown, for a change ticket. */
 export function recordOf(
   { title, from, to, steps, warnings = [] }: StepsFile,
   { done, times, events }: Progress,

@@ -3,7 +3,7 @@ import { controllerScope, withProcedures } from '../../../model/procedures/refer
 import { event, type Line } from './line.ts';
 import { meaningOf, type Requirement, type Result } from './step-conditions.ts';
 
-/** How long a condition may take before the operator is told what to check. */
+/** How long a condition may stay unmet before the operator is told what to check. */
 export const patienceMs = 120_000;
 
 const remedies: Partial<Record<Requirement['condition'], string>> = {
@@ -31,7 +31,7 @@ const otherwise = 'Read the logs of these servers.';
 const whenUnknown = 'Check that this machine can reach these servers, and read their logs.';
 const waysOut = 'follow --back prints the rollback; follow --done skips a step that you have verified yourself.';
 
-/** Advice for the blocking conditions that waiting will not resolve. */
+/** Returns advice for a blocking condition that waiting cannot resolve, or that has been unmet for `patienceMs`. */
 export function remediesFor(blocking: readonly Result[], waitedMs: number): Line[] {
   const hopeless = blocking.find(({ answer }) => answer.isFinal);
   if (hopeless !== undefined) return [event(`Waiting will not help. ${remedies[hopeless.condition] ?? otherwise}`)];

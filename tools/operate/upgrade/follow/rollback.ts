@@ -6,8 +6,8 @@ import type { Progress } from './progress.ts';
 import { batchAfter } from './tracker.ts';
 
 /**
- * The rollback from where an upgrade stands, latest step first. It includes the steps in progress: they may have been run without being
- * done, and also while `follow` was not running.
+ * Returns the rollback instructions from the current point of an upgrade, latest step first. They include the pending
+ * steps, which may have been run without completing, or while `follow` was not running.
  */
 export function rollback(runbook: StepsFile, { done, executed = 0 }: Pick<Progress, 'done' | 'executed'>): string[] {
   const pending = done < runbook.steps.length ? batchAfter(runbook, done).steps : [];

@@ -6,7 +6,7 @@ import type { StepsFile } from '../runbook/steps-file.ts';
 import { ServerNames } from './server-names.ts';
 import { storedRunbook } from './stored.fixture.ts';
 
-/** Loopback addresses in place of the runbook's host names, which would be looked up. */
+/** Replaces the runbook's host names with loopback addresses, to avoid DNS lookups. */
 const onLoopback = (runbook: StepsFile): StepsFile => ({
   ...runbook,
   servers: runbook.servers.map((server, i) => ({ ...server, address: `127.0.9.${i + 1}:10911` })),
@@ -26,7 +26,7 @@ async function namesOf(names: ServerNames, done: number, ...brokers: BrokerSnaps
   return [...named.namesrvs, ...named.brokers].map(({ name }) => name);
 }
 
-test('pods are matched by group and broker id, also when they come back at other addresses', async () => {
+test('pods are matched by group and broker id, even when they restart with other addresses', async () => {
   const names = new ServerNames(onLoopback(storedRunbook('kubernetes')), () => undefined);
   const all = ['namesrv', 'broker-a-master-0', 'broker-a-slave-0'];
   assert.deepEqual(await namesOf(names, 0, pod(7, 0), pod(3, 1)), all);
@@ -35,7 +35,7 @@ test('pods are matched by group and broker id, also when they come back at other
   assert.deepEqual(await namesOf(names, 10, pod(9, 0), pod(7, 1)), all);
 });
 
-test('after an interruption, the one pod that runs is the one that should', async () => {
+test("after an interruption, a group's only running pod is matched to the server that should be running", async () => {
   const names = new ServerNames(onLoopback(storedRunbook('kubernetes')), () => undefined);
   assert.deepEqual(await namesOf(names, 3, pod(7, 0)), ['namesrv', 'broker-a-master-0']);
   const later = new ServerNames(onLoopback(storedRunbook('kubernetes')), () => undefined);

@@ -21,10 +21,10 @@ export class ServerNames {
   readonly #runbook: StepsFile;
   readonly #announce: (line: string) => void;
   readonly #hasContainers: boolean;
-  /** How each server of the runbook was last seen. */
+  /** The last seen address and broker id of each server in the runbook. */
   readonly #known = new Map<string, { readonly address: string; readonly id: string | null }>();
 
-  /** @param announce receives each match that does not rest on the runbook's address */
+  /** @param announce called for each match that is not based on the address in the runbook */
   constructor(runbook: StepsFile, announce: (line: string) => void) {
     [this.#runbook, this.#announce] = [runbook, announce];
     this.#hasContainers = hasContainers(runbook);
@@ -81,8 +81,9 @@ export class ServerNames {
   }
 
   /**
-   * Pairs new servers with the runbook's unmatched ones of the same role and group. The runbook has no broker ids, but a fixed master is
-   * the last of its group to stop, and the other replicas are taken in the order of their names and ids.
+   * Matches a new server to an unmatched runbook server of the same role and group. The runbook has no broker ids, so a
+   * fixed master is identified as the last of its group to stop, and the other replicas are paired in order of name and
+   * id.
    */
   #inferred(
     planned: Planned,

@@ -18,22 +18,22 @@ import type { Unreachable } from '../../../model/cluster/unreachable.ts';
 interface Process {
   runs: boolean;
   release: string | null;
-  /** What its next start runs. */
+  /** The release that the next start will run. */
   installed: string | null;
   bootMs: number;
   takesWrites: boolean;
   logEnd: number;
 }
 
-/** A cluster that takes messages all the time, and does what an operator types. */
+/** A simulated cluster that receives messages continuously. `type` applies a runbook step as an operator would. */
 export class SimulatedCluster {
-  /** Replicas that run and have not caught up. */
+  /** Replicas that are running but have not caught up. */
   readonly behind = new Set<string>();
-  /** Servers that run and do not respond to `follow`. */
+  /** Servers that are running but do not respond to `follow`. */
   readonly unreachable = new Map<string, Unreachable>();
   /** How a request to a stopped server fails. */
   whenStopped: Unreachable = { kind: 'stopped' };
-  /** Servers that report no release, as Apache's standalone controllers. */
+  /** Servers that do not report their release, like Apache RocketMQ's standalone controllers. */
   readonly withoutRelease = new Set<string>();
   /** Groups that store one more message although their writes are forbidden. */
   readonly lateWrites = new Set<string>();
@@ -41,15 +41,15 @@ export class SimulatedCluster {
   readonly refusingReads = new Set<string>();
   /** Brokers that no NameServer lists yet. */
   readonly unregistered = new Set<string>();
-  /** More settings of brokers, by their names. */
+  /** Additional settings, by broker name. */
   readonly settings = new Map<string, Readonly<Record<string, string>>>();
-  /** The runtime information of brokers, by their names. */
+  /** Runtime information, by broker name. */
   readonly runtime = new Map<string, Readonly<Record<string, string>>>();
   readonly #reported = new Map<string, LogEnd | null>();
   readonly #runbook: StepsFile;
   readonly #processes: Map<string, Process>;
   readonly #masters = new Map<string, string>();
-  /** Groups whose roles are in their files. */
+  /** Groups with fixed roles. */
   readonly #fixed = new Set<string>();
   #atMs = 0;
 
@@ -59,7 +59,7 @@ export class SimulatedCluster {
     this.#processes = new Map(
       runbook.servers.map(({ name, runs, release }) => [name, { runs, release, installed: release, ...begin }]),
     );
-    // The master comes last, unless its writes are forbidden.
+    // A group's initial master is its last server, or the one to which a step forbids writes.
     for (const { name, group } of runbook.servers) if (group !== null) this.#masters.set(group, name);
     for (const { verb, groups, servers } of runbook.steps)
       if (verb === 'forbid writes') this.#masters.set(groups[0]!, servers[0]!);
@@ -77,7 +77,7 @@ export class SimulatedCluster {
       else if (verb === 'allow writes') this.#processes.get(name)!.takesWrites = true;
   }
 
-  /** Where controllers elect, another replica takes the place of a master. */
+  /** Stops a server. In controller mode, an in-sync replica takes over from a stopped master. */
   stop(name: string): void {
     this.#processes.get(name)!.runs = false;
     for (const [group, master] of this.#masters) {
@@ -165,7 +165,7 @@ export class SimulatedCluster {
       };
       return Object.assign(one, { metadata: responds(one) ? metadata : null });
     });
-    // A runbook that leaves the NameServers alone does not have them.
+    // A runbook with no steps for NameServers does not list them, so add one.
     const listing = namesrvs.length > 0 ? namesrvs : [namesrvWith([], { groups: listed })];
     return {
       atMs,

@@ -9,14 +9,14 @@ import { UpgradeTracker } from './tracker.ts';
 import { atTheBeginning, type Progress } from './progress.ts';
 import { SimulatedCluster } from './simulated-cluster.fixture.ts';
 
-/** The steps of a plan for these servers, from a release to 5.3.3. */
+/** Returns the steps of a plan that upgrades these servers from `release` to 5.3.3. */
 export async function runbookFor(servers: readonly Server[], planName: string, release: string): Promise<StepsFile> {
   const [from, to] = [onPaper(parseOneTarget(release)), onPaper(parseOneTarget('5.3.3'))];
   const { script } = await plannedFor(servers, planName, to, from);
   return stepsOf({ plan: readPlan(planName), from, to }, script, null);
 }
 
-/** A tracker and the simulated cluster that it polls. */
+/** Creates a tracker and the simulated cluster that it polls. */
 export function begin(
   runbook: StepsFile,
   progress: Progress = atTheBeginning,
@@ -24,14 +24,14 @@ export function begin(
 ) {
   const tracker = new UpgradeTracker(runbook, progress);
   const poll = () => tracker.update(cluster.poll()).map(({ text }) => text);
-  /** Does all steps up to this one. */
+  /** Runs all steps up to and including step `number`. */
   const typeUpTo = (number: number) => {
     poll();
     for (const step of runbook.steps.slice(tracker.progress.done, number)) {
       cluster.type(step);
       poll();
       poll();
-      // A wait can take a minute.
+      // A wait step can take a minute of simulated time.
       for (let i = 0; step.verb === 'wait' && tracker.progress.done < step.number && i < 20; i++) poll();
     }
     assert.equal(tracker.progress.done, number);
@@ -41,7 +41,7 @@ export function begin(
 
 export const controllerNames: readonly string[] = ['c1', 'c2', 'c3'];
 
-/** The cluster of a runbook in controller mode that has no step for the controllers. */
+/** Simulates a cluster in controller mode for a runbook that does not list the controllers. */
 export function withControllers(runbook: StepsFile): SimulatedCluster {
   const controllers = controllerNames.map((name) => {
     return { name, role: 'controller', group: null, address: `${name}:9878`, runs: true, release: runbook.to } as const;
@@ -49,7 +49,7 @@ export function withControllers(runbook: StepsFile): SimulatedCluster {
   return new SimulatedCluster({ ...runbook, servers: [...controllers, ...runbook.servers] });
 }
 
-/** Number of the step that does this to a server. */
+/** Returns the number of the first step that applies `verb` to the server. */
 export function numberOf({ steps }: StepsFile, verb: string, name: string): number {
   return steps.find((step) => step.verb === verb && step.servers.includes(name))!.number;
 }

@@ -5,7 +5,7 @@ import { brokerNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { isCommand, type Step } from './expected-state.ts';
 
-/** A condition, and the step whose servers and groups it is about. */
+/** A condition, with the step whose servers and groups it applies to. */
 export interface Requirement {
   readonly condition: Condition | 'has successor';
   readonly step: Step;
@@ -19,7 +19,9 @@ export interface Result extends Requirement {
 export interface Observation {
   readonly now: Snapshot;
   readonly previous: Snapshot;
-  /** The snapshot in which the step became the next one, and that in which it was seen to have been run. */
+  /**
+   * `begun` is the snapshot in which the step became the next one; `executed` is the one that first showed it as run.
+   */
   readonly begun: Snapshot;
   readonly executed: Snapshot;
   /** Whether enough polls have passed since `executed` to conclude that producers are idle. */
@@ -27,7 +29,10 @@ export interface Observation {
   readonly quietMs: number;
 }
 
-/** `follow` sends no messages, so a growing commit log stands in for acknowledgements. */
+/**
+ * Maps a condition to one that a snapshot can decide. `follow` sends no messages, so a growing commit log stands in for
+ * acknowledgements.
+ */
 function rowFor(condition: Requirement['condition']): ClusterCondition | null {
   if (condition === 'acknowledged') return 'written';
   return isClusterCondition(condition) ? condition : null;
@@ -36,14 +41,17 @@ function rowFor(condition: Requirement['condition']): ClusterCondition | null {
 /** Whether read-only requests can decide a condition. */
 const isObservable = (condition: Condition): boolean => rowFor(condition) !== null;
 
-/** Whether a poll shows that a step is done. A `check` step carries manual work, and its condition holds before that work, too. */
+/**
+ * Whether a poll can show that a step is done. A `check` step cannot: it involves manual work, and its condition also
+ * holds before that work.
+ */
 export function hasVisibleEffect(step: Step): boolean {
   return isCommand(step) || (step.verb === 'wait' && step.condition !== null && isObservable(step.condition));
 }
 
 /**
- * The steps among `passed` for which nothing but the operator's word shows that they were done. An edit is not among them if its servers
- * have been started since, because the checks after a restart cover it.
+ * Returns the steps in `passed` that only the operator can confirm. An edit is excluded if its servers have been
+ * started since, because the checks after a restart cover it.
  */
 export function unproven(passed: readonly Step[]): Step[] {
   const isStarted = (name: string, { number }: Step) =>
@@ -67,13 +75,13 @@ function answerTo({ condition, step }: Requirement, observation: Observation): A
   return row === 'written' && answer.value === 'unknown' && isSettled ? final(answer) : answer;
 }
 
-/** The broker was stopped and started between two polls. */
+/** Whether the broker was stopped and started between two snapshots. */
 function hasRestarted(name: string, before: Snapshot, now: Snapshot): boolean {
   const [then, bootMs] = [brokerNamed(before, name)?.bootMs ?? null, brokerNamed(now, name)?.bootMs ?? null];
   return then !== null && bootMs !== null && bootMs > then;
 }
 
-/** `follow` can never decide it, so the operator has to. */
+/** Whether `follow` can never decide the condition, so that the operator must verify it. */
 export const isManual = ({ answer }: Result): boolean => answer.value === 'unknown' && answer.isFinal;
 
 export const blocks = (result: Result): boolean => result.answer.value !== 'yes' && !isManual(result);
@@ -97,8 +105,8 @@ export function postconditions(step: Step): Requirement[] {
 }
 
 /**
- * The waits that prepare a stop must still hold when it is run: one late message undoes them. The logs must stay aligned through all
- * the stops that follow, and the quiet period matters up to the first.
+ * Returns the earlier waits that must still hold when a stop is run, because one late message invalidates them. The
+ * logs must stay aligned through all consecutive stops; the quiet period matters only up to the first.
  */
 function standingWaits({ steps }: StepsFile, stop: Step): Requirement[] {
   const earlier = steps.slice(0, stop.number - 1);

@@ -6,7 +6,10 @@ import { instructionBlock } from './instruction.ts';
 import type { Line } from './line.ts';
 import { meaningOf, type Result } from './step-conditions.ts';
 
-/** Offers steps that are run together. @param manual the preconditions of a step that the operator has to verify */
+/**
+ * Returns the messages that tell the operator to run a batch of steps.
+ * @param manual returns the preconditions of a step that the operator must verify
+ */
 export function offer(
   runbook: StepsFile,
   steps: readonly Step[],
@@ -43,25 +46,31 @@ export function passedStep({ number }: Step): Line {
   };
 }
 
-/** Repeats what the runbook says against beginning. */
+/** Returns the runbook's warnings against starting the upgrade. */
 export function warningLines({ warnings = [] }: StepsFile): Line[] {
   return warnings.map((warning) => ({ kind: 'waits', text: `The runbook warns: ${warning}` }));
 }
 
-/** What the runbook asks for after its last step. */
+/** Returns the list of checks that the runbook asks for after its last step. */
 export function verificationLines({ verification = [] }: StepsFile): Line[] {
   const titles = verification.map((title, i) => `\n  V${i + 1}. ${title}`).join('');
   return titles === '' ? [] : [{ kind: 'next', text: `Continue with "Verification" in the runbook:${titles}` }];
 }
 
-/** The rehearsal's master is the last of its group to stop. */
+/**
+ * Returns the servers of a stop step that are masters now but were not in the rehearsal, where the master was the last
+ * of its group to stop.
+ */
 function unexpectedMasters({ steps }: StepsFile, { verb, number, groups, servers }: Step, now: Snapshot): string[] {
   const later = steps.slice(number).filter((one) => one.verb === 'stop' && one.groups.join() === groups.join());
   if (verb !== 'stop') return [];
   return servers.filter((name) => groupLedBy(name, now) !== null && later.some((one) => !one.servers.includes(name)));
 }
 
-/** @param tookMs since the step was offered; null: it was run before that */
+/**
+ * Returns the message that a step is done.
+ * @param tookMs time since the step was offered; null if it was run before being offered
+ */
 export function completion(
   runbook: StepsFile,
   step: Step,

@@ -12,14 +12,14 @@ before(async () => {
   runbook = await runbookFor(sampleServers(['production']), 'elected-roles', '5.2.0');
 });
 
-test('the file of the steps reads as it was written', () => {
+test('the steps file survives a JSON round trip and has the commands and host of each step', () => {
   assert.deepEqual(stepsFile.parse(JSON.parse(JSON.stringify(runbook))), runbook);
   const stop = runbook.steps[numberOf(runbook, 'stop', 'broker-a-1') - 1]!;
   assert.deepEqual(stop.hand[0]!.commands, ['sh bin/mqshutdown broker']);
   assert.equal(stop.hand[0]!.host, 'mq-a-1.example.com');
 });
 
-test('an upgrade that goes as planned has no event, and every step is seen', () => {
+test('an upgrade that goes as planned has no deviations, and every step is recorded', () => {
   const { tracker, typeUpTo } = begin(runbook);
   typeUpTo(runbook.steps.length);
   assert.ok(tracker.isOver);
@@ -34,7 +34,7 @@ test('an upgrade that goes as planned has no event, and every step is seen', () 
   );
 });
 
-test('a broker that comes back with the old release shows the step that was skipped', () => {
+test('when a broker restarts with the old release, the skipped step is reported', () => {
   const { tracker, cluster, poll, typeUpTo } = begin(runbook);
   const install = numberOf(runbook, 'upgrade', 'broker-a-1');
   typeUpTo(install - 1);
@@ -54,7 +54,7 @@ test('a broker that comes back with the old release shows the step that was skip
   assert.equal(tracker.progress.done, install + 1);
 });
 
-test('a master that dies is reported before the next step, with how it is started', () => {
+test('a master that dies is reported with restart instructions, and blocks the next step', () => {
   const { tracker, cluster, poll, typeUpTo } = begin(runbook);
   typeUpTo(3);
   cluster.stop('broker-b-0');
@@ -71,7 +71,7 @@ test('a master that dies is reported before the next step, with how it is starte
   assert.equal(tracker.progress.events.length, 1);
 });
 
-test('a server that answers late is not taken for one that was stopped', () => {
+test('a server that times out is not assumed to have stopped', () => {
   const first = begin(runbook);
   first.typeUpTo(numberOf(runbook, 'stop', 'broker-a-1') - 1);
   const { tracker, cluster, poll } = begin(runbook, first.tracker.progress, first.cluster);
@@ -82,7 +82,7 @@ test('a server that answers late is not taken for one that was stopped', () => {
   assert.deepEqual(tracker.progress.events, []);
 });
 
-test('a master does not stop while no replica could take its place', () => {
+test('the operator is told not to stop a master while no replica could take over', () => {
   const { cluster, poll, typeUpTo } = begin(runbook);
   const stop = numberOf(runbook, 'stop', 'broker-a-0');
   typeUpTo(stop - 1);
@@ -95,7 +95,7 @@ test('a master does not stop while no replica could take its place', () => {
   assert.match(poll().join('\n'), new RegExp(`^Step ${stop} of `));
 });
 
-test('a slave that is not in sync again holds up the next step', () => {
+test('a restarted slave blocks the next step until it is back in the SyncStateSet', () => {
   const { tracker, cluster, poll, typeUpTo } = begin(runbook);
   const start = numberOf(runbook, 'start', 'broker-a-1');
   typeUpTo(numberOf(runbook, 'stop', 'broker-a-1'));
@@ -111,7 +111,7 @@ test('a slave that is not in sync again holds up the next step', () => {
   assert.equal(tracker.progress.done, start);
 });
 
-test('after an interruption it goes on where the releases show that the upgrade is', () => {
+test('after an interruption, follow resumes at the step that the running releases indicate', () => {
   const first = begin(runbook);
   const start = numberOf(runbook, 'start', 'broker-a-1');
   first.typeUpTo(start);
@@ -124,7 +124,7 @@ test('after an interruption it goes on where the releases show that the upgrade 
   }
 });
 
-test('the upgrade of a controller that reports no release is left to the operator, and is never inferred', () => {
+test('the operator must verify the upgrade of a controller that reports no release; it is never inferred', () => {
   const [first, second] = runbook.steps
     .filter(({ verb }) => verb === 'start')
     .flatMap(({ servers }) =>

@@ -23,22 +23,22 @@ import {
 } from './step-conditions.ts';
 import { completion, confirmation, offer, passedStep, verificationLines, warningLines } from './step-lines.ts';
 
-/** Steps whose effect no poll can observe, such as edits of files, together with the next step that has one. */
+/** A run of steps that no poll can observe, such as file edits, together with the next observable step. */
 export interface Batch {
   readonly steps: readonly Step[];
   readonly last: Step;
 }
 
 /**
- * The state of the current batch. `blocked` and `ready` alternate with its preconditions. Either becomes `verifying` when the batch is
- * seen to have been run, and that ends when its postconditions hold.
+ * The state of the current batch. It is `blocked` or `ready` depending on its preconditions, becomes `verifying` when a
+ * poll shows that the batch was run, and ends when its postconditions hold.
  */
 type State = {
   /** The snapshot in which the batch became the current one. */
   readonly begun: Snapshot;
-  /** When it was first offered; null: not yet. */
+  /** When the batch was first offered; null if it has not been. */
   readonly offeredMs: number | null;
-  /** Since when a server that the batch stops has neither responded nor been known to have stopped. */
+  /** Since when a server that this batch stops has been unresponsive without being known to have stopped. */
   readonly silentSinceMs?: number;
 } & (
   | { readonly phase: 'blocked'; readonly unmet: readonly Result[]; readonly sinceMs: number }
@@ -48,12 +48,12 @@ type State = {
 
 /** The runbook asks for a minute without writes. Producers refresh their routes every 30 s. */
 export const defaultQuietMs = 60_000;
-/** Polls after a step in which a commit log may still begin to grow. */
+/** The number of polls after a step during which a commit log may still start to grow. */
 const settlingPolls = 2;
-/** How often a message is repeated when only its figures change. */
+/** The interval at which a message is repeated when only its numbers change. */
 const repeatMs = 20_000;
 
-/** Tracks an upgrade through successive snapshots, and says what the operator should do next. It does no I/O. */
+/** Tracks an upgrade through successive snapshots and decides what the operator should do next. It does no I/O. */
 export class UpgradeTracker {
   readonly #runbook: StepsFile;
   readonly #quietMs: number;
@@ -63,18 +63,18 @@ export class UpgradeTracker {
   #previous: Snapshot | null = null;
   /** The messages that applied to the previous snapshot, by topic, as they were last printed. */
   #printed = new Map<string, { readonly text: string; readonly atMs: number }>();
-  /** The group that each broker was master of when it last responded. */
+  /** For each broker, the group that it was master of when it last responded. */
   readonly #led = new Map<string, string | null>();
   readonly #reachability: Reachability;
   readonly #restartedLogs = new RestartedLogs();
-  /** The operator can confirm steps that no poll can observe, so these are offered one at a time. */
+  /** If true, the operator can confirm steps that no poll can observe, so these are offered one at a time. */
   isInteractive = false;
-  /** The numbers of the last step that was confirmed, and of the one that is waiting for that. */
+  /** The numbers of the last confirmed step and of the step that awaits confirmation. */
   #confirmed = 0;
   #unconfirmed: number | null = null;
-  /** When steps were confirmed, by their numbers. A confirmation is followed by a poll at once. */
+  /** Confirmation times by step number. They are taken from the poll that immediately follows each confirmation. */
   readonly #confirmedMs = new Map<number, number>();
-  /** Manual steps that the cluster has passed without a confirmation. They come before any other step. */
+  /** Unconfirmed manual steps that the cluster is already past. They are shown before any other step. */
   #passed: Step[] = [];
 
   constructor(runbook: StepsFile, progress: Progress, quietMs = defaultQuietMs) {
@@ -90,13 +90,13 @@ export class UpgradeTracker {
     return this.#progress.done === this.#runbook.steps.length && this.#passed.length === 0;
   }
 
-  /** Only steps that no poll can observe remain. They have been shown, and nobody can confirm them. */
+  /** Whether only unobservable steps remain, all have been shown, and there is no terminal on which to confirm them. */
   get isLeftToOperator(): boolean {
     const left = this.#runbook.steps.slice(this.#progress.done);
     return !this.isInteractive && this.#state?.phase === 'ready' && !left.some(hasVisibleEffect);
   }
 
-  /** The operator has done the step that was offered. Returns whether one was waiting for that. */
+  /** Records that the operator has done the offered step. Returns false if no step was awaiting confirmation. */
   confirm(): boolean {
     if (this.#unconfirmed === null) return false;
     if (this.#passed.shift() === undefined) this.#confirmed = this.#unconfirmed;
@@ -104,7 +104,7 @@ export class UpgradeTracker {
     return true;
   }
 
-  /** Takes the next snapshot, and returns the messages that are new. */
+  /** Processes the next snapshot and returns the new messages. */
   update(polled: Snapshot): Line[] {
     const { now, notices } = this.#reachability.apply(polled, this.#progress.done);
     if (this.#confirmed > 0 && !this.#confirmedMs.has(this.#confirmed))
@@ -133,7 +133,7 @@ export class UpgradeTracker {
     return fresh;
   }
 
-  /** Shows the manual steps that were passed: one at a time where the operator can confirm them. */
+  /** Shows the manual steps that the cluster is already past; one at a time in interactive mode. */
   #catchUp(now: Snapshot): Line[] {
     const lines = (step: Step) => [passedStep(step), ...offer(this.#runbook, [step], () => [], now)];
     if (!this.isInteractive) return this.#passed.splice(0).flatMap(lines);
@@ -155,8 +155,8 @@ export class UpgradeTracker {
   }
 
   /**
-   * A server that is due to stop and does not respond may be shutting down, or may be cut off. Its preconditions are unknown in both cases,
-   * so the phase stays as it was. Null: there is no such server.
+   * Handles a server that is due to stop and does not respond: it may be shutting down or cut off. The preconditions
+   * cannot be evaluated in either case, so the phase is kept. Returns null if there is no such server.
    */
   #awaitStop(batch: Batch, state: State, now: Snapshot): Line[] | null {
     const { last } = batch;
@@ -251,7 +251,7 @@ export class UpgradeTracker {
     ];
   }
 
-  /** Moves to another step if the cluster shows that the upgrade is there, as after an interruption. */
+  /** Jumps to another step if the cluster shows that the upgrade is there, for example after an interruption. */
   #resynchronize(now: Snapshot): Line[] {
     const { done } = this.#progress;
     if (done === this.#runbook.steps.length || this.#state?.phase === 'verifying') return [];
@@ -266,7 +266,7 @@ export class UpgradeTracker {
     this.#state = null;
     this.#confirmed = 0;
     this.#confirmedMs.clear();
-    // The postconditions of a later step are still to be verified.
+    // When jumping forward, the postconditions of the step reached have yet to be verified.
     this.#progress = { ...this.#progress, done: shown > done ? shown - 1 : shown, executed: undefined };
     const what = shown > done ? `step ${shown} was run` : `steps ${shown + 1} to ${done} were rolled back`;
     const warning = unmet.length === 0 ? '' : ` That was too early: ${reasonsText(unmet)}.`;

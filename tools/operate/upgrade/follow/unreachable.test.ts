@@ -13,7 +13,7 @@ const failures: readonly Unreachable[] = [noRoute, { kind: 'closed' }, { kind: '
 const kubernetes = storedRunbook('kubernetes');
 const times = (count: number, poll: () => string[]) => Array.from({ length: count }, poll).flat().join('\n');
 
-test('a master is not offered to stop while the controllers are dead or unreachable', async () => {
+test('the step that stops a master is not offered while the controllers are down or unreachable', async () => {
   const servers = sampleServers(['production']);
   const runbook = await runbookFor(servers, 'rolling-restart', '5.3.3');
   const stop = numberOf(runbook, 'stop', 'broker-a-0');
@@ -34,7 +34,7 @@ test('a master is not offered to stop while the controllers are dead or unreacha
 });
 
 for (const failure of failures)
-  test(`a listed broker is not taken for a stopped one, however long it fails with ${failure.kind}`, () => {
+  test(`a broker that a NameServer lists is never assumed to have stopped when polls fail with ${failure.kind}`, () => {
     for (const runbook of [kubernetes, storedRunbook('fixed-roles')]) {
       const { cluster, poll, tracker, typeUpTo } = begin(runbook);
       typeUpTo(7);
@@ -55,7 +55,7 @@ test('an unreachable broker does not make follow skip to the step that stops it'
   assert.match(times(5, poll), /^The cluster shows that step 3 was run/m);
 });
 
-test('one failed poll of a NameServer does not end the step that stops it', () => {
+test('one failed poll of a NameServer does not complete the step that stops it', () => {
   const { cluster, poll, tracker } = begin(kubernetes);
   poll();
   cluster.unreachable.set('namesrv', noRoute);
@@ -66,7 +66,7 @@ test('one failed poll of a NameServer does not end the step that stops it', () =
 });
 
 for (const failure of failures)
-  test(`an upgrade finishes where stopped pods vanish and fail with ${failure.kind}`, () => {
+  test(`an upgrade completes when polls of stopped pods fail with ${failure.kind}`, () => {
     const { cluster, poll, tracker } = begin(kubernetes);
     cluster.whenStopped = failure;
     let printed = times(1, poll);
@@ -79,14 +79,14 @@ for (const failure of failures)
     assert.equal(printed.match(/^Assuming that \S+ has stopped: .* Verify that it has exited\.$/gm)?.length, 3);
   });
 
-test('a pod that refuses connections and then vanishes stays stopped', () => {
+test('a pod that refuses connections and then becomes unreachable still counts as stopped', () => {
   const { cluster, poll, typeUpTo } = begin(kubernetes);
   typeUpTo(4);
   cluster.whenStopped = noRoute;
   assert.equal(times(5, poll), '');
 });
 
-test('after an interruption, a pod that nobody lists counts as stopped unless a listed broker could be that pod', () => {
+test('after an interruption, an unlisted pod counts as stopped unless a listed broker could be that pod', () => {
   for (const isRenamed of [false, true]) {
     const { cluster, tracker } = begin(kubernetes, { ...atTheBeginning, done: 3 });
     for (const step of kubernetes.steps.slice(0, isRenamed ? 3 : 4)) cluster.type(step);

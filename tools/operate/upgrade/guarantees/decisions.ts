@@ -8,7 +8,10 @@ import type { PlannedChange } from './planned-changes.ts';
 
 type Files = Pick<PlannedFiles, 'members' | 'serverOf'> & Pick<Upgrade, 'to'>;
 
-/** One message for each change of a guarantee, with all groups that have it. The loss of synchronous replication is a danger. */
+/**
+ * Returns one message per distinct change of a guarantee, listing all affected groups. The loss of synchronous
+ * replication is a danger; other changes are decisions for the operator.
+ */
 export function decisionsOn(
   changes: readonly PlannedChange[],
   files: Files,
@@ -55,7 +58,7 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
     : `${risk} minInSyncReplicas=${before} on every replica prevents that, but ${replicas === 2 ? pairCost : 'the group then refuses writes while any replica is down, so add a replica'}. Set it, or accept the risk.`;
 }
 
-/** @param changes those of one group */
+/** @param changes the changes of a single group */
 function missingSetting(changes: readonly PlannedChange[], { serverOf }: Files): string {
   const [{ member: first, file }] = changes as [PlannedChange];
   const [key, value] = file.flag('enableControllerMode') ? ['allAckInSyncStateSet', 'true'] : ['inSyncReplicas', '2'];

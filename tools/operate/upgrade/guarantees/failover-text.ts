@@ -6,7 +6,7 @@ export function weakenedGroups(trial: FailoverTrial | null): string[] {
   return (trial?.groups ?? []).flatMap(({ group, wasSynchronous, lost }) => (wasSynchronous && lost ? [group] : []));
 }
 
-/** One line for each result, with all groups that have it. */
+/** Returns one line per distinct result of the trial failover, listing all groups with that result. */
 export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
   const results = [
     ...groups.map((one) => ({

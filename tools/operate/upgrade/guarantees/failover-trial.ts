@@ -10,12 +10,12 @@ import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores.ts'
 import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
 import { nextMaster } from '../../../lab/upgrade/upgrade-load.ts';
 
-/** What the loss of its master costs a group after the upgrade. The JSON output has these fields. */
+/** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
 export interface GroupFailover {
   readonly group: string;
-  /** Before the upgrade, its settings allowed no loss. */
+  /** Whether the group's settings before the upgrade allowed no message loss. */
   readonly wasSynchronous: boolean;
-  /** Sends to the group while its slaves were frozen, and those that were acknowledged. */
+  /** The number of sends to the group while its slaves were frozen, and how many of them were acknowledged. */
   readonly sent: number;
   readonly acknowledged: number;
   /** Acknowledged messages that a possible successor lacks. Null: no slave could have become master. */
@@ -33,12 +33,17 @@ interface Replicas {
   readonly slaves: readonly SiteMember[];
 }
 
-/** Well below the 15 s after which a master drops a silent slave from its SyncStateSet. */
+/**
+ * How long the slaves stay frozen: well below the 15 s after which a master drops a silent slave from its SyncStateSet.
+ */
 const frozenMs = 2_000;
-/** Controllers must learn that the slaves are gone before the master is, or they elect one of them. */
+/**
+ * Delay between killing the slaves and the master. The controllers must notice that the slaves are gone first, or they
+ * would elect one.
+ */
 const betweenKillsMs = 1_000;
 
-/** The groups that are synchronous with their current settings and releases. */
+/** Returns the groups that replicate synchronously with their current settings and releases. */
 export function synchronousGroups(site: Site): ReadonlySet<string> {
   return new Set(
     site.groups(false).filter((group) => {
@@ -49,11 +54,11 @@ export function synchronousGroups(site: Site): ReadonlySet<string> {
 }
 
 /**
- * Freezes the slaves of every group under load, kills the masters, and counts the acknowledged messages that the slaves' logs lack.
- * The slaves are killed while frozen, because their socket buffers hold what a network would have dropped. None of them becomes
- * master, so no log is truncated and a rollback can follow.
- * @param before `synchronousGroups` before the upgrade
- * @returns also a function that starts the killed brokers again
+ * Freezes the slaves of every group under load, kills the masters, and counts the acknowledged messages that the
+ * slaves' logs lack. The slaves are killed while frozen, because their socket buffers hold data that a network fault
+ * would have dropped. None of them becomes master, so no log is truncated and a rollback can follow.
+ * @param before the result of `synchronousGroups` before the upgrade
+ * @returns the result, and a function that restarts the killed brokers
  */
 export async function runFailoverTrial(
   site: Site,
@@ -107,7 +112,10 @@ export async function runFailoverTrial(
 
 const modeOf = ({ prepared }: SiteMember) => rolesBy(prepared.config);
 
-/** With fixed roles an operator can promote any slave. Controllers elect from the SyncStateSet. */
+/**
+ * Returns the slaves that could become master. With fixed roles an operator can promote any slave; controllers elect
+ * only from the SyncStateSet.
+ */
 async function successorsIn(
   site: Site,
   { group, master, slaves }: Replicas,

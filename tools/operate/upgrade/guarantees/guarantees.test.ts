@@ -14,7 +14,7 @@ function of(version: string, lines: string, javaOptions: string | null = null) {
 const changed = (lines: string, from = '4.9.7') =>
   differences(of(from, lines), [], of('5.3.3', lines)).map(({ guarantee, after }) => `${guarantee}: ${after}`);
 
-test('the same file guarantees less on a later release', () => {
+test('an unchanged configuration file can give different guarantees on a later release', () => {
   assert.deepEqual(changed('brokerRole=ASYNC_MASTER flushDiskType=SYNC_FLUSH'), []);
   assert.deepEqual(changed('brokerRole=SYNC_MASTER'), ['replication: asynchronous']);
   assert.deepEqual(changed('brokerRole=SYNC_MASTER inSyncReplicas=2'), []);
@@ -33,13 +33,13 @@ test('a slave that can become master is compared with its former master', () => 
   ]);
 });
 
-test('the last Java option counts, and unknown options are no difference', () => {
+test('the last of repeated Java options applies, and unknown Java options cause no difference', () => {
   const own = of('5.3.3', 'brokerId=0', '-Xmx8g -Dtls.server.mode=enforcing -Xmx2G');
   assert.deepEqual([own.heap, own.tls], ['2g', 'enforcing']);
   assert.deepEqual(differences(own, [], of('5.3.3', 'brokerId=0')), []);
 });
 
-test('a difference that no step restores is an open decision', async () => {
+test('a changed guarantee that no step restores is reported as a decision for the operator', async () => {
   const broker = (id: number, role: string) =>
     `brokerName=a\nbrokerId=${id}\nbrokerRole=${role}\nbrokerIP1=mq${id}\nnamesrvAddr=n1:9876;n2:9876\n`;
   const files = await planned({ 'm.conf': broker(0, 'SYNC_MASTER'), 's.conf': broker(1, 'SLAVE') }, 'fixed-roles');

@@ -6,7 +6,10 @@ import { portsOf } from '../../../model/deployment/ports.ts';
 import { isConfiguredMaster, rolesBy } from '../../../lab/upgrade/site.ts';
 import { copiesGuaranteed, waitsForSlave } from '../../../lab/upgrade/synchronous-replication.ts';
 
-/** What a broker guarantees. These names and the values of `guaranteesOf` are stored in `steps.json` and `progress.json`. */
+/**
+ * The properties of a broker that an upgrade should preserve. These names and the values from `guaranteesOf` are stored
+ * in `steps.json` and `progress.json`.
+ */
 export const guarantee = z.enum([
   'replication',
   'copies',
@@ -44,11 +47,11 @@ export const terms: Readonly<Record<Guarantee, { readonly title: string; readonl
 };
 
 export interface Broker {
-  /** Its settings, as its release reads them. */
+  /** The broker's settings, as its release interprets them. */
   readonly file: ConfFile;
-  /** The number of replicas in its group. */
+  /** The number of replicas in the broker's group. */
   readonly replicas: number;
-  /** Null: unknown, as for every running broker. */
+  /** Null if unknown, which is always the case for a running broker. */
   readonly javaOptions: string | null;
 }
 
@@ -105,8 +108,9 @@ export interface Difference {
 }
 
 /**
- * The guarantees that differ for one broker.
- * @param group all replicas before the upgrade: a slave that can become master must keep what its master guaranteed
+ * Returns the guarantees of one broker that differ from those before the upgrade.
+ * @param group the guarantees of all replicas before the upgrade: a slave that can become master must keep what its
+ * master guaranteed
  */
 export function differences(own: Guarantees, group: readonly Guarantees[], now: Guarantees): Difference[] {
   const all = guarantee.options.flatMap((name) => {
@@ -115,7 +119,8 @@ export function differences(own: Guarantees, group: readonly Guarantees[], now: 
     const after = now[name];
     return before === undefined || after === undefined || before === after ? [] : [{ guarantee: name, before, after }];
   });
-  // More copies keep the old guarantee, and fewer follow from a change of replication.
+  // Omit `copies` if it increased, which keeps the old guarantee, or if the decrease follows from a change of
+  // replication.
   const isImplied = all.some((one) => one.guarantee === 'replication');
   return all.filter((one) => one.guarantee !== 'copies' || (!isImplied && Number(one.after) < Number(one.before)));
 }

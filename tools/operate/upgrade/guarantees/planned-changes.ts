@@ -45,7 +45,7 @@ export function plannedChanges(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
   });
 }
 
-/** A build that names no release is read as the release that Switchlab's own server models. */
+/** A build that names no release is treated as the release that Switchlab's reference implementation models. */
 function versionOf({ rocketmq, release }: Target): string {
   return rocketmq ?? (release === 'old' ? '4.9.7' : '5.3.3');
 }

@@ -10,7 +10,7 @@ import { sampleControllers as controllers, sampleServers } from '../testing/samp
 
 interface Asked {
   readonly files: readonly string[];
-  /** Those of the files that join. */
+  /** The files, among `files`, of servers that the plan adds. */
   readonly add?: readonly string[];
   readonly from?: string;
   readonly to?: string;
@@ -40,11 +40,11 @@ function refused(asked: Asked, ...messages: readonly RegExp[]): void {
   );
 }
 
-test('the only plan that leads these files there is taken', () => {
+test('the only plan that fits the files and releases is chosen', () => {
   assert.equal(chosen({ files: ['production'], from: 'reference:new' }), 'rolling-restart');
 });
 
-test('a fork counts as the release that it was made from, whatever its own number is', async () => {
+test('a fork is treated as the release that it is based on, regardless of its own version number', async () => {
   await using folder = await temporaryFolder();
   const fork = path.join(folder.path, 'fork.yaml');
   const text =
@@ -60,7 +60,7 @@ test('a fork counts as the release that it was made from, whatever its own numbe
   refused({ files: ['production'], from: fork, to: fork }, /fork\.yaml:\d+ rocketmq: "five" is not a valid version/);
 });
 
-test('the recommended plan of the goal that brings the most to the new release is taken, and the others are named', () => {
+test('the recommended plan of the goal that upgrades the most servers is chosen, and alternatives are listed', () => {
   const files = ['production-4.9', ...controllers];
   assert.equal(chosen({ files }), 'cluster-to-controller-mode');
   const [first, ...others] = whyOf({ files });
@@ -72,7 +72,7 @@ test('the recommended plan of the goal that brings the most to the new release i
   assert.doesNotMatch(others.join('\n'), /slave-first|dledger/);
 });
 
-test('a cluster without controllers keeps its roles, and comes to the new release as a whole', () => {
+test('for a cluster without controllers, the chosen plan keeps fixed roles and upgrades all servers', () => {
   const files = ['production-4.9'];
   assert.equal(chosen({ files }), 'fixed-roles');
   assert.match(
@@ -91,7 +91,7 @@ test('goals that fit equally are listed, each with its recommended plan', () => 
   assert.equal(chosen({ files, from: 'reference:new', goal: 'restart' }), 'rolling-restart');
 });
 
-test('a goal that is misspelt or out of reach is reported', () => {
+test('a misspelled goal, or one that no plan can reach, is rejected', () => {
   const files = ['production-4.9'];
   refused({ files, goal: 'controler-mode' }, /no goal "controler-mode"\. Did you mean controller-mode\? Goals: /);
   refused(
@@ -102,12 +102,12 @@ test('a goal that is misspelt or out of reach is reported', () => {
   refused({ files, goal: 'restart', plan: 'rolling-restart' }, /--plan and --goal cannot be used together/);
 });
 
-test('a plan that does harm is taken when it is named', () => {
+test('a harmful plan is chosen when the user names it', () => {
   const files = ['production-4.9', ...controllers];
   assert.equal(chosen({ files, plan: 'master-slave-slave-first' }), 'master-slave-slave-first');
 });
 
-test('when no plan fits, the nearest says what it lacks', () => {
+test('when no plan fits, the error explains why the closest one does not', () => {
   const files = ['production-4.9'];
   const from = 'reference:new';
   refused(
@@ -120,7 +120,7 @@ test('when no plan fits, the nearest says what it lacks', () => {
   );
 });
 
-test('a plan that is named and does not fit says why', () => {
+test('a named plan that does not fit is rejected with the reason', () => {
   const plan = 'master-slave-aligned';
   refused({ files: ['production-4.9'], plan }, /it needs the controllers' configuration files: --controller <files>/);
   refused(
@@ -132,12 +132,12 @@ test('a plan that is named and does not fit says why', () => {
   refused({ files: ['production-4.9'], plan: 'no-such' }, /There is no plan "no-such"/);
 });
 
-test('a group restarts wherever its controllers are', () => {
+test('rolling-restart also fits a cluster whose controllers run inside NameServers', () => {
   const files = ['namesrv.conf', 'broker-0.conf', 'broker-1.conf'];
   assert.equal(chosen({ files, from: 'reference:new', plan: 'rolling-restart' }), 'rolling-restart');
 });
 
-test('accounts in plain_acl.yml become users where brokers check by them, with a new release or without', () => {
+test('brokers that use plain_acl.yml get a plan that migrates to users, with or without a release change', () => {
   const [from, goal] = ['reference:new', 'access-control'];
   const secured = ['../../golden/acl/samples/acl1-5.3.2'];
   assert.equal(chosen({ files: secured, from, goal }), 'access-control');
@@ -145,13 +145,13 @@ test('accounts in plain_acl.yml become users where brokers check by them, with a
   refused({ files: ['production'], from, goal }, /it is for brokers with aclEnable=true, but .* does not set it/);
 });
 
-test('controllers that a plan adds are none that run', () => {
+test('a plan that adds controllers needs their files, and does not count them as running', () => {
   const plan = 'master-slave-beside-old-nameservers';
   assert.equal(chosen({ files: ['production-4.9', ...controllers], plan }), plan);
   refused({ files: ['production-4.9'], plan }, /it needs the controllers' configuration files/);
 });
 
-test('what a plan adds, and nothing else, is given as such', () => {
+test('--add must name exactly the kinds of servers that the plan adds', () => {
   const from = 'reference:new';
   refused(
     { files: ['production'], from, plan: 'controllers-one-to-three' },
@@ -168,7 +168,7 @@ test('what a plan adds, and nothing else, is given as such', () => {
   );
 });
 
-test('a controller moves into a NameServer of its own host', () => {
+test('a controller can move only into a NameServer on its own host', () => {
   refused(
     { files: ['production'], from: 'reference:new', plan: 'controllers-into-nameservers' },
     /there is none for controller-1 on mq-ctl-1\.example\.com/,

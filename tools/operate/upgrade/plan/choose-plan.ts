@@ -6,7 +6,7 @@ import { type Fit, fitOf, nearestOf, nouns, scopeOf, type Upgrade } from './fit.
 import { goalText, otherPlansText } from './goal-text.ts';
 import { otherWays } from './other-ways.ts';
 
-/** What a user asked for; without either, the files decide. */
+/** The plan or goal that the user requested. With neither, the plan is chosen from the files. */
 export interface Wanted {
   readonly plan?: string | undefined;
   readonly goal?: string | undefined;
@@ -14,13 +14,13 @@ export interface Wanted {
 
 export interface Chosen {
   readonly plan: UpgradePlan;
-  /** Why this one, and what there was beside it, line by line. */
+  /** Lines that explain why this plan was chosen and list the alternatives. */
   readonly why: readonly string[];
 }
 
 let harmless: readonly UpgradePlan[] | null = null;
 
-/** Plans that lose nothing, the recommended of each goal first. */
+/** Returns the plans that lose no data, sorted by rank so that the recommended plan of each goal comes first. */
 function harmlessPlans(): readonly UpgradePlan[] {
   harmless ??= planNames()
     .map(readPlan)
@@ -30,8 +30,8 @@ function harmlessPlans(): readonly UpgradePlan[] {
 }
 
 /**
- * The plan of that name, or the recommended one of the goal that was named or is the only one that fits. Plans that do harm are
- * run only when they are named. Throws `SetupError` that lists the goals to choose from, or why each plan does not fit.
+ * Returns the named plan, or else the recommended plan of the named goal or of the only goal that fits. A harmful plan
+ * is chosen only by name. Throws `SetupError` that lists the goals to choose from or explains why no plan fits.
  */
 export function choosePlan({ plan: name, goal }: Wanted, upgrade: Upgrade): Chosen {
   if (name !== undefined) {
@@ -59,9 +59,9 @@ type Goal = readonly [name: string, plans: readonly Fit[]];
 interface Goals {
   readonly fits: readonly Fit[];
   readonly goals: ReadonlyMap<string, readonly Fit[]>;
-  /** Those that fit, or would with more files. */
+  /** The goals that fit, or would fit with more files. */
   readonly open: readonly Goal[];
-  /** Of those that fit now, the ones that bring the most to the new release. */
+  /** Among the goals that fit now, those that upgrade the most of the cluster. */
   readonly ready: readonly Goal[];
 }
 
@@ -72,14 +72,14 @@ function goalsFor(upgrade: Upgrade): Goals {
   return { fits, goals, open, ready: furthest(open.filter(([, plans]) => plans.some(fitsNow))) };
 }
 
-/** The plan that is taken when a user names none, null when there is none or the user has to choose. */
+/** Returns the plan chosen when the user names none; null if none fits or the user must choose. */
 function planFor(upgrade: Upgrade): UpgradePlan | null {
   const { ready } = goalsFor(upgrade);
   return ready.length === 1 ? recommendedOf(ready[0]!).plan : null;
 }
 
 const fitsNow = ({ reason }: Fit) => reason === null;
-/** Fits, or would with more files. */
+/** Whether a plan fits, or would fit with more files. */
 const isPossible = ({ reason, needs }: Fit) => reason === null || needs !== null;
 
 function ofGoal(name: string, goals: ReadonlyMap<string, readonly Fit[]>, upgrade: Upgrade): Chosen {
@@ -105,7 +105,10 @@ function recommendedOf([, plans]: Goal): Chosen {
   return { plan: plan!, why: otherPlansText(others) };
 }
 
-/** Of goals that need nothing more, those that leave the least of the cluster on its release, or to be upgraded before. */
+/**
+ * Returns the goals that leave the fewest kinds of servers on the old release and, among those, expect the fewest to be
+ * upgraded already.
+ */
 function furthest(ready: readonly Goal[]): Goal[] {
   const restOf = ([, plans]: Goal) => {
     const { left, done } = scopeOf(plans.find(fitsNow)!.plan);
@@ -115,7 +118,7 @@ function furthest(ready: readonly Goal[]): Goal[] {
   return ready.filter((goal) => restOf(goal) === least);
 }
 
-/** What a goal is that was not taken, for those who want that one. */
+/** Describes a goal that was not chosen, as an alternative. */
 function passedOverText(goal: string, plans: readonly Fit[]): string {
   const { plan, needs } = plans.find(fitsNow) ?? plans.find(isPossible)!;
   const more = needs === null ? '' : ` It needs ${needs}.`;
@@ -145,7 +148,7 @@ function noPlanText(upgrade: Upgrade, fits: readonly Fit[], open: readonly Goal[
   ].join('\n');
 }
 
-/** Each reason once, with the plans that it is about. */
+/** Lists each distinct reason once, with the plans that it applies to. */
 function reasonsText(fits: readonly Fit[]): string {
   const byReason = Map.groupBy(fits, ({ reason }) => reason!);
   return [...byReason]

@@ -4,7 +4,7 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { scopeOf, scopeText } from './fit.ts';
 
-test('what a plan does not upgrade is known from its steps', () => {
+test('the servers that a plan does not upgrade are derived from its steps', () => {
   const scopes = {
     'nameservers-one-by-one': { left: ['broker'], done: [] },
     'cluster-to-controller-mode': { left: [], done: [] },
@@ -16,7 +16,7 @@ test('what a plan does not upgrade is known from its steps', () => {
   for (const [name, scope] of Object.entries(scopes)) assert.deepEqual(scopeOf(readPlan(name)), scope, name);
 });
 
-test('it is reported, so that nobody takes the rehearsal for the whole upgrade', () => {
+test('the scope text names the servers whose upgrade the plan does not rehearse', () => {
   const [from, to] = ['reference:old', 'reference:new'].map(parseOneTarget);
   const textOf = (plan: string) => scopeText(readPlan(plan), from!, to!);
   assert.deepEqual(textOf('nameservers-one-by-one'), ['This plan leaves the brokers on reference:old.']);

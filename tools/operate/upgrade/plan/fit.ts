@@ -13,14 +13,14 @@ import { rolesBy } from '../../../lab/upgrade/site.ts';
 import { joinsControllers, missingFiles, movingMisfit, unwantedFiles } from '../site/joining.ts';
 import type { Server } from '../site/server.ts';
 
-/** Whether a plan can be rehearsed on somebody's files. */
+/** Whether a plan can be rehearsed with the user's files. */
 export interface Fit {
   readonly plan: UpgradePlan;
-  /** Why not, as a sentence that begins with "it"; null when it can. */
+  /** The first of `reasons`; null if the plan fits. */
   readonly reason: string | null;
-  /** Everything that it lacks, in such sentences. */
+  /** All reasons why the plan does not fit, as sentences that begin with "it". */
   readonly reasons: readonly string[];
-  /** Files that are all it lacks, with the option that names them; null when it lacks none, or something else. */
+  /** If missing files are the only obstacle, a description of them and the option that passes them; otherwise null. */
   readonly needs: string | null;
 }
 
@@ -49,32 +49,35 @@ export function fitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): Fit {
 }
 
 /**
- * The plan that lacks the least. One for brokers that come to their roles otherwise is none to correct a file for, and one that keeps the
- * release is none for an upgrade.
+ * Returns the plan with the fewest reasons against it. A plan ranks last if it is for another way of assigning broker
+ * roles, or keeps the release although an upgrade was requested.
  */
 export function nearestOf(fits: readonly Fit[], { servers, from, to }: Upgrade): Fit {
   const roles = new Set(servers.filter(({ role }) => role === 'broker').map(({ file }) => rolesBy(settingsOf(file))));
   const isOther = ({ start, stages }: UpgradePlan) =>
     !roles.has(start.roles) || (from.name !== to.name && upgradedRoles({ stages }).size === 0);
   const distance = ({ plan, reasons }: Fit) => reasons.length + (isOther(plan) ? fits.length : 0);
-  // Among equals the recommended one stays first.
+  // The sort is stable, so the recommended plan wins a tie.
   return fits.toSorted((a, b) => distance(a) - distance(b))[0]!;
 }
 
 const none = { apart: 0, within: 0, joining: 0 };
 
-/** Processes that a plan leaves on the release that they have, and those that it expects to run the new one already. */
+/**
+ * Returns the kinds of servers that a plan leaves on the old release (`left`) and those that it expects to run the new
+ * one already (`done`).
+ */
 export function scopeOf({ start, stages }: UpgradePlan): Record<'left' | 'done', Role[]> {
   const upgraded = upgradedRoles({ stages });
   const present = (Object.keys(nouns) as Role[]).filter((role) => ['from', 'to'].includes(start[role]));
   return {
-    // Groups that others take the place of are retired with their release.
+    // Groups that are replaced by new groups are retired, so they do not count as left on the old release.
     left: present.filter((role) => start[role] === 'from' && !upgraded.has(role) && !start.groupsJoin),
     done: upgraded.size === 0 ? [] : present.filter((role) => start[role] === 'to'),
   };
 }
 
-/** The same in sentences, for those who would take the rehearsal for more than it is. */
+/** Describes `scopeOf` in sentences, so that the user does not mistake a partial upgrade for a complete one. */
 export function scopeText(plan: UpgradePlan, from: Target, to: Target): string[] {
   const { left, done } = scopeOf(plan);
   return [
@@ -95,7 +98,10 @@ export const nouns: Readonly<Record<Role, string>> = {
   broker: 'brokers',
 };
 
-/** Whoever names two releases wants the one exchanged for the other, a newer one. Of some targets nobody knows the release. */
+/**
+ * Returns why the plan does not suit the two releases, or null. An upgrade plan needs a newer `to`; any other plan
+ * needs equal releases. A target's release may be unknown.
+ */
 function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to: Target): string | null {
   if (mayKeepRelease && from.name === to.name) return null;
   const upgrades = [start.namesrv, start.controller, start.broker].includes('from');
@@ -109,7 +115,7 @@ function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to:
   return `it upgrades to a newer release, but ${which}.`;
 }
 
-/** As far as the files show. */
+/** Derives the facts about a cluster from its configuration files. */
 function factsOf(servers: readonly Server[], controllersJoin: boolean, from: Target, to: Target): ClusterFacts {
   const count = (joining: boolean) =>
     servers.filter(({ role, joins }) => role === 'controller' && (controllersJoin || joins) === joining).length;

@@ -1,7 +1,10 @@
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { Fit } from './fit.ts';
 
-/** One goal to choose: its recommended plan, what that costs, and when another plan is better. @param fits the recommended first */
+/**
+ * Describes a goal that the user can choose: its recommended plan, the write outage, the rollback, and when another
+ * plan is better. The recommended plan must come first in the list.
+ */
 export function goalText(goal: string, [recommended, ...others]: readonly Fit[]): string {
   const { plan, needs } = recommended!;
   const rest = otherPlansText(others.map((fit) => fit.plan));
@@ -15,14 +18,14 @@ export function goalText(goal: string, [recommended, ...others]: readonly Fit[])
   ].join('\n');
 }
 
-/** Plans for the same goal, each with what speaks for it. */
+/** Lists alternative plans for the same goal, each with the case in which to use it. */
 export function otherPlansText(plans: readonly UpgradePlan[]): string[] {
   return plans.map(({ name, title, takeIf }) =>
     takeIf === undefined ? `Or --plan ${name}: ${title}.` : `Use --plan ${name} if ${takeIf}.`,
   );
 }
 
-/** How far an upgrade can be taken back. */
+/** Describes up to which point a plan can be rolled back. */
 export function wayBackOf({ stages }: UpgradePlan): string {
   const last = stages.find(({ steps }) => steps.some(({ noReturn }) => noReturn !== undefined));
   if (last === undefined) return 'every step can be undone.';

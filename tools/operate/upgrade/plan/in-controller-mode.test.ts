@@ -10,13 +10,13 @@ import { entersControllerMode, inControllerMode } from './in-controller-mode.ts'
 const base = path.join(projectRoot, 'configs/samples');
 const read = (paths: string[], version = '4.9.7') => readDeployment({ base, paths, versions: [version] }).deployment;
 
-test('controllers that no broker uses yet mean a migration', () => {
+test('controllers that no broker uses yet indicate a migration to controller mode', () => {
   assert.ok(entersControllerMode(read(['production-4.9', ...sampleControllers])));
   assert.ok(!entersControllerMode(read(['production-4.9'])));
   assert.ok(!entersControllerMode(read(['production'], '5.3.3')));
 });
 
-test('releases are compared in the mode that the cluster will have', () => {
+test('later releases are evaluated for the mode that the cluster will have after the migration', () => {
   const now = read(['production-4.9', ...sampleControllers]);
   const later = laterReleases(inControllerMode(now), '4.9.7');
   const settingsFor = (releases: typeof later) => releases.find(({ version }) => version === '5.5.1')!.settings;

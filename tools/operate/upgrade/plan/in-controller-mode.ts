@@ -6,7 +6,7 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { synchronousSettings } from '../../../lab/upgrade/synchronous-replication.ts';
 import { settingsOf } from './fit.ts';
 
-/** Controllers are given, and no broker uses them yet. */
+/** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
 export function entersControllerMode({ controllers, brokers, switchingBrokers }: Deployment): boolean {
   return controllers.length > 0 && brokers.length > 0 && switchingBrokers.length === 0;
 }
@@ -15,7 +15,7 @@ const replacedKeys = new Set(['brokerRole', 'brokerId', 'enableDLegerCommitLog',
 
 /** The deployment after a migration to controller mode, before a release is chosen: synchronous groups stay synchronous. */
 export function inControllerMode({ files, groups, probes, workloads, auxiliaryFiles }: Deployment): Deployment {
-  // Without a release, no setting is added that only some releases need: those are advice.
+  // With no specific release, settings that only some releases need are not added; they appear as advice instead.
   const targetOf = (release: 'old' | 'new') => ({ ...parseOneTarget(`reference:${release}`), rocketmq: null });
   const migrated = new Map(
     groups.flatMap(({ replicas }) => {
@@ -35,7 +35,7 @@ export function inControllerMode({ files, groups, probes, workloads, auxiliaryFi
   );
 }
 
-/** The user's own values come last, so they count. */
+/** Adds settings before the user's own, so that the user's values take precedence. */
 function withSettings({ facts }: ConfFile, settings: Readonly<Record<string, unknown>>): ConfFile {
   const added = Object.entries(settings).map(([key, value]) => ({ key, value: String(value), line: 1 }));
   const pairs = [...added, ...facts.pairs.filter(({ key }) => !replacedKeys.has(key))];

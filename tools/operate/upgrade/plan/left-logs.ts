@@ -4,12 +4,15 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { isStoreInHome, knownHomeOf } from '../site/default-log.ts';
 import { scopeOf, type Upgrade } from './fit.ts';
 
-/** From here on the commit log is below storePathRootDir unless the file says otherwise; before, it was in the home folder. */
+/**
+ * Since this release, the commit log defaults to a folder under `storePathRootDir`. Before, the default was under the
+ * home folder.
+ */
 const logFollowsSince = '4.9.4';
 
 /**
- * Throws `SetupError` when the new release would look for the commit logs in another folder than the old one: it finds none,
- * and deletes the queues of every topic.
+ * Throws `SetupError` if the new release would look for the commit log in a different folder than the old one. It would
+ * find none and delete the consume queues of every topic.
  */
 export function assertLogsFound(plan: UpgradePlan, { servers, from, to }: Upgrade): void {
   const isCrossed =

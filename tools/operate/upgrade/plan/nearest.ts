@@ -4,10 +4,13 @@ import { decoded } from '../../../base/input/decoded.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 
-/** A file in `conf/2m-2s-sync` belongs to the home around it. */
+/** The number of folder levels searched: enough to reach the RocketMQ home from a file in `conf/2m-2s-sync`. */
 const levelsMost = 3;
 
-/** What `find` finds in the folder of a file, in its `conf`, or in those around it; null when it finds nothing there. */
+/**
+ * Returns the first non-null result of `find` for the file's folder and its parents, each followed by its `conf`
+ * subfolder; null if there is none.
+ */
 export function nearest<T>(file: string, base: string, find: (folder: string) => T | null): T | null {
   let around = path.dirname(file);
   for (let level = 0; level < levelsMost; level++, around = path.join(around, '..')) {
@@ -20,13 +23,16 @@ export function nearest<T>(file: string, base: string, find: (folder: string) =>
   return null;
 }
 
-/** Folders around are read below the base and where RocketMQ is installed: what else lies around is somebody else's. */
+/**
+ * Whether a parent folder may be searched: it is under `base` or looks like a RocketMQ installation. Other folders are
+ * unrelated to the deployment.
+ */
 function isOfSite(folder: string, base: string): boolean {
   const [first] = path.relative(base, path.resolve(base, folder)).split(path.sep);
   return first !== '..' || existsSync(path.resolve(base, folder, 'conf'));
 }
 
-/** Throws `SetupError` for what cannot be read. */
+/** Reads a text file. Throws `SetupError` if it cannot be read. */
 export function textOf(file: string, base: string): string {
   try {
     return decoded(readFileSync(path.resolve(base, file)));

@@ -10,7 +10,7 @@ import { writeControllers } from './new-controllers.ts';
 
 const to = parseOneTarget('apache:5.3.3');
 
-test('new controllers are one group, and start as the brokers of the user do', async () => {
+test("new controllers form one group, and are deployed the same way as the user's brokers", async () => {
   await using folder = await temporaryFolder();
   writeFiles(folder.path, composeFiles);
   const { deployment } = readDeployment({ base: folder.path, paths: ['.'] });
@@ -21,7 +21,7 @@ test('new controllers are one group, and start as the brokers of the user do', a
   const compose = readFileSync(path.join(folder.path, 'new/mq2/docker-compose.yml'), 'utf8');
   assert.match(compose, /image: apache\/rocketmq:5\.3\.3\n/);
   assert.match(compose, /ports: \["9900:9900"\]/);
-  // Docker makes the folder of its data for root.
+  // Docker creates the data folder with root as its owner.
   assert.match(compose, /^ +user: root$/m);
   writeControllers('mq1', path.join(folder.path, 'plain'), [], to);
   assert.deepEqual(readdirSync(path.join(folder.path, 'plain/mq1')), ['controller.conf']);

@@ -10,14 +10,15 @@ import { runnableImage } from '../platforms/release-edits.ts';
 const port = 9878;
 
 /**
- * Writes the files of new controllers, a folder for each host, in the form that the brokers have: a manifest, or a configuration with
- * a Compose file. For scripts and units it is the configuration alone, and the runbook has the file that starts it.
- * @param list `mq1,mq2,mq3`, with ports where they are not 9878
+ * Writes the files for new controllers, one folder per host, deployed the same way as the brokers: a manifest, or a
+ * configuration with a Compose file. For scripts and systemd units only the configuration is written, and the runbook
+ * contains the start file.
+ * @param list hosts such as `mq1,mq2,mq3`, each with a port unless it is 9878
  */
 export function writeControllers(list: string, folder: string, brokers: readonly ConfFile[], to: Target): void {
   const given = list.split(/[,;]/).map((item) => addressOf(item.trim()));
   const pods = brokers.find(({ facts }) => facts.workload?.kind === 'kubernetes')?.facts.workload!.pods;
-  // A name that no Service can have is a host outside of Kubernetes.
+  // A name that is not a valid Service name denotes a host outside Kubernetes.
   const podImage =
     pods !== undefined && given.every((address) => /^[a-z][a-z\d-]*:/.test(address))
       ? runnableImage(pods.image, to)

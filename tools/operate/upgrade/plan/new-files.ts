@@ -14,12 +14,12 @@ export interface PlannedFiles {
 
 export type Lines = ConfFile['facts']['pairs'];
 
-/** The lines of a member's file as a plan leaves them. Those that it does not change are the same objects. */
+/** Returns the lines of a member's file after the whole plan. Unchanged lines keep their object identity. */
 export function linesAfter(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): Lines {
   return linesBy(stepsOn(script, member), member, file);
 }
 
-/** The lines that a member has at its last start: a step behind that may remove some again. */
+/** Returns the lines of a member's file at its last start. A later step may remove some of them. */
 export function linesToStart(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): Lines {
   const steps = stepsOn(script, member);
   const last = steps.findLastIndex(({ action }) => action.verb === 'start');
@@ -30,7 +30,7 @@ function linesBy(steps: readonly ScriptStep[], member: SiteMember, file: ConfFil
   return steps.reduce((lines, step) => changedBy(step, member, file, lines), file.facts.pairs);
 }
 
-/** A step sets or removes keys, or does neither. */
+/** Applies a `set` or `unset` step to the lines. Other steps leave them unchanged. */
 function changedBy({ action }: ScriptStep, { labels }: SiteMember, file: ConfFile, lines: Lines): Lines {
   const without = (keys: readonly string[]) => lines.filter(({ key }) => !keys.includes(key));
   if (action.verb === 'unset') return without(action.of);

@@ -13,7 +13,7 @@ const controllersSince = '5.0.0';
 
 type PlanFor = (upgrade: Upgrade) => UpgradePlan | null;
 
-/** What a user can do when no plan leads from one release to the other, the best first; empty when nothing is known. */
+/** Returns advice for when no plan leads from one release to the other; empty if there is none. */
 export function otherWays(upgrade: Upgrade, planFor: PlanFor): string[] {
   const { servers, from, to } = upgrade;
   if (from.rocketmq === null || to.rocketmq === null || from.rocketmq === to.rocketmq) return [];
@@ -39,7 +39,10 @@ function wayBack({ servers, from, to }: Upgrade, planFor: PlanFor): string[] {
   ];
 }
 
-/** The nearest release before the wanted one that a plan leads to, else the nearest after it. */
+/**
+ * Suggests a different target release that a plan can reach: the nearest before the requested one, otherwise the
+ * nearest after it.
+ */
 function byAnotherRelease({ servers, from, to }: Upgrade, planFor: PlanFor): string | null {
   const [start, end] = [from.rocketmq!, to.rocketmq!];
   const others = listedReleases().filter((release) => gt(release, start) && release !== end);
@@ -62,14 +65,17 @@ function withoutControllers({ servers, from, to }: Upgrade, planFor: PlanFor): s
   return plan === null ? null : `One plan fits if you leave out the controllers' files: ${plan.name}. ${plan.title}.`;
 }
 
-/** The plans for releases up to 5.1.0 begin new controllers without the old data, and so wherever they run. */
+/**
+ * Suggests moving controllers out of the NameServers. Plans for releases up to 5.1.0 start new controllers without the
+ * old data, so these can run anywhere.
+ */
 function outOfNameservers({ servers }: Upgrade): string | null {
   return servers.some(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress !== null)
     ? "First move the controllers' settings to separate files, and remove enableControllerInNamesrv from the NameServers' files."
     : null;
 }
 
-/** Releases from 5.3.0 to 5.3.2 have both kinds of access control. */
+/** Suggests migrating to users before the upgrade. Releases 5.3.0 to 5.3.2 support both kinds of access control. */
 function usersFirst({ servers }: Upgrade): string | null {
   return servers.some(({ file }) => isOn(settingsOf(file).aclEnable))
     ? `Before the upgrade, switch the brokers to authentication with users: \`${ownCommand('doctor', '<files>')}\` lists the settings. Then rehearse again.`

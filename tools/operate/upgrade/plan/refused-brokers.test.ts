@@ -10,7 +10,7 @@ import { sampleServers } from '../testing/samples.fixture.ts';
 
 const real = 'npm run rehearse -- conf/ --from apache:4.9.7';
 
-test('settings with which brokers would not serve are reported before anything starts, with the command that goes on', async () => {
+test('unsupported broker settings are rejected before anything starts, with the command that uses the real releases', async () => {
   await using folder = await temporaryFolder();
   const check = (line: string, from: string, to: string, overrides: Settings = {}) => {
     for (const i of [0, 1])

@@ -12,8 +12,9 @@ interface Refused {
 }
 
 /**
- * Throws `SetupError` when brokers could not serve the rehearsal with their settings, with the command that goes on.
- * @param real the command for the real releases, null when they run anyway
+ * Throws `SetupError` if the brokers have settings with which they could not run in the rehearsal.
+ * @param real the command that rehearses with the real releases, suggested in the error; null if those are already in
+ * use
  */
 export function assertServing(upgrade: Upgrade, overrides: Settings, real: string | null): void {
   const brokers = upgrade.servers.filter(({ role }) => role === 'broker');
@@ -34,7 +35,7 @@ export function assertServing(upgrade: Upgrade, overrides: Settings, real: strin
   throw new SetupError([...reasons, ...ways].join('\n'));
 }
 
-/** Each key once, as the release refuses it that runs first. */
+/** Returns a broker's unsupported settings, each key once, with the reason from the first release that rejects it. */
 function refusedOf({ file, joins }: Server, { from, to }: Upgrade, overrides: Settings): Refused[] {
   const found = (target: Target) => {
     const read = target.rocketmq === null ? file : new ConfFile({ ...file.facts, version: target.rocketmq });

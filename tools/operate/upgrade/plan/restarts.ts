@@ -6,7 +6,10 @@ import type { Server } from '../site/server.ts';
 
 type Role = Server['role'];
 
-/** The roles that a stage can be run for one at a time. A NameServer can carry a controller. */
+/**
+ * For each stage selector, the roles whose servers the stage handles one at a time. A NameServer may contain a
+ * controller.
+ */
 const rolesOfStage: Readonly<Record<StageSelector, readonly Role[]>> = {
   once: [],
   'each group': [],
@@ -20,7 +23,7 @@ const rolesOfStage: Readonly<Record<StageSelector, readonly Role[]>> = {
   'each master': ['broker'],
 };
 
-/** Any other selector names brokers. */
+/** The roles that each step selector covers. Selectors not listed here cover brokers. */
 const rolesOfStep: Readonly<Partial<Record<StepSelector, readonly Role[]>>> = {
   everything: ['namesrv', 'controller', 'broker'],
   NameServers: ['namesrv'],
@@ -28,7 +31,7 @@ const rolesOfStep: Readonly<Partial<Record<StepSelector, readonly Role[]>>> = {
   'joining controllers': ['controller'],
 };
 
-/** How a plan restarts the servers of a role. */
+/** Determines whether a plan upgrades, reconfigures and stops the servers of a role one by one or together. */
 export function restartsOf(
   { stages }: UpgradePlan,
   role: Role,

@@ -2,7 +2,7 @@ import { confIdOf } from '../site/shared-conf.ts';
 import { linesToStart, type PlannedFiles } from './new-files.ts';
 import { stepsOn } from './steps-on.ts';
 
-/** Keys for which the plan needs different values in a configuration that several servers read. */
+/** Returns, for each configuration shared by several servers, the keys for which the plan needs different values. */
 export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Map<string, string[]> {
   const readers = members.flatMap((member) => {
     const server = serverOf(member);
@@ -24,7 +24,7 @@ export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Ma
   return new Map(conflicts.filter(([, keys]) => keys.length > 0));
 }
 
-/** The dangers that those conflicts are. */
+/** Returns a danger message for each shared configuration that has conflicting keys. */
 export function conflictsIn(files: PlannedFiles): string[] {
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   return [...conflictingKeys(files)].map(([id, keys]) => {

@@ -13,7 +13,7 @@ export function stepsOn(script: readonly ScriptStep[], member: SiteMember): read
   return indexes.get(script)!.get(member) ?? [];
 }
 
-/** Whether a step gives a member the new release. */
+/** Whether any step upgrades the member to the new release. */
 export function isUpgraded(script: readonly ScriptStep[], member: SiteMember): boolean {
   return stepsOn(script, member).some(({ action }) => action.verb === 'upgrade' && action.of === 'to');
 }

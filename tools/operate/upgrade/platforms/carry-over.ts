@@ -7,9 +7,10 @@ import { hasAccessControl, type Task } from './platform.ts';
 const accountFiles = ['plain_acl.yml', 'acl/plain_acl.yml', 'tools.yml'];
 
 /**
- * Gives the new release the user's conf folder. No input shows which files there were edited, so all of them replace Apache's samples.
- * @param homes folders of the releases; null if unknown
- * @param neighbours the servers of its host
+ * Returns the task that copies the user's `conf` folder into the new release. It is unknown which files the user
+ * edited, so all of them replace Apache RocketMQ's samples.
+ * @param homes the installation folders of both releases; null if unknown
+ * @param neighbours the servers on the same host
  */
 export function carryOver(
   server: Server,

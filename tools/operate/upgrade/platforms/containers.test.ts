@@ -16,7 +16,7 @@ const placesOf = (servers: readonly Server[]) =>
     return [server.name, server.address, within === null ? file : `${within} in ${file}`];
   });
 
-test('a container is called by its service or pod, and a text by the file that has it', async () => {
+test('a containerized server is named after its service or pod, and an embedded configuration after its file', async () => {
   assert.deepEqual(placesOf(await serversIn(composeFiles)), [
     ['namesrv', 'namesrv:9876', 'its command in compose.yaml'],
     ['broker-a', 'broker-a:10911', 'broker-a.conf'],
@@ -29,7 +29,7 @@ test('a container is called by its service or pod, and a text by the file that h
   ]);
 });
 
-test('replicas that read one configuration are a process each, and so is a controller that only its address tells', async () => {
+test('each replica of a shared configuration is a separate server, as is a controller known only by its address', async () => {
   const servers = await serversIn(electedFiles());
   assert.deepEqual(
     servers.map(({ role, group, address }) => [role, group, address]),
@@ -41,14 +41,14 @@ test('replicas that read one configuration are a process each, and so is a contr
   );
 });
 
-test('several brokers of fixed roles cannot have one configuration', async () => {
+test('several brokers with fixed roles that share one configuration are rejected', async () => {
   await assert.rejects(
     serversIn(electedFiles([])),
     /^SetupError: mq\.yaml:\d+ starts 2 brokers with one configuration, .* broker-a with brokerId 0\. Pass the configuration/,
   );
 });
 
-test('each pod has its own entry among the peers of controllers', async () => {
+test('each controller pod gets its own id from the peer list', async () => {
   const peers = [0, 1, 2].map((i) => `n${i}-controller-${i}.controller:9878`).join(';');
   const files = {
     ...electedFiles(),
@@ -84,7 +84,7 @@ const composeWith = (from: string, to: string): Files => ({
   'compose.yaml': composeFiles['compose.yaml']!.replaceAll(from, to),
 });
 
-test('paths with the release move with the image, and the rollback restores each line', async () => {
+test('paths that contain the release are changed together with the image, and the rollback restores each line', async () => {
   const { partsOf, rollbackOf } = await runbookForFiles(
     composeWith('/home/rocketmq/broker.conf', '/home/rocketmq/rocketmq-4.9.7/b.conf'),
   );
@@ -99,7 +99,7 @@ test('paths with the release move with the image, and the rollback restores each
   );
 });
 
-test('a store stays where it is mounted, also in a folder that is named after a release', async () => {
+test("a store's mount path is not changed, even if it contains the release number", async () => {
   const store = '/home/rocketmq/rocketmq-4.9.7/store';
   const files = composeWith('broker-a:/home/rocketmq/store', `broker-a:${store}`);
   const { partsOf } = await runbookForFiles({
@@ -109,7 +109,7 @@ test('a store stays where it is mounted, also in a folder that is named after a 
   assert.deepEqual(editsAmong(partsOf('upgrade', 'broker-a')), ['compose.yaml:6 image: apache/rocketmq:5.3.3']);
 });
 
-test('an image from a variable is pinned for one service, and one without a release is asked for', async () => {
+test('an image tag from a variable is pinned per service, and a tag without a release raises a question', async () => {
   const pinned = await runbookForFiles({ ...composeWith(':4.9.7', ':${TAG}'), '.env': 'TAG=4.9.7\n' });
   assert.deepEqual(editsAmong(pinned.partsOf('upgrade', 'broker-a')), ['compose.yaml:6 image: apache/rocketmq:5.3.3']);
   assert.deepEqual(editsAmong(pinned.rollbackOf('upgrade', 'broker-a')), [
@@ -120,7 +120,7 @@ test('an image from a variable is pinned for one service, and one without a rele
   assert.deepEqual(editsAmong(partsOf('upgrade', 'broker-a')), []);
 });
 
-test('a call of Compose keeps its folder, variables and options, and one that is not resolved is asked for', async () => {
+test("Compose commands keep the folder, variables and options of the user's script; an unresolved call raises a question", async () => {
   const startBy = async (script: string) => {
     const { partsOf, runbook } = await runbookForFiles({ ...composeFiles, 'prod.env': 'A=1\n', 'up.sh': script });
     return [...commandsAmong(partsOf('start', 'broker-a')), ...runbook.decisions.map((text) => text.split('?')[0])];
@@ -135,7 +135,7 @@ test('a call of Compose keeps its folder, variables and options, and one that is
     assert.deepEqual(await startBy(script), ['How is Compose called in up.sh:2']);
 });
 
-test('a container that only the upgrade starts is run in its own folder, and removed by the rollback', async () => {
+test('a container added by the upgrade is started from its own folder, and removed by the rollback', async () => {
   const service =
     '{ image: "apache/rocketmq:5.3.3", command: sh mqcontroller -c /c.conf, volumes: ["./c.conf:/c.conf"] }';
   const files = {
@@ -151,7 +151,7 @@ test('a container that only the upgrade starts is run in its own folder, and rem
   assert.equal(commandsAmong(rollbackOf('start', 'controller')).at(-1), 'docker compose rm -f controller');
 });
 
-test('mqadmin is that of the new release, in the network of the servers', async () => {
+test("mqadmin runs from the new release's image, in the network of the servers", async () => {
   const admin = async (files: Files) =>
     commandsAmong((await runbookForFiles(files)).preparation).find((line) => line.includes('mqadmin'))!;
   const network = async (more: string, ofBroker = '') => {
@@ -168,7 +168,7 @@ test('mqadmin is that of the new release, in the network of the servers', async 
   assert.match(await admin(kubernetesFiles), / --restart=Never --image=apache\/rocketmq:5\.3\.3 -- sh mqadmin /);
 });
 
-test('stores are converted outside of containers, which have no Switchlab', async () => {
+test('the notes say to convert stores outside the containers, which do not include Switchlab', async () => {
   const servers = await serversIn(composeFiles);
   const notes = (plan: string) => notesOf(readPlan(plan), { servers }).join('\n');
   assert.match(
@@ -178,7 +178,7 @@ test('stores are converted outside of containers, which have no Switchlab', asyn
   assert.doesNotMatch(notes('fixed-roles'), /Convert the stores/);
 });
 
-test('a store that is kept for the way back outlives the container that copies it', async () => {
+test('the notes warn that a store backup must be kept outside the container that makes it', async () => {
   const notesFor = async (files: Files) =>
     notesOf(readPlan('master-slave-by-copy'), { servers: await serversIn(files) }).join('\n');
   assert.match(
@@ -191,7 +191,7 @@ test('a store that is kept for the way back outlives the container that copies i
   );
 });
 
-test('a ConfigMap of another manifest is applied before its pods', async () => {
+test('a ConfigMap in another manifest is applied before the pods that use it', async () => {
   const [conf, ...sets] = kubernetesFiles['mq.yaml']!.split(/^---$/m);
   const { partsOf } = await runbookForFiles({ 'conf.yaml': conf!, 'mq.yaml': sets.join('---') });
   assert.deepEqual(commandsAmong(partsOf('start', 'broker-a-0')), ['kubectl apply -f conf.yaml -f mq.yaml']);
@@ -210,7 +210,7 @@ test('pods of one StatefulSet stop and start in the order of their numbers', asy
   );
 });
 
-test('the image names the release that runs', async () => {
+test('the running release is detected from the image tag', async () => {
   const brokers = (await serversIn(electedFiles())).filter(({ role }) => role === 'broker');
   const { target, origin } = runningRelease(brokers.map(({ file }) => file));
   assert.deepEqual([target.name, target.rocketmq], ['reference:new as 5.1.0', '5.1.0']);

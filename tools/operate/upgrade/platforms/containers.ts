@@ -7,30 +7,30 @@ import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { splitList } from '../site/namesrvs.ts';
 
-/** One container among those that a Compose file or a manifest starts with one configuration. */
+/** One of the containers that a Compose file or manifest starts from the same configuration. */
 export interface Container {
   readonly workload: Workload;
-  /** Name of its pod, or of its service, with a number where that has several containers. */
+  /** The name of the pod or service. If a service has several containers, a number is appended. */
   readonly name: string;
-  /** Its place among the pods of its StatefulSet, or the containers of its service, from 0. */
+  /** The zero-based position among the pods of the StatefulSet or the containers of the service. */
   readonly index: number;
-  /** How many there are. */
+  /** The number of pods or containers in the StatefulSet or service. */
   readonly count: number;
-  /** The pods behind it, where brokers know several by one name. */
+  /** The pods that this entry represents, if brokers reach several pods through one name. */
   readonly standsFor?: readonly string[];
-  /** The machine that Docker runs on, as the user named it; null when nobody did. */
+  /** The Docker host as the user named it; null if not given. */
   readonly machine: string | null;
 }
 
-/** A deployment in which each container has a file of its own. */
+/** A deployment in which each container has its own `ConfFile`. */
 export interface Contained {
   readonly deployment: Deployment;
   readonly containerOf: ReadonlyMap<ConfFile, Container>;
 }
 
 /**
- * Gives each container of a deployment its own configuration, at the name by which the others reach it. Throws `SetupError` when
- * several containers would be the same process.
+ * Gives each container of a deployment its own configuration, with the host name by which other servers reach it.
+ * Throws `SetupError` if several containers would have the same broker identity.
  */
 export function eachContainer(deployment: Deployment): Contained {
   const referenced = referencedHosts(deployment);
@@ -48,14 +48,14 @@ export function eachContainer(deployment: Deployment): Contained {
   return { deployment: new Deployment(files, probes, workloads, auxiliaryFiles), containerOf };
 }
 
-/** Whether the address of a server has a name that only its Docker network or Kubernetes resolves. */
+/** Whether a server's host name resolves only inside its Docker network or Kubernetes cluster. */
 export function hasInternalName({ container, address }: { container: Container | null; address: string }): boolean {
   if (container === null || container.workload.onHostNetwork) return false;
   const { host } = parseAddress(address);
   return container.workload.docker?.names.includes(host) ?? isOneOf(host, namesOf(container));
 }
 
-/** Pods of NameServers or controllers that the RocketMQ operator runs. It gives them no file. */
+/** Returns the NameServer or controller pods that the RocketMQ operator manages. They have no configuration file. */
 export function operatedPods({ workloads }: Deployment, role: 'namesrv' | 'controller'): Container[] {
   const workload = workloads.find((one) => one.kind === 'operator' && one.role === role);
   if (workload === undefined) return [];
@@ -68,7 +68,8 @@ export function operatedPods({ workloads }: Deployment, role: 'namesrv' | 'contr
 function containersOf(workload: Workload, file: ConfFile, referenced: readonly string[]): Container[] {
   const { name, replicas, pods } = workload;
   const all = pods?.names ?? [];
-  // Pods of one set that read different texts begin at the one that the workload is called by.
+  // If the pods of one StatefulSet read different configurations, the workload is named after the first pod that reads
+  // this one.
   const first = Math.max(0, all.indexOf(name));
   const count = Math.max(all.length, replicas);
   const machine = givenHost(file.facts);
@@ -81,7 +82,7 @@ function containersOf(workload: Workload, file: ConfFile, referenced: readonly s
   if (file.role !== 'namesrv' || isEmbedded(file)) return containers;
   const byHost = Map.groupBy(containers, (container) => referencedName(container, referenced));
   if (byHost.size > 1) byHost.delete(null);
-  // Behind one name for several of them, brokers see one.
+  // Several NameServers behind one host name look like a single one to brokers.
   return [...byHost.values()].map((same) => {
     const { index } = same[0]!;
     return {
@@ -95,7 +96,10 @@ function containersOf(workload: Workload, file: ConfFile, referenced: readonly s
   });
 }
 
-/** Brokers of one configuration differ by the role that controllers give them, or by the name of their machine. */
+/**
+ * Throws `SetupError` unless brokers that share a configuration are still distinct: controllers assign their ids, or
+ * `brokerName` defaults to the host name.
+ */
 function assertDistinct(file: ConfFile, { path, line, pods, replicas }: Workload): void {
   const isOwnGroup = file.given('brokerName') === undefined;
   if (inControllerMode(file) || isOwnGroup) return;
@@ -106,7 +110,7 @@ function assertDistinct(file: ConfFile, { path, line, pods, replicas }: Workload
   );
 }
 
-/** The machine as the user named it. By default it has the name of its workload. */
+/** Returns the host that the user specified, or null if it is the default, which is the workload's name. */
 function givenHost({ host, workload }: ConfFile['facts']): string | null {
   return host === null || host.split(' of ')[0] === workload?.name ? null : host;
 }
@@ -120,7 +124,8 @@ function fileOf(
 ): ConfFile {
   const { brokers } = deployment;
   const { workload, name } = container;
-  // What a container of another machine connects to is a published port of this one, which its brokers name.
+  // Containers on other machines connect to a published port of this machine, whose address is the `brokerIP1` of the
+  // brokers in the same file.
   const addressOfMachine = () => {
     const beside = brokers.filter((broker) => broker.facts.workload?.path === workload.path);
     const named = beside.flatMap((broker) => broker.given('brokerIP1')?.value.trim() ?? []);
@@ -134,14 +139,14 @@ function fileOf(
   return new ConfFile({ ...facts, host, pairs, workload: { ...workload, name, replicas: 1 } });
 }
 
-/** The operator has brokers connect to a Service, which leads to each of its controllers. */
+/** Expands `controllerAddr` to all controller pods. The operator points brokers at a Service in front of them. */
 function withEachController(pairs: ConfFile['facts']['pairs'], deployment: Deployment): ConfFile['facts']['pairs'] {
   const controllers = operatedPods(deployment, 'controller');
   const value = controllers.map(({ name, workload }) => `${name}.${workload.name}-svc-headless:9878`).join(';');
   return pairs.map((pair) => (pair.key === 'controllerAddr' && value !== '' ? { ...pair, value } : pair));
 }
 
-/** Scripts of pods find the id of their controller in the list of peers. */
+/** Sets `controllerDLegerSelfId` by finding the pod in the peer list, as the start scripts of pods do. */
 function withOwnId({ pairs }: ConfFile['facts'], container: Container): ConfFile['facts']['pairs'] {
   const list = pairs.findLast(({ key }) => key === 'controllerDLegerPeers');
   const own = readPeers(list?.value ?? '').peers.find(({ host }) => isOneOf(host, namesOf(container)));
@@ -151,7 +156,7 @@ function withOwnId({ pairs }: ConfFile['facts'], container: Container): ConfFile
   return [...pairs.filter((pair) => pair.key !== key), { key, value: own.id, line }];
 }
 
-/** Names by which others can reach a container, that of itself alone first. */
+/** Returns the host names by which a container can be reached, starting with the one that is unique to it. */
 function namesOf({ workload, name, count }: Container): string[] {
   const { pods, docker } = workload;
   const ofPod = pods?.serviceName ? [`${name}.${pods.serviceName}`] : [];
@@ -160,13 +165,13 @@ function namesOf({ workload, name, count }: Container): string[] {
   return [...ofPod, ...(ofPod.length === 0 ? [name] : []), ...services, ...ofDocker, workload.name];
 }
 
-/** The name that others really use; null when none does. */
+/** Returns the container's host name that other servers' configurations use; null if none does. */
 function referencedName(container: Container, referenced: readonly string[]): string | null {
   const names = namesOf(container);
   return referenced.find((host) => isOneOf(host, names)) ?? null;
 }
 
-/** The namespace may be left out: `namesrv.mq.svc.cluster.local` is `namesrv`. */
+/** Whether `host` is one of `names`, ignoring the namespace: `namesrv.mq.svc.cluster.local` matches `namesrv`. */
 function isOneOf(host: string, names: readonly string[]): boolean {
   const asked = partsOf(host);
   return names.some((name) => {
@@ -175,7 +180,7 @@ function isOneOf(host: string, names: readonly string[]): boolean {
   });
 }
 
-/** Hosts of NameServers and controllers in the lists that processes have. */
+/** Returns the hosts listed in `namesrvAddr`, `controllerAddr` and `controllerDLegerPeers`. */
 function referencedHosts({ files }: Deployment): string[] {
   const lists = files.flatMap((file) =>
     file.role === 'broker' ? [file.text('namesrvAddr'), file.text('controllerAddr')] : [],

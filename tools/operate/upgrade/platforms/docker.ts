@@ -14,7 +14,7 @@ import { withSharedRelease } from './file-edits.ts';
 const stopSeconds = 120;
 const stopTimeout = String(stopSeconds);
 
-/** A container of Docker Compose or `docker run`. */
+/** Returns the platform for a container started by Docker Compose or `docker run`. */
 export function dockerPlatform(server: Server, context: PlatformContext): Platform {
   const { workload } = server.container!;
   const { compose, image: old } = workload.docker!;
@@ -32,7 +32,8 @@ export function dockerPlatform(server: Server, context: PlatformContext): Platfo
     stop: () => commands.stop,
     start: () => commands.start,
     switchTo: (to) => release.switchTo(to),
-    // A container of its own has all commands of the new release, whatever runs now.
+    // Run `mqadmin` in a separate container, so that it has all commands of the new release whichever release is
+    // running.
     mqadmin: (args) =>
       command(host, [
         'docker',
@@ -77,7 +78,10 @@ export function adminImage({ container }: Server, { to }: PlatformContext): stri
   return runnableImage(imageIn(container!.workload), to);
 }
 
-/** The first process of the images is a shell, which passes no signal on: without `mqshutdown`, a server is killed. */
+/**
+ * Returns the command that stops a server gracefully from inside its container; null for a NameServer. The images'
+ * first process is a shell that does not forward signals, so without `mqshutdown` the server is killed.
+ */
 export function shutdownInside({ role }: Server): string[] | null {
   return role === 'namesrv' ? null : ['sh', 'mqshutdown', role];
 }
@@ -178,7 +182,10 @@ function runCommands(server: Server, { joins }: PlatformContext): Commands {
   };
 }
 
-/** The network in which the addresses of all servers resolve: a command about one server also names the NameServers. */
+/**
+ * Returns the Docker network in which all servers' addresses resolve. A command about one server also needs to reach
+ * the NameServers.
+ */
 function networkOf({ container, machine }: Server, { servers }: PlatformContext): string {
   const { docker, path: file, onHostNetwork } = container!.workload;
   if (onHostNetwork || !servers.some((other) => other.machine === machine && hasInternalName(other))) return 'host';

@@ -4,7 +4,7 @@ import { excerpt } from './excerpt.ts';
 
 const shown = (line: string) => excerpt(line, line.replaceAll('4.9.7', '5.3.3'))[1];
 
-test('a line of syntax, paths and RocketMQ options stays whole, so that patch can apply it', () => {
+test('a line with only syntax, paths and RocketMQ options is shown in full, so that patch can apply it', () => {
   for (const line of [
     '    image: apache/rocketmq:4.9.7',
     '  - {name: namesrv, image: "apache/rocketmq:4.9.7", command: [sh, mqnamesrv]}',
@@ -16,7 +16,7 @@ test('a line of syntax, paths and RocketMQ options stays whole, so that patch ca
     assert.equal(shown(line), line.replace('4.9.7', '5.3.3'));
 });
 
-test('any other text is left out, also inside of a word', () => {
+test('text that is not known to be harmless is omitted, even within a word', () => {
   const expected = {
     'docker run -e A=x apache/rocketmq:4.9.7 sh mqbroker': '… apache/rocketmq:5.3.3 sh mqbroker',
     '  image: apache/rocketmq:4.9.7 # x': '  image: apache/rocketmq:5.3.3 …',
@@ -27,7 +27,7 @@ test('any other text is left out, also inside of a word', () => {
   for (const [line, text] of Object.entries(expected)) assert.equal(shown(line), text);
 });
 
-test('a replacement with another number of words is shown whole', () => {
+test('a replacement with a different number of words is shown in full', () => {
   assert.deepEqual(excerpt('TimeoutStopSec=1min 5s', 'TimeoutStopSec=600'), [
     'TimeoutStopSec=1min 5s',
     'TimeoutStopSec=600',

@@ -8,7 +8,10 @@ type Pair = readonly [before: string, after: string];
 /** Separates the parts of a mount, a class path or a URL. */
 const partSeparator = /(@(?!sha256:)|:(?=[/$])|\?)/;
 
-/** Two versions of a line, with the words that differ. The text between those words is shown only if it is known to be harmless. */
+/**
+ * Abridges the old and new versions of a line to the words that differ. Unchanged text is shown only if it is known to
+ * contain no secret.
+ */
 export function excerpt(before: string, after: string): Pair {
   const pieces = aligned(before.split(wordSeparator), after.split(wordSeparator)).flatMap((words) =>
     words[0] === words[1] ? [words] : aligned(words[0].split(partSeparator), words[1].split(partSeparator)),
@@ -18,7 +21,7 @@ export function excerpt(before: string, after: string): Pair {
   for (const piece of pieces) {
     if (piece[0] === piece[1]) unchanged += piece[0];
     else {
-      // The name of the variable that changes is no value.
+      // Always show the name of a variable whose value changes: a name is not a secret.
       const [, text = unchanged, name = ''] = /^((?:.*[\s"'])?)(\w+=["']?)$/s.exec(unchanged) ?? [];
       const own = abridged(text) + name;
       shown.push([own, own], piece);
@@ -33,7 +36,10 @@ function abridged(text: string): string {
   return isPlainText(text) ? text : `${/^\s*/.exec(text)![0]}${omitted}${/\s$/.test(text) ? ' ' : ''}`;
 }
 
-/** Pairs the items by position. If the lists differ in length, all between their common beginning and end is one pair. */
+/**
+ * Pairs the items by position. If the lists differ in length, everything between their common prefix and suffix forms
+ * one pair.
+ */
 function aligned(old: readonly string[], next: readonly string[]): Pair[] {
   if (old.length === next.length) return old.map((item, i) => [item, next[i]!]);
   const most = Math.min(old.length, next.length);

@@ -16,7 +16,7 @@ export function newFile(file: string, lines: readonly string[]): FileEdit {
   return { kind: 'edit', file, lines: lines.map((after, i) => ({ line: i + 1, before: null, after })) };
 }
 
-/** The edits as the runbook shows them: reversed for the old release, and without unrelated values. */
+/** Formats edits for the runbook: reversed if `release` is the old one, and with unrelated values omitted. */
 export function editsFor(release: 'old' | 'new', edits: readonly FileEdit[]): Part[] {
   const shown = edits.map(({ kind, file, lines }) => ({
     kind,
@@ -33,14 +33,14 @@ export function editsFor(release: 'old' | 'new', edits: readonly FileEdit[]): Pa
   return [...shown, ...(isAbridged ? [note] : [])];
 }
 
-/** The names of a few servers, or the number of many. */
+/** Lists up to three servers by name; for more, gives their number. */
 export function othersText(others: readonly Server[]): string {
   return others.length > 3 ? `${others.length} other servers` : others.map(({ name }) => name).join(', ');
 }
 
 /**
- * The operations of a server whose release is written in lines that others use too. Such a line may have been switched for another
- * server since, so each start first makes sure of it.
+ * Wraps the platform of a server whose release is set in lines shared with other servers. These lines may have been
+ * changed for another server, so a start on the old release first changes them back.
  */
 export function withSharedRelease<P extends Platform>(platform: P, others: readonly Server[]): P {
   if (others.length === 0) return platform;
@@ -63,7 +63,7 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
   };
 }
 
-/** A pattern that matches just this text. */
+/** Escapes text for use in a regular expression. */
 export function literal(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`);
 }

@@ -9,7 +9,7 @@ const controller = {
   'controller.conf': 'controllerDLegerGroup=mq\ncontrollerDLegerPeers=n0-10.0.0.9:9878\ncontrollerDLegerSelfId=n0\n',
 };
 
-/** The runbook with the store of the slave mounted from this source. */
+/** Builds a runbook in which the slave's store is mounted from `source`. */
 async function mounted(source: string) {
   const compose = composeFiles['compose.yaml']!.replace('"broker-a-s:/home', () => `"${source}:/home`);
   const { partsOf, runbook } = await runbookForFiles({ ...composeFiles, ...controller, 'compose.yaml': compose }, plan);
@@ -18,7 +18,7 @@ async function mounted(source: string) {
   return { backup: partsOf('keep', 'broker-a-s'), textOf, decisions: runbook.decisions.join('\n') };
 }
 
-test('a command on the store of a container has the path of its bind mount', async () => {
+test("a command on a container's store uses the host path of its bind mount", async () => {
   const { backup, textOf } = await mounted('/srv/s');
   assert.deepEqual(commandsAmong(backup), ['mkdir /srv/s.kept', 'cp -a /srv/s/. /srv/s.kept/']);
   assert.match(textOf('clear'), /store is a path in the container\. On the host, it is \/srv\/s\./);
@@ -35,7 +35,7 @@ test('a relative bind mount stays relative to the Compose file', async () => {
   });
 });
 
-test('for a volume, a variable or a pod, the runbook asks for the path and prints no command', async () => {
+test('for a store on a volume, a variable path or a pod, the runbook asks for the path and prints no command', async () => {
   for (const source of ['broker-a-s', '${DATA:-./data}/s', '~/s']) {
     const { backup, decisions } = await mounted(source);
     assert.deepEqual(commandsAmong(backup), [], source);

@@ -3,7 +3,10 @@ import { placeOnMachine } from '../../../model/deployment/place-on-machine.ts';
 import type { HostPath } from '../../../lab/upgrade/operations.ts';
 import type { Server } from '../site/server.ts';
 
-/** Where a folder of a container is on its host. Only a bind mount of Docker that is written without variables shows that. */
+/**
+ * Maps a folder in a container to its path on the host. The path is known only for a Docker bind mount without
+ * variables.
+ */
 export function hostPathOf(folder: string, { container, sources }: Server): HostPath {
   const { workload } = container!;
   const kept = placeOnMachine(folder, workload.mounts);
@@ -18,7 +21,7 @@ export function hostPathOf(folder: string, { container, sources }: Server): Host
   const unresolved = unknown(`in the folder that ${mount.path}:${mount.line} mounts at ${mount.target}`);
   if (/[$~]/.test(source + (text.split('\n')[mount.line - 1] ?? ''))) return unresolved;
   if (path.isAbsolute(source) && text.includes(mount.source)) return { path: source, description: source };
-  // The reader has resolved a relative source against this machine's copy of the file.
+  // A relative source was resolved against the local copy of the Compose file, so make it relative again.
   const relative = path.relative(path.dirname(workload.path), source);
   if (path.isAbsolute(source) && relative.startsWith('..')) return unresolved;
   const own = relative.startsWith('..') ? relative : `./${relative}`;

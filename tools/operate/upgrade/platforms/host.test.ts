@@ -4,10 +4,10 @@ import { commandsAmong, editsAmong, runbookForFiles } from '../testing/cases.fix
 
 const conf = 'brokerName=a\nbrokerId=0\nbrokerIP1=10.0.0.1\nnamesrvAddr=10.0.0.9:9876\n';
 
-/** The runbook for a broker that this file starts. */
+/** Builds the runbook for a broker started by the given script or unit. */
 const startedBy = (name: string, text: string) => runbookForFiles({ [name]: `${text}\n`, 'broker-a.conf': conf });
 
-test('a unit gets the program of the new release, and keeps its configuration', async () => {
+test("a systemd unit is switched to the new release's program and keeps its configuration path", async () => {
   const { partsOf, rollbackOf } = await startedBy(
     'mq.service',
     '[Service]\nEnvironment=ROCKETMQ_HOME=/opt/mq\nExecStart=/opt/mq/bin/mqbroker -c /opt/mq/conf/broker-a.conf',
@@ -27,7 +27,7 @@ test('a unit gets the program of the new release, and keeps its configuration', 
   );
 });
 
-test('a template unit is named with its instance, and a release without a folder of its own is asked for', async () => {
+test('a template unit is addressed with its instance name, and a release in a system folder raises a question', async () => {
   const { partsOf, runbook } = await startedBy(
     'mq@.service',
     '[Service]\nExecStart=/usr/local/bin/mqbroker -c /etc/mq/broker-%i.conf',
@@ -37,7 +37,7 @@ test('a template unit is named with its instance, and a release without a folder
   assert.match(runbook.decisions.join('\n'), /Which folder has the release that mq@\.service starts/);
 });
 
-test('a script that a unit runs is edited, and the unit is started', async () => {
+test('when a unit runs a script, the script is edited and the unit is started', async () => {
   const { partsOf } = await runbookForFiles({
     'run.sh': 'exec /opt/mq/bin/mqbroker -c /etc/broker-a.conf\n',
     'mq.service': '[Service]\nExecStart=/opt/run.sh\n',
@@ -49,7 +49,7 @@ test('a script that a unit runs is edited, and the unit is started', async () =>
   assert.equal(commandsAmong(partsOf('start', 'broker-a'))[0], 'systemctl start mq');
 });
 
-test('a configuration that moves with the release is copied, and a home folder that moves is a danger', async () => {
+test('a configuration inside the release folder is copied, and a user.home inside it is reported as a danger', async () => {
   const script =
     'V=4.9.7\ncd /opt/rocketmq-$V\nexport JAVA_OPT=-Duser.home=/opt/rocketmq-$V/home\nnohup sh bin/mqbroker -c conf/broker-a.conf &';
   const { partsOf, runbook } = await startedBy('start.sh', script);
@@ -61,7 +61,7 @@ test('a configuration that moves with the release is copied, and a home folder t
   assert.match(runbook.dangers.join('\n'), /user\.home in start\.sh would move/);
 });
 
-test('no start command is printed for a script whose call is unknown, or without a script', async () => {
+test('no start command is printed when there is no script, or it is unknown how to call the script', async () => {
   const start = 'sh /opt/mq/bin/mqbroker -c /etc/broker-a.conf';
   for (const script of [
     `case $1 in\nstart) ${start} &\n;;\nesac`,
@@ -82,7 +82,7 @@ test('no start command is printed for a script whose call is unknown, or without
   }
 });
 
-test('an edited line is shown without its other values', async () => {
+test('an edited line is shown without its unrelated values', async () => {
   const { partsOf } = await startedBy(
     'start.sh',
     'JAVA_OPT=-Dtls.keyPassword=hidden sh /opt/mq/bin/mqbroker -c /etc/broker-a.conf &',

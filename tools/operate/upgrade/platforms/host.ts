@@ -10,11 +10,14 @@ import type { Server } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { editBetween, editsFor } from './file-edits.ts';
 
-/** What a script and a unit have in common: a release in a folder, which their files name. */
+/**
+ * The part of a platform common to start scripts and systemd units: the release is installed in a folder that their
+ * files name.
+ */
 export interface HostPlatform extends Omit<Platform, 'stop' | 'start'> {
-  /** Folder of the release that the files name at that point; null if they do not resolve it. */
+  /** Returns the release folder that the files name before or after the switch; null if they do not resolve it. */
   home(isSwitched: boolean): string | null;
-  /** Servers that the same files start. */
+  /** Other servers started by the same files. */
   readonly sharing: readonly Server[];
 }
 
@@ -26,7 +29,7 @@ export function hostServer(server: Server, { servers }: PlatformContext): HostSe
 
 const byHost = new WeakMap<readonly Server[], ReadonlyMap<string | null, readonly Server[]>>();
 
-/** Indexed once, so that asking for every server takes linear time. */
+/** Returns the servers on a host. The list is indexed once, so that querying all servers takes linear time. */
 function onHost(servers: readonly Server[], host: string | null): readonly Server[] {
   if (!byHost.has(servers))
     byHost.set(
@@ -39,7 +42,7 @@ function onHost(servers: readonly Server[], host: string | null): readonly Serve
 /** Servers that reach each other at loopback addresses share one machine, even if those addresses differ. */
 const machineOf = (host: string | null) => (host !== null && isLoopback(host) ? 'localhost' : host);
 
-/** A server of which only the configuration was given. */
+/** Returns the platform for a server for which only the configuration was given, without a start script or unit. */
 export function unknownPlatform(server: Server, context: PlatformContext): Platform {
   const operations = withoutStartFile(hostServer(server, context));
   const { joins } = context;
@@ -161,7 +164,10 @@ function usedPaths({ file }: Server, { conf, userHome }: Installation): string[]
   return [...stores.map((store) => store.trim()), ...[userHome, conf].flatMap((own) => own ?? [])];
 }
 
-/** The scripts of a release obey ROCKETMQ_HOME, which a login shell may have set to another release. */
+/**
+ * Returns an `mqadmin` command for the release in `home`. It sets `ROCKETMQ_HOME`, which the scripts obey and a login
+ * shell may have set to another release.
+ */
 export function mqadminIn(
   host: string,
   home: string | null,
@@ -173,7 +179,10 @@ export function mqadminIn(
   return command(host, ['sh', `${home}/bin/mqadmin`, ...args], { env });
 }
 
-/** Confirmed up to 5.3.3. The edit that `install` gives is harmless where a later script has been fixed. */
+/**
+ * Whether a release's start scripts ignore `JAVA_HOME`. Confirmed up to 5.3.3; the edit from `install` is harmless if a
+ * later script is fixed.
+ */
 const ignoresJavaHome = ({ rocketmq }: Target) => rocketmq !== null && gte(rocketmq, '5.1.0');
 
 export function install({ machine }: Server, home: string | null, { from, to }: PlatformContext): Task {

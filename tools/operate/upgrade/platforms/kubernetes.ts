@@ -12,20 +12,20 @@ import { editBetween, editsFor, withSharedRelease } from './file-edits.ts';
 const readyTimeout = '--timeout=10m';
 const defaultGraceSeconds = 30;
 
-/** `kubectl` in the namespace of a server. */
+/** Returns a `kubectl` command in the server's namespace. */
 export function kubectl({ container }: Server, ...args: string[]): Command {
   const { namespace } = container!.workload.pods!;
   return command(null, ['kubectl', ...(namespace === null ? [] : ['-n', namespace]), ...args]);
 }
 
-/** `kubectl apply` or `diff` for the manifests of a server. Its ConfigMap may be in another file. */
+/** Returns `kubectl apply` or `kubectl diff` for a server's manifests. Its ConfigMap may be in a separate file. */
 export function withManifests(server: Server, verb: 'apply' | 'diff'): Command {
   const { container, file } = server;
   const manifests = new Set([...(/\.ya?ml$/.test(file.path) ? [file.path] : []), container!.workload.path]);
   return kubectl(server, verb, ...[...manifests].flatMap((manifest) => ['-f', manifest]));
 }
 
-/** What all pods have in common, whoever manages them. */
+/** Returns the platform members common to pods from manifests and pods managed by the operator. */
 export function podBasics(server: Server, context: PlatformContext) {
   const run = ['run', 'mqadmin', '--rm', '-i', '--restart=Never', `--image=${adminImage(server, context)}`];
   return {
@@ -33,7 +33,7 @@ export function podBasics(server: Server, context: PlatformContext) {
     mqadmin: (args: readonly string[]) => kubectl(server, ...run, '--', 'sh', 'mqadmin', ...args),
     conf: () => confOf(server),
     publishConf: publishConf(server),
-    // Applying the manifest of a server that joins would start it.
+    // For a new server, applying the manifest would start it too early.
     applyConf:
       isInConfigMap(server) && !context.joins
         ? [prose('Update the ConfigMap. No pod restarts:'), withManifests(server, 'apply')]
@@ -46,14 +46,20 @@ export function podBasics(server: Server, context: PlatformContext) {
 
 const graceOf = ({ container }: Server) => container!.workload.pods!.graceSeconds ?? defaultGraceSeconds;
 
-/** Any other configuration in a manifest is part of the pod template, and applying a change of that restarts pods. */
+/**
+ * Whether the configuration is in a ConfigMap. Any other configuration in a manifest is part of the pod template, so
+ * changing it restarts the pods.
+ */
 function isInConfigMap(server: Server): boolean {
   const { kind, mounts } = server.container!.workload;
   const isMounted = kind === 'operator' || mounts.some((mount) => mount.kind === 'configuration');
   return isMounted && /^[\w.-]+$/.test(confOf(server).within ?? '');
 }
 
-/** A configuration that is a file of its own reaches the pod only through a volume, which applying the manifests does not update. */
+/**
+ * Returns the instruction to copy an edit into the pod's volume. A separate configuration file reaches the pod only
+ * through a volume, which applying the manifests does not update.
+ */
 function publishConf({ file, hasFile, container }: Server): Part[] {
   if (!hasFile || file.facts.within != null) return [];
   const { command: started, mounts } = container!.workload;
@@ -73,7 +79,10 @@ function publishConf({ file, hasFile, container }: Server): Part[] {
   ];
 }
 
-/** Shuts down the server in a pod that is terminating. Any earlier, Kubernetes would restart its container. */
+/**
+ * Returns the instruction to shut down the server in a terminating pod. If it were run before the pod terminates,
+ * Kubernetes would restart the container.
+ */
 export function shutdownPod(server: Server, pod: string, container: string | undefined): Part[] {
   const inside = shutdownInside(server);
   if (inside === null) return [];
@@ -85,7 +94,10 @@ export function shutdownPod(server: Server, pod: string, container: string | und
   ];
 }
 
-/** Pods of a StatefulSet of several: Kubernetes recreates a deleted one, with the image that the set has by then. */
+/**
+ * Returns the operations that restart pods of a multi-pod StatefulSet one by one. Kubernetes recreates a deleted pod
+ * with the StatefulSet's current image.
+ */
 export function podsOneByOne(server: Server, pods: readonly string[], container: string | undefined) {
   const ready = (pod: string) => [
     prose(`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
@@ -105,7 +117,10 @@ export function podsOneByOne(server: Server, pods: readonly string[], container:
   };
 }
 
-/** Keeps Kubernetes from restarting all pods of a StatefulSet when its template changes. @param setImage null if the image stays */
+/**
+ * Returns the tasks that keep Kubernetes from restarting all pods of a StatefulSet when its template changes.
+ * @param setImage null if the image does not change
+ */
 export function onDeleteTasks(server: Server, setImage: ((release: 'old' | 'new') => Part[]) | null): Task[] {
   const { owner } = server.container!.workload.pods!;
   const strategy = (updateStrategy: object) =>
@@ -139,8 +154,8 @@ export function onDeleteTasks(server: Server, setImage: ((release: 'old' | 'new'
 }
 
 /**
- * A pod of a manifest. It is stopped by editing `replicas`, not with `kubectl scale`: applying the file for one workload then starts no
- * other that is stopped.
+ * Returns the platform for a pod from a manifest. It is stopped by editing `replicas` rather than with `kubectl scale`,
+ * so that applying the file for one workload does not restart another that is stopped.
  */
 export function kubernetesPlatform(server: Server, context: PlatformContext): Platform {
   const { workload, name, index, count, standsFor = [name] } = server.container!;
@@ -153,7 +168,7 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
   const ending = shutdownPod(server, names.length === 0 ? workloadName : name, container);
   const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container) : null;
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
-  // The recreated pod reads the ConfigMap that Kubernetes has by then.
+  // Apply the ConfigMap first, because the recreated pod reads it at once.
   const recreate = each && [
     ...(context.isConfiguredOneByOne && server.hasFile && server.file.facts.within != null ? [apply] : []),
     ...each.stop,
@@ -209,7 +224,10 @@ function resized({ container, sources }: Server, from: number, to: number): Part
   return editsFor('new', [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }]);
 }
 
-/** Keeps the claims of a StatefulSet that deletes them when it is scaled down. Null for any other workload. */
+/**
+ * Returns the task that retains the volume claims of a StatefulSet that would delete them on scale-down. Null for any
+ * other workload.
+ */
 function retainedClaims(server: Server): { task: Task; edits: FileEdit[] | null } | null {
   const { deletesClaims: place, owner } = server.container!.workload.pods!;
   if (place === undefined) return null;

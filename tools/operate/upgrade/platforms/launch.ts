@@ -11,17 +11,20 @@ import { programOf } from '../../../model/deployment/platforms/program.ts';
 /** The files that start a server on its host. */
 export interface Launch {
   readonly start: Start;
-  /** The script or unit that has the start command, then the environment files of the unit. */
+  /** The script or unit that contains the start command, followed by the unit's environment files. */
   readonly files: readonly SourceText[];
-  /** Null: a script is run by hand. */
+  /** The systemd unit; null if a script is run by hand. */
   readonly unit: (SourceText & { readonly name: string }) | null;
-  /** Environment files of the unit that were not given, by their paths on the host. */
+  /** Host paths of the unit's environment files that the user did not provide. */
   readonly missing: readonly string[];
 }
 
-/** What those files make of a server. All paths are those on its host; null where the files do not resolve them. */
+/**
+ * A server's installation as derived from its start files. Paths are those on its host, or null if the files do not
+ * resolve them.
+ */
 export interface Installation {
-  /** Folder of the release. */
+  /** The installation folder of the release. */
   readonly home: string | null;
   readonly conf: string | null;
   readonly workingFolder: string | null;
@@ -58,14 +61,16 @@ export function launchOf({ file, sources }: Server): Launch | null {
   };
 }
 
-/** `a`, where a template unit reads `broker-%i.conf` and the file is `broker-a.conf`. */
+/**
+ * Returns the instance name of a template unit: `a` if the unit reads `broker-%i.conf` and the file is `broker-a.conf`.
+ */
 function instanceOf({ conf }: Start, file: string): string {
   const [before = '', after = ''] = path.posix.basename(conf ?? '').split(/\$\{\w\}/);
   const own = path.basename(file);
   return own.slice(before.length, own.length - after.length);
 }
 
-/** Folders that distributions share with other programs. */
+/** System folders shared with other programs, which cannot be the folder of a release. */
 const systemFolders = new Set(['/', '/usr', '/usr/local']);
 
 export function installationOf({ start, files, unit }: Launch): Installation {
@@ -117,14 +122,14 @@ export function installationOf({ start, files, unit }: Launch): Installation {
 }
 
 /**
- * The folder of the start file on its host; null if unknown. The given files may be copies. They are the originals if the start
- * command names the configuration by the very path that it was given at.
+ * Returns the folder of the start file on its host; null if unknown. The given files may be copies. They count as the
+ * originals only if the start command names the configuration by the same path that the user gave.
  */
 export function startFolderOf({ file }: Server, launch: Launch): string | null {
   return installationOf(launch).conf === fromUser(file.path) ? path.dirname(fromUser(launch.start.path)) : null;
 }
 
-/** The folder for the new release, beside the old one. */
+/** Returns the folder for the new release, next to the old one. */
 export function newHomeOf(old: string, { rocketmq }: Target): string {
   const release = rocketmq ?? 'new';
   const named = path.posix.join(old, '..', path.posix.basename(old).replace(/\d+\.\d+\.\d+/, release));
@@ -132,8 +137,8 @@ export function newHomeOf(old: string, { rocketmq }: Target): string {
 }
 
 /**
- * The same files with the new release's folder; null if no simple edit leads there. Each candidate is read again as the original was,
- * so an edit is offered only if it has that effect.
+ * Returns the start files edited to use the new release's folder; null if no simple edit achieves that. Each candidate
+ * edit is verified by parsing the result again.
  */
 export function relocated(launch: Launch, old: string, next: string): Launch | null {
   const end = String.raw`(?=/bin\b|/?(?:["'\s;&):]|$))`;

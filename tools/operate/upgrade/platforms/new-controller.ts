@@ -12,8 +12,8 @@ import { quoted } from '../../../base/text/own-command.ts';
 import { shutdown, withoutStartFile } from '../../../lab/upgrade/operations.ts';
 
 /**
- * A controller that joins, and has only a configuration. It gets a unit or a script like that of a running server, preferably a
- * NameServer, which needs the same JVM options. Null if no server shows a form to follow.
+ * Returns the platform for a new controller that has only a configuration. It gets a unit or script modeled on that of
+ * a running server, preferably a NameServer, which needs the same JVM options. Null if no server can serve as a model.
  */
 export function newControllerPlatform(server: Server, context: PlatformContext): Platform | null {
   const model = server.role === 'controller' ? modelFor(server, context) : undefined;
@@ -99,7 +99,7 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
   };
 }
 
-/** Options that may hold secrets are named, and not copied. */
+/** Lists the names of the options that were not copied because they may contain secrets. */
 function optionsByHand(options: readonly string[], source: string): Part[] {
   if (options.length === 0) return [];
   const names = options.flatMap((option) => /^-(?:D[\w.-]+(?==)|[\w-]+(?=:))/.exec(option) ?? []);
@@ -114,7 +114,10 @@ function optionsByHand(options: readonly string[], source: string): Part[] {
 
 const userHomeOption = /(?<=-Duser\.home=)[^\s"']+/;
 
-/** Servers with one user.home write to the same log files. The new folder is beside one that is named after the NameServer, else in it. */
+/**
+ * Returns a separate `user.home` for the controller, because servers that share one write to the same log files. It is
+ * a sibling of the NameServer's folder if that is named after the NameServer, and otherwise a subfolder.
+ */
 function ownUserHome(ofNamesrv: string, name: string): string {
   const isNamed = /namesrv|nameserver/i.test(path.posix.basename(ofNamesrv));
   return path.posix.join(ofNamesrv, isNamed ? '..' : '.', name);

@@ -10,7 +10,7 @@ import { commandsAmong, editsAmong, runbookFor } from '../testing/cases.fixture.
 const standIns = path.join(projectRoot, 'tools/operate/upgrade/testing/stand-ins');
 const servers = sampleServers(['operator'], { base: standIns });
 
-test('pods of the operator are called by their resource, and NameServers need no option', () => {
+test('operator-managed pods are named after their resource, and their NameServers are found automatically', () => {
   assert.deepEqual(
     servers.map(({ name, address }) => [name, address]),
     [
@@ -21,7 +21,7 @@ test('pods of the operator are called by their resource, and NameServers need no
   );
 });
 
-test('each broker has a StatefulSet, whose size, image and NameServers are changed', async () => {
+test('each operator-managed broker is upgraded by changing the size, image and NAMESRV_ADDR of its StatefulSet', async () => {
   const { partsOf } = await runbookFor({ paths: ['operator'], base: standIns });
   assert.deepEqual(commandsAmong(partsOf('stop', 'orders-1-1')), [
     'kubectl -n mq scale statefulset/orders-1-replica-1 --replicas=0',
@@ -47,7 +47,7 @@ test('the preparation keeps the operator and Kubernetes from restarting several 
   );
 });
 
-test('controllers of the operator are pods of one StatefulSet, which brokers know one by one', async () => {
+test('operator-managed controllers are pods of one StatefulSet, each with its own address', async () => {
   const { files, partsOf } = await runbookFor({
     paths: ['operator-controllers'],
     base: standIns,

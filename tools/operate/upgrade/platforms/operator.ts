@@ -10,8 +10,9 @@ import { inControllerMode } from '../../../model/deployment/deployment.ts';
 const containerNames = { namesrv: 'name-service', controller: 'controller', broker: 'broker' } as const;
 
 /**
- * A pod of the RocketMQ operator. It makes a StatefulSet for each broker, one for all NameServers, and one for all controllers. Later it
- * changes neither their images nor the size of the first.
+ * Returns the platform for a pod managed by the RocketMQ operator. The operator creates one StatefulSet per broker, one
+ * for all NameServers and one for all controllers. Afterwards it changes neither their images nor the size of a
+ * broker's StatefulSet.
  */
 export function operatorPlatform(server: Server, context: PlatformContext): Platform {
   const { role } = server;
@@ -67,7 +68,10 @@ function setAndPod({ role, container, file }: Server): [set: string, pod: string
   return [set, `${set}-0`];
 }
 
-/** The NameServers may have other addresses than when the operator made the StatefulSet. */
+/**
+ * Updates `NAMESRV_ADDR`, because the NameServers' addresses may have changed since the operator created the
+ * StatefulSet.
+ */
 function setNamesrvs(server: Server, set: string, { servers }: PlatformContext): Part[] {
   if (server.file.text('namesrvAddr') !== '') return [];
   const addresses = servers.filter(({ role }) => role === 'namesrv').map(({ address }) => address);

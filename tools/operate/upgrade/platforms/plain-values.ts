@@ -1,5 +1,5 @@
-// What a runbook may repeat of the user's scripts and manifests. Nobody can list every form of a secret, so these are lists of what is
-// known to be harmless. Everything else is left out.
+// Allow lists for the text that a runbook may quote from the user's scripts and manifests. Secrets take too many forms
+// to be listed, so anything that is not known to be harmless is omitted.
 
 import { mentionsSecret } from '../../../base/secrets.ts';
 
@@ -10,7 +10,7 @@ const program = String.raw`mq(?:broker|namesrv|controller|proxy|shutdown)|broker
 const key = String.raw`Exec\w+|Environment|ROCKETMQ_HOME|(?:image|command|entrypoint|args|volumes|value|target|replicas|allowRestart|persistentVolumeClaimRetentionPolicy|whenScaled|whenDeleted):|Retain|Delete|:`;
 const plainWord = new RegExp(String.raw`^[[{]*(?:${[place, address, shell, program, key].join('|')})[\]}]*$`);
 
-/** Names a container, its network, a mount or a port. */
+/** Matches an option that names a container, a network, a mount or a port. */
 const namingOption = /(?<![\w-])(?:(?:name:|--name|--net|--network|--restart|--volume|-v)[ =][\w./:$-]+|-p \d+:\d+)/g;
 
 /** Separates the words of a line of shell, systemd or YAML. */
@@ -29,18 +29,21 @@ export function isPlainText(text: string): boolean {
 const plainOption =
   /^-(?:server|X(?:m[snx]|ss)\w+|XX:[+-]?\w+(?:=[\w./%-]+)?|D(?:user\.\w+|file\.encoding|java\.net\.\w+|rocketmq\.log[\w.]*|tls\.[\w.]+)=[\w./:+-]*)$/;
 
-/** Whether an option of Java sets memory, the collector, the locale, a log folder, or a TLS setting other than a password. */
+/**
+ * Whether a Java option only sets memory, the garbage collector, the locale, a log folder, or a TLS setting other than
+ * a password.
+ */
 export function isPlainJavaOption(option: string): boolean {
   return plainOption.test(option) && !mentionsSecret(option);
 }
 
-/** Whether the value of an environment variable may be repeated. */
+/** Whether the value of an environment variable is safe to quote in a runbook. */
 export function isPlainVariable(name: string, value: string): boolean {
   if (mentionsSecret(`${name}=${value}`)) return false;
   if (/^(?:JAVA_OPT|HEAP_OPT)/.test(name))
     return value.split(/\s+/).every((one) => one === '' || isPlainJavaOption(one));
   if (/^(?:COMPOSE_\w+|DOCKER_(?:HOST|CONTEXT)|NAMESRV_ADDR|TZ|LANG|[UG]ID|\w*(?:TAG|VERSION|IMAGE|PORT))$/.test(name))
     return true;
-  // A Base64 key can begin with a slash, but hardly consists of small letters.
+  // Only lower-case paths are allowed: a Base64 key can begin with a slash, but is very unlikely to be all lower case.
   return /^(?:|true|false|\d+(?:\.\d+){2,3}|\.{0,2}\/[a-z\d ./_-]*|\$\{?\w+\}?)$/.test(value);
 }

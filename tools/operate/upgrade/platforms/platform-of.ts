@@ -12,7 +12,7 @@ import { unknownPlatform } from './host.ts';
 import { withSharedConf } from './shared-conf.ts';
 import { withHostGaps } from './unknown-host.ts';
 
-/** The platform of a server, by the files that start it. */
+/** Chooses the platform of a server from the files that start it. */
 export function platformOf(server: Server, context: PlatformContext): Platform {
   const { servers } = context;
   return withHostGaps(withSharedConf(byStartFiles(server, context), server, servers), server, servers);

@@ -5,7 +5,7 @@ import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 
-/** Work outside of the numbered steps, in the order in which it is done. */
+/** The titles of the tasks outside the numbered steps, in the order in which they are done. */
 export const taskTitles = {
   verify: 'Check that these files are the ones in use',
   install: 'Install the new release',
@@ -23,43 +23,46 @@ export interface Task {
   readonly parts: readonly Part[];
 }
 
-/** How one server of the user's is run. */
+/** Describes how one of the user's servers is operated: with a script, systemd, Docker or Kubernetes. */
 export interface Platform extends Operations {
-  /** @param isUpgraded the plan gives it the new release */
+  /** @param isUpgraded whether the plan upgrades this server */
   tasks(isUpgraded: boolean): Task[];
-  /** What the files do not show, and the user has to answer. */
+  /** Questions that the files do not answer and the user must. */
   readonly questions: readonly string[];
-  /** Data that the switch to the new release would leave behind. */
+  /** Warnings about data that the switch to the new release would leave behind. */
   readonly dangers?: readonly string[];
-  /** The edits that give it the new release; null if some cannot be given line by line. */
+  /** The edits that switch the server to the new release; null if some cannot be expressed as line edits. */
   readonly releaseEdits?: readonly FileEdit[] | null;
-  /** The edits of the preparation that stay in its files; null if some cannot be given line by line. */
+  /**
+   * The edits made during preparation that remain in the server's files; null if some cannot be expressed as line
+   * edits.
+   */
   readonly lastingEdits?: readonly FileEdit[] | null;
-  /** The steps stop it by scaling its workload down. */
+  /** Whether the steps stop the server by scaling its workload down. */
   readonly scalesDown?: boolean;
-  /** Its relative paths mean the same on both releases. */
+  /** Whether the server's working folder, and so the meaning of its relative paths, is the same on both releases. */
   readonly keepsWorkingFolder: boolean;
-  /** After so long, the platform kills a server that is shutting down. */
+  /** The time after which the platform kills a server that is shutting down, and the setting that controls it. */
   readonly stopLimit?: { readonly seconds: number; readonly setting: string };
-  /** Home folder of its process, where the files name it. */
+  /** The home folder of the server's process, if the files name it. */
   readonly userHome?: string | null;
 }
 
 export interface PlatformContext {
   readonly from: Target;
   readonly to: Target;
-  /** Only the plan starts it. */
+  /** The server is new: it does not run until the plan starts it. */
   readonly joins: boolean;
-  /** The plan upgrades the servers of its role one after another. */
+  /** The plan upgrades the servers of this role one at a time. */
   readonly isOneByOne: boolean;
-  /** The plan changes their settings while it restarts them one after another. */
+  /** The plan changes the settings of this role's servers while restarting them one at a time. */
   readonly isConfiguredOneByOne: boolean;
-  /** The plan stops several of them together. */
+  /** The plan stops several servers of this role at once. */
   readonly isStoppedTogether: boolean;
   readonly servers: readonly Server[];
 }
 
-/** Whether its configuration turns access control on. */
+/** Whether the server's configuration enables access control. */
 export function hasAccessControl({ file }: Server): boolean {
   return file.facts.pairs.some(
     ({ key, value }) => /^(aclEnable|authenticationEnabled)$/.test(key) && isOn(value.trim()),
@@ -74,12 +77,12 @@ export function confOf({ file, container }: Server, pathOnHost: string | null = 
   return { file: file.path, within: within === null || isText ? within : 'its command', pathOnHost };
 }
 
-/** The platform of a member; null for one that no file of the user's describes. */
+/** Returns the platform of a member; null if none of the user's files describes it. */
 export function platformIn({ operations }: SiteMember): Platform | null {
   return operations !== undefined && 'tasks' in operations ? (operations as Platform) : null;
 }
 
-/** Work under one heading, outside of the numbered steps. */
+/** A titled group of instructions outside the numbered steps. */
 export interface Chore {
   readonly title: string;
   readonly hand: readonly Instruction[];

@@ -6,28 +6,31 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { blanked } from '../../../base/secrets.ts';
 import { editBetween, editsFor, literal } from './file-edits.ts';
 
-/** The image with another release in its tag; null when its tag has none. */
+/** Returns the image with the target release in its tag; null if the tag contains no release number. */
 function imageOf(image: string, { rocketmq }: Target): string | null {
   const release = /(?<=:[^/]*)\d+\.\d+\.\d+/;
   return rocketmq === null || !release.test(image) ? null : image.replace(release, rocketmq).replace(/@.*$/, '');
 }
 
-/** The image for a container that the runbook adds: Apache's, where the user's has no known successor. */
+/**
+ * Returns the image for a container that the runbook adds: the user's image for the new release or, if that is unknown,
+ * `apache/rocketmq`.
+ */
 export function runnableImage(image: string, to: Target): string {
   return imageOf(image, to) ?? `apache/rocketmq:${to.rocketmq ?? 'latest'}`;
 }
 
 export const imageIn = ({ pods, docker }: Workload) => pods?.image ?? docker?.image ?? '';
 
-/** What gives a container the new release. */
+/** The changes that switch a container to the new release. */
 export interface ContainerRelease {
   /** Null if the tag of the old image names no release. */
   readonly image: string | null;
-  /** Null if some cannot be given line by line. */
+  /** Null if some changes cannot be expressed as line edits. */
   readonly edits: readonly FileEdit[] | null;
   readonly questions: readonly string[];
   switchTo(release: 'old' | 'new'): Part[];
-  /** Servers of other services or workloads whose image is in the same line. */
+  /** Servers of other services or workloads whose image is set on the same line. */
   readonly sharing: readonly Server[];
 }
 
@@ -46,7 +49,7 @@ export function containerRelease(server: Server, { to, servers }: PlatformContex
         return release === 'new' ? `${from} with ${moved}` : `${moved} with ${from}`;
       }),
     ).join(', ');
-    // Only a known image shows the folder of its release.
+    // The new paths can be given only if the new image is known.
     const ofPaths =
       image !== null
         ? ` In its command, mounts and variables, replace ${paths}.`
@@ -86,12 +89,12 @@ interface Replacement extends Place {
   readonly to: string;
 }
 
-/** Images have the distribution in a folder that is named after its release. */
+/** Returns the paths to change with the image, which has RocketMQ in a folder named after the release. */
 function movedPaths({ container, file }: Server, { rocketmq }: Target): Replacement[] {
   if (rocketmq === null) return [];
   const { path: own, mounts, command: started, environment } = container!.workload;
   const stores = file.facts.pairs.filter(({ key }) => /storePath/i.test(key)).map(({ value }) => value.trim());
-  // A store stays where the configuration expects it.
+  // Do not move the mount of a store: the configuration refers to its path.
   const moved = mounts.filter(({ target }) => !stores.some((store) => `${store}/`.startsWith(`${target}/`)));
   const texts = [
     ...environment.map(({ path: where = own, line, value }) => ({ path: where, line, text: value })),
@@ -106,20 +109,23 @@ function movedPaths({ container, file }: Server, { rocketmq }: Target): Replacem
   return distinct(replacements.filter(({ from, to }) => from !== to));
 }
 
-/** The first replacement is that of the image. Null if a text is not in its file as it is, because a variable supplies it. */
+/**
+ * Converts replacements to line edits; the first replacement must be the image. Returns null if a text does not appear
+ * literally in its file because a variable supplies it.
+ */
 function lineEdits({ sources }: Server, replacements: readonly Replacement[]): FileEdit[] | null {
   const edited = new Map<string, string[]>();
   for (const [i, { path: file, line, from, to }] of replacements.entries()) {
     const original = sources.get(file)?.split('\n') ?? [];
     const lines = edited.get(file) ?? [...original];
     edited.set(file, lines);
-    // The source of a mount, before the colon, is a path on the host and stays.
+    // Do not match the source of a mount, before the colon: it is a host path and does not change.
     const pattern = new RegExp(
       `${literal(from)}(?=$|[\\s'",;&|?\\]}]|:(?:r[ow]|[zZ])\\b${i === 0 ? '' : '|:(?![/$])'})`,
       'g',
     );
     const at = valueLines(original, line - 1).find((n) => original[n]!.search(pattern) !== -1);
-    // An image from variables is pinned for this service alone.
+    // An image given by variables is replaced with a literal, so that only this service changes.
     const variable = /(?<=\bimage:\s*["']?)[^\s"']*\$[^\s"']*/;
     if (at !== undefined) lines[at] = lines[at]!.replaceAll(pattern, () => to);
     else if (i === 0 && variable.test(lines[line - 1] ?? ''))

@@ -6,7 +6,9 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { commandsAmong, editsAmong, runbookFor } from '../testing/cases.fixture.ts';
 import { writeFiles } from '../testing/containers.fixture.ts';
 
-/** A site whose scripts name the files at the paths at which they are given. */
+/**
+ * Builds the runbook for a deployment whose scripts refer to the configuration files by the paths that the user passes.
+ */
 async function siteIn(root: string) {
   const script = (program: string, name: string) =>
     `#!/bin/sh\nexport JAVA_HOME=/opt/jdk8\nexport ROCKETMQ_HOME=${root}/mq-4.9.7\nexport JAVA_OPT_EXT="-Xmx1g -Duser.home=/srv/${name}"\ncd $ROCKETMQ_HOME\nnohup sh bin/${program} -c ${root}/conf/${name}.conf &\n`;
@@ -26,7 +28,7 @@ async function siteIn(root: string) {
   return await runbookFor({ paths, base: root, plan: 'master-slave-beside-old-nameservers' });
 }
 
-test('scripts that are given in place run in their folder, and their user.home has the logs', async () => {
+test('scripts given at their real location are run in their folder, and log paths use their user.home', async () => {
   await using root = await temporaryFolder();
   const { partsOf, runbook } = await siteIn(root.path);
   assert.deepEqual(commandsAmong(partsOf('start', 'master')), [`cd ${root.path}/bin && sh ./start-master.sh`]);
@@ -34,7 +36,7 @@ test('scripts that are given in place run in their folder, and their user.home h
   assert.doesNotMatch(JSON.stringify(runbook), /~\/logs/);
 });
 
-test('a new controller gets a script beside the others, its own user.home, and a warning about mqshutdown', async () => {
+test('a new controller gets a script next to the others, its own user.home, and a warning about mqshutdown', async () => {
   await using root = await temporaryFolder();
   const { preparation, rollbackOf } = await siteIn(root.path);
   assert.ok(
@@ -46,7 +48,7 @@ test('a new controller gets a script beside the others, its own user.home, and a
   assert.match(JSON.stringify(rollbackOf('start', 'controller')), /stops every controller on this host/);
 });
 
-test('the scripts of the new release are made to respect JAVA_HOME, where those of the old one did', async () => {
+test("the new release's scripts are patched to respect JAVA_HOME if the old release's scripts did", async () => {
   await using root = await temporaryFolder();
   const later = await runbookFor({ paths: ['script-start'], from: '5.1.4' });
   assert.doesNotMatch(JSON.stringify(later.preparation), /find_java_home/);

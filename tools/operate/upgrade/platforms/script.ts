@@ -9,14 +9,14 @@ import { isWindowsScript } from '../../../model/deployment/platforms/shell/scrip
 import { shutdown } from '../../../lab/upgrade/operations.ts';
 import { withSharedRelease } from './file-edits.ts';
 
-/** A server that a shell script starts. */
+/** Returns the platform for a server started by a shell script. */
 export function scriptPlatform(server: Server, launch: Launch, context: PlatformContext): Platform {
   const base = hostPlatform(server, launch, context);
   const setsHome = installationOf(launch).variables.has('ROCKETMQ_HOME');
   const folder = startFolderOf(server, launch);
   const run = (isSwitched: boolean) => {
     const home = base.home(isSwitched);
-    // Without its own ROCKETMQ_HOME, the script would run the release that the login shell names.
+    // If the script does not set `ROCKETMQ_HOME`, it would run whichever release the login shell points to.
     return runScript(server, launch.start, setsHome || home === null ? {} : { ROCKETMQ_HOME: home }, folder);
   };
   const platform: Platform = {
@@ -30,9 +30,9 @@ export function scriptPlatform(server: Server, launch: Launch, context: Platform
 }
 
 /**
- * Runs the user's script so that it starts just this server. Where it starts others too, a copy without their lines is run: every
- * variable, limit and option then applies as it does today.
- * @param folder of the script on its host; null if unknown
+ * Returns the commands that run the user's script for this server only. If the script also starts other servers, a copy
+ * without their lines is run, so that every variable, limit and option still applies.
+ * @param folder the script's folder on its host; null if unknown
  */
 export function runScript(
   server: Server,
@@ -83,7 +83,10 @@ const program = /\bmq(?:broker|namesrv|controller|proxy)\b/g;
 const container = /\b(?:docker|podman|nerdctl)(?: container)? run\b/g;
 const inBackground = /(?<!&)&\s*["']?\s*(?:#.*)?$/;
 
-/** The statements that start something else than the server of that line; or why the script cannot be run for that one alone. */
+/**
+ * Returns the statements that start something other than the server at `line`, or the reason why the script cannot be
+ * run for that server alone.
+ */
 function otherStarts(script: string, line: number): Statement[] | string {
   const statements = statementsOf(script);
   const own = statements.find(({ first, last }) => first <= line && line <= last);

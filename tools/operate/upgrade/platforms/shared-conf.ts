@@ -4,7 +4,10 @@ import { isGenerated, sharingConf } from '../site/shared-conf.ts';
 import { othersText } from './file-edits.ts';
 import type { Platform } from './platform.ts';
 
-/** The operations of a server whose configuration comes from a file that also configures others. */
+/**
+ * Adds warnings to the platform of a server whose configuration comes from a template, or from a file shared with other
+ * servers.
+ */
 export function withSharedConf(platform: Platform, server: Server, servers: readonly Server[]): Platform {
   if (isGenerated(server)) {
     const file = server.file.path;

@@ -3,10 +3,13 @@ import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { InputFiles } from '../../../model/deployment/read/input-files.ts';
 import { isUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
 
-/** The files that start servers, by their paths as they were given. */
+/** The contents of the files that start servers, keyed by their paths as given. */
 export type SourceTexts = ReadonlyMap<string, string>;
 
-/** Reads the files that a runbook may have to edit. @param base where relative paths begin */
+/**
+ * Reads the files that a runbook may have to edit.
+ * @param base the folder against which relative paths are resolved
+ */
 export function readSourceTexts({ files, workloads }: Deployment, base: string): SourceTexts {
   const input = new InputFiles(base);
   const ofContainers = workloads.flatMap((workload) =>
@@ -29,7 +32,10 @@ export function readSourceTexts({ files, workloads }: Deployment, base: string):
   );
 }
 
-/** What a unit names with `EnvironmentFile`, and where a copy can be: beside it, or below a copy of the root folder. */
+/**
+ * Returns a unit's `EnvironmentFile` paths, each with the places where a copy may be: next to the unit, or under a copy
+ * of the root folder.
+ */
 export function environmentFiles(unit: string, text: string): { pathOnHost: string; candidates: string[] }[] {
   return [...text.matchAll(/^\s*EnvironmentFile\s*=\s*-?(\S+)/gm)].map(([, file]) => ({
     pathOnHost: file!,

@@ -1,11 +1,14 @@
 const defaultSeconds = 90;
-/** A broker with a large store can need more than a lower limit to flush it. */
+/** The minimum acceptable stop timeout. A broker may need this long to flush a large store. */
 const leastSeconds = 120;
 const raisedSeconds = 600;
 
 const limitLine = /^\s*Timeout(?:Stop)?Sec\s*=\s*(.*?)\s*$/;
 
-/** Seconds after which systemd kills a unit that is stopping; null without a limit, and for a form that is not read here. */
+/**
+ * Returns the seconds after which systemd kills a stopping unit; null if there is no limit or its format is not
+ * supported.
+ */
 export function stopSecondsOf(unit: string): number | null {
   const value = unit
     .split('\n')
@@ -17,7 +20,7 @@ export function stopSecondsOf(unit: string): number | null {
   return seconds === 0 ? null : seconds;
 }
 
-/** The unit with a higher limit, where it sets a low one. It keeps its number of lines. */
+/** Returns the unit's text with its stop timeout raised if it sets a low one. The number of lines does not change. */
 export function withRaisedStopLimit(unit: string): string {
   if ((stopSecondsOf(unit) ?? leastSeconds) >= leastSeconds) return unit;
   const lines = unit.split('\n');

@@ -5,7 +5,10 @@ import type { Server } from '../site/server.ts';
 
 const withoutHost = new WeakMap<readonly Server[], readonly Server[]>();
 
-/** A broker whose host no file names has its own name as host. Commands get a gap for it, since that name may resolve to anything. */
+/**
+ * Puts a placeholder into commands for each broker whose host no file names. Such a broker has its own name as host,
+ * which could resolve to any machine.
+ */
 export function withHostGaps(platform: Platform, server: Server, servers: readonly Server[]): Platform {
   // Filtered once, so that a cluster whose hosts are known takes linear time.
   if (!withoutHost.has(servers))

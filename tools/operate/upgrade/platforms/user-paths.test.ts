@@ -5,7 +5,7 @@ import { labAddresses } from '../site/lab-addresses.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { userPaths } from './user-paths.ts';
 
-test('what was seen is said with the addresses and files of the user', async () => {
+test("addresses and paths of the rehearsal are replaced with the user's own", async () => {
   const servers = sampleServers(['production']);
   const addresses = await labAddresses(servers);
   const withUserPaths = userPaths({ servers, addresses, folder: '/run/site-7', evidenceFolder: '/run' });

@@ -6,21 +6,21 @@ import { splitList } from '../site/namesrvs.ts';
 export interface UserPathsOptions {
   readonly servers: readonly Server[];
   readonly addresses: LabAddresses;
-  /** Homes of the processes are below it. */
+  /** The folder that contains the home folders of the rehearsal's processes. */
   readonly folder: string;
-  /** Takes the configuration files of the rehearsal. */
+  /** The folder to which the rehearsal's configuration files are written. */
   readonly evidenceFolder: string;
 }
 
-/** What was seen in a rehearsal, with the user's own addresses and files in place of those of this machine. */
+/** Returns a function that replaces the rehearsal's local addresses and paths in a text with the user's own. */
 export function userPaths({ servers, addresses, folder, evidenceFolder }: UserPathsOptions): (text: string) => string {
   const users = new Map(servers.flatMap((server) => addressesOf(server).flatMap((own) => pairs(own, addresses))));
-  // Names of some servers are the beginnings of others'.
+  // Replace longer names first, because one server's name can be a prefix of another's.
   const longestFirst = servers.toSorted((a, b) => b.name.length - a.name.length);
   const homes = longestFirst.flatMap(({ name, file: { path: conf } }): [string, string][] => [
-    // One with secrets is not in the evidence.
+    // A configuration with secrets is kept here instead of in the evidence folder.
     [`${folder}/${name}/${name}.conf`, conf],
-    // An absolute path of the user's lies below; see `below`.
+    // The user's absolute paths are mapped into this folder; see `below`.
     [`${folder}/${name}/files/`, '/'],
     [`${folder}/${name}`, '$ROCKETMQ_HOME'],
     [`${evidenceFolder}/${name}.conf`, conf],
@@ -36,7 +36,10 @@ function addressesOf({ role, address, controllerAddress, file }: Server): string
   return [address, ...(controllerAddress === null ? [] : [controllerAddress]), ...peers.map(peerAddress)];
 }
 
-/** The address of the rehearsal with the user's, and that of the HA port, which is the next one. */
+/**
+ * Returns pairs of a rehearsal address and the user's address: one for the server's port, and one for the next port,
+ * which is the HA port.
+ */
 function pairs(own: string, addresses: LabAddresses): [string, string][] {
   const lab = addresses.get(sameAddress(own))!;
   return [

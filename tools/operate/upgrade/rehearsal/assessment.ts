@@ -10,12 +10,12 @@ import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 
 /** What is known about an upgrade before anything runs. */
 export interface Assessment extends AroundSteps, ReleaseAdvice {
-  /** Errors that the files have today. */
+  /** Errors in the files as they are before the upgrade. */
   readonly fixFirst: readonly string[];
   readonly notes: readonly string[];
 }
 
-/** Assesses the upgrade, and writes the user's files as the plan leaves them into `new-conf`. */
+/** Assesses the upgrade, and writes the final versions of the user's files to `new-conf`. */
 export function assess(
   { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
   { settings, leftOut, proxies }: Pick<ResolvedRequest, 'settings' | 'leftOut' | 'proxies'>,

@@ -1,7 +1,10 @@
 import { blanked } from '../../../base/secrets.ts';
 import { ownCommand, quoted } from '../../../base/text/own-command.ts';
 
-/** A rehearsal as the user can type it again, but for secrets. @param argv its arguments, as the shell gave them */
+/**
+ * Returns the command that repeats a rehearsal, with secrets masked.
+ * @param argv the rehearsal's command-line arguments
+ */
 export function rehearsalCommand(argv: readonly string[]): string {
   return ownCommand('rehearse', argv.map((argument) => quoted(withoutSecret(argument))).join(' '));
 }

@@ -18,16 +18,16 @@ import { prepareUserSite } from '../site/user-site.ts';
 interface Asked {
   readonly plan: string;
   readonly to: string;
-  /** In the file of every broker. */
+  /** A line appended to every broker's configuration. */
   readonly line?: string;
 }
 
-/** A target that needs no preparation. */
+/** Returns a reference target that reports the given release, and so needs no download. */
 function targetOf(rocketmq: string): Target {
   return { ...parseOneTarget('reference:new'), rocketmq };
 }
 
-/** What is said of the sample of 4.9 after a plan. */
+/** Returns the doctor's notes for the 4.9 sample after a plan. */
 async function notesAfter({ plan: name, to, line = '' }: Asked): Promise<DoctorNote[]> {
   await using folder = await temporaryFolder();
   for (const sample of ['production-4.9', 'production'])
@@ -57,7 +57,7 @@ async function notesAfter({ plan: name, to, line = '' }: Asked): Promise<DoctorN
 
 const textOf = (notes: readonly DoctorNote[]) => notes.map(({ text }) => text).join('\n');
 
-test('what the new release makes of the files is reported as the plan leaves them', async () => {
+test('findings for the new release are based on the files as the plan leaves them', async () => {
   const line = 'aclEnable = true\ninSyncReplicas = 1';
   const notes = await notesAfter({ plan: 'fixed-roles-to-users', to: '5.3.3', line });
   const text = textOf(notes);
@@ -65,11 +65,11 @@ test('what the new release makes of the files is reported as the plan leaves the
     text,
     /^After the upgrade, .*broker-a-0\.conf:5 \(and 2 other lines\): SYNC_MASTER with inSyncReplicas 1\./m,
   );
-  // The plan sets them.
+  // The plan corrects these settings.
   assert.doesNotMatch(text, /slaveReadEnable|aclEnable = true/);
 });
 
-test('an error that the files have already is reported first', async () => {
+test('an error that the files have before the upgrade is reported first', async () => {
   const [first] = await notesAfter({ plan: 'fixed-roles', to: '5.3.3', line: 'fileReservedTime = 24h' });
   assert.deepEqual([first!.when, first!.severity], ['before', 'error']);
   assert.match(first!.text, /^Before the upgrade, .*broker-a-0\.conf:16 \(and 5 other lines\): .*fileReservedTime/);
@@ -89,7 +89,7 @@ test('a plan that enters controller mode is checked with the keys that it writes
   assert.doesNotMatch(text, /no allAckInSyncStateSet|does not come online|controllerAddr/);
 });
 
-test('a commit log that the new release would not find stops the rehearsal', () => {
+test('a commit log that the new release would not find prevents the rehearsal', () => {
   const servers = sampleServers(['production-4.9']);
   const check = (from: string, plan = 'fixed-roles') =>
     assertLogsFound(readPlan(plan), { servers, from: parseOneTarget(from), to: parseOneTarget('5.3.3') });

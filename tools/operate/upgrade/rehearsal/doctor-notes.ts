@@ -14,33 +14,36 @@ import { isUpgraded } from '../plan/steps-on.ts';
 
 /** A finding of the doctor in the user's files. */
 export interface DoctorNote {
-  /** `before`: the files have this error today, and the cluster may not even start. `after`: only the upgrade causes it. */
+  /**
+   * `before`: the files already have this error, and the cluster may not even start. `after`: only the upgrade causes
+   * it.
+   */
   readonly when: 'before' | 'after';
   readonly severity: Finding['severity'];
   readonly text: string;
 }
 
 export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
-  /** Files beside those of the servers. */
+  /** Files other than server configurations, such as account files. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[] | undefined;
 }
 
-/** The files as they are, and as the upgrade leaves them. */
+/** Returns the deployments before and after the upgrade. */
 function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: UserFiles) {
   const begins = ({ joins, prepared }: SiteMember) => (joins ? to : prepared.target);
   const given = members.flatMap((member) => {
     const server = serverOf(member);
-    // What the rehearsal made up for a process without a file is no mistake of the user's.
+    // Skip generated configurations of servers without a file: findings in them are not the user's mistakes.
     return server?.hasFile ? [{ member, file: server.file }] : [];
   });
-  // What a plan expects to be upgraded already runs the new release from the beginning.
+  // Servers that the plan expects to be upgraded already run the new release from the start.
   const before = given.map(({ file, member }) => readBy(file, begins(member), file.facts.pairs));
   const after = given.map(({ file, member }) => {
     const pairs = linesAfter(script, member, file);
     if (!member.joins && !isUpgraded(script, member)) return readBy(file, begins(member), pairs);
     return readBy(file, to, pairs, member.joins ? null : from.rocketmq);
   });
-  // With its own number of replicas, which the file of a single container does not have.
+  // Use the original workloads, because the file of a single container does not have the replica count.
   const workloads = [...new Set(members.flatMap((member) => serverOf(member)?.container?.workload ?? []))];
   return {
     before: new Deployment(before, [], workloads, auxiliaryFiles),
@@ -48,14 +51,20 @@ function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: 
   };
 }
 
-/** Whether to go to the new release with these files, according to the known issues; null when nobody knows that release. */
+/**
+ * Returns advice on whether to upgrade to the new release with these files, based on its known issues; null if the
+ * release is unknown or unchanged.
+ */
 export function releaseVerdict(files: UserFiles): string | null {
   const { from, to } = files;
   if (to.rocketmq === null || from.rocketmq === to.rocketmq) return null;
   return verdictOn(deploymentsOf(files).after, to.rocketmq);
 }
 
-/** Of the releases that the plan can lead to, the one with the least harmful known issues for the cluster as it will be. */
+/**
+ * Among the releases that the plan can reach, returns the one whose known issues are least harmful to the upgraded
+ * cluster.
+ */
 export function recommendedRelease(files: UserFiles, fits: (version: string) => boolean): ReleaseHits | null {
   const { from, to } = files;
   if (to.rocketmq === null || from.rocketmq === to.rocketmq) return null;
@@ -64,7 +73,10 @@ export function recommendedRelease(files: UserFiles, fits: (version: string) => 
   );
 }
 
-/** What a rehearsal on our own server cannot show: the known issues of the real release, the worst of them by name. */
+/**
+ * Returns notes on the real release's known issues, which a rehearsal on Switchlab's own server cannot show. The most
+ * serious are named.
+ */
 export function notShownByOurs(files: UserFiles): string[] {
   const { from, to } = files;
   const { after } = deploymentsOf(files);
@@ -79,8 +91,8 @@ export function notShownByOurs(files: UserFiles): string[] {
 }
 
 /**
- * What the doctor finds in the files, as notes for the user: errors that they have now, with which the old cluster may not even
- * come up, and what is wrong with them only once the upgrade is done, such as settings that the new release ignores.
+ * Returns the doctor's findings as notes for the user: errors that the files already have, which may keep the old
+ * cluster from starting, and problems that arise only after the upgrade, such as settings that the new release ignores.
  */
 export function doctorNotes(files: UserFiles): DoctorNote[] {
   const { before, after } = deploymentsOf(files);
@@ -97,7 +109,7 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
   ];
 }
 
-/** @param from release that ran before, when there was one */
+/** @param from the release that ran before, if any */
 function readBy({ facts }: ConfFile, { rocketmq }: Target, pairs: Lines, from: string | null = null): ConfFile {
   const before = from === null ? {} : { from };
   return new ConfFile({ ...facts, ...before, pairs, versionGiven: true, version: rocketmq ?? facts.version });

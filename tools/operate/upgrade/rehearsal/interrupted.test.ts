@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { interruptedText } from './interrupted.ts';
 
-test('an interrupted rehearsal says where it was, what is kept, and the command that begins again', () => {
+test('an interrupted rehearsal reports where it stopped, what was kept, and the command to start again', () => {
   const text = interruptedText({ where: 'in step [9] A group: start', kept: 'test-results/r1' }, [
     '--plan',
     'rolling-restart',
@@ -16,7 +16,7 @@ test('an interrupted rehearsal says where it was, what is kept, and the command 
   assert.match(text, /^ {2}npm run rehearse -- --plan rolling-restart 'my conf'\\''s\/' --set a=1$/m);
 });
 
-test('before the first step nothing may be kept yet', () => {
+test('an interruption before any results exist does not mention kept files', () => {
   const text = interruptedText({ where: 'before the first step', kept: null }, ['conf/']);
   assert.match(text, /^Interrupted before the first step\.$/m);
   assert.doesNotMatch(text, /Kept/);

@@ -1,14 +1,17 @@
 import { rehearsalCommand } from './command-line.ts';
 
-/** How far a rehearsal came. */
+/** How far a rehearsal has progressed. */
 export interface Reached {
-  /** `in step [3] …`, `after step 3`. */
+  /** A phrase such as `in step [3] …` or `after step 3`. */
   where: string;
-  /** Folder of the run, null while there is none. */
+  /** The run's results folder; null until it exists. */
   kept: string | null;
 }
 
-/** What a user reads whose rehearsal was interrupted. @param argv the arguments that it was started with */
+/**
+ * Returns the message for an interrupted rehearsal.
+ * @param argv the rehearsal's command-line arguments
+ */
 export function interruptedText({ where, kept }: Reached, argv: readonly string[]): string {
   const lines = [
     `Interrupted ${where}.`,

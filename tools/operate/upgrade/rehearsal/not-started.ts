@@ -2,20 +2,23 @@ import path from 'node:path';
 import { lastLines } from '../../../lab/machine/processes.ts';
 import { processOf, type Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 
-/** The cluster did not come up as it is before the upgrade: nothing was rehearsed. The message says who is to blame. */
+/**
+ * The cluster did not start in its pre-upgrade state, so nothing was rehearsed. The message names the servers that
+ * failed.
+ */
 export class NotStarted extends Error {
   override name = 'NotStarted';
 }
 
-/** The logs of so many processes are enough to show the cause. */
+/** Maximum number of processes whose logs are quoted. */
 const shownMax = 3;
 const linesMost = 8;
 
 /**
- * What did not come up, with the end of each log.
- * @param reason what the rehearsal waited for in vain
- * @param shown how the user reaches the logs
- * @param faults what the doctor finds in the user's files that may be the reason
+ * Builds the error that lists the servers that did not start, with the end of each log.
+ * @param reason the condition that timed out
+ * @param shown formats a path for the user
+ * @param faults the doctor's findings in the user's files that may be the cause
  */
 export async function notStarted(
   site: Site,
@@ -46,7 +49,7 @@ export async function notStarted(
   );
 }
 
-/** Processes that ended, do not answer, or are brokers that no NameServer lists. */
+/** Returns the members that exited, do not respond, or are brokers that no NameServer lists. */
 async function silentOf(site: Site): Promise<SiteMember[]> {
   const started = site.members.filter((member) => processOf(member).state !== 'ready to start');
   const answers = await Promise.all(started.map((member) => isThere(member, site).catch(() => false)));

@@ -7,14 +7,14 @@ import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { notesOf } from './notes.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 
-test('where controllers give the roles, those of the rehearsal may be others, and each server keeps its user', () => {
+test('in controller mode, the notes say to look up the current masters and to start each server as its previous user', () => {
   const notes = notesOf(readPlan('rolling-restart'), { servers: sampleServers(['production']) });
   assert.equal(notes.length, 2);
   assert.match(notes[0]!, /current master of each group with mqadmin getSyncStateSet/);
   assert.match(notes[1]!, /^Start each server as the user who ran it before/);
 });
 
-test('a broker whose host nothing tells is called by its name, and listens where brokers do', async () => {
+test('a broker whose host is unknown gets its name as host and the default port', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'broker-x.conf');
   const listed = 'namesrvAddr = mq-ns-1.example.com:9876';

@@ -7,7 +7,10 @@ import { liveSettingsNotes } from '../site/live-settings.ts';
 import type { Server } from '../site/server.ts';
 import { launchOf } from '../platforms/launch.ts';
 
-/** What a person has to know beside the steps: what files do not show, and what a plan leaves as it is. */
+/**
+ * Returns the runbook's general notes: what the files do not show, and what the operator must consider besides the
+ * steps.
+ */
 export function notesOf(plan: UpgradePlan, { servers }: Pick<Upgrade, 'servers'>): string[] {
   return [
     ...withoutFiles(servers),
@@ -20,7 +23,7 @@ export function notesOf(plan: UpgradePlan, { servers }: Pick<Upgrade, 'servers'>
   ];
 }
 
-/** Files that were given and take no part. */
+/** Returns notes on files that were given but are not part of the rehearsal. */
 export function leftOutNotes({ deployment, leftOut }: Pick<Read, 'deployment' | 'leftOut'>): string[] {
   const proxies = deployment.files.filter(({ role }) => role === 'proxy').map((file) => file.path);
   return [
@@ -33,7 +36,7 @@ export function leftOutNotes({ deployment, leftOut }: Pick<Read, 'deployment' | 
   ];
 }
 
-/** Settings that are not rehearsed, as Switchlab's own server lacks them. */
+/** Returns notes on settings that are not rehearsed because Switchlab's own server does not support them. */
 export function notRehearsedNotes({ servers, from, to }: Upgrade): string[] {
   if (!from.isReference && !to.isReference) return [];
   return ownServerLacks(servers.map(({ file }) => file)).map(
@@ -54,7 +57,10 @@ function withoutFiles(servers: readonly Server[]): string[] {
   });
 }
 
-/** RocketMQ knows a name that was written in UTF-8 or GBK by other characters than its author does. */
+/**
+ * Warns about non-ASCII names: RocketMQ reads files as ISO-8859-1, so it sees different characters in a name written in
+ * UTF-8 or GBK.
+ */
 function misreadNames(servers: readonly Server[]): string[] {
   const values = servers.flatMap(({ file }) =>
     ['brokerName', 'storePathRootDir', 'controllerStorePath'].flatMap((key) => file.given(key)?.value.trim() ?? []),

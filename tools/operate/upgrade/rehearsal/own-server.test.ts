@@ -6,7 +6,7 @@ import { ownServerOf } from './own-server.ts';
 const said = (from: string, to: string, argv: readonly string[]) =>
   ownServerOf(parseOneTarget(from), parseOneTarget(to), argv);
 
-test('who rehearses on our own server is told so, with the complete command for the real releases', () => {
+test("a rehearsal on Switchlab's own server says so, and gives the full command for the real releases", () => {
   const own = said('reference:old', 'reference:new', ['my conf/', '--goal', 'controller-mode'])!;
   assert.match(own.said, /Switchlab's own server, not Apache RocketMQ/);
   assert.match(
@@ -15,16 +15,16 @@ test('who rehearses on our own server is told so, with the complete command for 
   );
 });
 
-test('targets that were typed are replaced, however they were written', () => {
+test('the suggested command replaces --from and --to, whether written with a space or an equals sign', () => {
   const { command } = said('reference:old', 'apache:5.4.0', ['--from', 'reference:old', 'a/', '--to=apache:5.4.0'])!;
   assert.match(command, /rehearse -- a\/ --from apache:4\.9\.7 --to apache:5\.4\.0$/);
 });
 
-test('a rehearsal of real releases needs no such word', () => {
+test("a rehearsal of real releases has no notice about Switchlab's own server", () => {
   assert.equal(said('apache:4.9.7', 'apache:5.3.3', ['a/']), null);
 });
 
-test('secrets that were typed are not written into the command, which the runbook has', () => {
+test('secrets in the arguments are masked in the suggested command, which goes into the runbook', () => {
   const user = 'initAuthenticationUser={"username":"u","password":"geheim"}';
   const argv = ['a/', '--set', user, 'tls.server.keyPassword=geheim', 'a=1', '--set=objectStoreSecretKey=geheim'];
   const { command } = said('reference:old', 'reference:new', argv)!;

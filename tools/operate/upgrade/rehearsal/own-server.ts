@@ -1,13 +1,16 @@
 import type { Target } from '../../../lab/targets/target.ts';
 import { rehearsalCommand } from './command-line.ts';
 
-/** Says that not Apache RocketMQ is rehearsed, and what the user types for that. */
+/** A notice that the rehearsal runs Switchlab's own server, with the command that rehearses Apache RocketMQ instead. */
 export interface OwnServer {
   readonly said: string;
   readonly command: string;
 }
 
-/** Null when only real releases, or what the user calls so, take part. @param argv arguments of this rehearsal */
+/**
+ * Returns null if neither target is Switchlab's own server.
+ * @param argv the rehearsal's command-line arguments
+ */
 export function ownServerOf(from: Target, to: Target, argv: readonly string[]): OwnServer | null {
   const own = [from, to].filter(({ isReference }) => isReference);
   if (own.length === 0) return null;
@@ -22,7 +25,7 @@ export function ownServerOf(from: Target, to: Target, argv: readonly string[]): 
   };
 }
 
-/** The arguments but `--from` and `--to`, written with a space or an equals sign. */
+/** Removes `--from` and `--to` with their values, whether written with a space or an equals sign. */
 function withoutTargets(argv: readonly string[]): string[] {
   const isTarget = (text: string | undefined) => text === '--from' || text === '--to';
   return argv.filter((text, i) => !isTarget(text) && !isTarget(argv[i - 1]) && !/^--(from|to)=/.test(text));

@@ -37,19 +37,19 @@ export interface RehearsalOptions {
   readonly to: Target;
   readonly profile: string;
   readonly seed: number;
-  /** Store folder of the user by server. */
+  /** The user's store folder for each server. */
   readonly stores: ReadonlyMap<Server, string>;
-  /** Takes copies while it runs; removed at the end. */
+  /** Scratch folder for the copies; removed at the end. */
   readonly folder: string;
   readonly evidenceFolder: string;
-  /** The path of a file or folder as the user reads it. */
+  /** Formats the path of a file or folder for the user. */
   readonly shown: (place: string) => string;
   readonly overrides: Settings;
   readonly access?: SiteAccess;
-  /** Files beside those of the servers, such as accounts. */
+  /** Files other than server configurations, such as account files. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[];
   readonly showTheLoss: boolean;
-  /** Also takes every step back again. Default: false. */
+  /** Also rehearse the rollback of every step. Default: false. */
   readonly wayBack?: boolean;
   /** Ends the upgrade with a trial failover. Default: false. */
   readonly failover?: boolean;
@@ -58,43 +58,42 @@ export interface RehearsalOptions {
   readonly mayGoOn?: (step: ScriptStep) => Promise<boolean>;
 }
 
-/** What a rehearsal came to. */
 export interface RehearsalResult {
   readonly script: readonly ScriptStep[];
-  /** Of each group, before the upgrade. */
+  /** The master of each group before the upgrade. */
   readonly masters: Masters;
   readonly run: PlanResult;
   readonly messageCheck: MessageCheck | null;
   readonly ownLogs: readonly OwnLogKept[];
-  /** By group, of those in whose store something waited. */
+  /** One entry per group whose store had pending messages. */
   readonly pending: readonly PendingKept[];
-  /** Null when it was not asked for, or the upgrade did not complete. */
+  /** Null if no trial failover was requested, or the upgrade did not complete. */
   readonly failover: FailoverTrial | null;
-  /** Null when it was not asked for, or there is none. */
+  /** Null if no rollback was requested, or none was possible. */
   readonly wayBack: WayBack | null;
 }
 
-/** Every step taken back, with traffic. */
+/** The result of rolling back every step under load. */
 export interface WayBack {
   readonly ms: number;
-  /** Why it ended early, null when the cluster is as it was. */
+  /** Why the rollback failed; null if the cluster is back in its original state. */
   readonly failure: string | null;
-  /** Over the way there and back; null when it ended early. */
+  /** Covers both the upgrade and the rollback; null if the rollback failed. */
   readonly messageCheck: MessageCheck | null;
 }
 
-/** Messages acknowledged in each group, and delivered, before the first step. */
+/** The number of messages that must be acknowledged and delivered in each group before the first step. */
 const seedMessages = 50;
 const messagesPerSecond = 100;
 
-/** A user's upgrade on copies of their stores: prepared, run and checked. The originals are only read. */
+/** Prepares, runs and verifies a user's upgrade on copies of their stores. The original stores are only read. */
 export class Rehearsal implements AsyncDisposable {
-  /** Where the TLS of the rehearsal differs from the user's. */
+  /** Notes on how TLS in the rehearsal differs from the user's setup. */
   readonly tlsNotes: readonly string[];
   readonly #options: RehearsalOptions;
   readonly #userSite: UserSite;
   readonly #resources: AsyncDisposableStack;
-  /** Nothing more is copied, started or written from then on. */
+  /** Aborted on disposal. After that, nothing more is copied, started or written. */
   readonly #ending = new AbortController();
   #script: ScriptStep[] | undefined;
 
@@ -110,10 +109,10 @@ export class Rehearsal implements AsyncDisposable {
     this.#resources = resources;
   }
 
-  /** Rewrites the files; copies and starts nothing. Throws `SetupError`. */
+  /** Generates the rehearsal's configuration files, without copying stores or starting servers. Throws `SetupError`. */
   static async prepare(options: RehearsalOptions): Promise<Rehearsal> {
     await using resources = new AsyncDisposableStack();
-    // Homes of brokers have secrets in them.
+    // The folder is private, because the brokers' home folders contain secrets.
     createScratch(options.folder);
     mkdirSync(options.evidenceFolder, { recursive: true });
     resources.defer(() => removeOwnedAsync(options.folder, 'private'));
@@ -126,7 +125,10 @@ export class Rehearsal implements AsyncDisposable {
     return this.#userSite.changes;
   }
 
-  /** The steps as they would be run; masters that are elected are not known yet, and the first replica stands for them. */
+  /**
+   * Returns the steps as they would be run. Elected masters are not known yet, so the first replica of each group
+   * stands in for its master.
+   */
   script(): ScriptStep[] {
     const { site } = this.#userSite;
     this.#script ??= scriptOf(this.#options.plan, site, expectedMasters(site));
@@ -144,7 +146,10 @@ export class Rehearsal implements AsyncDisposable {
     return { members: site.members, script: this.script(), serverOf, from, to, auxiliaryFiles };
   }
 
-  /** Checks the stores, and copies nothing. Throws `SetupError` for what `run` would refuse before it starts anything. */
+  /**
+   * Checks the stores without copying them. Throws `SetupError` for anything that `run` would reject before starting
+   * servers.
+   */
   async check(): Promise<void> {
     await checkUserStores({ ...this.#options, userSite: this.#userSite, script: this.script() });
   }
@@ -176,7 +181,8 @@ export class Rehearsal implements AsyncDisposable {
       for (const group of groups) await createTopic(site, group, readProfile(profile));
     });
     if (showTheLoss) {
-      // A slave of fixed roles copies topics every 10 s only; without the topic it takes no message as master.
+      // A slave with a fixed role copies topics only every 10 s, and without the topic it would accept no messages as
+      // master.
       onProgress("waiting until the slaves have the rehearsal's topic");
       await holds('topics known', site, groups, readProfile(profile));
     }
@@ -267,7 +273,7 @@ export class Rehearsal implements AsyncDisposable {
     await this.#resources.disposeAsync();
   }
 
-  /** Does what brings the cluster up. Throws `NotStarted` when it does not serve. */
+  /** Runs a part of the cluster startup. Throws `NotStarted` if it fails. */
   async #comesUp(work: () => Promise<void>): Promise<void> {
     try {
       await work();
@@ -280,7 +286,7 @@ export class Rehearsal implements AsyncDisposable {
     }
   }
 
-  /** Controllers and NameServers first, then masters, then everybody else. */
+  /** Starts controllers and NameServers first, then masters, then the other brokers. */
   async #startAll(): Promise<void> {
     const { site } = this.#userSite;
     const { deadlines } = readProfile(this.#options.profile);

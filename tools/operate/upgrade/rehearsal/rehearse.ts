@@ -23,13 +23,13 @@ import { writeSteps } from '../runbook/steps-file.ts';
 import { aroundSteps } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 
-/** How a rehearsal talks to its user. */
+/** The rehearsal's interface to its user. */
 export interface Dialogue {
   readonly say: (text: string) => void;
-  /** Asked before each step; false ends the rehearsal there. */
+  /** Called before each step. Returning false stops the rehearsal there. */
   readonly confirm?: (() => Promise<boolean>) | undefined;
   readonly interrupted: AbortSignal;
-  /** Kept up to date, for the message after an interruption or an error. */
+  /** Updated as the rehearsal proceeds, for the message after an interruption or error. */
   readonly reached: Reached;
 }
 
@@ -50,7 +50,7 @@ export async function rehearse(
 ): Promise<Outcome> {
   const { options, evidenceFolder } = request;
   const { say, confirm, interrupted, reached } = dialogue;
-  // Interrupted work is abandoned: what it started ends with the resources that hold it.
+  // Interrupted work is abandoned. Whatever it started is stopped when the resources that own it are disposed.
   const untilInterrupted = <T>(work: Promise<T>) => within(work, Number.POSITIVE_INFINITY, interrupted);
   const resolved = await resolveRequest(request, held, () => {
     reached.kept = path.relative(userFolder(), evidenceFolder);
@@ -95,7 +95,7 @@ export async function rehearse(
     for (const note of assessment.notes) say(`\nNote: ${displayed(note)}`);
   };
   const writeRunbook = (result: RehearsalResult | null, lines: readonly string[]) => {
-    // Controllers may have elected other masters than the dry script assumed.
+    // Use the script that actually ran: the controllers may have elected different masters than the dry run assumed.
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
     const final =
       result === null ? assessment : { ...assessment, ...aroundSteps({ ...files, proxies: resolved.proxies }) };

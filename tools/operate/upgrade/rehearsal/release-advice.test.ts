@@ -13,12 +13,12 @@ async function adviceFor(plan: string, to: string, more: readonly string[] = [])
   return releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, ['conf/']);
 }
 
-test('without a named release, one is recommended for the cluster as it will be, with its command', async () => {
+test('if no release is named, one is recommended for the upgraded cluster, with the command to rehearse it', async () => {
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
   assert.match(advice!, /^Recommended release: 5\.5\.1 with minInSyncReplicas = 2\b/);
   assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.5\.1$/);
 });
 
-test('a named release is assessed', async () => {
+test('a named release is assessed for its known issues', async () => {
   assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^Do not upgrade to 5\.3\.3/);
 });

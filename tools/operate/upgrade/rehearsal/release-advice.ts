@@ -5,15 +5,16 @@ import { recommendedRelease, releaseVerdict, type UserFiles } from './doctor-not
 import { type OwnServer, ownServerOf } from './own-server.ts';
 
 export interface ReleaseAdvice {
-  /** Which release to go to; null when the release stays, or is unknown. */
+  /** Advice on which release to upgrade to; null if the release is unchanged or unknown. */
   readonly advice: string | null;
   /** Null when only real releases take part. */
   readonly ownServer: OwnServer | null;
 }
 
 /**
- * Assesses the release that the user named. Switchlab's own server names none, so a release is recommended instead.
- * @param argv arguments of this rehearsal
+ * Assesses the target release that the user named. If the target is Switchlab's own server, recommends a release
+ * instead.
+ * @param argv the rehearsal's command-line arguments
  */
 export function releaseAdviceFor(
   files: UserFiles,

@@ -56,9 +56,9 @@ export interface RehearseArguments {
   readonly json?: true;
 }
 
-/** One call of `rehearse`. */
+/** One invocation of `rehearse`. */
 export interface RehearseRequest {
-  /** Files and folders of the cluster. */
+  /** The configuration files and folders of the cluster. */
   readonly paths: readonly string[];
   readonly options: RehearseArguments;
   /** The arguments as the shell passed them. */
@@ -71,9 +71,9 @@ export interface ResolvedRequest {
   readonly settings: Omit<RehearsalOptions, 'onEvent' | 'onProgress' | 'mayGoOn'>;
   /** What the plan does, and why it was chosen. */
   readonly introduction: readonly string[];
-  /** About input files that take no part. */
+  /** Notes on input files that are not part of the rehearsal. */
   readonly leftOut: readonly string[];
-  /** No proxy is rehearsed, but a broker can carry one. */
+  /** Proxy configurations. Proxies are not rehearsed, but one may run inside a broker. */
   readonly proxies: readonly ConfFile[];
 }
 
@@ -88,7 +88,7 @@ export async function resolveRequest(
   onEmptied: () => void,
 ): Promise<ResolvedRequest> {
   const base = userFolder();
-  // tools.yml configures no server: it has the account of mqadmin.
+  // `tools.yml` is not a server configuration: it contains the account for `mqadmin`.
   const [tools, paths] = [given.filter(isToolsFile), given.filter((name) => !isToolsFile(name))];
   const namesrvs = namesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
   const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
@@ -170,7 +170,7 @@ export async function resolveRequest(
   return { settings, introduction, leftOut: leftOutNotes(read), proxies };
 }
 
-/** What the command line names to be read, as absolute paths. */
+/** Returns the input files and folders named on the command line, as absolute paths. */
 function namedInputs(
   paths: readonly string[],
   { namesrv, controller, broker, add, store, from, to }: RehearseArguments,
@@ -180,7 +180,7 @@ function namedInputs(
   return [...named.map(fromUser), ...[from ?? [], to].flat().flatMap(pathsOfTargets)];
 }
 
-/** Configuration files of files and folders. */
+/** Returns the configuration files found at these paths. */
 function filesOf(paths: readonly string[], base: string): Set<string> {
   if (paths.length === 0) return new Set();
   const { deployment } = readDeployment({ base, paths });
@@ -188,7 +188,7 @@ function filesOf(paths: readonly string[], base: string): Set<string> {
 }
 
 function storesOf(texts: readonly string[], servers: readonly Server[], base: string): Map<Server, string> {
-  // Several containers may have their configurations in one file: they go by their own names.
+  // Containers are identified by name, because several may have their configurations in one file.
   const named = new Map(
     servers.map((server) => [
       server,

@@ -14,7 +14,7 @@ const step = (number: number, stage: string, group: string | null, hand: readonl
     hand: hand.map((text) => ({ host: null, parts: [prose(text)] })),
   }) as unknown as ScriptStep;
 
-test('steps are sentences, one a machine, below the title of their stage', () => {
+test('steps are printed under their stage title, with one line per host', () => {
   const script = [
     step(1, 'Upgrade each NameServer', null, ['On n1, stop it.']),
     step(2, 'Upgrade the broker group', 'a', ['On a0, stop it.', 'On a1, stop it.']),
@@ -34,7 +34,7 @@ Upgrade the broker group (b)
   );
 });
 
-test('what is only for the record is not printed', () => {
+test('progress events are not printed, but completed and failed steps are', () => {
   const load = { sent: 9, acknowledged: 7, refused: 2, unknown: 0, delivered: 6 };
   const textOf = (event: object) => eventText({ atMs: 0, number: 1, load, ...event } as PlanEvent, 3);
   assert.equal(textOf({ kind: 'progress', text: 'b0 stopped' }), null);
@@ -42,7 +42,7 @@ test('what is only for the record is not printed', () => {
   assert.equal(textOf({ kind: 'step failed', ms: 5, reason: 'b0 ended.' }), '      Failed: b0 ended.');
 });
 
-test('changed lines have short paths', () => {
+test("the list of changed lines abbreviates the scratch folder's path", () => {
   const server = { file: { path: 'conf/b0.conf' } } as Server;
   const change = { key: 'storePathRootDir', line: 4, from: '/data', to: '/tmp/site-1/b0/files/data' };
   const changes = new Map([[server, [change, { key: 'bindAddress', line: null, from: null, to: '127.0.0.1' }]]]);

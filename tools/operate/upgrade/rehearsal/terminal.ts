@@ -9,7 +9,7 @@ import { stageTitle } from '../runbook/runbook.ts';
 import type { Server } from '../site/server.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 
-/** A step as its runbook has it: number, and the instruction for each host. */
+/** Formats a step for the terminal: its number, and the instruction for each host. */
 export function stepText(
   { number, hand }: Pick<ScriptStep, 'number' | 'hand'>,
   total: number,
@@ -22,7 +22,7 @@ export function stepText(
     .join('\n');
 }
 
-/** Every step, below the title of its stage. */
+/** Formats all steps, grouped under the titles of their stages. */
 export function stepsText(script: readonly ScriptStep[]): string {
   return script
     .map((step, i) => {
@@ -34,7 +34,7 @@ export function stepsText(script: readonly ScriptStep[]): string {
     .trimStart();
 }
 
-/** What an event says to people, null when that is only for the record. */
+/** Formats an event for the terminal; null if it is only recorded. */
 export function eventText(event: PlanEvent, total: number): string | null {
   const { acknowledged, delivered } = event.load;
   if ('title' in event) return stepText(event, total, event.kind === 'rollback started');
@@ -44,7 +44,10 @@ export function eventText(event: PlanEvent, total: number): string | null {
   return `      done in ${secondsText(event.ms)}; messages acknowledged: ${acknowledged}, delivered: ${delivered}`;
 }
 
-/** Which lines of the user's files are others in the rehearsal. @param folder where the copies are, which is said once */
+/**
+ * Lists the lines that the rehearsal changed in the copies of the user's files.
+ * @param folder the folder of the copies, which is printed once and then abbreviated
+ */
 export function changesText(changes: ReadonlyMap<Server, readonly Change[]>, folder: string): string {
   const short = (value: string) => value.replaceAll(folder + path.sep, '…/');
   const files = [...changes].map(([{ file }, made]) => {
@@ -58,7 +61,7 @@ export function changesText(changes: ReadonlyMap<Server, readonly Change[]>, fol
   return `The rehearsal changed only these lines in the copies of your files (… stands for ${folder}):\n${files.join('\n')}`;
 }
 
-/** How much of that there is. */
+/** Summarizes how many lines the rehearsal changed in the copies of the user's files. */
 export function changesSummary(changes: ReadonlyMap<Server, readonly Change[]>): string {
   const count = [...changes.values()].reduce((sum, made) => sum + made.length, 0);
   return `In the copies of your files, ${count} lines were changed to use local addresses, ports and folders; --changes lists them.`;

@@ -30,7 +30,7 @@ const good: RehearsalResult = {
 };
 const ownLog = { group: 'g', of: 'b0', bytes: 100, kept: 100 };
 
-/** @param answer how the first line begins */
+/** @param answer the expected beginning of the first line */
 function expect(result: Partial<RehearsalResult>, exitCode: number, answer: string, ...lines: readonly RegExp[]): void {
   const verdict = verdictOf({ ...good, ...result });
   const text = verdict.lines.join('\n');
@@ -39,7 +39,7 @@ function expect(result: Partial<RehearsalResult>, exitCode: number, answer: stri
   for (const line of lines) assert.match(text, line);
 }
 
-test('the answer comes first: what was lost, and how long writes stopped', () => {
+test('the first line of the verdict says what was lost and how long writes stopped', () => {
   const downtimes = [
     { group: 'g', ms: 1_250, sinceMs: 0, ended: true },
     { group: 'h', ms: 2_000, sinceMs: 0, ended: true },
@@ -54,7 +54,7 @@ test('the answer comes first: what was lost, and how long writes stopped', () =>
   expect({}, 0, 'No acknowledged message was lost. Writes were never interrupted.\n');
 });
 
-test('the rollback is reported with its time and what it cost', () => {
+test('the rollback is reported with its duration and losses, or its failure', () => {
   const back = { ms: 12_340, failure: null, messageCheck };
   expect(
     { wayBack: back },
@@ -66,7 +66,7 @@ test('the rollback is reported with its time and what it cost', () => {
   expect({ wayBack: { ...back, failure, messageCheck: null } }, 0, 'No', /^The rollback failed: b0 does not serve\.$/m);
 });
 
-test('sends that were refused on purpose are counted apart', () => {
+test('sends refused during planned downtime are counted separately', () => {
   expect(
     { run: { ...executed, refusedOnPurpose: 1 } },
     0,
@@ -76,14 +76,14 @@ test('sends that were refused on purpose are counted apart', () => {
   );
 });
 
-test('counts that look odd come with their reasons', () => {
+test('timed-out and under-replicated sends are explained, but only when they occur', () => {
   const linesOf = (more: Partial<typeof figures>) =>
     verdictOf({ ...good, messageCheck: { ...messageCheck, figures: { ...figures, ...more } } }).lines.join('\n');
   assert.match(linesOf({ sent: 12 }), /SLAVE_NOT_AVAILABLE.*\n"Timed out" means/);
   assert.doesNotMatch(linesOf({ sent: 8, unknown: 0, delivered: 6 }), /SLAVE_NOT|timed out/i);
 });
 
-test('a run that ended early is none, and says where and why', () => {
+test('a run that ended early fails, and the verdict gives the step and the reason', () => {
   const ended = (outcome: 'refused' | 'failed'): PlanResult => ({
     ...executed,
     outcome,
@@ -104,7 +104,7 @@ test('a run that ended early is none, and says where and why', () => {
   expect({ run: stopped }, 1, 'You stopped the rehearsal after step 1 of 2. No acknowledged message was lost.');
 });
 
-test('a lost message is a failure, also when every step succeeded', () => {
+test('a lost message or failed check fails the rehearsal, even if every step succeeded', () => {
   const lost = [{ key: 'k' } as Attempt];
   expect({ messageCheck: { ...messageCheck, lost } }, 1, '1 acknowledged message was lost. ');
   const violations = [{ check: 'order-within-queue' as const, text: 'swapped', rows: [] }];
@@ -116,11 +116,11 @@ test('a lost message is a failure, also when every step succeeded', () => {
   );
 });
 
-test('messages that consumers skipped are a failure', () => {
+test('messages that consumers skipped fail the rehearsal', () => {
   expect({ messageCheck: { ...messageCheck, skipped: 3 } }, 1, 'Consumers did not receive 3 stored messages. ');
 });
 
-test('a log of the user that is cut is a failure, unless the plan gives it up', () => {
+test("truncation of the user's commit log fails the rehearsal, unless the plan starts with empty stores", () => {
   const ownLogs = [{ ...ownLog, kept: 40 }];
   const cut = 'Messages from your stores were lost: b0.';
   expect({ ownLogs }, 1, cut, /of the 100 bytes of the log of b0, the master of g has the first 40\.$/m);
@@ -131,14 +131,14 @@ test('a log of the user that is cut is a failure, unless the plan gives it up', 
   expect({ ownLogs, run: { ...cleared, steps: [held(step(1, 'clear', 'b1'))] } }, 1, cut, /has the first 40\.$/m);
 });
 
-test('harm that was asked for is reported, and is no success', () => {
+test('deliberate data loss is reported and fails the rehearsal', () => {
   const harms = [
     { unless: 'aligned', what: 'What only the master has is cut.', counted: 'acknowledged messages' },
   ] as const;
   expect({ run: { ...executed, harms } }, 1, 'No', /^Deliberate data loss: What only the master has is cut\.$/m);
 });
 
-test('what waited in the stores arrived, or it is a loss', () => {
+test("pending messages from the user's stores fail the rehearsal if they are overdue or lost", () => {
   const kept = {
     group: 'g',
     waited: 5,

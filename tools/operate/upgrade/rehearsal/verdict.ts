@@ -7,18 +7,17 @@ import { rangeOfTime, secondsByHand } from '../runbook/by-hand.ts';
 import { failoverLines, weakenedGroups } from '../guarantees/failover-text.ts';
 import type { RehearsalResult, WayBack } from './rehearsal.ts';
 
-/** What a rehearsal showed, in lines for people, and the exit code that says it. */
+/** The summary of a rehearsal for the user, and its exit code. */
 export interface RehearsalVerdict {
-  /** The first one is the answer; figures and reasons follow. */
+  /** The first line is the overall result; figures and reasons follow. */
   readonly lines: readonly string[];
-  /** 0: every step succeeded and nothing was lost; 1: not so, also when the harm was asked for. */
+  /** 0 if every step succeeded and nothing was lost; otherwise 1, even if the loss was deliberate. */
   readonly exitCode: 0 | 1;
 }
 
-/** Producers notice no shorter pause: an answer takes as long on a busy machine. */
+/** Shorter write outages are not reported, because a normal response can take this long on a busy machine. */
 const noticedMs = 500;
 
-/** Sums a rehearsal up. */
 export function verdictOf(result: RehearsalResult): RehearsalVerdict {
   const { script, run, messageCheck, ownLogs, pending, failover, wayBack } = result;
   const emptied = emptiedIn(run);
@@ -69,7 +68,7 @@ export function verdictOf(result: RehearsalResult): RehearsalVerdict {
   return { lines, exitCode: isGood ? 0 : 1 };
 }
 
-/** Where a run ended that did not reach its last step. */
+/** Describes where and why a run ended before its last step. */
 function endOf({ outcome, steps }: PlanResult, total: number): string[] {
   const last = steps.at(-1);
   const where = `step ${last?.step.number ?? 0} of ${total}`;
@@ -95,7 +94,7 @@ function outageOf({ downtimes, steps }: PlanResult): string[] {
   return [`Writes to ${stopped.join(', to ')}.`];
 }
 
-/** Waits and work by hand take longer than the upgrade itself. */
+/** Estimates the write outage when the steps are run by hand, which is longer than in the rehearsal. */
 function byHand({ script, run: { downtimes }, masters }: RehearsalResult): string[] {
   const stops = downtimes
     .filter(({ ms }) => ms >= noticedMs)
@@ -140,7 +139,10 @@ function figuresOf({ figures, repeated }: MessageCheck, onPurpose: number): stri
   ];
 }
 
-/** What became of what waited for a producer, a timer or a consumer of POP. */
+/**
+ * Describes what became of a group's pending messages: those awaiting a transaction's producer, a timer or a POP
+ * consumer.
+ */
 function pendingLine({ group, waited, isRetired, ...kept }: PendingKept, startsEmpty: boolean): string {
   const { delivered, repeated, waiting, givenUp, overdue, lost } = kept;
   const ends = [
@@ -153,7 +155,7 @@ function pendingLine({ group, waited, isRetired, ...kept }: PendingKept, startsE
   return `Pending messages in the store of ${group}: ${waited}; ${ends.join('; ')}.`;
 }
 
-/** What a conversion proved of the messages that a group had. */
+/** Reports what each store conversion verified about a group's messages. */
 function conversionsIn({ steps }: PlanResult): string[] {
   return steps.flatMap(({ step, outcome, verified }) =>
     verified === undefined || outcome !== 'held'
@@ -162,7 +164,7 @@ function conversionsIn({ steps }: PlanResult): string[] {
   );
 }
 
-/** Names of those whose store was cleared and not filled again. */
+/** Returns the names of the brokers whose store was cleared and not refilled by a copy. */
 function emptiedIn({ steps }: PlanResult): ReadonlySet<string> {
   const emptied = new Set<string>();
   for (const { step } of steps)

@@ -5,7 +5,10 @@ import { rolesBy } from '../../../lab/upgrade/site.ts';
 const stoppedSlave =
   'While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.';
 
-/** What applications need so that they keep working during the upgrade. The clients are those of `features/client`. */
+/**
+ * Returns what client applications must do to keep working during the upgrade. The client versions named are those
+ * tested in `features/client`.
+ */
 export function applicationsNeed({ members, script }: PlannedFiles): Instruction[] {
   const namesrvs = members[0]?.labels.namesrvs ?? '';
   const list = namesrvs.includes(';') ? [`Applications must list all NameServers: ${namesrvs}.`] : [];

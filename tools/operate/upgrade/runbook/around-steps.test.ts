@@ -20,7 +20,7 @@ const onTwoMachines: Files = {
   ),
 };
 
-test('ports that machines need of each other are reported, and those of one place are not', async () => {
+test('ports that must be open between hosts are listed, but none for a single host', async () => {
   const [first, ...others] = openPorts(await planned(onTwoMachines, 'fixed-roles'));
   assert.deepEqual([first!.host, others], [null, []]);
   assert.match(
@@ -30,7 +30,7 @@ test('ports that machines need of each other are reported, and those of one plac
   assert.deepEqual(openPorts(await planned(composeFiles, 'fixed-roles')), []);
 });
 
-test('applications need every NameServer, and have to send again where brokers stop', async () => {
+test('applications are told to list every NameServer, and to retry sends if brokers are stopped', async () => {
   const upgrade = await planned(onTwoMachines, 'fixed-roles');
   const [need] = applicationsNeed(upgrade);
   assert.match(
@@ -52,7 +52,7 @@ test('applications are warned of duplicates only where a synchronous master wait
   assert.doesNotMatch(await need(onTwoMachines), /duplicates/);
 });
 
-test('settings that a broker cannot write to its mounted file end with a restart', async () => {
+test('a note warns that live setting changes are lost on restart when a broker cannot write its mounted file', async () => {
   const notes = async (files: Files, plan = 'master-slave-aligned') =>
     liveSettingsNotes(readPlan(plan), await serversIn(files)).join('\n');
   assert.match(await notes(composeFiles), /4\.9\.7 cannot write to it, .* From 5\.1\.0 on/);

@@ -15,15 +15,15 @@ import { type PlannedChange, plannedChanges } from '../guarantees/planned-change
 import { verificationOf } from './verification.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 
-/** What a runbook says of the user's own cluster beside the steps. */
+/** The parts of a runbook other than the numbered steps. */
 export interface AroundSteps {
-  /** What the upgrade would delete or put at risk as things are. It is shown first. */
+  /** Data or guarantees that the upgrade would put at risk with the current files. They are shown first. */
   readonly dangers: readonly string[];
   /** What the user has to decide or answer before the first step. */
   readonly decisions: readonly string[];
   /** The guarantees that the plan changes. `dangers` and `decisions` announce all of them. */
   readonly changes: readonly PlannedChange[];
-  /** It causes no downtime. */
+  /** Work before the first step. It causes no downtime. */
   readonly preparation: readonly Chore[];
   readonly verification: readonly Chore[];
   readonly beforeRollback: readonly Instruction[];
@@ -84,7 +84,7 @@ export function aroundSteps(
   };
 }
 
-/** The steps depend on `mqadmin`, so it is tried before the window. */
+/** Returns a check that `mqadmin` works. The steps depend on it, so it is tested before the maintenance window. */
 function adminCheck({ script }: PlannedFiles): Instruction[] {
   const member =
     script.flatMap(({ members }) => members).find(({ role }) => role === 'broker') ?? script[0]?.members[0];

@@ -6,7 +6,7 @@ import { rangeOfTime, secondsByHand } from './by-hand.ts';
 const step = (verb: string, of: string | null, groups: readonly string[], after: readonly string[] = []) =>
   ({ action: { verb, of }, groups, after, members: [{}] }) as unknown as ScriptStep;
 
-test('people need longer than the upgrade: for each step, and for prescribed waits', () => {
+test('the estimate for running steps by hand adds time for each step and for prescribed waits', () => {
   const script = [
     step('stop', null, ['b']),
     step('forbid writes', null, ['a']),

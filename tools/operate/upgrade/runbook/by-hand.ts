@@ -1,7 +1,10 @@
 import type { Verb } from '../../../lab/upgrade/action.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 
-/** What a person needs for an action on one machine, at least and at most, s: to find the place, type, and read the output. */
+/**
+ * The minimum and maximum seconds that an operator needs for an action on one host, including typing and reading the
+ * output.
+ */
 const seconds: Readonly<Partial<Record<Verb, readonly [least: number, most: number]>>> = {
   stop: [5, 30],
   start: [10, 30],
@@ -18,13 +21,14 @@ const seconds: Readonly<Partial<Record<Verb, readonly [least: number, most: numb
   delete: [15, 60],
   convert: [30, 300],
 };
-/** The runbook has people wait until nothing was written for a minute. */
+/** The runbook tells the operator to wait for a minute without writes. */
 const stillSeconds = 60;
 
 /**
- * How long people need for the steps in which a group takes no messages, s: from the one that stops its writes to the one that sees new
- * acknowledgements. The upgrade itself comes to that.
- * @param stopsWrites whether a step stops those of its groups
+ * Estimates the minimum and maximum seconds that an operator needs for the steps during which a group accepts no
+ * messages: from the step that stops its writes to the one that sees new acknowledgements. The servers' own time comes
+ * on top.
+ * @param stopsWrites whether a step stops writes to its groups
  */
 export function secondsByHand(
   script: readonly ScriptStep[],
@@ -46,7 +50,7 @@ export function secondsByHand(
   );
 }
 
-/** `2 to 5 minutes`; in seconds below two minutes. */
+/** Formats a range such as `2 to 5 minutes`, or in seconds if it is below two minutes. */
 export function rangeOfTime([least, most]: readonly [number, number]): string {
   if (most < 120) return `${least} to ${most} seconds`;
   const [low, high] = [Math.max(1, Math.round(least / 60)), Math.round(most / 60)];

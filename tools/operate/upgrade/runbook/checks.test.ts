@@ -28,7 +28,7 @@ test('the preparation and the verification use only checks that the long test co
   assert.deepEqual(new Set(used), new Set(claims.map((claim) => expectations[claim].commands[0]!.split(' ')[0])));
 });
 
-test('before a NameServer stops, the check for another one does not ask that NameServer itself', async () => {
+test('before a NameServer stops, the check that another one responds does not query the one being stopped', async () => {
   const files = await upgrade();
   const stop = files.script.find(({ action, members }) => action.verb === 'stop' && members[0]!.role === 'namesrv')!;
   const other = files.members.find((member) => member.role === 'namesrv' && member !== stop.members[0])!;

@@ -11,35 +11,38 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 
 /** How an operator verifies a condition. */
 export interface Check {
-  /** What the commands must show, or what must be true where there are none. */
+  /** What the commands must show or, if there are no commands, what must be true. */
   readonly expected: string;
   readonly commands: readonly Command[];
-  /** What to do if it does not come. */
+  /** What to do if the expected result does not appear. */
   readonly remedy: string;
-  /** The remedy is a search for the cause, which can end in a rollback. */
+  /** The remedy is an investigation, which may lead to a rollback. */
   readonly isCauseUnknown: boolean;
 }
 
-/** How long the lab waits for a condition, too. */
+/** How long the operator should wait for a condition: the same as the lab's deadline. */
 export const waitMs = readProfile('documented').deadlines.online;
 
-/** The servers that a condition of a step is about, and the commands that ask them. */
+/** The servers that a step's condition concerns, and the commands that query them. */
 interface Subject {
   readonly names: string;
   readonly addresses: readonly string[];
   readonly groups: string;
-  /** The same with a noun: `group broker-a`. */
+  /** `groups` with a noun, such as `group broker-a`. */
   readonly named: string;
-  /** What the brokers of the step run by then; null for other servers, and if the plan keeps their release. */
+  /**
+   * The release that the step's brokers run at that point; null for other servers, or if the plan does not upgrade
+   * them.
+   */
   readonly release: 'old' | 'new' | null;
   readonly isBroker: boolean;
   readonly stopLimit: Platform['stopLimit'];
   /** The general remedy, with the log folders of the servers. */
   readonly readLog: string;
   readonly clusterList: () => Command[];
-  /** Asks each server of the step whether it answers. */
+  /** Commands that check whether each server of the step responds. */
   readonly probes: () => Command[];
-  /** The same for the other running servers of their role. */
+  /** Commands that check whether the other running servers of the same role respond. */
   readonly probesOfOthers: () => Command[];
   readonly statusOfOwn: () => Command[];
   readonly statusOfReplicas: () => Command[];
@@ -165,10 +168,10 @@ export const hasCheck = (condition: Condition) => condition in rows;
 
 export type Checker = (step: ScriptStep, conditions: readonly Condition[]) => Check[];
 
-/** A step for the whole cluster asks about so many groups, so that the runbook does not grow quadratically. */
+/** Maximum number of groups that a cluster-wide step queries, so that the runbook does not grow quadratically. */
 const groupsMax = 4;
 
-/** Gives the checks for conditions of a step, with the user's addresses. */
+/** Returns a function that gives the checks for a step's conditions, using the user's addresses. */
 export function checkerFor({ members, script }: Pick<PlannedFiles, 'members' | 'script'>): Checker {
   const byGroup = Map.groupBy(members, ({ group }) => group);
   const addressOf = ({ labels, address }: SiteMember) => labels.address ?? address;

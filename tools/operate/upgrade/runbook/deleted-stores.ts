@@ -7,7 +7,7 @@ import { launchOf } from '../platforms/launch.ts';
 import { dataFolders, type Keeper, keepersIn } from './keepers.ts';
 import { dataMounts } from './lost-volumes.ts';
 
-/** Stores that the user's own script or unit deletes when a step restarts the server with it. */
+/** Returns warnings about stores that the user's own script or unit would delete when a step restarts the server. */
 export function deletedByStartFiles(files: PlannedFiles): string[] {
   const keepers = keepersIn(files);
   const lines = keepers.flatMap((keeper) =>
@@ -30,7 +30,10 @@ export function deletedByStartFiles(files: PlannedFiles): string[] {
   ];
 }
 
-/** Compose and Kubernetes are called without the user's scripts. */
+/**
+ * Returns the scripts and units that the steps run. Compose and Kubernetes are called directly, without the user's
+ * scripts.
+ */
 function startFilesOf({ server }: Keeper): readonly SourceText[] {
   if (server.container === null) return launchOf(server)?.files ?? [];
   const { path: file, docker } = server.container.workload;

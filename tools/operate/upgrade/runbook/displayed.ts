@@ -2,8 +2,8 @@ import { readable } from '../../../model/deployment/text/readable.ts';
 import { printable } from '../../../base/text/printable.ts';
 
 /**
- * One line of text as people see it: values that RocketMQ reads as ISO-8859-1 are shown as they were written, and nothing in it controls
- * a terminal. A command is made printable by `commandLine`, and passes unchanged.
+ * Prepares one line of text for display: values that RocketMQ reads as ISO-8859-1 are shown as the user wrote them, and
+ * terminal control characters are escaped. Commands from `commandLine` are already printable and pass unchanged.
  */
 export function displayed(text: string): string {
   // `printable` may have escaped some bytes of a value already.
@@ -14,7 +14,7 @@ export function displayed(text: string): string {
   return printable(decoded);
 }
 
-/** The same for text of several lines. */
+/** Applies `displayed` to each line of a text. */
 export function displayedLines(text: string): string {
   return text.split('\n').map(displayed).join('\n');
 }

@@ -44,7 +44,7 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
 
 const runbookOfHost = (whole: Runbook, host: string) => new Map(hostRunbooks(whole)).get(host)!;
 
-test('each machine has its own steps, and says for whom they wait', () => {
+test("each host's runbook has only its own steps, and names the steps on other hosts that they wait for", () => {
   const whole = runbook(step(1, 'mq1'), step(2, 'mq2'), step(3, 'mq2'), step(4, 'mq1', 'mq2'), step(5, 'mq1'));
   assert.deepEqual(hostsIn(whole), ['mq1', 'mq2']);
   const { title, preparation, steps } = runbookOfHost(whole, 'mq1');
@@ -63,7 +63,7 @@ test('each machine has its own steps, and says for whom they wait', () => {
   );
 });
 
-test('nobody waits for the way back of a step that has none', () => {
+test('a rollback does not wait for a step that has no rollback', () => {
   const only = { ...step(2, 'mq2'), rollback: [] };
   const before = (...steps: readonly RunbookStep[]) =>
     runbookOfHost(runbook(step(1, 'mq1'), ...steps), 'mq1').steps[0]!.rollbackWaitsFor;
@@ -71,12 +71,12 @@ test('nobody waits for the way back of a step that has none', () => {
   assert.deepEqual(before(only), []);
 });
 
-test('where one place serves for all, there is one runbook', () => {
+test('no per-host runbooks are made when all steps run in one place', () => {
   assert.deepEqual(hostsIn(runbook(step(1, null), step(2, null))), []);
   assert.deepEqual(hostsIn(runbook(step(1, 'mq1'), step(2, 'mq1'))), []);
 });
 
-test('the runbook of one machine does not grow with the cluster', () => {
+test('the runbook of one host does not grow with the cluster', () => {
   const middleOf = (count: number) => {
     const hosts = Array.from({ length: count }, (_, i) => `mq${i + 1}`);
     const notes = [`Ports: ${hosts.join(' 10911; ')}`, ...hosts.map((host) => `${host} has no file of its own here.`)];

@@ -2,20 +2,29 @@ import { type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 import type { Chore } from '../platforms/platform.ts';
 
-/** The hosts that have something to do, in the order of the steps; empty when one place serves for all. */
+/** Returns the hosts that have steps, in step order; empty if all steps run in one place. */
 export function hostsIn({ steps }: Runbook): string[] {
   const hosts = [...new Set(steps.flatMap(({ hand }) => hand.flatMap(({ host }) => host ?? [])))];
   return hosts.length < 2 ? [] : hosts;
 }
 
-/** A runbook of one host names at most so many others for a step. With more, all runbooks together would grow quadratically. */
+/**
+ * Maximum number of other hosts that a host's runbook names for one step. Without a limit, the total size of all
+ * runbooks would grow quadratically.
+ */
 const hostsNamedMax = 8;
-/** For the same reason it repeats only so much of each section of the whole runbook, in characters. */
+/**
+ * Maximum number of characters that a host's runbook repeats from each section of the full runbook, to keep the total
+ * size linear.
+ */
 const sectionLengthMax = 10_000;
 const textLengthMax = 2_000;
 const seeWhole = 'See the runbook for the whole cluster for the rest.';
 
-/** For each of `hostsIn`, what is done on that host, and what must be done elsewhere before each step. Steps keep their numbers. */
+/**
+ * Yields a runbook for each host in `hostsIn`, with that host's steps and what must be done elsewhere before each.
+ * Steps keep their numbers.
+ */
 export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runbook]> {
   const all = runbook.steps;
   const visits = all.flatMap(({ hand }, i) => [...new Set(hand.map(({ host }) => host))].map((host) => ({ host, i })));
@@ -58,7 +67,7 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
   }
 }
 
-/** The instructions of one host, and those for no host in particular. */
+/** Returns a function that gives a host's instructions, followed by those not tied to a host. */
 function byHost(hand: readonly Instruction[]): (host: string) => Instruction[] {
   const grouped = Map.groupBy(hand, ({ host }) => host);
   const forAll = (grouped.get(null) ?? []).map(({ parts }) => ({
@@ -73,7 +82,10 @@ function choresByHost(chores: readonly Chore[]): (host: string) => Chore[] {
   return (host) => indexed.map(({ title, handOf }) => ({ title, hand: handOf(host) }));
 }
 
-/** @param previous, next indexes of the neighbouring steps of the same host */
+/**
+ * Returns step `i` as it appears in a host's runbook. `previous` and `next` are the indexes of that host's neighboring
+ * steps.
+ */
 function stepOfHost(all: readonly RunbookStep[], host: string, previous: number, i: number, next: number): RunbookStep {
   const step = all[i]!;
   const [hand, rollback] = [step.hand, step.rollback].map((some) => some.filter((one) => one.host === host));
@@ -82,7 +94,7 @@ function stepOfHost(all: readonly RunbookStep[], host: string, previous: number,
     .map(([other, number]) => `Step ${number} is done on ${other}.`) ?? [
     `All steps up to ${step.number - 1} are done on the other hosts.`,
   ];
-  // Going back, the later steps come first.
+  // In a rollback, the later steps are undone first.
   const later = rollback!.length === 0 ? [] : nearestOnOthers(all, i, next, 'rollback');
   const rollbackWaitsFor = later?.map(([other, number]) => `Step ${number} is undone on ${other}.`) ?? [
     `All steps from ${step.number + 1} on are undone on the other hosts.`,
@@ -90,7 +102,10 @@ function stepOfHost(all: readonly RunbookStep[], host: string, previous: number,
   return { ...step, hand: hand!, rollback: rollback!, waitsFor, rollbackWaitsFor };
 }
 
-/** Of the steps between two indexes, the one of each host that is nearest to `from`; null if there are too many hosts to name. */
+/**
+ * Among the steps between two indexes, returns each host's step that is nearest to `from`; null if there are too many
+ * hosts to name.
+ */
 function nearestOnOthers(
   all: readonly RunbookStep[],
   from: number,

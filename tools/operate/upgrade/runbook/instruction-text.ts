@@ -1,4 +1,5 @@
-// The one place where instructions become text. Every result is printable, and commands are quoted here and nowhere else.
+// Instructions are converted to text only in this file. All results are printable, and commands are quoted here and
+// nowhere else.
 
 import type { FileEdit, Instruction, Part, SettingsEdit } from '../../../lab/upgrade/instruction.ts';
 import { displayed } from './displayed.ts';
@@ -14,7 +15,7 @@ export function commandLine(part: Runnable): string {
   const { argv, folder, env = {}, inherits = [], output, followedBy = [] } = part;
   const variables = [
     ...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`),
-    // The shell refuses the command while such a variable is not set.
+    // With `${name?}`, the shell refuses to run the command if the variable is unset.
     ...inherits.map((name) => `${name}="\${${name}?}"`),
   ];
   const simple = (args: readonly string[]) => [...variables, ...args.map((argument) => quotedPath(argument))].join(' ');
@@ -24,7 +25,7 @@ export function commandLine(part: Runnable): string {
   return `cd ${quotedPath(folder)} && ${followedBy.length === 0 ? list : `{ ${list}; }`}`;
 }
 
-/** Where to run a command whose folder on the host is unknown; null for any other. */
+/** Says where to run a command whose folder on the host is unknown; null for any other command. */
 export function folderHint(part: Runnable): string | null {
   return part.kind === 'shell' || part.beside === undefined ? null : `In the folder of ${displayed(part.beside)}:`;
 }
@@ -40,7 +41,10 @@ export function editCaption(part: FileEdit | SettingsEdit): string {
 
 export const isNewFile = ({ lines }: FileEdit) => lines.every(({ before }) => before === null);
 
-/** An edit as a unified diff. It has no context, because neighbouring lines can hold secrets. Of a new file, its content. */
+/**
+ * Formats an edit as a unified diff, or a new file as its content. The diff has no context lines, because they may
+ * contain secrets.
+ */
 export function diffLines(part: FileEdit | SettingsEdit): string[] {
   if (part.kind === 'settings')
     return part.changes
@@ -57,7 +61,8 @@ export function diffLines(part: FileEdit | SettingsEdit): string[] {
 }
 
 /**
- * An instruction for a terminal. Prose is wrapped at `width`; a command or a line of a diff is never broken, and has a line of its own.
+ * Formats an instruction for a terminal. Prose is wrapped at `width`; each command or diff line is unbroken and on its
+ * own line.
  */
 export function instructionLines({ host, parts }: Instruction, width = Number.POSITIVE_INFINITY): string[] {
   const indented = (line: string) => `    ${line}`;
@@ -79,7 +84,7 @@ export function instructionLines({ host, parts }: Instruction, width = Number.PO
   return items.flatMap(({ text, isProse }) => (isProse ? wrapLines(text, width) : [indented(text)]));
 }
 
-/** An instruction on one line, for JSON output and records. Commands are not set apart in it. */
+/** Formats an instruction on one line, with its commands inline, for JSON output and records. */
 export function instructionText({ host, parts }: Instruction): string {
   const text = parts.reduce((before, part) => {
     const own = partText(part);

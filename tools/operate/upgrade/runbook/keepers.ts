@@ -4,7 +4,7 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import { stepsOn } from '../plan/steps-on.ts';
 import type { Server } from '../site/server.ts';
 
-/** A process that steps stop or start, and that keeps data. */
+/** A server that has a store and is affected by the plan's steps. */
 export interface Keeper {
   readonly member: SiteMember;
   readonly server: Server;
@@ -20,7 +20,7 @@ export function keepersIn({ members, script, serverOf }: PlannedFiles): Keeper[]
   });
 }
 
-/** The store, and what the configuration places outside of it. */
+/** Returns the store folder and the data folders that the configuration places outside it. */
 export function dataFolders({ server, store }: Keeper): string[] {
   const keys = ['storePathDLedgerCommitLog', 'storePathEpochFile', 'storePathBrokerIdentity'];
   const others = keys.flatMap((key) => foldersIn(server.file.given(key)?.value));

@@ -5,7 +5,7 @@ import { copiesFirst, dangersTo } from './kept-data.ts';
 import { type Files, planned } from '../testing/planned.fixture.ts';
 import { instructionText } from './instruction-text.ts';
 
-/** The same files with a text replaced in one of them. */
+/** Returns a copy of the files with a replacement made in one of them. */
 function changed(files: Files, name: string, from: RegExp, to: string): Files {
   assert.match(files[name]!, from);
   return { ...files, [name]: files[name]!.replace(from, to) };
@@ -13,7 +13,7 @@ function changed(files: Files, name: string, from: RegExp, to: string): Files {
 
 const dangers = async (files: Files) => dangersTo(await planned(files, 'fixed-roles'));
 
-test('a store that goes with its container is a danger', async () => {
+test('a store that would be deleted with its container is reported as a danger', async () => {
   const compose = (from: RegExp, to: string) => changed(composeFiles, 'compose.yaml', from, to);
   assert.deepEqual(await dangers(composeFiles), []);
   const unkept = compose(/, "broker-a:\/home\/rocketmq\/store"/, '');
@@ -21,7 +21,7 @@ test('a store that goes with its container is a danger', async () => {
   assert.match(unmounted!, /^Do not begin yet: .*: broker-a \(\/home\/rocketmq\/store\)\. .* docker cp/);
   assert.deepEqual(others, []);
   assert.deepEqual(await dangers(compose(/"broker-a:\/home\/rocketmq\/store"/, '"/home/rocketmq/store"')), []);
-  // A broker that no step is about keeps its container.
+  // A broker that no step affects keeps its container.
   assert.deepEqual(dangersTo({ ...(await planned(unkept, 'fixed-roles')), script: [] }), []);
   const logElsewhere = {
     ...composeFiles,
@@ -30,7 +30,7 @@ test('a store that goes with its container is a danger', async () => {
   assert.match((await dangers(logElsewhere)).join('\n'), /: broker-a \(\/log\)\./);
 });
 
-test('a pod whose data is on an emptyDir is one, too', async () => {
+test('pod data on an emptyDir volume is reported as a danger', async () => {
   assert.deepEqual(await dangers(kubernetesFiles), []);
   const files = changed(
     kubernetesFiles,
@@ -41,7 +41,7 @@ test('a pod whose data is on an emptyDir is one, too', async () => {
   assert.match((await dangers(files)).join('\n'), /: broker-a-0 \(\/data\/store\)\. Let consumers read/);
 });
 
-test('what a crash can empty is copied first, and all of what only one process has', async () => {
+test('the backup covers topics and offsets of a replicated group, and all data of a broker without replicas', async () => {
   const rows = async (files: Files) => copiesFirst(await planned(files, 'fixed-roles')).map(instructionText);
   assert.deepEqual(await rows(composeFiles), [
     'As a precaution, back up the topics and consumer offsets of broker-a: /home/rocketmq/store/config in the container, on the Docker volume broker-a, mounted at /home/rocketmq/store',
@@ -54,13 +54,13 @@ test('what a crash can empty is copied first, and all of what only one process h
   ]);
 });
 
-/** A broker alone on its machine, and its NameServer. */
+/** Returns the files of a single broker and its NameServer. */
 const onMachine = (...lines: readonly string[]): Files => ({
   'namesrv.conf': 'listenPort=9876\n',
   'broker.conf': ['brokerName=a', 'brokerIP1=10.0.0.2', 'namesrvAddr=10.0.0.1:9876', ...lines, ''].join('\n'),
 });
 
-test('a folder below the one that a process is started in is not found by a release in another folder', async () => {
+test('a relative store path is a danger if the new release starts in a different working folder', async () => {
   assert.deepEqual(await dangers(onMachine('storePathRootDir=/data/store')), []);
   const files = onMachine('storePathRootDir=store', 'storePathCommitLog=store/log');
   const [left, ...others] = await dangers(files);
@@ -69,13 +69,13 @@ test('a folder below the one that a process is started in is not found by a rele
     /^Do not begin yet: .*: broker \(storePathRootDir=store\), broker \(storePathCommitLog=store\/log\)\. /,
   );
   assert.deepEqual(others, []);
-  // systemd starts it where it did.
+  // With systemd, the working folder stays the same.
   const unit = '[Service]\nExecStart=/opt/mq/bin/mqbroker -c /etc/mq/broker.conf\n';
   assert.deepEqual(await dangers({ ...files, 'mq.service': unit }), []);
   assert.deepEqual(dangersTo({ ...(await planned(files, 'fixed-roles')), script: [] }), []);
 });
 
-test('all data of a broker is copied with its commit log, wherever that is', async () => {
+test('the backup of a broker includes commit log folders outside its store', async () => {
   const copied = async (log: string) => {
     const files = onMachine('storePathRootDir=/data/store/', `storePathCommitLog=${log}`);
     return instructionText(copiesFirst(await planned(files, 'fixed-roles'))[0]!);

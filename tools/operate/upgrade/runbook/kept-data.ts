@@ -11,7 +11,7 @@ import { deletedByStartFiles } from './deleted-stores.ts';
 import { dataMounts, lostVolumes } from './lost-volumes.ts';
 import { platformIn } from '../platforms/platform.ts';
 
-/** Data that the new release would not have. */
+/** Returns warnings about data that would be lost or not found after the upgrade. */
 export function dangersTo(files: PlannedFiles): string[] {
   return [
     ...leftBehind(files),
@@ -28,13 +28,16 @@ const foldersOf: Readonly<Record<Server['role'], readonly string[]>> = {
   broker: ['storePathRootDir', 'storePathCommitLog'],
 };
 
-/** Folders below the one that a process is started in. The commands of the distribution start each release in its own. */
+/**
+ * Warns about relative data paths. They resolve against the working folder, which differs between releases when the
+ * standard commands are used.
+ */
 function leftBehind(files: PlannedFiles): string[] {
   const places = keepersIn(files).flatMap(({ member, server: { file, role } }) => {
     if (!isUpgraded(files.script, member) || platformIn(member)!.keepsWorkingFolder) return [];
     return foldersOf[role].flatMap((key) =>
       foldersIn(file.given(key)?.value)
-        // An absolute path of any system.
+        // `path.win32` recognizes both POSIX and Windows absolute paths.
         .filter((folder) => !path.win32.isAbsolute(folder))
         .map((folder) => `${member.labels.name} (${key}=${folder})`),
     );
@@ -45,7 +48,7 @@ function leftBehind(files: PlannedFiles): string[] {
   ];
 }
 
-/** A `hostPath` volume is a folder of whichever node runs the pod. */
+/** Warns about data on a `hostPath` volume, which is left behind if the pod moves to another node. */
 function leftOnNode(files: PlannedFiles): string[] {
   const places = keepersIn(files).flatMap((keeper) => {
     const { member, server } = keeper;
@@ -61,7 +64,10 @@ function leftOnNode(files: PlannedFiles): string[] {
   ];
 }
 
-/** The default store is in the home folder of the image's user, which another image can change. */
+/**
+ * Warns about containers that use the default store. It is in the home folder of the image's user, which may differ in
+ * another image.
+ */
 function inUnknownHome(files: PlannedFiles): string[] {
   const unpinned = keepersIn(files).filter(
     (keeper) =>
@@ -78,7 +84,10 @@ function inUnknownHome(files: PlannedFiles): string[] {
   ];
 }
 
-/** What to copy of each broker group, and of controllers: all of what only one process has, else what a crash can empty. */
+/**
+ * Returns backup instructions for each broker group and the controllers: all data of a server without replicas, and
+ * otherwise the metadata files that a crash can empty.
+ */
 export function copiesFirst(files: PlannedFiles): Instruction[] {
   const keepers = keepersIn(files).filter(({ member }) => !member.joins);
   const groups = Map.groupBy(keepers, ({ member }) => member.group);
@@ -107,14 +116,14 @@ export function copiesFirst(files: PlannedFiles): Instruction[] {
   });
 }
 
-/** A folder as the person who copies it finds it. */
+/** Describes where the operator finds a server's folder: on the host or in the container. */
 function placeOf(folder: string, server: Server): string {
   if (server.container === null) return folder;
   const { path: onHost, description } = hostPathOf(folder, server);
   return onHost === null ? `${folder} in the container, ${description}` : description;
 }
 
-/** Asks for the host paths of the stores that steps work on by hand. */
+/** Returns questions about the host paths of the stores that manual steps operate on. */
 export function storeQuestions(files: PlannedFiles): string[] {
   return keepersIn(files).flatMap(({ member, server, store }) => {
     const steps = stepsOn(files.script, member).filter(({ hand, rollback }) =>

@@ -1,4 +1,4 @@
-// The order and wording of a runbook, for both of its formats.
+// The order and wording of a runbook, shared by its HTML and Markdown formats.
 
 import { type Check, waitMs } from './checks.ts';
 import { distinct, type Instruction, type Part } from '../../../lab/upgrade/instruction.ts';
@@ -11,7 +11,7 @@ import { type Chore, taskTitles } from '../platforms/platform.ts';
 
 export type Block =
   | { readonly kind: 'heading'; readonly level: 2 | 3; readonly text: string }
-  /** `label` is set off before the text. */
+  /** `label` is shown in bold before the text. */
   | {
       readonly kind: 'paragraph';
       readonly text: string;
@@ -19,10 +19,10 @@ export type Block =
       readonly tone?: 'verdict' | 'warning' | 'aside';
     }
   | { readonly kind: 'list'; readonly items: readonly string[] }
-  /** Printable already. A command is one line. */
+  /** The lines are already printable. Each command is one line. */
   | { readonly kind: 'code'; readonly language: 'sh' | 'diff' | 'text'; readonly lines: readonly string[] }
   | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly Block[] }
-  /** What is ticked off: the work on one host. */
+  /** The work on one host, shown with a checkbox. */
   | { readonly kind: 'task'; readonly id: string; readonly label: string; readonly blocks: readonly Block[] }
   | {
       readonly kind: 'fold';

@@ -7,7 +7,7 @@ import { dangersTo } from './kept-data.ts';
 
 const dangers = async (files: Files) => dangersTo(await planned(files, 'fixed-roles')).join('\n');
 
-/** Each site is refused with these words, or has no danger. */
+/** Asserts that each set of files yields one danger that matches the pattern, or none if the pattern is null. */
 async function assertDangers(cases: readonly (readonly [Files, RegExp | null])[]): Promise<void> {
   for (const [files, expected] of cases) {
     const found = await dangers(files);
@@ -23,7 +23,7 @@ const run = (options: string, before = '', store = '/store'): Files => ({
   'run.sh': `V=4.9.7\n${before}\ndocker run -d --name a -v ./a.conf:/a.conf ${options} apache/rocketmq:$V sh mqbroker -c /a.conf\n`,
 });
 
-test('docker run keeps only named volumes and host folders', async () => {
+test('with docker run, a store is safe only on a named volume or a host folder', async () => {
   await assertDangers([
     [run('-v data:/store'), null],
     [run('--rm -v /srv/data:/store'), null],
@@ -40,12 +40,12 @@ test('docker run keeps only named volumes and host folders', async () => {
   ]);
 });
 
-test('a container with --rm is not removed again', async () => {
+test('no docker rm is printed for a container started with --rm', async () => {
   const { partsOf } = await runbookForFiles(run('--rm -v data:/store'));
   assert.deepEqual(commandsAmong(partsOf('start', 'a')), ['bash ./run.sh']);
 });
 
-test('a script or unit that deletes the store is a danger', async () => {
+test('a script or unit that deletes the store is reported as a danger', async () => {
   const unit = (line: string, store: string): Files => ({
     'a.conf': conf(store),
     'a.service': `[Service]\n${line}\nExecStart=/opt/mq/bin/mqbroker -c /etc/a.conf\n`,
@@ -62,7 +62,7 @@ test('a script or unit that deletes the store is a danger', async () => {
   ]);
 });
 
-test('Compose loses what is in memory', async () => {
+test('a Compose store on tmpfs is reported as a danger', async () => {
   const compose = (from: string, to: string) => ({
     ...composeFiles,
     'compose.yaml': composeFiles['compose.yaml']!.replace(from, to),
@@ -85,7 +85,7 @@ const inFolderOf = (field: string) =>
     `mountPath: /data, subPathExpr: $(ID) }]\n          env: [{ name: ID, valueFrom: { fieldRef: { fieldPath: ${field} } } }]`,
   );
 
-test('a pod keeps only claims that outlive it', async () => {
+test("a pod's store is safe only on a volume claim that outlives the pod", async () => {
   await assertDangers([
     [onVolume('persistentVolumeClaim: { claimName: data }'), null],
     [onVolume('ephemeral: { volumeClaimTemplate: {} }'), /deleted with its container/],
@@ -97,7 +97,7 @@ test('a pod keeps only claims that outlive it', async () => {
   ]);
 });
 
-test('the preparation retains the claims, unless the steps only delete pods', async () => {
+test('volume claims are retained in the preparation if the steps scale down, but not if they only delete pods', async () => {
   const { preparation } = await runbookForFiles(policy('whenScaled: Delete'));
   assert.equal(editsAmong(preparation).filter((line) => line.endsWith('Policy: { whenScaled: Retain }')).length, 3);
   assert.ok(commandsAmong(preparation).includes('kubectl apply -f mq.yaml'));
@@ -108,7 +108,7 @@ test('the preparation retains the claims, unless the steps only delete pods', as
   assert.match(together.runbook.dangers.join('\n'), /whenScaled: Delete/);
 });
 
-test('a hostPath of the operator needs a fixed node', async () => {
+test('an operator-managed broker on a hostPath volume must be pinned to a node', async () => {
   const broker = (more: string): Files => ({
     'mq.yaml': `apiVersion: rocketmq.apache.org/v1alpha1\nkind: Broker\nmetadata: { name: b }\nspec: { size: 1, nameServers: "ns:9876", brokerImage: "a/rocketmq-broker:4.9.7", storageMode: HostPath, hostPath: /data${more} }\n`,
   });

@@ -1,4 +1,4 @@
-// Every way in which stopping or replacing a container loses its data.
+// Detects the ways in which stopping or replacing a container loses its data.
 
 import path from 'node:path';
 import { isHomeAssumed } from '../../../model/deployment/assumptions.ts';
@@ -14,7 +14,7 @@ const drain = 'Let consumers read all its messages, and mount a volume there.';
 const nameVolume =
   "Find the volume's name with docker inspect, and write it in front of the path, as in -v NAME:/path.";
 
-/** What happens to the data, and what prevents it. */
+/** For each kind of loss: what happens to the data, and how to prevent it. */
 const losses = {
   'in container': [
     unmounted,
@@ -50,7 +50,7 @@ const losses = {
 
 type Loss = keyof typeof losses;
 
-/** The dangers to the data of containers. */
+/** Returns warnings about container data that the steps would lose. */
 export function lostVolumes(files: PlannedFiles): string[] {
   const found = keepersIn(files).flatMap((keeper) => {
     if (keeper.server.container === null) return [];
@@ -74,12 +74,15 @@ export function lostVolumes(files: PlannedFiles): string[] {
   });
 }
 
-/** The mounts that have data of a container. */
+/** Returns the mounts that hold a container's data. */
 export function dataMounts(keeper: Keeper): Mount[] {
   return dataPlaces(keeper).flatMap(({ mount }) => mount ?? []);
 }
 
-/** Each data folder with its mount, and each mount inside of one. Below an unknown home, only the name of a mount shows the store. */
+/**
+ * Returns each data folder with its mount, and each mount inside a data folder. If the home folder is unknown, mounts
+ * are matched by name.
+ */
 function dataPlaces(keeper: Keeper): { folder: string; mount: Mount | undefined }[] {
   const { mounts = [] } = keeper.server.container?.workload ?? {};
   const placed = (mount: Mount) => ({ folder: mount.target, mount });
@@ -108,7 +111,9 @@ function lossOf(folder: string, mount: Mount | undefined, keeper: Keeper, isSwit
   return compose === undefined && isComputed(mount, keeper, isSwitched) ? 'computed source' : null;
 }
 
-/** Whether a script derives the source of a mount from the time, from chance, or from the variable that names the image. */
+/**
+ * Whether a script derives a mount's source from the time, a random value, or the variable that holds the image tag.
+ */
 function isComputed({ path: file, line, source }: Mount, { server }: Keeper, isSwitched: boolean): boolean {
   if (/(\$\(|`)\s*(date|mktemp|uuidgen)|\$\{?(RANDOM|\$)/.test(source)) return true;
   const { imageAt } = server.container!.workload;
@@ -121,7 +126,7 @@ function isComputed({ path: file, line, source }: Mount, { server }: Keeper, isS
   );
 }
 
-/** Whether the folder is a default below a home folder that was only assumed. */
+/** Whether the folder is the default store under a home folder that is only assumed. */
 function isAssumed(folder: string, { store, server: { container, file, role } }: Keeper): boolean {
   const key = role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
   return folder === store && file.given(key) === undefined && isHomeAssumed(container!.workload);

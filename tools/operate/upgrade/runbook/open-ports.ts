@@ -5,7 +5,9 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 
-/** Ports by which the machines reach each other once the upgrade is done; nothing where there is only one place. */
+/**
+ * Returns the instruction to check the ports that must be open between hosts after the upgrade; none for a single host.
+ */
 export function openPorts({ members, serverOf, to }: PlannedFiles & Pick<Upgrade, 'to'>): Instruction[] {
   const byHost = new Map<string, Set<number>>();
   for (const member of members) {

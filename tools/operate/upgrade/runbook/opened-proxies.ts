@@ -4,7 +4,9 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
 import type { Server } from '../site/server.ts';
 
-/** Proxies inside of brokers whose access control the new release no longer has, although their file is carried over. */
+/**
+ * Warns about proxies inside brokers that would lose their access control, because the new release ignores `enableACL`.
+ */
 export function openedProxies(
   { members, script, serverOf, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>,
   proxies: readonly ConfFile[],

@@ -3,15 +3,15 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import { rangeOfTime, secondsByHand } from './by-hand.ts';
 import { stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
 
-/** A time in which a group accepts no writes. */
+/** A period in which a group accepts no writes. */
 export interface Outage {
   readonly group: string;
-  /** Numbers of the steps at which writes stop and resume; null if the plan retires the group. */
+  /** The numbers of the steps at which writes stop and resume. `resumes` is null if the plan retires the group. */
   readonly stops: number;
   readonly resumes: number | null;
-  /** Step that stops its last running replica; null if one keeps running. */
+  /** The step that stops the group's last running replica; null if one keeps running. */
   readonly readsStop: number | null;
-  /** For people who follow the runbook, at least and at most. */
+  /** The minimum and maximum duration when an operator follows the runbook by hand. */
   readonly seconds: readonly [number, number];
 }
 

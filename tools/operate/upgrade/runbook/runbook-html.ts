@@ -20,7 +20,10 @@ ins,del{text-decoration:none}ins{background:#2a43}del{background:#e333}summary{c
 @media print{body{font-size:11pt;max-width:none;margin:0}button,nav{display:none}.task:has(input:checked){opacity:1}
 .step,.code{break-inside:avoid-page}h2,h3{break-after:avoid-page}#rollback{break-before:page}pre{font-size:9pt}}`;
 
-/** Storage and the clipboard can be denied to a page from disk: the page then still works, and says what it could not do. */
+/**
+ * The page's script. A browser may deny storage and the clipboard to a local file; the page then still works and
+ * reports what it could not do.
+ */
 const script = `const key = 'switchlab-runbook-' + document.body.dataset.steps;
 const boxes = [...document.querySelectorAll('input')];
 function withStorage(work) {
@@ -55,11 +58,12 @@ addEventListener('beforeprint', () => {
 });
 addEventListener('afterprint', () => { for (const one of folded) one.open = false; });`;
 
-/** The runbook as one HTML file that works from disk. */
+/** Renders the runbook as one self-contained HTML file. */
 export function renderRunbookHtml(runbook: Runbook): string {
   const title = escape(displayed(runbook.title));
   const blocks = layoutOf(runbook);
-  // Ticks belong to these instructions: another runbook at the same path starts without any.
+  // Saved checkboxes are keyed by a hash of the instructions, so that a different runbook at the same path starts
+  // unchecked.
   const instructions = [runbook.title, runbook.preparation, runbook.steps.map(({ hand }) => hand)];
   const identity = hash('sha256', JSON.stringify(instructions)).slice(0, 16);
   const links = blocks.flatMap((block) =>

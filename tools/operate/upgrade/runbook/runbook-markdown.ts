@@ -2,7 +2,6 @@ import { type Block, layoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
 import { displayed } from './displayed.ts';
 
-/** The runbook as Markdown. */
 export function renderMarkdown(runbook: Runbook): string {
   return `${[`# ${asText(displayed(runbook.title))}`, ...layoutOf(runbook).flatMap(paragraphsOf)].join('\n\n')}\n`;
 }
@@ -34,7 +33,9 @@ function paragraphsOf(block: Block): string[] {
   }
 }
 
-/** Names of the user's start no tag, code span, emphasis, link, heading or escape. */
+/**
+ * Escapes Markdown syntax, so that the user's names cannot start a tag, code span, emphasis, link, heading or escape.
+ */
 function asText(text: string): string {
   return text.replaceAll(/[<`*[]|^[#>~]|\\(?!\w)/g, String.raw`\$&`);
 }

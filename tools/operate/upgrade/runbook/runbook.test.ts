@@ -19,7 +19,7 @@ import { stepsFile } from './steps-file.ts';
 const samples = path.join(projectRoot, 'configs/samples');
 const aligned = { paths: ['production-4.9', ...sampleControllers], base: samples, plan: 'master-slave-aligned' };
 
-/** Each text comes after the one before it. */
+/** Asserts that the texts appear in the page in this order. */
 function assertOrder(page: string, texts: readonly string[]): void {
   let at = 0;
   for (const text of texts) {
@@ -28,7 +28,7 @@ function assertOrder(page: string, texts: readonly string[]): void {
   }
 }
 
-test('a runbook has its sections in order, with the hosts of the user and nothing of the rehearsal', async () => {
+test("a runbook has its sections in order, with the user's hosts and none of the rehearsal's addresses", async () => {
   const { runbook } = await runbookFor(aligned);
   const filled = {
     ...runbook,
@@ -95,7 +95,7 @@ test('a rollback is suggested only while it is possible, and its entries are nam
   assert.doesNotMatch(irreversible, /Roll back if/);
 });
 
-test('points of no return and data loss are marked, and the rollback ends there', async () => {
+test('points of no return and data loss are marked, and the rollback stops at a point of no return', async () => {
   const { runbook } = await runbookFor({ ...aligned, plan: 'master-slave-slave-first' });
   const [first, ...others] = runbook.steps;
   const page = renderMarkdown({ ...runbook, steps: [{ ...first!, rollback: [], noReturn: 'It is gone.' }, ...others] });
@@ -106,7 +106,7 @@ test('points of no return and data loss are marked, and the rollback ends there'
   ]);
 });
 
-test('in a terminal, prose is wrapped and each command is whole on its own line', () => {
+test('in a terminal, prose is wrapped and each command is unbroken on its own line', () => {
   const own = command('mq1', ['rm', '~/my store', 'a;b'], {
     folder: '/srv/my mq',
     env: { A: '1 2' },
@@ -119,7 +119,7 @@ test('in a terminal, prose is wrapped and each command is whole on its own line'
   ]);
 });
 
-test('steps.json of an earlier release is read whole, and its instructions get their parts', () => {
+test('a version 1 steps.json is read without loss, and parts are derived for its instructions', () => {
   const written = JSON.parse(readFileSync(path.join(import.meta.dirname, 'steps-version-1.json'), 'utf8')) as unknown;
   const read = stepsFile.parse(written);
   assert.deepEqual(
@@ -144,7 +144,7 @@ test('every condition that a plan names has a check', () => {
   );
 });
 
-test('every mqadmin command of a plan or a check is one, with options that it takes', async () => {
+test('every mqadmin command in a plan or check exists and is given valid options', async () => {
   const parts = planSteps().flatMap(({ hand, rollback }) => [hand, rollback?.hand ?? []].flat());
   const ofPlans = parts.map((part) =>
     typeof part === 'string' || 'use' in part ? [] : 'run' in part ? part.run : part.read,

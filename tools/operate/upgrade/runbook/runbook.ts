@@ -13,14 +13,17 @@ import { conditionMeanings } from '../../../lab/upgrade/condition.ts';
 import { displayed } from './displayed.ts';
 import { secondsText } from '../../../base/text/units.ts';
 
-/** What an operator follows by hand: the steps of a plan with their own hosts and files, and what each took in the rehearsal. */
+/**
+ * The document that an operator follows by hand: a plan's steps with the user's hosts and files, and how long each took
+ * in the rehearsal.
+ */
 export interface Runbook extends Assessment {
   readonly title: string;
   readonly about: string;
-  /** The releases, as the operator knows them. */
+  /** The release names shown to the operator. */
   readonly from: string;
   readonly to: string;
-  /** What the rehearsal showed, line by line, the answer first; empty after a dry run. */
+  /** The lines of the rehearsal's verdict, overall result first; empty after a dry run. */
   readonly result: readonly string[];
   readonly outages: readonly Outage[];
   readonly hasOneGroup: boolean;
@@ -29,22 +32,22 @@ export interface Runbook extends Assessment {
 
 export interface RunbookStep {
   readonly number: number;
-  /** Title of its stage. */
+  /** The title of the step's stage. */
   readonly stage: string;
   readonly title: string;
   readonly before: readonly Check[];
   readonly hand: readonly Instruction[];
   readonly after: readonly Check[];
-  /** What the rollback of the step does. */
+  /** The title of the step's rollback. */
   readonly rollbackTitle: string;
   readonly rollback: readonly Instruction[];
   readonly rollbackAfter: readonly Check[];
-  /** In the runbook of one host: what other hosts must have done before the step, and before its rollback. */
+  /** Only in a per-host runbook: what other hosts must have done before the step, and before its rollback. */
   readonly waitsFor?: readonly string[];
   readonly rollbackWaitsFor?: readonly string[];
   readonly noReturn: string | null;
   readonly harm: string | null;
-  /** What it came to in the rehearsal, null when it was not reached. */
+  /** The step's result in the rehearsal; null if it was not reached. */
   readonly rehearsed: string | null;
 }
 
@@ -74,12 +77,12 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
   };
 }
 
-/** Switchlab's own server stands in for a release, which is what the operator installs. */
+/** Returns the release that the operator installs. For Switchlab's own server, that is the release it stands in for. */
 function releaseOf({ name, isReference, rocketmq }: Target): string {
   return isReference ? rocketmq! : name.replace(/^apache:/, '');
 }
 
-/** The title of its stage, with the group when its brokers are of one. */
+/** Returns the title of a step's stage, followed by the group if all its brokers belong to one. */
 export function stageTitle({ stage, members }: ScriptStep): string {
   const groups = new Set(members.map(({ group }) => group));
   const [group] = groups;
@@ -109,7 +112,7 @@ function stepOf(step: ScriptStep, checks: Checker, result: PlanResult['steps'][n
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
   const titleOf = ({ verb }: Action) =>
     `${verbTitles[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
-  // The instruction of a wait has its commands already.
+  // Omit the commands, because the instruction of a wait step already contains them.
   const awaited = (own: Action) =>
     own.verb === 'wait'
       ? checks(step, [own.of]).map(({ expected, remedy, isCauseUnknown }) => ({

@@ -16,17 +16,17 @@ import { commandLine, instructionText } from './instruction-text.ts';
 import { displayed } from './displayed.ts';
 import { partsOfSentence } from '../../../lab/upgrade/legacy-sentences.ts';
 
-/** Its name beside the pages of the runbook. */
+/** The name of the steps file in the runbook folder. */
 export const stepsFileName = 'steps.json';
 
-/** `5.3.3`; null: nobody said. */
+/** A release such as `5.3.3`; null if unknown. */
 const release = z.string().nullable();
 const instructions = z.array(
   z.strictObject({
-    /** Machine on which; null: there is one place for all. */
+    /** The host on which to run the instruction; null for the operator's own terminal. */
     host: z.string().nullable(),
     parts: z.array(part),
-    /** Derived from `parts`: all of them on one line, and the commands that change something. */
+    /** Derived from `parts`: `text` is the instruction on one line, and `commands` are those that change something. */
     text: z.string(),
     commands: z.array(z.string()),
   }),
@@ -37,14 +37,14 @@ const content = z.strictObject({
   title: z.string(),
   from: release,
   to: release,
-  /** Every process of the steps, as it is before the first one. */
+  /** Every server that the steps affect, in its state before the first step. */
   servers: z.array(
     z.strictObject({
       name: z.string(),
       role: z.enum(roles),
       /** `brokerName` of a broker, null for others. */
       group: z.string().nullable(),
-      /** `host:port` by which others know it. */
+      /** The `host:port` at which other servers reach it. */
       address: z.string(),
       runs: z.boolean(),
       release,
@@ -52,28 +52,28 @@ const content = z.strictObject({
   ),
   steps: z.array(
     z.strictObject({
-      /** From 1, without a gap. */
+      /** Consecutive, starting at 1. */
       number: z.number().int(),
-      /** Of the stage that it belongs to. */
+      /** The title of the step's stage. */
       title: z.string(),
-      /** A verb of the plans: `stop`, `start`, `upgrade` … */
+      /** A plan verb, such as `stop`, `start` or `upgrade`. */
       verb: z.string(),
-      /** What `wait` and `check` are about. */
+      /** The condition of a `wait` or `check` step. */
       condition: condition.nullable(),
-      /** What its processes run from their next start on; null: the same as before. */
+      /** The release that the step's servers run from their next start; null if unchanged. */
       release,
-      /** Names of the processes, and of the groups that it is about. */
+      /** The names of the servers and groups that the step affects. */
       servers: z.array(z.string()),
       groups: z.array(z.string()),
       hand: instructions,
       before: z.array(condition),
       after: z.array(condition),
-      /** How long it took in the rehearsal; null: it was not rehearsed. */
+      /** The step's duration in the rehearsal; null if it was not rehearsed. */
       ms: z.number().nullable(),
-      /** Why nobody can go back from here on; null: one can. */
+      /** Why no rollback is possible from this step on; null if it is possible. */
       noReturn: z.string().nullable(),
       back: z.strictObject({ hand: instructions, after: z.array(condition) }).nullable(),
-      /** How a rollback can lose data once this step was begun. Several steps can have the same warning. */
+      /** How a rollback can lose data once this step has begun. Several steps can have the same warning. */
       backWarnings: z.array(z.string()).optional(),
     }),
   ),
@@ -83,13 +83,16 @@ const content = z.strictObject({
   cleanup: instructions.optional(),
   /** The guarantees that the plan changes, with their new values. Absent in version 1. */
   changes: z.array(z.strictObject({ server: z.string(), guarantee, after: z.string() })).optional(),
-  /** What the runbook says against beginning: dangers, and a verdict against the release. */
+  /** Reasons not to begin: the dangers, and any advice against the target release. */
   warnings: z.array(z.string()).optional(),
-  /** Titles of the work after the last step. */
+  /** The titles of the verification tasks after the last step. */
   verification: z.array(z.string()).optional(),
 });
 
-/** The steps of a runbook for programs. It reads both versions; instructions of version 1 get their `parts` here. */
+/**
+ * The schema of `steps.json`, the machine-readable runbook. It accepts both versions, and derives `parts` for the
+ * instructions of version 1.
+ */
 export const stepsFile = z.preprocess(withParts, content);
 
 const sentence = z.strictObject({ host: z.string().nullable(), text: z.string(), commands: z.array(z.string()) });
@@ -113,7 +116,10 @@ interface Upgrade {
 /** `advice` is the verdict on the release. */
 type Assessed = AroundSteps & { readonly advice?: string | null };
 
-/** Writes the steps beside the pages. @param result null before the rehearsal */
+/**
+ * Writes `steps.json` to the runbook folder.
+ * @param result null for a dry run
+ */
 export function writeSteps(
   folder: string,
   upgrade: Upgrade,

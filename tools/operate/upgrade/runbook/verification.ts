@@ -7,7 +7,7 @@ import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { ownProgramArguments } from '../../../base/text/own-command.ts';
 import type { Chore } from '../platforms/platform.ts';
 
-/** What follows the last step. */
+/** Returns the verification tasks that follow the last step. */
 export function verificationOf(files: PlannedFiles): Chore[] {
   const namesrvs = files.members[0]?.labels.namesrvs ?? '';
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
@@ -25,7 +25,10 @@ export function verificationOf(files: PlannedFiles): Chore[] {
   ].filter(({ hand }) => hand.length > 0);
 }
 
-/** `updateBrokerConfig` makes a broker write all its keys into its file, including the role that controllers gave it. */
+/**
+ * Returns instructions to remove role settings from the file again. `updateBrokerConfig` makes a broker write all its
+ * keys to its file, including the role that the controllers assigned.
+ */
 function writtenBack({ members, script }: PlannedFiles): Instruction[] {
   return members.flatMap((member) => {
     const steps = stepsOn(script, member);
@@ -47,7 +50,10 @@ function writtenBack({ members, script }: PlannedFiles): Instruction[] {
   });
 }
 
-/** For the first group that the upgrade leaves in controller mode with a slave. */
+/**
+ * Returns instructions for a trial failover of the first group that is in controller mode and has a slave after the
+ * upgrade.
+ */
 function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction[] {
   const isElected = (member: SiteMember) =>
     member.role === 'broker' &&

@@ -9,7 +9,7 @@ import { instructionText } from './instruction-text.ts';
 
 const release = (rocketmq: string): Target => ({ ...parseOneTarget('reference:new'), rocketmq });
 
-test('the way back says what the old release cannot read, from the first step in which a new master takes messages', async () => {
+test('rollback warnings about data that the old release cannot read apply from the first start of an upgraded master', async () => {
   const upgrade = await planned(composeFiles, 'fixed-roles');
   const start = upgrade.script.findLast(({ action }) => action.verb === 'start')!;
   const warnings = backWarningsOf(upgrade);

@@ -10,7 +10,7 @@ import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 /** How a rollback can lose data, and what prevents it. */
 export interface BackWarning {
   readonly instruction: Instruction;
-  /** Numbers of the steps after which it applies. */
+  /** The numbers of the steps after which the warning applies. */
   readonly steps: readonly number[];
 }
 
@@ -19,7 +19,10 @@ export function backWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
   return [...oldMasters(files), ...unreadByOld(files)];
 }
 
-/** A group that came to controller mode may have failed over since. */
+/**
+ * Warns that a rollback restores the old master, although a group that entered controller mode may have failed over
+ * since.
+ */
 function oldMasters({ members, script }: PlannedFiles): BackWarning[] {
   const enters = ({ action }: ScriptStep) => action.verb === 'set' && 'enableControllerMode' in action.of;
   const masters = members.filter(
@@ -45,7 +48,7 @@ function oldMasters({ members, script }: PlannedFiles): BackWarning[] {
   });
 }
 
-/** What the old release makes of stores that the new one has written to. */
+/** Warns about the old release's known issues with stores that the new release has written to. */
 function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): BackWarning[] {
   const first = firstOwnMessages(script);
   const [old, next] = [from.rocketmq, to.rocketmq];
@@ -63,7 +66,10 @@ function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' |
   }));
 }
 
-/** The step from which on a broker of the new release takes messages; a slave has those of its master. */
+/**
+ * Returns the first step that starts an upgraded broker that can be master. Until then, all messages were written by
+ * the old release.
+ */
 function firstOwnMessages(script: readonly ScriptStep[]): number | null {
   const upgraded = new Set<SiteMember>();
   for (const { number, action, members } of script) {

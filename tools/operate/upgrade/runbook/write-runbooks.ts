@@ -5,7 +5,10 @@ import type { Runbook } from './runbook.ts';
 import { renderRunbookHtml } from './runbook-html.ts';
 import { renderMarkdown } from './runbook-markdown.ts';
 
-/** Writes the runbook, and below `hosts` one for each machine; both as Markdown and as a page. Returns what there is, for people. */
+/**
+ * Writes the runbook, and one per host in `hosts`, each as Markdown and HTML. Returns a message that says where they
+ * are.
+ */
 export function writeRunbooks(runbook: Runbook, folder: string, shown: (place: string) => string): string {
   write(runbook, path.join(folder, 'runbook'));
   const hosts = hostsIn(runbook);

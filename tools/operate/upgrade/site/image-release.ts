@@ -5,14 +5,17 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 
-/** What runs before an upgrade when nobody named it. */
+/** The release assumed to be running when `--from` is not given. */
 export interface Running {
   readonly target: Target;
-  /** Says where the release is from; null when no image names one. */
+  /** A sentence that says where the release was found; null if no image names one. */
   readonly origin: string | null;
 }
 
-/** Switchlab's own server as the release that the images of the brokers name; the oldest one, where an upgrade was begun. */
+/**
+ * Returns Switchlab's own server standing in for the release in the brokers' image tags. If they differ, the oldest is
+ * used.
+ */
 export function runningRelease(brokers: readonly ConfFile[]): Running {
   const inContainers = brokers.filter(({ facts }) => facts.workload != null && facts.versionGiven);
   const [oldest] = inContainers.toSorted((a, b) => compare(a.version, b.version));
@@ -28,8 +31,9 @@ export function runningRelease(brokers: readonly ConfFile[]): Running {
 }
 
 /**
- * Throws `SetupError` for a plan that deals with what the release does otherwise than Switchlab's own server, which can show its steps
- * but not run them. @param command the command for the real releases
+ * Throws `SetupError` if the plan depends on behavior of the running release that Switchlab's own server does not
+ * emulate. Such a plan can be printed but not run.
+ * @param command the command that rehearses with the real releases
  */
 export function assertRunnable({ target, origin }: Running, plan: UpgradePlan, command: string): void {
   const emulated = parseOneTarget(`reference:${target.release}`).rocketmq!;

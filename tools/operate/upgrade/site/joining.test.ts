@@ -4,12 +4,12 @@ import { groupReplacedBy, nobodyJoins } from './joining.ts';
 
 const { files } = nobodyJoins;
 
-test('an added group takes the place of the only one, or of the one that it is named after', () => {
+test('an added group replaces the only running group, or the one that it is named after', () => {
   assert.equal(groupReplacedBy('other', ['broker-a'], nobodyJoins), 'broker-a');
   assert.equal(groupReplacedBy('broker-ab-new', ['broker-a', 'broker-ab', 'broker-b'], nobodyJoins), 'broker-ab');
 });
 
-test('where names do not tell, it is named', () => {
+test('if the names do not show which group is replaced, --replaces is required', () => {
   const running = ['broker-a', 'broker-b'];
   const replaces = new Map([['other', 'broker-b']]);
   assert.equal(groupReplacedBy('other', running, { files, replaces }), 'broker-b');
@@ -19,7 +19,7 @@ test('where names do not tell, it is named', () => {
   );
 });
 
-test('a group takes no place of its own, nor of one that does not run', () => {
+test('an added group cannot replace itself or a group that does not run', () => {
   assert.throws(() => groupReplacedBy('broker-a', ['broker-a'], nobodyJoins), /needs a different brokerName/);
   const replaces = new Map([['other', 'broker-c']]);
   assert.throws(

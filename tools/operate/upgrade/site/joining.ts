@@ -3,7 +3,7 @@ import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { Server } from './server.ts';
 
-/** Files of servers that do not run before the upgrade, and the group that an added one takes the place of. */
+/** The files of servers that the upgrade adds, and the running group that each added group replaces. */
 export interface Joining {
   readonly files: ReadonlySet<string>;
   readonly replaces: ReadonlyMap<string, string>;
@@ -11,14 +11,14 @@ export interface Joining {
 
 export const nobodyJoins: Joining = { files: new Set(), replaces: new Map() };
 
-/** Controllers that the plan adds are there in their files only, without --add. */
+/** Whether the plan starts all controllers itself. Their files are then given without `--add`. */
 export function joinsControllers({ start }: UpgradePlan): boolean {
   return start.controller === 'joins';
 }
 
 /**
- * The running group whose place an added one takes: the one that was named, the only one, or the one whose name the added
- * one's begins with. Throws `SetupError` when no name matches.
+ * Returns the running group that an added group replaces: the one named with `--replaces`, the only one, or the one
+ * whose name is a prefix of the added group's. Throws `SetupError` if none matches.
  */
 export function groupReplacedBy(added: string, running: readonly string[], { replaces }: Joining): string {
   const named = replaces.get(added);
@@ -38,7 +38,10 @@ export function groupReplacedBy(added: string, running: readonly string[], { rep
   );
 }
 
-/** Files that a plan adds and that were not given, with the option that names them; null when none is missing. */
+/**
+ * Describes the files that the plan needs for added servers but did not get, with the option to pass them; null if none
+ * is missing.
+ */
 export function missingFiles({ start }: UpgradePlan, servers: readonly Server[]): string | null {
   if (start.groupsJoin && !added(servers, 'broker'))
     return "the configuration files of the new groups' brokers: --add <files>";
@@ -47,7 +50,7 @@ export function missingFiles({ start }: UpgradePlan, servers: readonly Server[])
   return null;
 }
 
-/** Why files that were given with --add do not belong to a plan, null when all do. */
+/** Returns why the files given with `--add` do not suit the plan; null if they do. */
 export function unwantedFiles(plan: UpgradePlan, servers: readonly Server[]): string | null {
   const { groupsJoin, controllersJoin } = plan.start;
   const unwanted =
@@ -61,7 +64,7 @@ function added(servers: readonly Server[], role: Server['role']): Server | undef
   return servers.find((server) => server.joins && server.role === role);
 }
 
-/** Why controllers cannot move into NameServers where a plan does that, null when they can. */
+/** For a plan that moves controllers into NameServers, returns why that is impossible; otherwise null. */
 export function movingMisfit({ start }: UpgradePlan, servers: readonly Server[]): string | null {
   if (!start.controllersMove || start.controllers !== 'apart') return null;
   const homes = homesOfControllers(servers);
@@ -71,7 +74,7 @@ export function movingMisfit({ start }: UpgradePlan, servers: readonly Server[])
     : `it moves each controller into a NameServer on its host, but there is none for ${homeless.name} on ${hostOf(homeless)}.`;
 }
 
-/** The NameServer of its host that each controller can move into; without one it is not in the map. */
+/** Maps each controller to a NameServer on its host that it can move into. Controllers without one are omitted. */
 export function homesOfControllers(servers: readonly Server[]): Map<Server, Server> {
   const free = new Set(
     servers.filter(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress === null),

@@ -5,10 +5,13 @@ import { clusterPorts } from '../../../lab/machine/ports.ts';
 import type { Server } from './server.ts';
 import { splitList } from './namesrvs.ts';
 
-/** Where each address of the user's cluster is in the rehearsal, by the address as `sameAddress` has it. */
+/** Maps each address of the user's cluster, normalized by `sameAddress`, to its local address in the rehearsal. */
 export type LabAddresses = ReadonlyMap<string, string>;
 
-/** Reserves a loopback port for every address that the servers listen on. @param ports where others of the rehearsal are from */
+/**
+ * Reserves a loopback port for every address that the servers listen on.
+ * @param ports the allocator that also supplies the rehearsal's other ports
+ */
 export async function labAddresses(servers: readonly Server[], ports = clusterPorts()): Promise<LabAddresses> {
   const port = () => ports.reserve();
   const brokerPorts = () => ports.reserveBroker();
@@ -28,19 +31,19 @@ export async function labAddresses(servers: readonly Server[], ports = clusterPo
   return places;
 }
 
-/** Where the slaves of a broker connect to it. */
+/** Returns the address at which a broker's slaves connect to it. */
 function haAddressOf(address: string, file: ConfFile): string {
   const host = file.given('brokerIP2')?.value.trim() ?? parseAddress(address).host;
   return `${host}:${haPort(file)}`;
 }
 
-/** The address whose port is the next one: HA in the rehearsal. */
+/** Returns the address with its port increased by one, which is the HA address in the rehearsal. */
 export function nextPort(address: string): string {
   const { host, port } = parseAddress(address);
   return `${host}:${port + 1}`;
 }
 
-/** `host:port` of `n0-host:port`. */
+/** Extracts `host:port` from a peer entry `n0-host:port`. */
 export function peerAddress(peer: string): string {
   return peer.slice(peer.indexOf('-') + 1);
 }

@@ -3,10 +3,16 @@ import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { Server } from './server.ts';
 
-/** First release that writes into its file; older ones put another in its place, which a mounted one does not allow. */
+/**
+ * The first release that updates its configuration file in place. Older ones replace the file, which fails if it is
+ * mounted on its own.
+ */
 const writesInPlace = '5.1.0';
 
-/** What becomes of settings of `mqadmin updateBrokerConfig` where a configuration is mounted into a container. */
+/**
+ * Returns a note if settings changed with `mqadmin updateBrokerConfig` would be lost at a restart, because the broker
+ * cannot write its mounted configuration.
+ */
 export function liveSettingsNotes({ stages }: UpgradePlan, servers: readonly Server[]): string[] {
   const isUsed = stages.some(({ steps }) => steps.some((step) => step.do.verb === 'forbid writes'));
   const brokers = isUsed ? servers.filter(({ role, joins }) => role === 'broker' && !joins) : [];
@@ -26,7 +32,10 @@ function isReadOnly({ container, file }: Server): boolean {
   return container !== null && (isMounted || file.facts.within !== null);
 }
 
-/** A folder that is mounted can have another file. */
+/**
+ * Whether an old release would fail to replace its configuration. That happens only if the file itself is mounted, not
+ * its folder.
+ */
 function isReplaced({ container, file }: Server): boolean {
   const mounts = container?.workload.mounts ?? [];
   return !gte(file.version, writesInPlace) && mounts.some(({ source }) => source === file.path);

@@ -1,13 +1,13 @@
 import { endpoint, isLoopback, sameAddress } from '../../../model/deployment/host.ts';
 import type { LabAddresses } from './lab-addresses.ts';
 
-/** An address alone or in a list, or a URL, which may leave its port out. */
+/** Matches one item of a value: an address, alone or in a list, or a URL, whose port is optional. */
 const item = /[^\s,;|]+/g;
 const url = /^(?<scheme>[a-z][\w+.-]*:\/\/+)?(?:[^/@]*@)?(?<place>[^/]*)/i;
 
 /**
- * A value with every address of the user's servers replaced by that of the rehearsal. `refuse` is called with what leads to another
- * machine, with a dot in its name or without one.
+ * Replaces every address of the user's servers in a value with its address in the rehearsal. Calls `refuse` for any
+ * address of another machine, even if its host name has no dot.
  */
 export function ledHome(value: string, addresses: LabAddresses, refuse: (place: string) => never): string {
   return value.replaceAll(item, (text) => {

@@ -8,14 +8,15 @@ import { SetupError } from '../../../base/errors.ts';
 export interface Namesrv {
   readonly address: string;
   readonly file: ConfFile;
-  /** False: it runs on defaults, and `file` is an empty one that stands for that. */
+  /** False if the NameServer runs with default settings; `file` is then an empty placeholder. */
   readonly hasFile: boolean;
 }
 
 /**
- * The NameServers of a deployment. They do not name themselves: each file is found in the `namesrvAddr` of the brokers by its
- * host, its port, or else its place. Those that are listed and have no file run on defaults. Throws `SetupError`.
- * @param namesrvAddrs addresses that the user names, for brokers that get them on their command line
+ * Returns the NameServers of a deployment. Their files do not contain their addresses, so each file is matched to an
+ * entry of the brokers' `namesrvAddr` by host, then port, then position. Listed NameServers without a file run with
+ * default settings. Throws `SetupError`.
+ * @param namesrvAddrs addresses given by the user, for brokers that get them on their command line
  */
 export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string[]): Namesrv[] {
   const listed = listedBy(deployment, namesrvAddrs);
@@ -36,7 +37,10 @@ export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string
   ];
 }
 
-/** What `--namesrv` was given: addresses, or files. @param exists whether there is a file of that name */
+/**
+ * Splits the values of `--namesrv` into files and addresses.
+ * @param exists whether there is a file of that name
+ */
 export function namesrvOption(given: readonly string[], exists: (name: string) => boolean) {
   const isAddress = (text: string) => !exists(text) && splitList(text).every((item) => endpoint(item) !== null);
   return {
@@ -71,7 +75,7 @@ function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): rea
   return listed;
 }
 
-/** The address of each file, taken out of those that are free. */
+/** Assigns an address to each NameServer file, and removes it from `free`. */
 function addressesOf(deployment: Deployment, free: Set<string>): string[] {
   const { namesrvs } = deployment;
   const take = (isWanted: (address: string) => boolean) => {
@@ -106,7 +110,7 @@ function sortedText(addresses: readonly string[]): string {
   return addresses.map(sameAddress).sort().join(';');
 }
 
-/** Items of a list with semicolons, without spaces. */
+/** Splits a semicolon-separated list into trimmed, non-empty items. */
 export function splitList(text: string): string[] {
   return text
     .split(';')

@@ -5,7 +5,7 @@ import type { Server } from './server.ts';
 
 const namedMost = 3;
 
-/** The servers of files that do fit together. When they do not because they are of several clusters, that is the error. */
+/** Calls `read`. If it fails and the files belong to several clusters, reports that as the cause instead. */
 export function ofOneCluster({ clusters }: Pick<Read, 'clusters'>, read: () => Server[]): Server[] {
   try {
     return read();

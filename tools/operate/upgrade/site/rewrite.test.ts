@@ -21,7 +21,7 @@ const options = (addresses: ReadonlyMap<string, string>) => ({
   overrides: {},
 });
 
-test('addresses, ports and paths become others, no message is deleted, every other key stays', async () => {
+test('addresses, ports and paths are rewritten, message expiry is disabled, and all other keys are kept', async () => {
   const all = sampleServers(['production']);
   const addresses = await labAddresses(all);
   const broker = all.find(({ name }) => name === 'broker-a-0')!;
@@ -50,7 +50,7 @@ test('addresses, ports and paths become others, no message is deleted, every oth
   assert.ok(!Object.values(config).some((value) => String(value).includes('example.com')));
 });
 
-test('every process of the sample has a place of its own, and is known by the same one to all', async () => {
+test('every server gets its own local address, and all brokers get the same NameServer list', async () => {
   const all = sampleServers(['production']);
   const places = [...(await labAddresses(all)).values()];
   assert.equal(new Set(places).size, 2 + 3 + 6 + 6);
@@ -61,7 +61,7 @@ test('every process of the sample has a place of its own, and is known by the sa
   assert.equal(new Set(lists).size, 1);
 });
 
-test('a server that a file names and nobody gave is refused, with file, line and key', async () => {
+test('a reference to a server without a configuration file is rejected, with file, line and key', async () => {
   const all = sampleServers(['production']);
   const addresses = new Map([...(await labAddresses(all))].filter(([address]) => !address.includes('mq-ctl-2')));
   const broker = all.find(({ role }) => role === 'broker')!;
@@ -71,7 +71,7 @@ test('a server that a file names and nobody gave is refused, with file, line and
   );
 });
 
-test('a fixed master is led to its place, and so is one name for all controllers', async () => {
+test('haMasterAddress and a DNS name for all controllers are rewritten to local addresses', async () => {
   await using folder = await temporaryFolder();
   const write = (name: string, keys: Settings) => writeFileSync(path.join(folder.path, name), propertiesText(keys));
   const usual = { brokerName: 'a', namesrvAddr: 'ns:9876', brokerClusterName: 'c' };
@@ -89,7 +89,7 @@ test('a fixed master is led to its place, and so is one name for all controllers
   assert.deepEqual([controllerAddr, fetchControllerAddrByDnsLookup], ['127.0.0.1:1;127.0.0.1:2', 'false']);
 });
 
-test('what points to another machine in any other key is refused until another value is given', async () => {
+test('any other key that points to another machine is rejected unless it is overridden', async () => {
   await using folder = await temporaryFolder();
   const keys = {
     brokerName: 'a',
@@ -110,7 +110,7 @@ test('what points to another machine in any other key is refused until another v
   assert.equal(rewrite(broker, { ...options(addresses), overrides }).config.rmqAddressServerDomain, '');
 });
 
-/** A broker with one more key, rewritten. */
+/** Rewrites a broker configuration that has one additional key. */
 async function withKey(key: string, value: string) {
   await using folder = await temporaryFolder();
   const keys = { brokerName: 'a', namesrvAddr: 'ns:9876', brokerIP1: 'm', [key]: value };
@@ -130,14 +130,14 @@ for (const value of [
   '127.0.0.1:4317,collector:4317',
   '[2001:db8::1]:4317',
 ])
-  test(`${value} points to another machine, dot or not`, async () => {
+  test(`the value ${value} is rejected because it points to another machine`, async () => {
     await assert.rejects(
       withKey('somePluginTarget', value),
       /broker\.conf:\d+ somePluginTarget points to another machine/,
     );
   });
 
-test('what leads to this machine, or nowhere, stays; a server of the cluster is led to its place', async () => {
+test('loopback addresses and other values are kept, and a URL of a cluster server is rewritten', async () => {
   for (const value of ['http://localhost:4317', '127.0.0.1:4317', '1s 5s', '04:30', 'com.acme.Auth$Provider', 'a;b']) {
     const { config } = await withKey('somePluginTarget', value);
     assert.equal(config.somePluginTarget, value);
@@ -146,7 +146,7 @@ test('what leads to this machine, or nowhere, stays; a server of the cluster is 
   assert.equal(config.somePluginTarget, `http://${addresses.get('ns:9876')}/x`);
 });
 
-test('metrics go nowhere, and that is reported', async () => {
+test('metrics export is disabled, and the change is reported', async () => {
   const type = await withKey('metricsExporterType', 'OTLP_GRPC');
   assert.equal(type.config.metricsExporterType, 'DISABLE');
   assert.ok(type.changes.some(({ key, from }) => key === 'metricsExporterType' && from === 'OTLP_GRPC'));
@@ -156,7 +156,7 @@ test('metrics go nowhere, and that is reported', async () => {
   assert.equal((await withKey('metricsLabel', 'instance_id:7')).config.metricsLabel, 'instance_id:7');
 });
 
-test('a NameServer that no broker uses is refused', () => {
+test('a NameServer that no broker uses is rejected', () => {
   const files = [
     'production-4.9/broker-a-0.conf',
     'namesrv.conf',
@@ -169,7 +169,7 @@ test('a NameServer that no broker uses is refused', () => {
   );
 });
 
-test('every absolute path comes to lie in the rehearsal, whatever its key is called', async () => {
+test('every absolute path is moved into the rehearsal folder, regardless of its key', async () => {
   await using folder = await temporaryFolder();
   const sample = new URL('../../../../configs/samples/production/', import.meta.url);
   const more = 'storeCheckpoint=/data/checkpoint\nstorePathCommitLog=/a/log,/b/log\nmessageDelayLevel=1s 5s\n';
@@ -185,7 +185,7 @@ test('every absolute path comes to lie in the rehearsal, whatever its key is cal
   assert.equal(config.messageDelayLevel, '1s 5s');
 });
 
-test('every folder of a commit log comes to lie below the home, blanks or not', async () => {
+test('every commit log folder in a list is moved into the rehearsal folder, with or without spaces', async () => {
   await using folder = await temporaryFolder();
   writeFileSync(path.join(folder.path, 'namesrv.conf'), 'listenPort=9876\nkvConfigPath=/kv\n');
   const moved = async (storePathCommitLog: string) => {
@@ -201,7 +201,7 @@ test('every folder of a commit log comes to lie below the home, blanks or not', 
   await assert.rejects(moved('/data1/log,log2'), /storePathCommitLog = .* mixes absolute and relative paths/);
 });
 
-test('a value is what RocketMQ reads, blanks and all; the home of the release is that of the lab', async () => {
+test('spaces in values are preserved as RocketMQ reads them, and rocketmqHome is dropped', async () => {
   await using folder = await temporaryFolder();
   const odd = 'allAckInSyncStateSet=true \nminInSyncReplicas=2 \nmessageDelayLevel=\\ 1s\nrocketmqHome=/opt/rocketmq\n';
   const usual = 'brokerName=a\nnamesrvAddr=ns:9876\nbrokerIP1=m\n';
@@ -218,7 +218,7 @@ test('a value is what RocketMQ reads, blanks and all; the home of the release is
   assert.ok(changes.some(({ key, from }) => key === 'rocketmqHome' && from === '/opt/rocketmq'));
 });
 
-test('a blank in a list of addresses stays, as it may keep the broker from starting; one among peers is refused', async () => {
+test('a space in an address list is kept, since it may break the broker, but one in a peer list is rejected', async () => {
   await using folder = await temporaryFolder();
   const written = async (more: Settings) => {
     const keys = { brokerName: 'a', brokerIP1: 'm', namesrvAddr: 'ns:9876 ; nt:9876', ...more };
@@ -232,7 +232,7 @@ test('a blank in a list of addresses stays, as it may keep the broker from start
   await assert.rejects(written({ enableDLegerCommitLog: true, dLegerPeers }), /dLegerPeers has a space next to/);
 });
 
-test('a switch is on in any case, and off with a blank', () => {
+test('a boolean setting is case-insensitive, but a trailing space makes it false', () => {
   assert.equal(rolesBy({ enableControllerMode: 'TRUE' }), 'elected');
   assert.equal(rolesBy({ enableControllerMode: 'true ' }), 'fixed');
 });

@@ -10,10 +10,13 @@ import { isStoreInHome } from './default-log.ts';
 import type { Server } from './server.ts';
 import { splitList } from './namesrvs.ts';
 
-/** One key that the rehearsal had to change, so that everything fits on this machine and nothing of the user's is touched. */
+/**
+ * A setting that the rehearsal changed so that the cluster runs on this machine and does not touch the user's servers
+ * or data.
+ */
 export interface Change {
   readonly key: string;
-  /** Line of the user's file, null for a key that is added. */
+  /** The line in the user's file; null for an added key. */
   readonly line: number | null;
   readonly from: string | null;
   readonly to: string;
@@ -26,15 +29,15 @@ export interface Rewritten {
 
 export interface RewriteOptions {
   readonly addresses: LabAddresses;
-  /** Of every controller, in the rehearsal. */
+  /** The rehearsal addresses of all controllers. */
   readonly controllers: readonly string[];
-  /** Of every NameServer, in the rehearsal. */
+  /** The rehearsal addresses of all NameServers. */
   readonly namesrvs: readonly string[];
-  /** Home of the process in the rehearsal; absolute paths of the file come to lie below it. */
+  /** The home folder of the process in the rehearsal. Absolute paths in the file are moved under it. */
   readonly folder: string;
-  /** A free port for a key that names one apart from the addresses. */
+  /** Returns a free port for a key that sets an additional port. */
   readonly freePort: () => number;
-  /** Keys that the user sets for the rehearsal alone. */
+  /** Settings that the user overrides for the rehearsal only. */
   readonly overrides: Settings;
 }
 
@@ -43,13 +46,16 @@ const dnsSwitch = 'fetchControllerAddrByDnsLookup';
 const peerLists = ['controllerDLegerPeers', 'dLegerPeers'];
 const ownHosts = ['brokerIP1', 'brokerIP2', 'bindAddress'];
 const loopback = '127.0.0.1';
-/** Nobody but the user's own monitoring is to hear of the cluster, and that must not hear of this one. */
+/** Disables metrics export, so that the rehearsal does not report to the user's monitoring. */
 const withoutExporters: Readonly<Record<string, string>> = {
   metricsExporterType: 'DISABLE',
   metricsGrpcExporterTarget: '',
 };
 
-/** A user's configuration with other addresses, ports and paths, without deletion, and every other key as it is. Throws `SetupError`. */
+/**
+ * Rewrites a user's configuration with local addresses, ports and paths, and with message expiry disabled. All other
+ * keys are kept. Throws `SetupError`.
+ */
 export function rewrite(server: Server, options: RewriteOptions): Rewritten {
   const { file } = server;
   const changes: Change[] = [];
@@ -59,7 +65,7 @@ export function rewrite(server: Server, options: RewriteOptions): Rewritten {
       changes.push({ key, line, from: value, to: '(the folder of the release in the rehearsal)' });
       continue;
     }
-    // A trailing space stays: it makes a switch false, and a number its default.
+    // Keep trailing spaces: they make RocketMQ read a boolean as false and a number as its default.
     const to = (isSecret(key) ? null : rewritten(server, key, value.trim(), options)) ?? value;
     config[key] = to;
     if (to !== value) changes.push({ key, line, from: value, to });
@@ -76,17 +82,17 @@ export function rewrite(server: Server, options: RewriteOptions): Rewritten {
   return { config, changes };
 }
 
-/** The value that a key takes, null when it stays. */
+/** Returns the new value of a key; null if it is unchanged. */
 function rewritten(server: Server, key: string, value: string, options: RewriteOptions): string | null {
   const at = (address: string) => placed(server, key, address, options.addresses);
-  // One name for all controllers would lead to the user's.
+  // Disable the DNS lookup, which would resolve to the user's real controllers.
   if (key === dnsSwitch) return 'false';
   if (key === 'controllerAddr' && server.file.flag(dnsSwitch)) return options.controllers.join(';');
   if (peerLists.includes(key) && /;\s|\s;/.test(value))
     throw new SetupError(
       `${server.file.path}:${server.file.line(key)} ${key} has a space next to a semicolon, which RocketMQ reads as part of the address: remove it.`,
     );
-  // RocketMQ reads spaces as part of the address. They stay, and do here what they do in production.
+  // Keep spaces: RocketMQ reads them as part of the address, so they have the same effect here as in production.
   if (addressLists.includes(key)) return value.replaceAll(/[^;\s](?:[^;]*[^;\s])?/g, at);
   if (peerLists.includes(key))
     return splitList(value)
@@ -100,7 +106,7 @@ function rewritten(server: Server, key: string, value: string, options: RewriteO
   const moved = movedPaths(server, key, value, options.folder);
   if (moved !== null) return moved;
   if (server.role === 'broker') {
-    // What the user gives for the rehearsal takes its place.
+    // The user's override replaces this value later.
     if (options.overrides[key] !== undefined) return null;
     const kept = keptMessages[key];
     if (kept !== undefined) return kept;
@@ -114,12 +120,15 @@ function rewritten(server: Server, key: string, value: string, options: RewriteO
   return home === value ? null : home;
 }
 
-/** Whether a key names a port apart from the addresses, which gets a free one. */
+/** Whether a key sets an additional port, other than the listen and HA ports. Such a key gets a free port. */
 export function takesFreePort(key: string, value: string): boolean {
   return key.endsWith('Port') && key !== 'listenPort' && key !== 'haListenPort' && Number(value) > 0;
 }
 
-/** Whatever the key is: an absolute path would lead to files of the user's. Null when there is none. */
+/**
+ * Moves the absolute paths in a value under `folder`, regardless of the key, so that the user's files are not touched.
+ * Null if there are none.
+ */
 function movedPaths({ file }: Server, key: string, value: string, folder: string): string | null {
   const parts = value.split(',').map((part) => part.trim());
   const paths = parts.filter((part) => path.isAbsolute(part));
@@ -131,7 +140,7 @@ function movedPaths({ file }: Server, key: string, value: string, folder: string
   return paths.map((part) => below(folder, part)).join(',');
 }
 
-/** Keys that the file leaves to their defaults, which would be those of the user's machine. */
+/** Returns settings for keys that the file omits and whose defaults do not suit the rehearsal. */
 function added(server: Server, config: Readonly<Record<string, string>>, options: RewriteOptions) {
   const { addresses, namesrvs } = options;
   const wanted: Record<string, string> = {};
@@ -159,7 +168,7 @@ function placed({ file }: Server, key: string, address: string, addresses: LabAd
   );
 }
 
-/** Where an absolute path of the user's lies in the rehearsal. */
+/** Maps one of the user's absolute paths to its location in the rehearsal. */
 export function below(folder: string, absolute: string): string {
   return path.join(folder, 'files', absolute);
 }

@@ -4,32 +4,33 @@ import type { Container } from '../platforms/containers.ts';
 import type { ServerIdentity } from '../../../model/cluster/server.ts';
 import type { SourceTexts } from '../platforms/source-texts.ts';
 
-/** One process of the user's cluster, as its configuration file and those of the others describe it. */
+/** One server of the user's cluster, as described by the configuration files. */
 export interface Server extends ServerIdentity {
   readonly file: ConfFile;
-  /** False for a NameServer that runs on defaults: `file` is an empty one. */
+  /** False for a NameServer that runs with default settings; `file` is then empty. */
   readonly hasFile: boolean;
   /** The files that start the servers of the cluster. */
   readonly sources: SourceTexts;
-  /** Null when it runs on a machine of its own. */
+  /** Null if the server does not run in a container. */
   readonly container: Container | null;
-  /** Unique among the servers: that of its container, or of its file, with folders where several have it. */
+  /** A unique name: that of the container or the file, prefixed with folders if needed to be unique. */
   readonly name: string;
   readonly role: Role;
   /** `brokerName` of a broker, null for others. */
   readonly group: string | null;
-  /** `host:port` by which the others know it. */
+  /** The `host:port` at which other servers reach it. */
   readonly address: string;
-  /** False when nothing in the files names its machine: its own name stands for that. */
+  /** False if no file names the server's host; its name is then used as the host. */
   readonly isHostKnown: boolean;
-  /** The same of the controller that it is or carries, null without one. */
+  /** The address of the controller that this server is or contains; null if there is none. */
   readonly controllerAddress: string | null;
   /**
-   * Where its commands are run. Null when that is one place for all: a machine that has every container, or where `kubectl` is.
+   * The host on which the server's commands are run. Null if all commands run in one place: the only Docker host, or
+   * wherever `kubectl` is.
    */
   readonly machine: string | null;
-  /** Was given as one that a plan adds. */
+  /** Whether the user passed it as a server that the plan adds. */
   readonly joins: boolean;
-  /** Group that an added broker's takes the place of, null for all others. */
+  /** For an added broker, the group that its group replaces; otherwise null. */
   readonly replaces: string | null;
 }

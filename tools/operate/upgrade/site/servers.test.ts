@@ -12,7 +12,7 @@ import { serversOf } from './servers.ts';
 import { serversIn } from '../testing/planned.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 
-test('a broker that gets its NameServers on its command line needs them to be named', async () => {
+test('a broker without namesrvAddr requires the NameServers to be given with --namesrv', async () => {
   await using folder = await temporaryFolder();
   writeFileSync(path.join(folder.path, 'broker-a.conf'), 'brokerName = broker-a\n');
   const named = (...namesrvAddrs: string[]) => sampleServers(['broker-a.conf'], { base: folder.path, namesrvAddrs });
@@ -21,7 +21,7 @@ test('a broker that gets its NameServers on its command line needs them to be na
   assert.deepEqual([first!.address, second!.address], ['mq-1:9876', 'mq-2:9876']);
 });
 
-test('a NameServer that is listed and has no file runs with default settings, which is said', async () => {
+test('a listed NameServer without a file runs with default settings, and a note says so', async () => {
   await using folder = await temporaryFolder();
   const list = 'namesrvAddr = mq-1:9876;mq-2:9876\n';
   writeFileSync(path.join(folder.path, 'broker-a.conf'), `brokerName = broker-a\n${list}`);
@@ -53,7 +53,7 @@ test('a NameServer without a port is reported with its line', async () => {
   );
 });
 
-test('a start script describes each server that it starts', async () => {
+test('a start script yields one server for each program that it starts', async () => {
   await using folder = await temporaryFolder();
   const calls = ['mqnamesrv', 'mqbroker -n mq-1:9876 -c /opt/b.conf', 'mqbroker -n mq-1:9876'];
   writeFileSync(path.join(folder.path, 'start.sh'), calls.map((call) => `nohup sh bin/${call} &`).join('\n'));
@@ -69,7 +69,7 @@ test('a start script describes each server that it starts', async () => {
   );
 });
 
-test('two processes at one address are reported with their files', async () => {
+test('two servers at the same address are rejected, with their files named', async () => {
   await using folder = await temporaryFolder();
   for (const i of [0, 1])
     writeFileSync(
@@ -83,7 +83,7 @@ test('two processes at one address are reported with their files', async () => {
   );
 });
 
-test('files of two environments are told apart, and a proxy takes no part', () => {
+test('files from two clusters are rejected, and a proxy is left out of the rehearsal', () => {
   const cases = path.join(projectRoot, 'tools/operate/doctor/testing/cases');
   const read = (folder: string) => {
     return readDeployment({ base: cases, paths: [folder] });
@@ -98,7 +98,7 @@ test('files of two environments are told apart, and a proxy takes no part', () =
   assert.match(leftOutNotes(proxied)[0]!, /^Proxies are not included in a rehearsal: .*rmq-proxy\.json\. /);
 });
 
-test('brokers of one process are refused: steps would start each on its own, beside them', async () => {
+test('brokers that share one process are rejected, because the steps start each broker separately', async () => {
   const broker = 'brokerName=a\nbrokerIP1=10.0.0.2\nnamesrvAddr=10.0.0.1:9876\n';
   const container = 'namesrvAddr=10.0.0.1:9876\nbrokerConfigPaths=a.conf\n';
   await assert.rejects(

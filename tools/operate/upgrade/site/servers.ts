@@ -17,10 +17,10 @@ import { userFolder } from '../../../base/paths/user-folder.ts';
 type Own = Pick<Server, 'role' | 'group' | 'address' | 'controllerAddress'>;
 
 /**
- * The processes of a deployment. A broker whose host is unknown is called by its own name. Throws `SetupError` when the files
- * do not say who is who.
- * @param namesrvAddrs of NameServers, for brokers that get them on their command line
- * @param base where the relative paths of the files begin
+ * Returns the servers of a deployment. A broker whose host is unknown gets its own name as host. Throws `SetupError` if
+ * the files do not identify the servers unambiguously.
+ * @param namesrvAddrs NameServer addresses, for brokers that get them on their command line
+ * @param base the folder against which relative paths are resolved
  */
 export function serversOf(
   given: Deployment,
@@ -37,7 +37,7 @@ export function serversOf(
   const { deployment, containerOf: containersOfFiles } = eachContainer(given);
   const { brokers, files } = deployment;
   const operated = operatedPods(given, 'namesrv');
-  // The operator gives its brokers the addresses of its pods.
+  // Without `namesrvAddr`, use the NameServer pods, whose addresses the operator passes to its brokers.
   const hasNamesrvAddr = namesrvAddrs.length > 0 || brokers.some((broker) => broker.text('namesrvAddr') !== '');
   const namesrvs = namesrvsOf(deployment, hasNamesrvAddr ? namesrvAddrs : operated.map(({ name }) => `${name}:9876`));
   const apart = files.filter(({ role }) => role === 'controller');
@@ -91,7 +91,7 @@ function pairedWith(files: readonly ConfFile[], pods: readonly Container[]): [Co
   return files.slice(0, pods.length).map((file, i) => [file, pods[i]!]);
 }
 
-/** Throws `SetupError` when two files put their processes at one address. */
+/** Throws `SetupError` if two servers have the same address. */
 function assertApart(servers: readonly Server[]): void {
   for (const [address, same] of Map.groupBy(servers, (server) => sameAddress(server.address)))
     if (same.length > 1)
@@ -101,8 +101,8 @@ function assertApart(servers: readonly Server[]): void {
 }
 
 /**
- * The machine of each container that Docker runs, as its owner named it, or by the folder of its Compose file: one project is for one
- * machine. Empty when there is only one.
+ * Returns the host of each Docker container: as the user named it, or else the folder name of its Compose file, since
+ * one project runs on one host. Empty if there is only one host.
  */
 function machinesOf(containers: ReadonlyMap<ConfFile, Container>): ReadonlyMap<ConfFile, string> {
   const ofDocker = [...containers].filter(([, { workload }]) => workload.docker !== undefined);
@@ -112,7 +112,10 @@ function machinesOf(containers: ReadonlyMap<ConfFile, Container>): ReadonlyMap<C
   return new Map(new Set(machines.map(([, machine]) => machine)).size > 1 ? machines : []);
 }
 
-/** The name of each container, with its machine where others have containers of that name, and with its role or own name where its pod has several. */
+/**
+ * Names each server. A container's name is qualified by its host if other hosts use the same name, and by its role or
+ * container if its pod has several servers.
+ */
 function namesOf(
   files: readonly ConfFile[],
   containers: ReadonlyMap<ConfFile, Container>,
@@ -132,8 +135,8 @@ function namesOf(
 }
 
 /**
- * A name for each file: its own, with as many folders before it as make it unique. Where one file configures several servers, such as a
- * template or a script, each is named after its host or its part of the file.
+ * Names each file by its base name, prefixed with as many folders as make it unique. If one file configures several
+ * servers, as a template or script does, each is named after its host or its part of the file.
  */
 function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
   const byPath = Map.groupBy(files, (file) => file.path);
@@ -163,7 +166,7 @@ function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
       return namesakes[folders].get(name(file, folders))!.length === 1;
     };
     const folders = parts(file).findIndex((_, i) => isAlone(i));
-    // Two of one folder that differ in their ending.
+    // No folder prefix helps if two files in one folder differ only in their extension.
     return folders === -1 ? file.path.replaceAll(/[/\\]+/g, '-') : name(file, folders);
   };
   const byName = Map.groupBy(files, unique);
@@ -174,7 +177,7 @@ function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
   );
 }
 
-/** For a process without a file. */
+/** Names a server that has no file. */
 function nameOfAddress({ role, address }: Own): string {
   return `${role}-${address.replaceAll(/[^\w.-]+/g, '-')}`;
 }

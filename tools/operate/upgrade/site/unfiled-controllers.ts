@@ -4,8 +4,8 @@ import { endpoint, parseAddress, sameName } from '../../../model/deployment/host
 import { type Namesrv, splitList } from './namesrvs.ts';
 
 /**
- * Controllers that brokers connect to and that have no file: one group on defaults. None where they may be inside of NameServers that have
- * no file either, for those are upgraded otherwise.
+ * Creates default configurations for the controllers that brokers connect to when no controller file was given. Returns
+ * none if the controllers may run inside NameServers that have no file either, because those are upgraded differently.
  */
 export function controllersWithoutFile(deployment: Deployment, namesrvs: readonly Namesrv[]): ConfFile[] {
   const { controllers, switchingBrokers } = deployment;
@@ -21,7 +21,7 @@ export function controllersWithoutFile(deployment: Deployment, namesrvs: readonl
       controllerDLegerGroup: 'controllers',
       controllerDLegerPeers: peers,
       controllerDLegerSelfId: `n${i}`,
-      // The RocketMQ operator says so to each of its pods.
+      // The RocketMQ operator sets this path for each of its pods.
       ...(isOperated && { controllerStorePath: '/root/store' }),
     };
     return new ConfFile({

@@ -12,7 +12,7 @@ import { sampleServers } from '../testing/samples.fixture.ts';
 import { prepareUserSite } from './user-site.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 
-test('however many files name a port of their own, each gets another one', async () => {
+test('every broker that sets an additional port gets a different free one, even in a large cluster', async () => {
   await using folder = await temporaryFolder();
   const at = (name: string) => path.join(folder.path, name);
   const count = 34;
@@ -42,7 +42,7 @@ test('however many files name a port of their own, each gets another one', async
   assert.equal(new Set(ports).size, count);
 });
 
-test('the new file of a broker does not name an account that only the rehearsal has', async () => {
+test("a broker's new configuration does not contain the account that exists only in the rehearsal", async () => {
   await using folder = await temporaryFolder();
   const lines = ['brokerName=a', 'brokerIP1=10.0.0.2', 'namesrvAddr=10.0.0.1:9876', 'aclEnable=true'];
   writeFileSync(path.join(folder.path, 'broker.conf'), lines.join('\n'));
@@ -63,7 +63,7 @@ test('the new file of a broker does not name an account that only the rehearsal 
   assert.equal(broker.labels.credentials, '{"accessKey":"***","secretKey":"***"}');
 });
 
-test('a broker that is not alone on its machine is stopped without the command that ends all of them', async () => {
+test('a broker that shares its host with another is not stopped with mqshutdown, which would stop both', async () => {
   const broker = (name: string, port: number, ip: string) =>
     `brokerName=${name}\nbrokerIP1=${ip}\nlistenPort=${port}\nnamesrvAddr=10.0.0.9:9876\n`;
   const { script } = await planned(

@@ -34,30 +34,30 @@ export interface UserSiteOptions {
   readonly from: Target;
   readonly to: Target;
   readonly profile: Profile;
-  /** Homes of the processes go below it. */
+  /** The folder in which the home folders of the processes are created. */
   readonly folder: string;
-  /** Takes configuration files, logs and the timeline. */
+  /** The folder for configuration files, logs and the timeline. */
   readonly evidenceFolder: string;
   readonly overrides: Settings;
-  /** How clients get in where brokers authenticate clients. Default: none does. */
+  /** How the lab authenticates to the brokers. Default: no access control. */
   readonly access?: SiteAccess;
   /** Default: no TLS. */
   readonly tls?: SiteTls;
 }
 
-/** The user's cluster as a plan begins, rewritten for this machine; nothing runs. */
+/** The user's cluster in its pre-upgrade state, rewritten for this machine. No process has been started. */
 export interface UserSite extends AsyncDisposable {
   readonly site: Site;
   readonly changes: ReadonlyMap<Server, readonly Change[]>;
-  /** Null for a process that no file describes yet: a controller that is to leave its NameServer. */
+  /** Returns null for a process that has no file yet: a controller that will move out of its NameServer. */
   readonly serverOf: (member: SiteMember) => Server | null;
-  /** Puts the user's addresses and files in place of those of this machine. */
+  /** Replaces the rehearsal's addresses and paths in a text with the user's own. */
   readonly withUserPaths: (text: string) => string;
 }
 
 const blankAccount = { accessKey: blank, secretKey: blank };
 
-/** Prepares a process for every server. Throws `SetupError` when the files do not fit together. */
+/** Prepares a process for every server. Throws `SetupError` if the files are inconsistent. */
 export async function prepareUserSite(options: UserSiteOptions): Promise<UserSite> {
   const { servers, plan, from, to, folder, evidenceFolder, overrides, access = openToAll, tls = plainSite } = options;
   await using resources = new AsyncDisposableStack();
@@ -66,7 +66,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   const spare: number[] = [];
   for (const _ of servers.flatMap(portKeysOf)) spare.push(await ports.reserve());
   const freePort = () => spare.pop()!;
-  // Beside the runbook, the rehearsal's configurations would be mistaken for the new ones.
+  // Use a subfolder: next to the runbook, the rehearsal's configurations could be mistaken for the new ones.
   const serverLogs = path.join(evidenceFolder, 'server-logs');
   const timeline = timelineIn(path.join(evidenceFolder, 'timeline.ndjson'));
   const labels = labelsOfSite(servers);
@@ -148,7 +148,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
         conf: within === null ? (pathOnHost ?? conf) : `${within} in ${conf}`,
         store: storeOf(server, platform, begins) ?? '',
         home: '$ROCKETMQ_HOME',
-        // Nobody else knows the account of the lab.
+        // Mask the lab's account, which does not exist in the user's cluster.
         credentials: innerCredentials(config, access.account?.accessKey === labUser ? blankAccount : access.account),
         ...replicaCounts(server.group === null ? 0 : groups.get(server.group)!.length),
       },
@@ -176,7 +176,10 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   return { site, changes, serverOf, withUserPaths, [Symbol.asyncDispose]: () => owned.disposeAsync() };
 }
 
-/** A default folder is one below the home of each process here, and so not one that a NameServer and its controller share. */
+/**
+ * Sets an absolute `controllerStorePath`. In the rehearsal each process has its own home, so a NameServer and its
+ * controller would not share a default folder.
+ */
 function sharedFolder({ file }: Server, storeFolder: string | null): Change[] {
   const key = 'controllerStorePath';
   const given = file.given(key);
@@ -185,8 +188,8 @@ function sharedFolder({ file }: Server, storeFolder: string | null): Change[] {
 }
 
 /**
- * Prepares every controller for the other place that it can have, in a NameServer of its host or apart, with the same address
- * and data. Returns the processes that controllers of NameServers become; their files are still to be written.
+ * Prepares every controller for moving into or out of a NameServer on its host, with the same address and data. Returns
+ * the standalone processes for controllers that leave a NameServer; their files are not written yet.
  */
 function secondPlaces(byServer: Map<Server, SiteMember>): SiteMember[] {
   for (const [controller, namesrv] of homesOfControllers([...byServer.keys()]))
@@ -212,22 +215,25 @@ function secondPlaces(byServer: Map<Server, SiteMember>): SiteMember[] {
   });
 }
 
-/** Lines of a file that name ports of their own. */
+/** Returns the settings of a file that set additional ports. */
 function portKeysOf({ file }: Server) {
   return file.facts.pairs.filter(({ key, value }) => takesFreePort(key, value.trim()));
 }
 
-/** Where the data of a server is on the user's machine, null when it keeps none. @param begins what it runs now */
+/**
+ * Returns a server's store folder on the user's machine; null if it stores no data.
+ * @param begins the release that the server runs before the upgrade
+ */
 function storeOf(server: Server, { userHome }: Platform, begins: Target): string | null {
   if (keepsNothing(server)) return null;
   return givenStore(server) ?? `${userHome ?? '~'}/${defaultFolder(server, begins)}`;
 }
 
-/** The same in the rehearsal: below the home of the process, by the file or by its default. Throws `SetupError`. */
+/** Returns a server's store folder in the rehearsal, under the home of its process. Throws `SetupError`. */
 function storeFolderOf(server: Server, home: string, begins: Target): string | null {
   if (keepsNothing(server)) return null;
   const given = givenStore(server);
-  // Processes of the rehearsal have their own home folder, where the default lies.
+  // Each process in the rehearsal has its own home folder, which contains the default store.
   if (given === null) return path.join(home, defaultFolder(server, begins));
   if (path.isAbsolute(given)) return below(home, given);
   const place = path.resolve(home, given);
@@ -247,7 +253,7 @@ function storeKey({ role }: Server): string {
   return role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
 }
 
-/** Without a slash at its end: names of folders beside it begin with its own. */
+/** Returns the configured store path without a trailing slash, so that suffixes can be appended for sibling folders. */
 function givenStore(server: Server): string | null {
   return (
     server.file
@@ -257,14 +263,17 @@ function givenStore(server: Server): string | null {
   );
 }
 
-/** In the home folder of the user; that of controllers has another name since 5.2.0 (CTL-CFG-05). */
+/**
+ * Returns the name of the default store folder in the user's home. The controllers' folder was renamed in 5.2.0
+ * (CTL-CFG-05).
+ */
 function defaultFolder({ role, file }: Server, begins: Target): string {
   if (role === 'broker') return 'store';
   const isRenamed = begins.rocketmq === null || gte(begins.rocketmq, '5.2.0');
   return isRenamed ? `${file.text('controllerType')}Controller` : 'DledgerController';
 }
 
-/** What instructions of a plan call the cluster: by the user's own addresses. */
+/** Returns the cluster-wide placeholder values for a plan's instructions, with the user's own addresses. */
 function labelsOfSite(servers: readonly Server[]): Record<string, string> {
   const controllers = servers.flatMap(({ controllerAddress }) => controllerAddress ?? []);
   return {

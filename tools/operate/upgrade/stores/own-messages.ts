@@ -5,30 +5,33 @@ import { isRunning, type Site, type SiteMember } from '../../../lab/upgrade/site
 import { commitLogFolders, type LogEnds, logEndsOnDisk } from '../../../lab/upgrade/stores.ts';
 import { sameUntil } from './same-log.ts';
 
-/** What a user's store held before the rehearsal. */
+/** The commit log of a user's store before the rehearsal. */
 export interface OwnLog {
   readonly member: SiteMember;
   readonly ends: LogEnds;
-  /** Files of the user's own store, which are only read. */
+  /** The commit log files of the user's original store, which are only read. */
   readonly files: readonly SegmentFile[];
 }
 
-/** What became of it in its group. */
+/** How much of a user's commit log the group still has after the rehearsal. */
 export interface OwnLogKept {
   readonly group: string;
   readonly of: string;
-  /** Bytes of whole messages before. */
+  /** The size of the original log, counting complete messages only. */
   readonly bytes: number;
-  /** Of these, from the beginning, how many the log of the present master holds unchanged. */
+  /** The length of the prefix of the original log that the current master has unchanged. */
   readonly kept: number;
 }
 
-/** Inspects the log of a copied store, before anything starts on it. @param original the user's store folder */
+/**
+ * Inspects the commit log of a copied store before any server starts on it.
+ * @param original the user's store folder
+ */
 export function ownLogOf(member: SiteMember, original: string): OwnLog {
   return { member, ends: logEndsOnDisk(member), files: logFiles([path.join(original, 'commitlog')]) };
 }
 
-/** Compares what a store held with the log of the master that its group has now, byte by byte. */
+/** Compares the original commit log byte by byte with that of the group's current master. */
 export async function keptOf({ member, ends, files }: OwnLog, site: Site): Promise<OwnLogKept> {
   const group = member.group!;
   const bytes = ends.maxOffset - ends.minOffset;

@@ -5,31 +5,31 @@ import { isRunning, type Site } from '../../../lab/upgrade/site.ts';
 import { waitingIn, type WaitingMessage } from '../../../lab/upgrade/waiting-messages.ts';
 import type { GroupPending } from './pending.ts';
 
-/** What became of the messages that waited in the store of a group. */
+/** What became of the messages that were pending in a group's store. */
 export interface PendingKept {
   readonly group: string;
-  /** Before the rehearsal. */
+  /** The number of pending messages before the rehearsal. */
   readonly waited: number;
-  /** The plan has ended all of its brokers: what waits there stays there. */
+  /** The plan has stopped all brokers of the group, so its pending messages will not be delivered. */
   readonly isRetired: boolean;
-  /** They are in their topics now. */
+  /** Messages that have reached their topics. */
   readonly delivered: number;
-  /** Of these, how many are there more than once. */
+  /** Delivered messages that are in their topic more than once. */
   readonly repeated: number;
-  /** They still wait, and are not due, or their producer has not decided. */
+  /** Messages that are still pending because they are not due or their transaction is undecided. */
   readonly waiting: number;
-  /** Half messages that the broker no longer asks about: their producers take no part in a rehearsal. */
+  /** Half messages that the broker has stopped checking. Their producers do not take part in a rehearsal. */
   readonly givenUp: number;
-  /** They should have been delivered by now, and are not. */
+  /** Messages that are past their due time but not delivered. */
   readonly overdue: number;
-  /** They are neither in their topic nor do they wait. */
+  /** Messages that are neither delivered nor pending. */
   readonly lost: number;
 }
 
-/** A message of a timer may come a second late, and one of POP seven. */
+/** Tolerance for late delivery: a timer message may be one second late, and a POP retry seven. */
 const lateMs = 8_000;
 
-/** Looks for them at the present master of the group until all that are due were delivered, or the deadline is there. */
+/** Polls the store of the group's current master until all due messages are delivered or the deadline passes. */
 export async function pendingKept(pending: GroupPending, site: Site, deadline: Deadline): Promise<PendingKept> {
   const { group } = pending;
   const seen: { kept: PendingKept | null } = { kept: null };
@@ -43,7 +43,7 @@ export async function pendingKept(pending: GroupPending, site: Site, deadline: D
   try {
     return await until(`the pending messages of ${group} are delivered`, poll, isSettled, { ...deadline, pollMs: 500 });
   } catch (thrown) {
-    // What is missing is for the verdict to say.
+    // A timeout is not an error here: the verdict reports the missing messages.
     if (thrown instanceof ConditionFailure && seen.kept !== null) return seen.kept;
     throw thrown;
   }
@@ -54,9 +54,9 @@ function isSettled({ overdue, lost, isRetired }: PendingKept): boolean {
 }
 
 /**
- * Compares what waited before with the store that the master has now.
- * @param root of that store; a broker may have it open
- * @param nowMs what was due long before should have come
+ * Compares the previously pending messages with the master's current store.
+ * @param root the store folder, which a broker may have open
+ * @param nowMs the current time, which decides whether a message is overdue
  */
 export function compareWith(root: string, pending: GroupPending, nowMs: number): Omit<PendingKept, 'isRetired'> {
   const { group, messages } = pending;

@@ -9,7 +9,7 @@ import { compareWith } from './pending-kept.ts';
 
 const minuteMs = 60_000;
 
-test('what waited in a store of 5.3.3 is delivered when it is due, and the rest still waits', async (t) => {
+test('pending messages in a 5.3.3 store are counted as delivered when due, and the rest as still waiting', async (t) => {
   const root = unpackPending(t, 'new-5.3.3');
   const pending = pendingOf({ of: 'a.conf', group: 'broker-a', folder: root });
   assert.equal(waitingText(pending), '5 half messages of transactions and 6 timer messages');
@@ -26,7 +26,7 @@ test('what waited in a store of 5.3.3 is delivered when it is due, and the rest 
   for (let seconds = 0; seconds < 240; seconds += 10) clock.pass(10_000);
   const all = ({ delivered }: ReturnType<typeof poll>) => delivered === dueSoon.length;
   const kept = await until('what is due is delivered', poll, all, { deadlineMs: 20_000 });
-  // One of the half messages had been asked about for the last time.
+  // One of the half messages has already had its last transaction check.
   const waiting = 11 - dueSoon.length - 1;
   const none = { repeated: 0, givenUp: 1, overdue: 0, lost: 0 };
   assert.deepEqual(kept, { group: 'broker-a', waited: 11, delivered: dueSoon.length, waiting, ...none });

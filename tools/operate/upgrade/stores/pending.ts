@@ -1,18 +1,18 @@
 import { readPendingSource } from '../../../lab/upgrade/closed-store.ts';
 import { waitingIn, type WaitingInStore, type WaitingKind } from '../../../lab/upgrade/waiting-messages.ts';
 
-/** A store that the user gave for a broker, by its configuration file. */
+/** A store folder that the user gave for a broker. `of` is the broker's configuration file. */
 export interface BrokerStoreFolder {
   readonly of: string;
   readonly group: string;
   readonly folder: string;
 }
 
-/** What waited in the store of a group before the rehearsal. */
+/** The messages that were pending in a group's store before the rehearsal. */
 export interface GroupPending extends WaitingInStore {
   readonly group: string;
   readonly of: string;
-  /** Next offset of each queue then, by topic and number. */
+  /** The next offset of each queue at that time, keyed by `topic/queueId`. */
   readonly queueEnds: ReadonlyMap<string, number>;
 }
 
@@ -22,7 +22,7 @@ const names: Readonly<Record<WaitingKind, readonly [one: string, several: string
   pop: ['message that a POP consumer has not acknowledged', 'messages that POP consumers have not acknowledged'],
 };
 
-/** What waits in a user's store. */
+/** Reads the pending messages from a user's store. */
 export function pendingOf({ of, group, folder }: BrokerStoreFolder): GroupPending {
   using source = readPendingSource(folder);
   const { store } = source;
@@ -32,7 +32,7 @@ export function pendingOf({ of, group, folder }: BrokerStoreFolder): GroupPendin
   return { group, of, queueEnds: new Map(ends), ...waitingIn(folder) };
 }
 
-/** `5 half messages of transactions and 6 timer messages`; null when nothing waits. */
+/** Formats counts such as `5 half messages of transactions and 6 timer messages`; null if nothing is pending. */
 export function waitingText({ messages, isAll }: WaitingInStore): string | null {
   const parts = (Object.keys(names) as WaitingKind[]).flatMap((kind) => {
     const count = messages.filter((message) => message.kind === kind).length;

@@ -4,7 +4,7 @@ import type { LogEnds } from '../../../lab/upgrade/stores.ts';
 
 const chunkBytes = 4 * 1024 * 1024;
 
-/** Offset up to which two logs are equal, from `minOffset` to at most `maxOffset`. */
+/** Returns the offset up to which two commit logs are equal, comparing from `minOffset` to at most `maxOffset`. */
 export function sameUntil(
   before: readonly SegmentFile[],
   now: readonly SegmentFile[],

@@ -39,7 +39,7 @@ function filesIn(folder: string): Record<string, string> {
 const setupError = (message: RegExp) => (thrown: unknown) =>
   thrown instanceof SetupError && message.test(thrown.message);
 
-test('a store is copied whole', async () => {
+test('all files of a store are copied unchanged', async () => {
   await using folder = await temporaryFolder();
   const copy = copyOf(folder.path);
   await copyStore(await measureStore(copy), () => undefined, running);
@@ -47,7 +47,7 @@ test('a store is copied whole', async () => {
   assert.deepEqual(filesIn(copy.to), filesIn(copy.from));
 });
 
-test('a log that the configuration keeps apart goes there, and is asked for when the folder lacks it', async () => {
+test('a commit log outside the store must be linked into it, and is copied to its configured location', async () => {
   await using folder = await temporaryFolder();
   const copy = { ...copyOf(folder.path), commitLog: path.join(folder.path, 'log apart') };
   renameSync(path.join(copy.from, 'commitlog'), path.join(folder.path, 'moved'));
@@ -62,7 +62,7 @@ test('a log that the configuration keeps apart goes there, and is asked for when
   assert.equal(existsSync(path.join(copy.to, 'commitlog')), false);
 });
 
-test('the size that is needed counts data, not holes, and further copies of the plan', async () => {
+test('the required disk space excludes holes in sparse files and includes the copies that the plan makes', async () => {
   await using folder = await temporaryFolder();
   const copy = copyOf(folder.path);
   const sparse = path.join(copy.from, 'commitlog/00000000000000065536');
@@ -79,7 +79,7 @@ test('the size that is needed counts data, not holes, and further copies of the 
   await assert.rejects(assertRoom([{ ...large, again: 2 }], folder.path), setupError(/need 3221225536 MiB/));
 });
 
-test('what is no store, or one of other file sizes, is refused with the remedy', async () => {
+test('a folder that is not a store, or has the wrong segment size, is rejected with a remedy', async () => {
   await using folder = await temporaryFolder();
   const copy = copyOf(folder.path);
   assertStore(copy);
@@ -93,7 +93,7 @@ test('what is no store, or one of other file sizes, is refused with the remedy',
   assert.throws(() => assertStore(other), setupError(/a\.conf: .*other is not a broker's store/));
 });
 
-test('what cannot be read or written is said with its store', async () => {
+test('a read or write error names the store that could not be copied', async () => {
   await using folder = await temporaryFolder();
   const copy = copyOf(folder.path);
   symlinkSync('/nowhere', path.join(copy.from, 'gone'));
@@ -110,7 +110,7 @@ test('what cannot be read or written is said with its store', async () => {
   );
 });
 
-test('an interrupted copy ends as interrupted', async () => {
+test('an interrupted copy rejects with AbortError', async () => {
   await using folder = await temporaryFolder();
   const measured = await measureStore(copyOf(folder.path));
   await assert.rejects(

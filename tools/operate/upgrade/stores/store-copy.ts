@@ -5,29 +5,29 @@ import { SetupError } from '../../../base/errors.ts';
 import { copyTree, filesOfTree, type TreeFile } from '../../../lab/machine/sparse-copy.ts';
 import { segmentFiles } from '../../../lab/traffic/commit-log.ts';
 
-/** A store of the user's, and where its copy goes. */
+/** A user's store and the destination of its copy. */
 export interface StoreCopy {
-  /** Its configuration file as the user named it. */
+  /** The server's configuration file, as the user named it. */
   readonly of: string;
   readonly from: string;
   readonly to: string;
-  /** Where its commit log goes, which may have a place apart by its configuration. */
+  /** The destination of the commit log, which the configuration may place outside the store. */
   readonly commitLog: string;
-  /** How often the plan copies it once more while it is run. */
+  /** The number of additional copies that the plan makes while it runs. */
   readonly again: number;
 }
 
-/** A store whose files were inspected. */
+/** A store copy with the list and sizes of its files. */
 export interface MeasuredCopy extends StoreCopy {
   readonly files: readonly TreeFile[];
 }
 
 const commitLogName = 'commitlog';
-/** Room that the rehearsal needs for what it writes itself, for each copy. */
+/** Additional disk space per store for the data that the rehearsal itself writes. */
 const headroomBytes = 64 * 1024 * 1024;
 const progressMs = 1_000;
 
-/** Inspects the files of a store. Throws `SetupError` when a link in it leads nowhere. */
+/** Lists the files of a store with their sizes. Throws `SetupError` if it contains a dangling link. */
 export async function measureStore(copy: StoreCopy): Promise<MeasuredCopy> {
   try {
     return { ...copy, files: await filesOfTree(copy.from) };
@@ -36,7 +36,7 @@ export async function measureStore(copy: StoreCopy): Promise<MeasuredCopy> {
   }
 }
 
-/** Refuses when the copies do not fit below `folder`. Throws `SetupError` with the size that is needed. */
+/** Throws `SetupError` with the required size if the copies do not fit on the file system of `folder`. */
 export async function assertRoom(copies: readonly MeasuredCopy[], folder: string): Promise<void> {
   const needed = copies.reduce((sum, copy) => sum + bytesNeeded(copy), 0);
   const { bavail, bsize } = await statfs(folder);
@@ -46,7 +46,10 @@ export async function assertRoom(copies: readonly MeasuredCopy[], folder: string
   );
 }
 
-/** What the copies of a store take on the disk at most: they are sparse files. */
+/**
+ * Returns the maximum disk space that the copies of a store need. Only allocated blocks count, because the files are
+ * sparse.
+ */
 function bytesNeeded({ files, again }: MeasuredCopy): number {
   return headroomBytes + (1 + again) * files.reduce((sum, { bytesOnDisk }) => sum + bytesOnDisk, 0);
 }
@@ -89,7 +92,7 @@ function failure({ from, of }: StoreCopy, thrown: unknown): SetupError {
   return new SetupError(`The store of ${of} could not be copied from ${from}: ${said}`, { cause: thrown });
 }
 
-/** Refuses a folder that is no store of a broker, or lacks the log that its configuration keeps apart. */
+/** Rejects a folder that is not a broker's store, or that lacks a commit log configured outside the store. */
 export function assertStore({ from, to, of, commitLog }: StoreCopy): void {
   const parts = [commitLogName, 'config', 'consumequeue'];
   if (!parts.some((part) => existsSync(path.join(from, part))))
@@ -100,7 +103,7 @@ export function assertStore({ from, to, of, commitLog }: StoreCopy): void {
     );
 }
 
-/** Refuses a store whose segment files have another size than the configuration says: no broker would start on it. */
+/** Rejects a store whose segment size differs from the configuration, because no broker would start on it. */
 export function assertSegments({ from, of }: StoreCopy, configuredBytes: number): void {
   const folder = path.join(from, commitLogName);
   const [first] = existsSync(folder) ? segmentFiles(folder) : [];

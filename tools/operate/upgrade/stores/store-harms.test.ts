@@ -13,11 +13,11 @@ const firstSegment = 'commitlog/00000000000000000000';
 
 interface Wanted extends Partial<Omit<GivenStore, 'store'>> {
   readonly archive?: string;
-  /** Does something to the store folder. */
+  /** Modifies the store folder. */
   readonly change?: (folder: string) => void;
 }
 
-/** A real store, as the user gives it for `<of>`. */
+/** Unpacks a golden store as if the user had given it for the configuration `of`. */
 function given(folder: Folder, of: string, { archive = 'old-4.9.7', change, ...facts }: Wanted = {}): GivenStore {
   const place = path.join(folder.path, of);
   mkdirSync(place);
@@ -31,7 +31,7 @@ function given(folder: Folder, of: string, { archive = 'old-4.9.7', change, ...f
 const identityOf = (name: string) => (store: string) =>
   copyFileSync(path.join(golden, 'controller/brokerIdentity'), path.join(store, name));
 
-/** Ends the log of a store behind its n-th message: what follows is zero, and no later file is there. */
+/** Truncates a store's commit log after the given number of messages, by zeroing everything that follows. */
 function shorten(store: string, messages: number): void {
   const file = path.join(store, firstSegment);
   const bytes = readFileSync(file);
@@ -47,7 +47,7 @@ function expectHarm(harms: readonly string[], ...texts: readonly RegExp[]): void
   texts.forEach((text, i) => assert.match(harms[i]!, text));
 }
 
-test('replicas of one log do no harm, also when the slave lacks the end', async () => {
+test("replicas of the same log are accepted, even if the slave's log is shorter", async () => {
   await using folder = await temporaryFolder();
   const master = given(folder, 'a0', { isMaster: true });
   assert.deepEqual(harmsOf([master, given(folder, 'a1')], false), []);
@@ -55,7 +55,7 @@ test('replicas of one log do no harm, also when the slave lacks the end', async 
   assert.deepEqual(harmsOf([master, given(folder, 'a2', { change })], false), []);
 });
 
-test('a slave whose log is longer than that of its master', async () => {
+test("a slave whose log is longer than its master's is reported", async () => {
   await using folder = await temporaryFolder();
   const change = (store: string) => shorten(store, 5);
   const master = given(folder, 'a0', { isMaster: true, change });
@@ -65,7 +65,7 @@ test('a slave whose log is longer than that of its master', async () => {
   );
 });
 
-test('logs of two pasts', async () => {
+test('diverged logs are reported with fixed roles, but accepted in controller mode', async () => {
   await using folder = await temporaryFolder();
   const change = (store: string) => {
     const bytes = readFileSync(path.join(store, firstSegment));
@@ -77,7 +77,7 @@ test('logs of two pasts', async () => {
   assert.deepEqual(harmsOf(stores.map(elected), true), []);
 });
 
-test('a DLedger store below a plain broker, and the reverse', async () => {
+test('a DLedger store with a non-DLedger configuration is reported, and so is the reverse', async () => {
   await using folder = await temporaryFolder();
   const dledger = given(folder, 'd', { archive: 'old-4.9.7-dledger' });
   expectHarm(harmsOf([dledger], false), /^d: .*DLedger log \(dledger-n0\).*CTL-UPG-05/);
@@ -85,7 +85,7 @@ test('a DLedger store below a plain broker, and the reverse', async () => {
   expectHarm(harmsOf([given(folder, 'p', { roles: 'dledger' })], false), /^p: its store has a plain commit log/);
 });
 
-test('what former controllers left, with and without their data', async () => {
+test("an epoch file from earlier controllers is reported unless the controllers' stores are given too", async () => {
   await using folder = await temporaryFolder();
   const epochs = (store: string) =>
     copyFileSync(path.join(golden, 'ha/epochFileCheckpoint'), path.join(store, 'epochFileCheckpoint'));
@@ -99,7 +99,7 @@ test('what former controllers left, with and without their data', async () => {
   assert.deepEqual(harmsOf([elected], true), []);
 });
 
-test('one identity in two stores, and one of another group', async () => {
+test('a brokerIdentity that is in two stores, or belongs to another group, is reported', async () => {
   await using folder = await temporaryFolder();
   const wanted: Wanted = { change: identityOf('brokerIdentity'), roles: 'elected' };
   const twins = [given(folder, 'i0', wanted), given(folder, 'i1', wanted)];

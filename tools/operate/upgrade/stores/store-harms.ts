@@ -7,18 +7,19 @@ import { sameUntil } from './same-log.ts';
 
 /** A store that the user gave for a broker. */
 export interface GivenStore {
-  /** Its configuration file as the user named it. */
+  /** The broker's configuration file, as the user named it. */
   readonly of: string;
   readonly group: string;
   readonly roles: UpgradePlan['start']['roles'];
-  /** By its configuration alone. */
+  /** Whether the configuration makes the broker a master. */
   readonly isMaster: boolean;
   readonly store: BrokerStore;
 }
 
 /**
- * What stores do harm with, whatever the plan is: each as a sentence for the user; none when they can be rehearsed on.
- * @param controllersGiven stores of controllers were given, too
+ * Returns a sentence for each problem of the stores that would cause damage with any plan; empty if they are safe to
+ * rehearse on.
+ * @param controllersGiven whether the controllers' stores were given too
  */
 export function harmsOf(stores: readonly GivenStore[], controllersGiven: boolean): string[] {
   const groups = [...Map.groupBy(stores, ({ group }) => group).values()];
@@ -38,7 +39,7 @@ function formHarm({ of, roles, store }: GivenStore): string | null {
   return null;
 }
 
-/** Controllers that start empty know no ids and no epochs that a store has from former ones. */
+/** Reports a broker id or epochs from earlier controllers, which controllers that start empty do not know. */
 function pastHarm({ of, roles, store }: GivenStore, controllersGiven: boolean): string | null {
   const files = [
     ...(store.identity === null ? [] : ['brokerIdentity']),
@@ -66,7 +67,10 @@ function identityHarms(group: readonly GivenStore[]): string[] {
   });
 }
 
-/** Replicas of fixed roles have one log, of which slaves may lack the end. Elected ones cut what differs by their epochs. */
+/**
+ * With fixed roles, each slave's log must be a prefix of its master's. In controller mode, replicas truncate any
+ * divergence by epoch, so they are not checked.
+ */
 function logHarms(group: readonly GivenStore[]): string[] {
   const withLog = group.filter(({ roles, store }) => roles === 'fixed' && existsSync(logOf(store)));
   const first = withLog.find(({ isMaster }) => isMaster) ?? withLog[0];

@@ -22,33 +22,33 @@ import type { UserSite } from '../site/user-site.ts';
 
 export interface UserStoresOptions {
   readonly userSite: UserSite;
-  /** Store folder of the user by server. */
+  /** The user's store folder for each server. */
   readonly stores: ReadonlyMap<Server, string>;
   readonly script: readonly ScriptStep[];
-  /** Takes the copies. */
+  /** The folder for the copies. */
   readonly folder: string;
   readonly onProgress: (text: string) => void;
-  /** Goes on with stores that do harm. */
+  /** Continue even if the stores have problems that cause damage. */
   readonly showTheLoss: boolean;
 }
 
-/** Messages of the user, as their stores had them. */
+/** The messages in the user's stores before the rehearsal. */
 export interface OwnMessages {
   readonly logs: readonly OwnLog[];
   readonly pending: readonly GroupPending[];
 }
 
-/** Stores of the user that can be copied. */
+/** The user's stores, checked and ready to be copied. */
 export interface CheckedStores {
   readonly given: readonly { readonly member: SiteMember; readonly server: Server; readonly from: string }[];
   readonly copies: readonly MeasuredCopy[];
-  /** By group, of those in whose store something waits. */
+  /** One entry per group whose store has pending messages. */
   readonly pending: readonly GroupPending[];
 }
 
 /**
- * Inspects the stores that the user gave. Throws `SetupError` when one of them is none or would do harm, or when they do not
- * fit on the disk.
+ * Inspects the stores that the user gave. Throws `SetupError` if a folder is not a store or would cause damage, or if
+ * the copies do not fit on the disk.
  */
 export async function checkUserStores(options: UserStoresOptions): Promise<CheckedStores> {
   const { userSite, stores, script, folder, onProgress, showTheLoss } = options;
@@ -77,8 +77,8 @@ export async function checkUserStores(options: UserStoresOptions): Promise<Check
 }
 
 /**
- * Copies the stores that the user gave to where the processes of the rehearsal look for them, if they pass
- * `checkUserStores`. Resolves with the logs that brokers have then, and what waits in them.
+ * Checks the user's stores with `checkUserStores` and copies them to the store folders of the rehearsal. Returns the
+ * brokers' initial commit logs and pending messages.
  */
 export async function copyUserStores(options: UserStoresOptions, signal: AbortSignal): Promise<OwnMessages> {
   const { onProgress, script } = options;
@@ -92,14 +92,14 @@ export async function copyUserStores(options: UserStoresOptions, signal: AbortSi
   const logs = brokers.flatMap(({ member, from }) => {
     if (!hasDledgerLog(member)) return [ownLogOf(member, from)];
     const isConverted = script.some(({ action, members }) => action.verb === 'convert' && members.includes(member));
-    // The conversion itself compares them.
+    // A conversion verifies the messages itself.
     if (!isConverted) onProgress(`${member.name} keeps its messages in a DLedger log, so they are not compared`);
     return [];
   });
   return { logs, pending };
 }
 
-/** What waits in the stores of each group: replicas have the same, and the longest log the newest of it. */
+/** Returns each group's pending messages, read from the replica with the longest log, which is the most up to date. */
 function pendingIn(brokers: CheckedStores['given']): GroupPending[] {
   const groups = groupBy(brokers, ({ member }) => member.group!);
   return [...groups].flatMap(([group, stores]) => {
@@ -112,7 +112,7 @@ function pendingIn(brokers: CheckedStores['given']): GroupPending[] {
 
 function storeCopyOf(member: SiteMember, server: Server, from: string, script: readonly ScriptStep[]): StoreCopy {
   const [to, again] = [member.storeFolder!, copiesByPlan(member, script)];
-  // Segments may be in any of several folders: a broker finds them all.
+  // Copy all segments to the first commit log folder: a broker finds them in any of its folders.
   const copy = { of: server.file.path, from, to, commitLog: commitLogFolders(member)[0]!, again };
   if (server.role !== 'broker') return copy;
   assertStore(copy);
@@ -133,12 +133,12 @@ function givenStoreOf(member: SiteMember, { file }: Server, folder: string): Giv
   };
 }
 
-/** How often a plan copies the store of a member: to keep or convert it, or for the others of its group. */
+/** Counts how often a plan copies a member's store: to back it up, to convert it, or to other brokers of its group. */
 function copiesByPlan(member: SiteMember, script: readonly ScriptStep[]): number {
   const copies = script.flatMap(({ action, members }) => {
     if (action.verb === 'keep' || action.verb === 'convert') return members.filter((other) => other === member);
     if (action.verb !== 'copy' || action.of.from === 'kept' || action.of.only !== undefined) return [];
-    // Whoever is not on the step has what the others of the group get.
+    // The step's members are the destinations, so a member outside the step is the source for those of its group.
     return members.includes(member)
       ? []
       : members.filter(({ group, replaces }) => (replaces ?? group) === member.group);

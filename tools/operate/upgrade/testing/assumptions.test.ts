@@ -7,13 +7,13 @@ import { sampleServers } from './samples.fixture.ts';
 
 const base = path.join(import.meta.dirname, '../../doctor/testing/cases');
 
-test('a store below an assumed home folder does not stop an upgrade', async () => {
+test('a store under a home folder that is only assumed gives a conditional warning, not "Do not begin"', async () => {
   const dangers = dangersTo(await plannedFor(sampleServers(['93-image-of-ones-own'], { base }), 'fixed-roles'));
   assert.equal(dangers.length, 1);
   assert.match(dangers[0]!, /^Assuming that the image .* Only if it prints/);
 });
 
-test('servers whose start script completes their files get their group and address', () => {
+test('servers whose start script completes their configuration get the right group and address', () => {
   const servers = sampleServers(['94-completed-at-the-start'], { base });
   assert.deepEqual(
     servers.map(({ group, address }) => group ?? address),

@@ -11,7 +11,7 @@ import { sampleServers } from './samples.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeFiles } from './containers.fixture.ts';
 
-/** Deployments whose runbooks once lost a store, an account or an option. */
+/** Regression cases: deployments whose runbook could lose a store, an account or an option. */
 export const casesFolder = path.join(import.meta.dirname, 'cases');
 
 export interface Case {
@@ -22,7 +22,7 @@ export interface Case {
   readonly to?: string;
 }
 
-/** The runbook of a dry run, with the parts of its steps and of its preparation at hand. */
+/** Builds the runbook of a dry run, with accessors for the parts of its steps and its preparation. */
 export async function runbookFor({
   paths,
   base = casesFolder,
@@ -62,7 +62,7 @@ export async function runbookFor({
   };
 }
 
-/** The same for files that are given as texts. */
+/** Like `runbookFor`, for files given by their contents. */
 export async function runbookForFiles(
   files: Files,
   more: Omit<Case, 'paths' | 'base'> = {},
@@ -72,12 +72,12 @@ export async function runbookForFiles(
   return await runbookFor({ paths: ['.'], base: folder.path, ...more });
 }
 
-/** What can be pasted. */
+/** Returns the command lines among the parts. */
 export function commandsAmong(parts: readonly Part[]): string[] {
   return parts.flatMap((part) => (part.kind === 'command' ? [commandLine(part)] : []));
 }
 
-/** The lines that edits leave, each with its place. */
+/** Returns each edited line as `file:line new text`. */
 export function editsAmong(parts: readonly Part[]): string[] {
   return parts.flatMap((part) =>
     part.kind === 'edit' ? part.lines.map(({ line, after }) => `${part.file}:${line} ${after.trim()}`) : [],

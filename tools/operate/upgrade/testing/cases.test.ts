@@ -42,12 +42,12 @@ test('a container is stopped even if mqshutdown fails, as it does for a broker w
   ]);
 });
 
-test('the accounts are carried over before any server stops', async () => {
+test("the preparation replaces the new release's sample accounts with the user's", async () => {
   const { preparation } = await runbookFor({ paths: ['acl-beside'], to: '5.3.2' });
   assert.match(JSON.stringify(preparation), /sample accounts\. Replace plain_acl\.yml, acl\/ and tools\.yml/);
 });
 
-test('a start script is edited and run, so its options and its home folder survive', async () => {
+test('a start script is edited and run, so that its options and home folder are preserved', async () => {
   const { partsOf, runbook } = await runbookFor({ paths: ['script-start'], from: '5.1.4' });
   assert.match(runbook.decisions[0]!, /is refused now, and allowed after .* Keep slaveReadEnable=true, or remove it/);
   assert.deepEqual(editsAmong(partsOf('upgrade', 'mq1-broker')), [
@@ -60,7 +60,7 @@ test('a start script is edited and run, so its options and its home folder survi
   assert.deepEqual(commandsAmong(partsOf('start', 'mq1-broker')), ['sh ./start.sh']);
 });
 
-test('an ExecStop that would stop the broker of another group is removed first', async () => {
+test("an ExecStop that would also stop another group's broker is removed in the preparation", async () => {
   const { preparation, partsOf } = await runbookFor({ paths: ['units-execstop'] });
   assert.deepEqual(
     editsAmong(preparation).toSorted(),
@@ -74,7 +74,7 @@ test('an ExecStop that would stop the broker of another group is removed first',
   );
 });
 
-test('kubectl names the container of the broker, the grace period, and a time limit', async () => {
+test("kubectl steps name the broker's container, the grace period and a timeout", async () => {
   const { partsOf } = await runbookFor({ paths: ['pod-with-sidecar'] });
   assert.equal(
     commandsAmong(partsOf('stop', 'broker-a-0')).at(-1),
@@ -86,7 +86,7 @@ test('kubectl names the container of the broker, the grace period, and a time li
   ]);
 });
 
-test('each pod behind one Service is restarted by its own name, and the Service is an error to fix first', async () => {
+test('each pod behind a shared Service is restarted by name, and the Service is reported as an error to fix first', async () => {
   const { partsOf, files } = await runbookFor({ paths: ['pods-behind-one-service'] });
   assert.deepEqual(
     commandsAmong([...partsOf('stop', 'names'), ...partsOf('start', 'names')]).map((line) =>
@@ -102,7 +102,7 @@ test('each pod behind one Service is restarted by its own name, and the Service 
   assert.match(doctorNotes(files).find(({ when }) => when === 'before')!.text, /is one Service for 2 NameServers/);
 });
 
-test('an upgrade within 4.x warns of ordered consumers, and has no step for 5.0.0', async () => {
+test('an upgrade within 4.x warns about ordered consumers, and has no step that adds 5.x settings', async () => {
   const { partsOf, files } = await runbookFor({ paths: ['ordered-consumers'], from: '4.2.0', to: '4.5.1' });
   assert.match(JSON.stringify(partsOf('stop', 'broker-a')), /MessageListenerOrderly/);
   assert.deepEqual(
@@ -111,7 +111,7 @@ test('an upgrade within 4.x warns of ordered consumers, and has no step for 5.0.
   );
 });
 
-test('commands and settings have the paths of the host, and a new controller gets a script', async () => {
+test('commands and settings use the paths on the host, and a new controller gets a start script', async () => {
   const { partsOf, preparation, runbook } = await runbookFor(controllerMode);
   assert.deepEqual(
     runbook.decisions.map((text) => /: (.*?) is /.exec(text)?.[1]),
@@ -134,7 +134,7 @@ test('commands and settings have the paths of the host, and a new controller get
   );
 });
 
-test('the window names its downtime, and the verification undoes what the broker wrote back', async () => {
+test('the runbook names the steps of the outage, and the verification removes the role that the broker wrote back', async () => {
   const { runbook } = await runbookFor(controllerMode);
   const titleOf = (number: number | null) => runbook.steps[number! - 1]!.title;
   assert.deepEqual(
@@ -153,13 +153,13 @@ test('servers at different loopback addresses share a machine, so none is stoppe
   assert.deepEqual(commandsAmong(rollbackOf('start', 'controller-1')), ["ss -ltnp 'sport = :29871'"]);
 });
 
-test('the logs of stopped replicas are not to be compared again, since no command can do that', async () => {
+test('for stopped replicas, the precondition refers to the earlier comparison of their logs', async () => {
   const { runbook } = await runbookFor(controllerMode);
   const { before } = runbook.steps.find(({ title }) => title.startsWith('Switch the release'))!;
   assert.match(before.at(-1)!.expected, /had the same commitLogMaxOffset when they were stopped/);
 });
 
-test('an ExecStop that runs mqshutdown through a script is removed too, and the doctor reports each such place', async () => {
+test('an ExecStop that runs mqshutdown through a script is removed too, and the doctor reports each one', async () => {
   const base = path.join(import.meta.dirname, '../../doctor/rules/D96-stop-command');
   const { preparation } = await runbookFor({ base, paths: ['bad'] });
   assert.ok(editsAmong(preparation).includes('bad/broker-b.service:3 #ExecStop=/bin/sh /etc/rocketmq/halt.sh'));
@@ -170,7 +170,7 @@ test('an ExecStop that runs mqshutdown through a script is removed too, and the 
   );
 });
 
-test('steps.json has the warnings of a rollback from the step on which they apply', async () => {
+test('steps.json has each rollback warning from the first step to which it applies', async () => {
   const { files, input } = await runbookFor(controllerMode);
   const { steps } = stepsOf({ ...files, plan: input.plan }, files.script, null, input.assessment);
   const first = steps.find(({ backWarnings }) => backWarnings !== undefined)!;
@@ -181,7 +181,7 @@ test('steps.json has the warnings of a rollback from the step on which they appl
   );
 });
 
-test('new files keep their names and folders', async () => {
+test('updated configuration files keep their names and folders', async () => {
   await using folder = await temporaryFolder();
   const { files } = await runbookFor({
     ...controllerMode,
@@ -194,7 +194,7 @@ test('new files keep their names and folders', async () => {
   ]);
 });
 
-test('new controllers of a cluster in Kubernetes are manifests', async () => {
+test('new controllers for a cluster in Kubernetes are generated as manifests', async () => {
   await using folder = await temporaryFolder();
   const brokers = sampleServers(['statefulsets'], { base: casesFolder }).flatMap(({ role, file }) =>
     role === 'broker' ? [file] : [],
@@ -205,7 +205,7 @@ test('new controllers of a cluster in Kubernetes are manifests', async () => {
   assert.match(JSON.stringify(partsOf('set', 'broker-a-master-0')), /c0-0\.c0:9878;c1-0\.c1:9878;c2-0\.c2:9878/);
 });
 
-test('a NameServer is on the host of the broker that the same script starts', () => {
+test('a NameServer is assumed to be on the host of the broker that the same script starts', () => {
   const { deployment } = readDeployment({ base: casesFolder, paths: ['start-scripts'] });
   assert.equal(deployment.hostOf(deployment.namesrvs[0]!), '127.0.77.1');
   assert.deepEqual(

@@ -12,7 +12,7 @@ const service = (name: string) => `  ${name}:
     volumes: ["./${name}.conf:/home/rocketmq/broker.conf", "${name}:/home/rocketmq/store"]
 `;
 
-/** A master and its slave with one NameServer, as Docker Compose starts them. */
+/** Docker Compose files for a master, its slave and one NameServer. */
 export const composeFiles: Readonly<Record<string, string>> = {
   'compose.yaml': `services:
   namesrv:
@@ -66,7 +66,7 @@ ${Object.entries(texts)
 
 const inCluster = ['namesrvAddr=namesrv-0.namesrv:9876', 'storePathRootDir=/data/store'];
 
-/** The same cluster in Kubernetes. */
+/** A Kubernetes manifest for a master, its slave and one NameServer. */
 export const kubernetesFiles: Readonly<Record<string, string>> = {
   'mq.yaml': [
     configMap({ 'broker-a.conf': [...master, ...inCluster], 'broker-a-s.conf': [...slave, ...inCluster] }),
@@ -76,7 +76,7 @@ export const kubernetesFiles: Readonly<Record<string, string>> = {
   ].join(''),
 };
 
-/** Two brokers with one configuration, to which controllers give their roles. */
+/** A Kubernetes manifest for two brokers in controller mode that share one configuration. */
 export const electedFiles = (
   more: readonly string[] = ['enableControllerMode=true'],
 ): Readonly<Record<string, string>> => ({

@@ -33,7 +33,7 @@ export async function dryRun(paths: readonly string[], more: Partial<RehearseArg
   return { printed: [...lines, json].join('\n'), written };
 }
 
-/** The same for files that are given by their contents. */
+/** Like `dryRun`, for files given by their contents. */
 export async function dryRunOf(
   files: Readonly<Record<string, string | Buffer>>,
   more: Partial<RehearseArguments> = {},
@@ -43,7 +43,7 @@ export async function dryRunOf(
   return await dryRun([folder.path], more);
 }
 
-/** The outputs that contain a text, in UTF-8 or UTF-16. */
+/** Returns the names of the outputs that contain a text, in UTF-8 or UTF-16. */
 export function outputsWith({ printed, written }: DryRun, text: string): string[] {
   const outputs = [['terminal', Buffer.from(printed)] as const, ...written];
   return outputs.flatMap(([name, bytes]) =>

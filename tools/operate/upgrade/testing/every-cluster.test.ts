@@ -10,13 +10,13 @@ import { choosePlan } from '../plan/choose-plan.ts';
 import { sampleControllers as controllers, sampleServers } from './samples.fixture.ts';
 import type { Server } from '../site/server.ts';
 
-/** Releases on both sides of each border that a plan has. */
+/** Releases on both sides of every version boundary in the plans. */
 const releases = ['4.5.0', '4.9.8', '5.0.0', '5.1.0', '5.1.1', '5.1.4', '5.2.0', '5.3.0', '5.3.2', '5.3.3', '5.5.1'];
 const secured = '../../golden/acl/samples';
 const namesrvs = ['production-4.9/namesrv-1.conf', 'production-4.9/namesrv-2.conf'];
 const embedded = ['namesrv.conf', 'broker-0.conf', 'broker-1.conf'];
 
-/** The name of the plan for these files, or what a user is told instead. */
+/** Returns the name of the plan chosen for these servers, or the error message if there is none. */
 function answer(servers: readonly Server[], from: string, to: string): string {
   const [old, next] = [from, to].map((release) => parseOneTarget(`apache:${release}`));
   try {
@@ -30,7 +30,10 @@ function answer(servers: readonly Server[], from: string, to: string): string {
 const way =
   /^(The plan \S+ can upgrade to \S+: |One plan fits if you leave out the controllers' files: |First move the controllers' settings|Before the upgrade, switch the brokers to authentication|An older release is not guaranteed .* roll back)/m;
 
-/** Every pair of releases that the files can run. @param expected the plan of each upgrade, null where another way is told */
+/**
+ * Checks plan selection for every pair of releases from `since` on.
+ * @param expected returns the expected plan, or null if an alternative should be suggested instead
+ */
 function walk(servers: readonly Server[], since: string, expected: (from: string, to: string) => string | null): void {
   const able = releases.filter((release) => gte(release, since));
   for (const from of able)
@@ -45,18 +48,18 @@ function walk(servers: readonly Server[], since: string, expected: (from: string
     }
 }
 
-test('master/slave groups and single masters have a plan between all releases', () => {
+test('master/slave groups and single masters have a plan for every upgrade', () => {
   for (const files of [['production-4.9'], [...namesrvs, 'production-4.9/broker-a-0.conf']])
     walk(sampleServers(files), '4.5.0', () => 'fixed-roles');
 });
 
-test('with the files of controllers, they come to controller mode, or hear what else there is', () => {
+test('with controller files, fixed-role groups get the controller-mode plan or a suggested alternative', () => {
   const expected = (from: string, to: string) =>
     lt(from, '5.0.0') && gte(to, '5.1.1') ? 'cluster-to-controller-mode' : null;
   walk(sampleServers(['production-4.9', ...controllers]), '4.5.0', expected);
 });
 
-test('clusters in controller mode have a plan from 5.1.1 on, wherever their controllers are', () => {
+test('clusters in controller mode have a plan from 5.1.1 on, with standalone or embedded controllers', () => {
   const expected = (from: string) => (gte(from, '5.1.1') ? 'elected-roles' : null);
   const apart = (from: string, to: string) =>
     expected(from) ?? (gte(to, '5.1.1') ? 'controller-mode-from-5.1.0-aligned' : null);
@@ -65,7 +68,10 @@ test('clusters in controller mode have a plan from 5.1.1 on, wherever their cont
   walk(sampleServers(embedded.slice(0, 2)), '5.0.0', expected);
 });
 
-/** Writes the files of a DLedger group of three. @param more further lines */
+/**
+ * Writes the files of a DLedger group of three brokers.
+ * @param more additional configuration lines
+ */
 function dledgerFiles(folder: string, more: string): string[] {
   return [1, 2, 3].map((n) => {
     const file = path.join(folder, `broker-n${n}.conf`);
@@ -79,7 +85,7 @@ function dledgerFiles(folder: string, more: string): string[] {
   });
 }
 
-test('DLedger groups stay what they are, and secured ones go no further than their accounts protect them', async () => {
+test('DLedger groups stay in DLedger mode, and those with aclEnable are not upgraded past 5.3.2', async () => {
   await using folder = await temporaryFolder();
   walk(sampleServers(dledgerFiles(folder.path, '')), '4.5.0', () => 'dledger-one-by-one');
   const servers = sampleServers(dledgerFiles(folder.path, 'aclEnable=true\n'));
@@ -87,7 +93,7 @@ test('DLedger groups stay what they are, and secured ones go no further than the
   assert.match(answer(servers, '4.9.8', '5.5.1'), /dledger-one-by-one can upgrade to 5\.3\.2/);
 });
 
-test('no secured cluster ends up open', () => {
+test('a cluster with access control always gets a plan that preserves it', () => {
   const samples = [
     ['acl1-4.9.7', '4.5.0', 'fixed-roles', 'fixed-roles-to-users'],
     ['acl1-5.3.2', '5.1.1', 'elected-roles', 'elected-roles-to-users'],

@@ -8,7 +8,7 @@ import { dryRun, dryRunOf, outputsWith } from './dry-run.fixture.ts';
 
 const elected = { from: 'reference:new', goal: 'restart' };
 
-/** What is asked of each site. A site that is not listed gets a rolling restart. */
+/** The `rehearse` options for each site. A site that is not listed gets a rolling restart. */
 const asked: Readonly<Record<string, Partial<RehearseArguments>>> = {
   'configs/samples/production-4.9': { goal: 'new-release' },
   'golden/acl/samples/acl1-4.9.7': { goal: 'access-control' },
@@ -25,7 +25,7 @@ test('the samples and golden sites are found', () => {
 });
 
 for (const paths of sites)
-  test(`${paths.join(' ')} has a dry run that leaves no temporary file`, async () => {
+  test(`a dry run of ${paths.join(' ')} writes a runbook and leaves no temporary file`, async () => {
     const { written } = await dryRun(
       paths.map((name) => path.join(projectRoot, name)),
       asked[paths[0]!] ?? elected,
@@ -37,7 +37,7 @@ for (const paths of sites)
     );
   });
 
-test('a start script with TLS options has a dry run, and its key password is not kept', async () => {
+test('a dry run accepts a start script with TLS options, and its key password appears in no output', async () => {
   const run = await dryRunOf(
     {
       'broker.conf': 'brokerName=a\nbrokerIP1=10.0.0.1\nnamesrvAddr=10.0.0.9:9876\n',

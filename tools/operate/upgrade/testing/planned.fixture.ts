@@ -22,7 +22,7 @@ export async function serversIn(files: Files): Promise<Server[]> {
   return sampleServers(['.'], { base: folder.path });
 }
 
-/** A plan on the servers of these files; nothing is started. */
+/** Applies a plan to the servers of these files, without starting anything. */
 export async function planned(files: Files, planName: string, to?: Target): ReturnType<typeof plannedFor> {
   return await plannedFor(await serversIn(files), planName, to);
 }

@@ -10,12 +10,12 @@ export const sampleControllers = [1, 2, 3].map((n) => `production/controller-${n
 interface Sampled {
   /** Default: the folder of the samples. */
   readonly base?: string;
-  /** Those of the files that join. */
+  /** The files, among `paths`, of servers that the upgrade adds. */
   readonly add?: readonly string[] | undefined;
   readonly namesrvAddrs?: readonly string[];
 }
 
-/** The servers of files, or of folders of them. */
+/** Reads the servers from configuration files or folders. */
 export function sampleServers(
   paths: readonly string[],
   { base = samples, add = [], namesrvAddrs = [] }: Sampled = {},

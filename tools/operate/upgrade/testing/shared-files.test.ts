@@ -15,14 +15,14 @@ const oneSet = {
 };
 const upgrade = { plan: 'elected-roles', from: '5.3.3', to: '5.5.0' };
 
-/** The settings that parts write, and their commands, in order. */
+/** Lists the settings changes and commands of the parts, in order. */
 const actionsIn = (parts: readonly Part[]) =>
   parts.flatMap((part) => {
     if (part.kind === 'settings') return part.changes.map(({ key, to }) => `${key}=${to}`);
     return part.kind === 'command' ? [commandLine(part).split(' ').slice(0, 2).join(' ')] : [];
   });
 
-test('the settings of a pod that Kubernetes recreates are applied before it is deleted, also in the rollback', async () => {
+test('new settings are applied before a pod is deleted and recreated, in the rollback too', async () => {
   const { partsOf, rollbackOf } = await runbookForFiles(oneSet, upgrade);
   const restart = ['kubectl apply', 'kubectl delete', 'kubectl exec'];
   for (const pod of ['broker-a-0', 'broker-a-1', 'broker-a-2']) {
@@ -37,14 +37,14 @@ test('the settings of a pod that Kubernetes recreates are applied before it is d
   }
 });
 
-test('an edit of a ConfigMap that no restart follows is applied', async () => {
+test('a ConfigMap edit is applied even if no restart follows', async () => {
   const files = { 'mq.yaml': kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=', 'aclEnable=') };
   const { script } = (await runbookForFiles(files, { plan: 'fixed-roles-to-users' })).files;
   const actions = actionsIn(script.at(-1)!.hand.flatMap(({ parts }) => parts));
   assert.deepEqual(actions.slice(-2), ['migrateAuthFromV1Enabled=null', 'kubectl apply']);
 });
 
-test('servers that read one text cannot get different values', async () => {
+test('different values for servers that share one configuration are reported as a danger', async () => {
   const { files } = await runbookForFiles(oneSet, upgrade);
   assert.deepEqual(conflictsIn(files), []);
   const script = files.script.map((step) =>
@@ -59,7 +59,7 @@ test('servers that read one text cannot get different values', async () => {
 const own = (id: string) =>
   `brokerName=a\nbrokerId=${id}\nbrokerRole=${id === '0' ? 'ASYNC_MASTER' : 'SLAVE'}\nnamesrvAddr=10.0.0.9:9876\n`;
 
-test('the hosts of a template have their own names, and the steps edit their files, not the template', async () => {
+test('servers generated from a template are named after their hosts, and steps edit the generated files', async () => {
   const { partsOf, runbook } = await runbookForFiles({
     hosts: '[brokers]\nmq1 id=0 role=ASYNC_MASTER\nmq2 id=1 role=SLAVE\n',
     'broker.conf.j2': own('{{ id }}').replace('SLAVE', '{{ role }}'),
@@ -71,7 +71,7 @@ test('the hosts of a template have their own names, and the steps edit their fil
   assert.match(runbook.decisions.join('\n'), /Do not run the playbook until/);
 });
 
-test('the configurations that one script writes have their own names', async () => {
+test('servers whose configurations one script writes are named after those configurations', async () => {
   const start = (id: string) =>
     `cat > /etc/b${id}.conf <<EOF\n${own(id)}listenPort=${id}0911\nEOF\nsh /opt/mq/bin/mqbroker -c /etc/b${id}.conf &\n`;
   const servers = await serversIn({ 'start.sh': start('1') + start('2') });
@@ -113,7 +113,7 @@ test('nothing is overwritten in a folder from which another server already runs'
   );
 });
 
-test('a proxy in a broker whose access control the new release ignores is a danger', async () => {
+test('a proxy inside a broker is reported as a danger if the new release ignores its enableACL', async () => {
   const dangers = async (to: string, json: string) => {
     const { files } = await runbookForFiles(withProxy, { from: '5.1.4', to });
     const facts = { path: 'rmq-proxy.json', role: 'proxy', version: '5.1.4', versionGiven: true, host: null } as const;

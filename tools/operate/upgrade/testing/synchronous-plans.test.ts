@@ -17,7 +17,7 @@ interface Cluster {
   readonly replicas: number;
   readonly to: string;
   readonly isAsynchronous?: true;
-  /** More lines for every broker. */
+  /** Additional configuration lines for every broker. */
   readonly more?: string;
 }
 
@@ -27,7 +27,7 @@ const targetOf = (release: string) => ({
   rocketmq: release,
 });
 
-/** The plan on one group of the kind that it starts from. */
+/** Applies a plan to one group of the kind that the plan starts from. */
 async function planOn(plan: UpgradePlan, { replicas, to, isAsynchronous, more = '' }: Cluster) {
   const { roles, controller, accounts, groupsJoin } = plan.start;
   const ids = Array.from({ length: replicas }, (_, id) => id);
@@ -53,7 +53,7 @@ async function planOn(plan: UpgradePlan, { replicas, to, isAsynchronous, more = 
   const files = await plannedFor(servers, plan.name, targetOf(to), targetOf(from));
   const brokers = files.members.filter(({ group }) => group === (groupsJoin ? 'b' : 'a'));
   const keys = ['allAckInSyncStateSet', 'inSyncReplicas', 'minInSyncReplicas', 'totalReplicas'];
-  /** What each broker has of these keys when it starts on the new release, as in new-conf. */
+  /** Each broker's values of these keys when it starts on the new release, as written to `new-conf`. */
   const settings = brokers.map((member) =>
     linesToStart(files.script, member, files.serverOf(member)!.file)
       .filter(({ key }) => keys.includes(key))
@@ -94,7 +94,7 @@ test('no plan changes how an asynchronous group replicates', async () => {
   }
 });
 
-test('minInSyncReplicas is set only where the release needs it, and for a pair the user decides', async () => {
+test('minInSyncReplicas is set only if the release needs it, and is left to the user for a group of two', async () => {
   const plan = readPlan('cluster-to-controller-mode');
   for (const replicas of [2, 3]) {
     const { settings, warnings } = await planOn(plan, { replicas, to: '5.3.3' });
@@ -110,7 +110,7 @@ test('minInSyncReplicas is set only where the release needs it, and for a pair t
   );
 });
 
-test('a value of the user stays, with a warning if it makes the group less safe', async () => {
+test('a value that the user set is kept, with a warning if it makes the group less safe', async () => {
   const cases = [
     ['master-slave-aligned', 'allAckInSyncStateSet=false', /asynchronous.* keeps your value in broker-a0\.conf:7/],
     ['fixed-roles', 'inSyncReplicas=1', /asynchronous.* a needs inSyncReplicas=2/],
@@ -124,13 +124,13 @@ test('a value of the user stays, with a warning if it makes the group less safe'
   }
 });
 
-test('a plan of the user that lacks the step gets a warning', async () => {
+test('a custom plan that omits the step for synchronous replication gets a warning', async () => {
   const { files } = await planOn(readPlan('master-slave-aligned'), { replicas: 2, to: '5.3.3' });
   const script = files.script.filter(({ action }) => action.verb !== 'set' || !('allAckInSyncStateSet' in action.of));
   assert.match(aroundSteps({ ...files, script }).dangers.join(), /a needs allAckInSyncStateSet=true on every replica/);
 });
 
-test('no step waits for acknowledgements from a master that needs slaves which are stopped', async () => {
+test('no step waits for acknowledgements while the slaves that the master needs are stopped', async () => {
   const { files } = await planOn(readPlan('master-slave-master-first'), { replicas: 3, to: '5.5.1' });
   const waiting = (after: (step: (typeof files.script)[number]) => readonly string[] | undefined) =>
     files.script

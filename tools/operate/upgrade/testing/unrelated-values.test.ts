@@ -5,7 +5,7 @@ import { editsAmong, runbookForFiles } from './cases.fixture.ts';
 import { composeFiles } from './containers.fixture.ts';
 import { dryRunOf, outputsWith } from './dry-run.fixture.ts';
 
-// The values have names that no pattern for secrets knows.
+// The test values have names that no secret pattern matches, so only the allow lists can keep them out of the output.
 
 const conf =
   'brokerName=a\nbrokerIP1=10.0.0.1\nnamesrvAddr=10.0.0.1:9876\nstorePathRootDir=/data\nstorePathCommitLog=/data/commitlog\n';
@@ -23,11 +23,11 @@ const sites = {
 };
 
 for (const [name, files] of Object.entries(sites))
-  test(`no output has an unrelated value of ${name}`, async () => {
+  test(`unrelated values in ${name} appear in no output`, async () => {
     assert.deepEqual(outputsWith(await dryRunOf(files, { plan: 'fixed-roles' }), 'EXAMPLE'), []);
   });
 
-test('the unit of a new controller is complete, and the options that it lacks are named', async () => {
+test("a new controller's unit omits options that may hold secrets, and the runbook names them", async () => {
   const unit = (program: string) =>
     `[Service]\nEnvironment="JAVA_OPT_EXT=-Xmx1g -Dagent.id=EXAMPLE -Djavax.net.ssl.trustStorePassword=EXAMPLE"\nExecStart=/opt/mq/bin/${program}\n`;
   const { preparation } = await runbookForFiles(

@@ -15,13 +15,13 @@ import { stopSecondsOf } from '../platforms/unit-stop-limit.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 
-/** The files of a case, with a text replaced in each. */
+/** Reads the files of a case, with a replacement made in each. */
 function changed(name: string, from: string | RegExp, to: string): Files {
   const read = (file: string) => readFileSync(path.join(casesFolder, name, file), 'utf8').replaceAll(from, to);
   return Object.fromEntries(readdirSync(path.join(casesFolder, name)).map((file) => [file, read(file)]));
 }
 
-test('servers of one pod have names of their own, and a plan that stops one of them is refused', async () => {
+test('servers in one pod get distinct names, and a plan that stops only one of them is rejected', async () => {
   const { files } = await runbookFor({ paths: ['one-pod'] });
   assert.throws(
     () => assertStoppedAlone(files),
@@ -44,7 +44,7 @@ test('a store on a hostPath is a danger unless its pod is pinned to one node', a
     assert.equal(await dangers(line), '');
 });
 
-test('an edit of a file that a pod reads from a ConfigMap is repeated there, and so is its rollback', async () => {
+test('an edit of a file that a pod reads from a ConfigMap must be repeated in the ConfigMap, in the rollback too', async () => {
   const { partsOf, rollbackOf } = await runbookFor({ paths: ['host-path'] });
   for (const parts of [partsOf('set', 'slave-0'), rollbackOf('set', 'slave-0')])
     assert.match(JSON.stringify(parts), /its copy in the ConfigMap or Secret shop-conf/);
@@ -52,7 +52,7 @@ test('an edit of a file that a pod reads from a ConfigMap is repeated there, and
   assert.doesNotMatch(JSON.stringify(embedded.partsOf('set', 'broker-a-slave-0')), /its copy/);
 });
 
-test('a store in the home folder keeps its commit log past 4.9.4, also in the rehearsal', async () => {
+test('a store in the home folder keeps its commit log path across 4.9.4, in the rehearsal too', async () => {
   const check = async (from: string, to: string) =>
     assertLogsFound(readPlan('fixed-roles'), {
       servers: await serversIn(changed('host-path', from, to)),
@@ -67,7 +67,7 @@ test('a store in the home folder keeps its commit log past 4.9.4, also in the re
   assert.equal(storePathCommitLog, `${storePathRootDir}/commitlog`);
 });
 
-test('the store of an unknown image is asked for, and JAVA_OPTS does not show it', async () => {
+test('the unknown store location of a custom image is a danger, which JAVA_OPT_EXT resolves but JAVA_OPTS does not', async () => {
   const { runbook, partsOf } = await runbookFor({ paths: ['compose-own-image'] });
   assert.match(runbook.dangers.join(), /do not show where these containers keep their data: master, slave\./);
   assert.match(
@@ -79,21 +79,21 @@ test('the store of an unknown image is asked for, and JAVA_OPTS does not show it
   assert.deepEqual(declared.runbook.dangers, []);
 });
 
-test('commands that name a service run in its network', async () => {
+test("commands that use a Compose service name run in that service's network", async () => {
   const text = renderMarkdown((await runbookFor({ paths: ['compose-own-image'] })).runbook);
   assert.deepEqual([...new Set(text.match(/(?<=--network )\S+/g))], ['shop_default']);
   assert.match(text, /These names resolve only in the network of the containers/);
   assert.match(text, /more than 120 s \(-t of the stop command\)/);
 });
 
-test("new controllers get Apache's image where that of the brokers has no known successor", async () => {
+test("new controllers use apache/rocketmq if the new version of the brokers' image is unknown", async () => {
   await using folder = await temporaryFolder();
   const brokers = sampleServers(['compose-own-image'], { base: casesFolder }).map(({ file }) => file);
   writeControllers('c1', folder.path, brokers, parseOneTarget('5.3.3'));
   assert.match(readFileSync(path.join(folder.path, 'c1/docker-compose.yml'), 'utf8'), /apache\/rocketmq:5\.3\.3/);
 });
 
-test('a short stop timeout of a unit is raised first', async () => {
+test("a unit's short stop timeout is raised in the preparation", async () => {
   const { preparation, runbook } = await runbookFor({ paths: ['units-one-host'] });
   assert.deepEqual(
     editsAmong(preparation),
@@ -110,7 +110,7 @@ test('a short stop timeout of a unit is raised first', async () => {
   assert.deepEqual(limits.map(stopSecondsOf), [90, 45, 90, null, null]);
 });
 
-test('bindAddress names the host of a broker; without it, commands have a gap', async () => {
+test("bindAddress identifies a broker's host; without it, commands contain a placeholder", async () => {
   const hosts = (text: string) => [...new Set(text.match(/(?<=brokerStatus -b ).*(?=:)/g))].toSorted();
   assert.deepEqual(hosts(renderMarkdown((await runbookFor({ paths: ['units-one-host'] })).runbook)), ['10.0.0.5']);
   const { runbook } = await runbookForFiles(changed('units-one-host', /^bindAddress.*/gm, ''));
@@ -118,7 +118,7 @@ test('bindAddress names the host of a broker; without it, commands have a gap', 
   assert.match(runbook.decisions.join('\n'), /^Which host runs master\?.* --host master\.conf=HOST/m);
 });
 
-test('the installed unit is edited, the running release is checked, and a store in the old folder is named', async () => {
+test('the runbook edits the installed unit, checks the running release, and warns of a store in the old release folder', async () => {
   const { partsOf, runbook } = await runbookFor({ paths: ['units-one-host'] });
   assert.equal(commandsAmong(partsOf('upgrade', 'slave'))[0], 'systemctl cat slave');
   assert.match(JSON.stringify(partsOf('start', 'slave')), /must have \/opt\/mq-5\.3\.3\/ in its class path/);

@@ -1,4 +1,4 @@
-// A copy in `new-conf` is exact, so only a file is copied in which everything is known to be harmless.
+// Copies in `new-conf` are never masked, so a file is copied only if all its content is known to be free of secrets.
 
 import { parseAllProperties } from '../../../../../reference-impl/config/properties.ts';
 import { mentionsSecret } from '../../../../base/secrets.ts';
@@ -6,7 +6,7 @@ import { keysOfRole } from '../../../../model/deployment/conf-file.ts';
 import { readYamlTrees, type YamlTree } from '../../../../model/deployment/platforms/yaml-tree.ts';
 import { isPlainText, isPlainVariable } from '../../platforms/plain-values.ts';
 
-/** Whether a configuration has only settings of RocketMQ that are not secret, and harmless comments. */
+/** Whether a configuration contains only RocketMQ settings that are not secret, and comments that mention no secret. */
 export function isCopyableConf(text: string): boolean {
   const isKnown = (key: string) => Object.values(keysOfRole).some((keys) => Object.hasOwn(keys, key));
   // Many files have misspelled or former keys, such as mapedFileSizeCommitLog and storePathIndex.
@@ -19,13 +19,16 @@ export function isCopyableConf(text: string): boolean {
   );
 }
 
-/** Whether a Compose file or manifest runs only these images, with plain commands, variables and configurations. */
+/**
+ * Whether a Compose file or manifest runs only images that `isServerImage` accepts, and has no secrets in its commands,
+ * variables and configurations.
+ */
 export function isCopyableYaml(text: string, isServerImage: (image: YamlTree) => boolean): boolean {
   const trees = readYamlTrees(text);
   if ('why' in trees || mentionsSecret(text)) return false;
   const seen = new Set<YamlTree>();
   const isCopyable = (tree: YamlTree): boolean => {
-    // An alias can lead to a node that contains it.
+    // Guard against cycles: a YAML alias can refer to a node that contains it.
     if (seen.has(tree)) return true;
     seen.add(tree);
     return tree.entries.every(([key, below]) => {
@@ -45,7 +48,9 @@ export function isCopyableYaml(text: string, isServerImage: (image: YamlTree) =>
   return trees.every(isCopyable);
 }
 
-/** `NAME: value`, `- NAME=value`, or `- { name, value }`. */
+/**
+ * Whether an environment entry is free of secrets. Its form is `NAME: value`, `- NAME=value` or `- { name, value }`.
+ */
 function isPlainEntry(list: YamlTree, key: string, entry: YamlTree): boolean {
   if (list.form === 'map') return isPlainVariable(key, entry.text ?? '');
   if (entry.form === 'map') return isPlainVariable(entry.at('name').text ?? '', entry.at('value').text ?? '');

@@ -8,21 +8,23 @@ import { conflictingKeys } from '../shared-settings.ts';
 import { isUpgraded, stepsOn } from '../steps-on.ts';
 import type { StoredText } from './stored-text.ts';
 
-/** What a plan changes in one file. All servers that read the file contribute. Lines go by their numbers. */
+/**
+ * The changes that a plan makes to one file, combined over all servers that read it. Lines are identified by number.
+ */
 export interface FileChanges {
   readonly file: string;
-  /** For a template: the server whose copy this is. */
+  /** For a template, the server that this copy is generated for; otherwise null. */
   readonly generatedFor: Server | null;
   readonly replaced: Map<number, string>;
-  /** The key of the setting that begins on each line. */
+  /** The removed settings: the key of each, by the number of its first line. */
   readonly removed: Map<number, string>;
-  /** Settings that follow a setting, or the last line if `after` is null. */
+  /** Settings to insert after the setting `after`, or at the end of the file if `after` is null. */
   readonly added: Map<string, { readonly after: Lines[number] | null; readonly settings: Map<string, string> }>;
-  /** False if some change is left to the user. */
+  /** False if some change cannot be applied automatically and is left to the user. */
   isExact: boolean;
 }
 
-/** The files that a plan changes. */
+/** Returns the changes for each file that a plan modifies. */
 export function fileChangesOf(files: PlannedFiles): FileChanges[] {
   const { members, script, serverOf } = files;
   const conflicts = conflictingKeys(files);
@@ -38,7 +40,7 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
     for (const { file: edited, lines } of edits ?? [])
       for (const { line, after } of lines) {
         const changes = of(edited);
-        // Two servers on one line each have an edit that lacks the other's.
+        // If two servers edit the same line differently, neither edit contains the other, so the result is not exact.
         changes.isExact &&= (changes.replaced.get(line) ?? after) === after;
         changes.replaced.set(line, after);
       }
@@ -62,7 +64,7 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
   return [...all.values()];
 }
 
-/** A key that is set to the value that it has is no change. */
+/** Returns the removed and added lines. Setting a key to its current value is not a change. */
 function differences(old: Lines, lines: Lines): { removed: Lines; added: Lines } {
   const textOf = (some: Lines, key: string) =>
     JSON.stringify(some.filter((line) => line.key === key).map(({ value }) => value));
@@ -78,7 +80,7 @@ function changeSettings(changes: FileChanges, server: Server, removed: Lines, ad
   const isHere = (pair: Lines[number]) => (pair.path ?? path) === path;
   const own = pairs.filter(isHere);
   const isWhole = within == null || isGenerated(server);
-  // A command line can add namesrvAddr to the settings.
+  // Do not insert after `namesrvAddr`, which may come from the command line rather than the file.
   const after = isWhole ? null : own.findLast(({ key }) => key !== 'namesrvAddr');
   if (after === undefined || !removed.every(isHere)) return void (changes.isExact = false);
   for (const { line, key } of removed) changes.removed.set(line, key);
@@ -88,13 +90,13 @@ function changeSettings(changes: FileChanges, server: Server, removed: Lines, ad
   if (isGenerated(server)) changes.isExact &&= isPartial !== true && !own.some(({ isUnresolved }) => isUnresolved);
 }
 
-/** The lines of the changed file; null if a setting does not have a line of its own, as in a quoted YAML string. */
+/** Returns the lines of the changed file; null if a setting is not on a line of its own, as in a quoted YAML string. */
 export function changedLines(text: StoredText, changes: FileChanges): string[] | null {
   const lines = [...text.lines];
   const replace = (number: number, content: string) => {
     lines[number - 1] = content + /[\r\n]*$/.exec(lines[number - 1]!)![0];
   };
-  /** Index after the last continuation line of a setting; null if it is not where it was read. */
+  /** Returns the index after the last continuation line of a setting; null if the key is not on the expected line. */
   const endOf = (number: number, key: string) => {
     if (text.lines[number - 1]?.trimStart().startsWith(key) !== true) return null;
     let end = number;
@@ -107,7 +109,7 @@ export function changedLines(text: StoredText, changes: FileChanges): string[] |
   }
   for (const { line, key, value } of changes.generatedFor?.file.facts.pairs ?? []) {
     if (!lines[line - 1]!.includes('{{')) continue;
-    // The encoding in which Ansible writes other characters is unknown.
+    // Give up on non-ASCII values: the encoding in which Ansible writes them is unknown.
     if (/[^ -~]/.test(value) || endOf(line, key) !== line) return null;
     replace(line, `${key}=${value}`);
   }

@@ -11,7 +11,7 @@ import { writeNewConf } from './new-conf.ts';
 
 type Site = Record<string, string | Buffer>;
 
-/** What is written for a user with these files, and what is said of it. */
+/** Runs `writeNewConf` for these files, and returns the files written and the notes. */
 async function written(files: Site, plan = 'fixed-roles', from?: string, to?: string) {
   await using folder = await temporaryFolder();
   const [given, next] = [path.join(folder.path, 'site'), path.join(folder.path, 'new')];
@@ -34,7 +34,7 @@ const broker = (id: number, more = '') =>
   `# the store has its own disk\nbrokerName=a\nbrokerId=${id}\nbrokerRole=${id === 0 ? 'ASYNC_MASTER' : 'SLAVE'}\nbrokerIP1=10.0.0.${id + 1}\nnamesrvAddr=10.0.0.9:9876\n${more}`;
 const pair = (more = '') => ({ 'm.conf': broker(0), 's.conf': broker(1, more) });
 
-test('only changed files are written, with their comments, without replaced lines, and with added ones', async () => {
+test('only changed files are written, with comments kept, replaced lines removed and new lines added', async () => {
   const { names, text, notes } = await written(pair('slaveReadEnable=\\\n  false\ndeleteWhen=04'));
   assert.deepEqual(names, ['s.conf']);
   assert.equal(text('s.conf'), broker(1, 'deleteWhen=04\nslaveReadEnable=true\n'));
@@ -42,7 +42,7 @@ test('only changed files are written, with their comments, without replaced line
   assert.deepEqual((await written(pair('slaveReadEnable=true\n'))).names, []);
 });
 
-test('what the plan does not know in a new file is to be completed', async () => {
+test('the notes ask the user to replace ~ when a new setting refers to the home folder', async () => {
   const files = {
     'namesrv.conf':
       'enableControllerInNamesrv=true\ncontrollerDLegerPeers=n0-10.0.0.1:9878\ncontrollerDLegerSelfId=n0\n',
@@ -63,7 +63,7 @@ test('a Compose file gets the images and paths of the new release, and nothing e
 
 const manifest = kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=true', 'slaveReadEnable=false');
 
-test('a manifest has the settings of its ConfigMap changed, and is the only file', async () => {
+test('a manifest is copied with the settings in its ConfigMap changed, and no other file is written', async () => {
   const { notes, names, text } = await written({ 'mq.yaml': manifest });
   assert.deepEqual(names, ['mq.yaml']);
   assert.match(notes, /^The final versions of your manifests are in new\. Compare/);
@@ -75,7 +75,7 @@ test('a manifest has the settings of its ConfigMap changed, and is the only file
   assert.match(text('mq.yaml'), /image: apache\/rocketmq:5\.3\.3/);
 });
 
-test('a text that several pods read gets each setting once', async () => {
+test('a configuration shared by several pods gets each new setting once', async () => {
   const files = {
     'mq.yaml': electedFiles()['mq.yaml']!.replace('replicas: 2', 'replicas: 3').replace('5.1.0', '5.3.3'),
   };
@@ -103,7 +103,7 @@ test('each host of a template gets its own file', async () => {
   assert.match(text(names[0]!), /^inSyncReplicas=2$/m);
 });
 
-test('a file whose changes are not all exact is named, and not written', async () => {
+test('a file whose changes cannot all be applied automatically is listed but not written', async () => {
   const unknownTag = composeFiles['compose.yaml']!.replaceAll('rocketmq:4.9.7', 'rocketmq:stable');
   const quoted = manifest.replace(
     /(?<=broker-a-s\.conf: )\|\n((?: {4}.*\n)+)/,
@@ -120,7 +120,7 @@ test('a file whose changes are not all exact is named, and not written', async (
   }
 });
 
-test('a file that may contain a secret is named, and neither copied nor masked', async () => {
+test('a file that may contain a secret is listed, and neither copied nor masked', async () => {
   const compose = (more: string) => ({
     ...composeFiles,
     'compose.yaml': composeFiles['compose.yaml']!.replace('  broker-a:\n', `${more}\n  broker-a:\n`),
@@ -147,7 +147,7 @@ test('a file that may contain a secret is named, and neither copied nor masked',
 });
 
 const crlf = (text: string) => text.replaceAll('\n', '\r\n');
-/** 生产 in GBK, and a character whose second byte is a backslash. */
+/** Encodes text as GBK, inserting into 生产 a character whose second byte is a backslash. */
 const inGbk = (text: string) => Buffer.from(text.replaceAll('生产', '\xc9\xfa\x95\x5c\xb2\xfa'), 'latin1');
 const forms: Readonly<Record<string, (text: string) => Buffer>> = {
   CRLF: (text) => Buffer.from(crlf(text)),
@@ -157,7 +157,7 @@ const forms: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-16BE': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
 };
 
-test('a copy keeps the encoding and the line ends of its file', async () => {
+test('a copy keeps the encoding and line endings of the original file', async () => {
   const yaml = `# 生产\n${manifest.replaceAll(':4.9.7', ':4.9.7 # 生产')}`;
   const expected = (await written({ 'mq.yaml': yaml })).text('mq.yaml');
   for (const [name, saved] of Object.entries(forms))

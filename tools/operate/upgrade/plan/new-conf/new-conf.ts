@@ -19,8 +19,8 @@ type Omission = keyof typeof reasons;
 const isYaml = (file: string) => /\.ya?ml$/i.test(file);
 
 /**
- * Writes the files that a plan changes, as it leaves them. A copy is exact and never masked: a file that may contain a secret is left
- * out. Returns notes that say where the copies are, and which files have none.
+ * Writes copies of the files that a plan changes, in their final state. Copies are exact and never masked, so a file
+ * that may contain a secret is omitted. Returns notes that say where the copies are and which files have none.
  */
 export function writeNewConf(files: PlannedFiles, folder: string, shown: (place: string) => string): string[] {
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
@@ -37,7 +37,7 @@ export function writeNewConf(files: PlannedFiles, folder: string, shown: (place:
     written.filter(({ file }) => isYaml(file)),
     written.filter(({ file }) => !isYaml(file)),
   ];
-  // The plan knows that folder by `~` alone, which RocketMQ takes for a name.
+  // The plan writes the home folder as `~`, which RocketMQ does not expand.
   const isBelowHome = written.some(({ added }) =>
     [...added.values()].some(({ settings }) => [...settings.values()].some((value) => value.startsWith('~/'))),
   );
@@ -69,7 +69,7 @@ function copyOf(changes: FileChanges, servers: readonly Server[]): Buffer | Omis
   const { file, generatedFor } = changes;
   const isConf =
     generatedFor !== null || servers.some(({ file: own }) => own.path === file && own.facts.within == null);
-  // Nothing shows that a script is harmless.
+  // A script cannot be shown to be free of secrets.
   if (!isConf && !isYaml(file)) return 'secret';
   // A pipe cannot be read again.
   if (!changes.isExact || !statSync(fromUser(file), { throwIfNoEntry: false })?.isFile()) return 'inexact';
@@ -91,7 +91,10 @@ function copyOf(changes: FileChanges, servers: readonly Server[]): Buffer | Omis
   return isCopyableYaml(text.readable, isServerImage) && isCopyableConf(added.join('\n')) ? copy : 'secret';
 }
 
-/** Copies keep the names and folders that the files have below their common folder. Those of a template are named after their servers. */
+/**
+ * Returns a function that gives the relative path of each copy. Copies keep their paths below the files' common folder;
+ * copies of a template are named after their servers.
+ */
 function placesFor(running: readonly Server[]): (changes: FileChanges) => string {
   const files = running.flatMap(({ hasFile, file, container }) => [
     ...(hasFile ? [file.path] : []),
@@ -103,7 +106,7 @@ function placesFor(running: readonly Server[]): (changes: FileChanges) => string
     const relative = path.relative(common, fromUser(file)).replace(/^(\.\.[/\\])+/, '');
     const named = /\.(conf|properties|ya?ml)$/.test(relative) ? relative : `${relative}.conf`;
     let place = generatedFor === null ? named : `${generatedFor.name}.conf`;
-    // A file from outside of the common folder can have the name of one inside.
+    // A file outside the common folder can have the same name as one inside.
     while (taken.has(place)) place = path.join('added', place);
     taken.add(place);
     return place;

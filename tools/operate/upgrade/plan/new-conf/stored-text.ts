@@ -1,17 +1,19 @@
 import { isUtf8 } from 'node:buffer';
 import { decoded, encodingOf } from '../../../../base/input/decoded.ts';
 
-/** A text file whose lines can be changed while every other byte stays. */
+/** A text file whose lines can be changed while all other bytes are preserved. */
 export interface StoredText {
-  /** Each with its line end. In an encoding other than Unicode, such as GBK, a character is a byte. */
+  /**
+   * The lines, including their line endings. In a non-Unicode encoding such as GBK, each character stands for one byte.
+   */
   readonly lines: readonly string[];
-  /** The line end for new lines. */
+  /** The line ending to use for new lines. */
   readonly lineEnd: string;
-  /** As its author sees it. A file that is not Unicode is read as GBK. */
+  /** The decoded text. A file that is not Unicode is decoded as GBK. */
   readonly readable: string;
-  /** A line that was edited as UTF-8, with the original bytes in place of its other characters. */
+  /** Takes a line that was edited as UTF-8, and restores the original bytes of its non-ASCII characters. */
   restored(edited: string, original: string): string;
-  /** The file with these lines, in its encoding and with its byte order mark. */
+  /** Encodes the lines in the file's original encoding, with its byte order mark. */
   encode(lines: readonly string[]): Buffer;
 }
 

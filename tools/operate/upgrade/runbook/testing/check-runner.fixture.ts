@@ -12,7 +12,7 @@ export interface Group {
   readonly slave: PlannedServer;
 }
 
-/** `not met`: the command works, and shows something else. `error`: the command fails. */
+/** `not met`: the command succeeds but shows something other than expected. `error`: the command fails. */
 type Outcome = 'met' | 'not met' | 'error';
 
 /** The expected outcome of each claim in one state of the cluster. */
@@ -26,7 +26,7 @@ export class CheckRunner {
   readonly #outputs = new Map<string, Promise<Output>>();
   readonly #seen = new Map<PrintedCheck, Set<boolean>>();
   readonly #wrong: string[] = [];
-  /** The state whose output an operator has noted. */
+  /** The earlier cluster state whose output serves as the baseline that an operator would have noted. */
   notedIn = '';
 
   constructor(cluster: Cluster, checks: readonly PrintedCheck[], mqadmins: ReadonlyMap<string, readonly Mqadmin[]>) {
@@ -47,7 +47,7 @@ export class CheckRunner {
     );
   }
 
-  /** Every outcome was the expected one, and every check was both met and not met. */
+  /** Asserts that every outcome was as expected, and that every check was seen both met and not met. */
   assertComplete(): void {
     assert.ok(this.#wrong.length === 0, this.#wrong.join('\n\n'));
     assert.deepEqual(

@@ -1,4 +1,4 @@
-// How an operator compares the output of each check with the runbook's expectation.
+// Compares the output of each check with the runbook's expectation, as an operator would.
 
 /** The servers of one broker group, by address, and a way to run the printed command against them. */
 export interface Console {
@@ -6,10 +6,10 @@ export interface Console {
   readonly release: string;
   readonly master: string;
   readonly slave: string;
-  /** Those that are running. */
+  /** The running controllers. */
   readonly controllers: readonly string[];
   /**
-   * The standard output of the command; null if the command failed.
+   * Runs the command and returns its standard output; null if the command failed.
    * @param address replaces the broker or controller in the command. Default: the slave, or the last controller
    * @param run `again`: a second run, after the first; `noted`: the run in the first state of the cluster
    */
@@ -17,7 +17,7 @@ export interface Console {
 }
 
 interface Expectation {
-  /** The commands that it can read. */
+  /** The commands whose output `isMet` can interpret. */
   readonly commands: readonly string[];
   readonly isMet: (console: Console) => Promise<boolean>;
 }
@@ -57,7 +57,7 @@ async function responds({ run, release }: Console): Promise<boolean> {
   return field(output, 'brokerVersionDesc') === `V${release.replaceAll('.', '_')}`;
 }
 
-/** By the claim of a check. */
+/** The expectation for each claim that a check can make. */
 export const expectations = {
   serves: { commands: [brokerStatus, metadata, clusterList], isMet: responds },
   'another serves': { commands: [metadata, clusterList], isMet: responds },

@@ -19,16 +19,16 @@ export const releases: readonly string[] = ['4.9.7', '5.3.3', '5.5.1'];
 
 /** One read-only `mqadmin` command of a runbook, and the releases that are involved when it is run. */
 export interface PrintedCheck {
-  /** What its output must show: a condition, or a claim of `claimsOfInstructions`. */
+  /** What the output must show: a condition, or a claim from `claimsOfInstructions`. */
   readonly claim: string;
   /** With `{namesrv}`, `{controller}`, `{broker}` and `{group}` in place of the site's values. */
   readonly args: readonly string[];
   readonly mqadmin: string;
-  /** The release of the server that it is about. */
+  /** The release of the server being checked. */
   readonly release: string;
-  /** The release of the NameServer that it asks, if any. */
+  /** The release of the NameServer being queried, if any. */
   readonly namesrv: string | null;
-  /** It is about a broker that keeps a DLedger log. */
+  /** Whether the broker being checked uses DLedger. */
   readonly isDledger: boolean;
 }
 
@@ -79,7 +79,8 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
   const installed = (member: SiteMember) => member.prepared.target.rocketmq!;
   const controllers = site.withControllerAddress.map(({ controllerAddress }) => controllerAddress).join(';');
   const labels = { namesrvs: site.namesrvs.map(({ address }) => address).join(';'), controllers };
-  // As on a host: the new release where the plan installs it, and otherwise the release of the server.
+  // As on a real host, `mqadmin` comes from the new release if the plan installs it, and otherwise from the server's
+  // release.
   for (const member of members) {
     const mqadmin = (args: readonly string[], isUpgraded: boolean) =>
       command(null, ['mqadmin', isUpgraded ? to : installed(member), ...args]);
@@ -88,7 +89,7 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
   const script = scriptOf(plan, site, new Map(site.groups(false).map((group) => [group, site.replicas(group)[0]!])));
   const checker = checkerFor({ members, script });
 
-  /** How a server runs once `done` steps are done. */
+  /** Returns a server's release and mode after the first `done` steps. */
   const stateOf = (member: SiteMember, done: number) => {
     const own = stepsOn(script, member).filter(({ number }) => number <= done);
     const effective = own.slice(0, own.findLastIndex(({ action }) => action.verb === 'start') + 1);
@@ -112,7 +113,7 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
     });
     const isAboutBrokers = args.includes('{namesrv}') && !['serves', 'another serves'].includes(claim);
     const brokers = site.brokers.filter(({ group }) => step.groups.includes(group!));
-    // Containers run the image of the new release.
+    // Include the new release's `mqadmin` too, because containers always run it from the new image.
     return [onHost!, to].flatMap((mqadmin) =>
       printed.flatMap(at).flatMap((asked) =>
         (isAboutBrokers ? brokers : [asked]).map((subject) => {

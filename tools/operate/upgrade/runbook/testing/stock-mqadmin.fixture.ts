@@ -17,16 +17,16 @@ export interface Output {
 }
 
 export interface Mqadmin extends AsyncDisposable {
-  /** The number of commands that have not ended. */
+  /** The number of commands that are queued or running. */
   readonly waiting: number;
   /** Commands run one after another. */
   run(args: readonly string[]): Promise<Output>;
 }
 
-/** mqadmin gives up on a request after 3 s, which a busy machine can exceed. */
+/** Timed-out commands are retried, because mqadmin's 3 s request timeout can expire on a busy machine. */
 const attemptsMax = 3;
 
-/** Apache's mqadmin of one release, with the account and host names of a cluster. */
+/** Starts Apache RocketMQ's mqadmin of one release, configured with the account and host names of a cluster. */
 export async function stockMqadmin(version: string, cluster: Cluster, scratch: string): Promise<Mqadmin> {
   const isOld = version.startsWith('4.');
   const installation = await installApache(version, isOld ? 'old' : 'new');

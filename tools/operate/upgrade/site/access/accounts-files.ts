@@ -9,12 +9,12 @@ import { SetupError } from '../../../../base/errors.ts';
 import { nearest, textOf } from '../../plan/nearest.ts';
 import type { Server } from '../server.ts';
 
-/** In the order in which they count: of equal accounts the first one. */
+/** The accounts files in order of precedence: the first definition of an account wins. */
 const accountsFiles = ['acl/**/*.{yml,yaml}', 'plain_acl.yml'];
 
 /**
- * The accounts that a broker reads: those that were given with its configuration, else those of the nearest folder with any. Throws
- * `SetupError` for a file with which no broker starts.
+ * Returns the accounts files that a broker reads: those given with its configuration, or else those in the nearest
+ * folder that has any. Throws `SetupError` for a file that would keep a broker from starting.
  */
 export function accountsFor(
   { file }: Server,
@@ -37,7 +37,7 @@ function accountsIn(folder: string, base: string): AccountsFile[] | null {
   return files.length === 0 ? null : files.map((file) => readAccounts({ path: file, text: textOf(file, base) }));
 }
 
-/** Accounts that may do everything, and are the same, in every release. */
+/** Returns the accounts that have full permissions, and the same credentials, in every release. */
 export function adminsIn(files: readonly AccountsFile[]): Account[] {
   const all = files.flatMap(({ accounts }) => accounts);
   return all.flatMap(({ accessKey, secretKey, admin, isBound }, i) => {

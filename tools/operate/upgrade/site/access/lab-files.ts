@@ -9,10 +9,11 @@ const mainFile = 'plain_acl.yml';
 const white = 'globalWhiteRemoteAddresses';
 
 /**
- * The accounts of a broker, with addresses of this machine for those of the user's.
- * @param accounts none: brokers still have to let each other in
- * @param own one more that may do everything; null: the lab signs as one of them
- * @param hosts of brokers and controllers
+ * Builds a broker's accounts files for the rehearsal, with the user's addresses replaced by local ones.
+ * @param accounts the user's files; if there are none, a file is created so that the servers can still connect to each
+ * other
+ * @param own an admin account to add; null if the lab signs with one of the user's accounts
+ * @param hosts the hosts of brokers and controllers
  */
 export function labFiles(accounts: readonly AccountsFile[], own: Account | null, hosts: readonly string[]) {
   const homeFiles: Record<string, string> = {};
@@ -20,13 +21,13 @@ export function labFiles(accounts: readonly AccountsFile[], own: Account | null,
   for (const [i, file] of accounts.entries()) {
     const replaced = replaceWhite(file.white.entries, hosts);
     changes.push(...replaced.changes.map((change) => ({ key: `${white} in ${file.path}`, ...change })));
-    // The order stays, which decides between equal accounts.
+    // Keep the order of the files, because it decides between duplicate accounts.
     const name = i === accounts.length - 1 && !isInFolder(file) ? mainFile : `acl/${i}.yml`;
     homeFiles[name] = edited(file.text, (document) => {
       if (replaced.changes.length > 0) document.set(white, replaced.entries);
     });
   }
-  // Who has accounts in `acl` alone gets an empty one from the broker.
+  // If all accounts are in `acl`, the main file is empty, like the one that the broker would create.
   homeFiles[mainFile] ??= accounts.length === 0 ? `${white}:\n- ${serverAddress}\n` : '';
   if (own !== null) {
     homeFiles[mainFile] = edited(homeFiles[mainFile], (document) => addAccount(document, own));
@@ -41,11 +42,14 @@ function isInFolder({ path: file }: AccountsFile): boolean {
   return /(^|\/)acl\//.test(file);
 }
 
-/** Every scalar stays as it is written: releases up to 5.1.0 take `0123` for another number than later ones. */
+/**
+ * Edits a YAML text and keeps every scalar as written: releases up to 5.1.0 read `0123` as a different number than
+ * later ones.
+ */
 function edited(text: string, edit: (document: Document) => void): string {
   const document = parseDocument(text.replaceAll(/\r\n?/g, '\n'), { schema: 'failsafe', uniqueKeys: false });
   const { contents } = document;
-  // Of equal keys the last one counts.
+  // If a key is repeated, the last one wins.
   if (isMap(contents)) {
     const names = contents.items.map(({ key }) => String(key));
     contents.items = contents.items.filter((_pair, i) => names.lastIndexOf(names[i]!) === i);

@@ -7,7 +7,7 @@ import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
 import { siteAccessOf } from './site-access.ts';
 
-/** The files of a secured cluster that runs, to be changed by a test. */
+/** Copies the files of a sample cluster with access control, so that a test can change them. */
 async function filesOf(t: TestContext, sample: string) {
   const folder = await temporaryFolder();
   t.after(() => folder[Symbol.asyncDispose]());
@@ -25,16 +25,17 @@ async function filesOf(t: TestContext, sample: string) {
 
 const admin = { accessKey: 'rocketmq2', secretKey: '12345678' };
 
-test('the lab signs as mqadmin does, where brokers let that account do everything, and changes nothing', async (t) => {
+test("the lab uses mqadmin's account, and changes nothing, if that account has full permissions on all brokers", async (t) => {
   for (const sample of ['acl1-4.9.7', 'acl1-5.3.2', 'acl2-5.3.3']) {
     const { account, changes, notes } = (await filesOf(t, sample)).access();
     assert.deepEqual({ account, changes, notes }, { account: admin, changes: [], notes: [] }, sample);
   }
 });
 
-test('without such an account every broker gets one for the lab, which is shown without its secret', async (t) => {
+test('without a usable admin account, one is added to every broker, and its secret is not shown', async (t) => {
   const { file, access } = await filesOf(t, 'acl1-4.9.7');
-  // A list of permissions binds an admin too, up to 5.1.0, and 0123456789 is another number to old releases.
+  // Neither account is usable: up to 5.1.0 a permission list restricts an admin too, and old releases read the second
+  // key as octal.
   writeFileSync(
     file('plain_acl.yml'),
     `accounts:
@@ -55,7 +56,7 @@ test('without such an account every broker gets one for the lab, which is shown 
   assert.ok(!shown.includes(account!.secretKey));
 });
 
-test('a store may have other users than the configuration makes: brokers get one of the lab', async (t) => {
+test('brokers get a lab user if one starts from an existing store, whose users may differ from the configuration', async (t) => {
   const { access } = await filesOf(t, 'acl2-5.3.3');
   const { account, brokers } = access(['broker-1']);
   const users = brokers.map(({ config }) => JSON.parse(String(config.initAuthenticationUser)) as object);
@@ -67,7 +68,7 @@ test('a store may have other users than the configuration makes: brokers get one
   assert.equal(username, 'switchlab');
 });
 
-test('white addresses of the user become those of this machine: of servers, not of clients', async (t) => {
+test('allow list entries for servers become the loopback address, and entries only for clients are removed', async (t) => {
   const { file, access } = await filesOf(t, 'acl1-4.9.7');
   for (const [i, name] of ['broker-a', 'broker-a-s'].entries())
     writeFileSync(
@@ -92,7 +93,7 @@ test('white addresses of the user become those of this machine: of servers, not 
   assert.match(notes.join(), /does not include 10\.1\.1\.5/);
 });
 
-test('without a file of accounts the rehearsal writes one, and says so; one that is damaged is refused', async (t) => {
+test('a missing accounts file is generated with a note, and a damaged one is rejected', async (t) => {
   const { file, access } = await filesOf(t, 'acl1-4.9.7');
   writeFileSync(file('plain_acl.yml'), 'accounts:\n- secretKey: "geheim\n');
   assert.throws(access, ({ name, message }: Error) => {
@@ -113,7 +114,7 @@ test('without a file of accounts the rehearsal writes one, and says so; one that
   assert.match(access().brokers[0]!.homeFiles['conf/plain_acl.yml']!, /- 127\.0\.0\.1\n/);
 });
 
-test('an account counts as brokers read it, however the file is saved', async (t) => {
+test('accounts are read as brokers read them, regardless of line endings and encoding', async (t) => {
   const { file, access } = await filesOf(t, 'acl1-4.9.7');
   const text = `accounts:
 - { accessKey: operator, secretKey: 'not-the-one', admin: true }

@@ -14,34 +14,34 @@ import { leftOutOf } from './white-addresses.ts';
 
 export interface SiteAccessOptions {
   readonly servers: readonly Server[];
-  /** Keys that the user sets for the rehearsal alone. */
+  /** Settings that the user overrides for the rehearsal only. */
   readonly overrides: Settings;
-  /** Servers that begin with a store of the user's. */
+  /** The servers that start from a copy of the user's store. */
   readonly stores: ReadonlyMap<Server, string>;
-  /** Files with the account of mqadmin that were named, before those beside the configuration. */
+  /** `tools.yml` files named on the command line. They take precedence over those found next to the configurations. */
   readonly tools: readonly string[];
-  /** What was found beside the configurations. */
+  /** Files found next to the configurations, such as accounts files. */
   readonly auxiliaryFiles: readonly AuxiliaryFile[];
-  /** Paths of the user's files begin here. */
+  /** The folder against which the user's paths are resolved. */
   readonly base: string;
 }
 
-/** What one broker gets beside its own configuration. */
+/** The settings and files that a broker gets in addition to its own configuration. */
 export interface BrokerAccess {
   readonly config: Settings;
   readonly homeFiles: HomeFiles;
   readonly changes: readonly Change[];
 }
 
-/** How the lab gets in where brokers authenticate clients. */
+/** How the lab authenticates to brokers that have access control. */
 export interface SiteAccess {
-  /** As whom its clients sign; null: nobody checks that. */
+  /** The account with which the lab's clients sign requests; null if no broker checks. */
   readonly account: Account | null;
   readonly notes: readonly string[];
   of(server: Server): BrokerAccess;
 }
 
-/** A broker that authenticates clients, with the accounts of its file and the users that its configuration makes. */
+/** A broker that authenticates clients, with its settings and accounts files. */
 interface Checking {
   readonly server: Server;
   readonly settings: Settings;
@@ -51,12 +51,13 @@ interface Checking {
 
 const nothing: BrokerAccess = { config: {}, homeFiles: {}, changes: [] };
 
-/** Of a cluster without access control. */
+/** The access for a cluster without access control. */
 export const openToAll: SiteAccess = { account: null, notes: [], of: () => nothing };
 
 /**
- * The lab signs with what the operator's own files have: the account of mqadmin, a user that brokers make at their start, or an
- * account that may do everything. Where none of them gets in everywhere, every broker gets a user for the lab. Throws `SetupError`.
+ * Chooses the lab's account from the user's own files: the account of mqadmin, a user that brokers create at startup,
+ * or an admin account. If none of them is accepted by every broker, all brokers get a new user for the lab. Throws
+ * `SetupError`.
  */
 export function siteAccessOf({
   servers,
@@ -86,7 +87,10 @@ export function siteAccessOf({
   return { account, notes: notesOf(checking, own, hosts), of: (server) => access.get(server) ?? nothing };
 }
 
-/** Whom a broker lets do everything, as far as its files show: a store may have other users, or other passwords. */
+/**
+ * Returns the accounts that have full permissions on a broker according to its files. Configured users do not count if
+ * it has a store, which may contain other users or passwords.
+ */
 function knownTo({ settings, accounts, hasStore }: Checking): Account[] {
   const users = hasUsers(settings) && !hasStore ? [initialUser(settings), innerUser(settings)] : [];
   return [...users.filter((user) => user !== null), ...adminsIn(accounts)];
@@ -105,7 +109,7 @@ function hasUsers({ authenticationEnabled, authorizationEnabled }: Settings): bo
   return isOn(authenticationEnabled) || isOn(authorizationEnabled);
 }
 
-/** @param own user of the lab that the broker is to get, null when it knows the one that signs */
+/** @param own the lab user to add to the broker; null if the broker already knows the signing account */
 function accessOf(
   { server, settings, accounts }: Checking,
   own: Account | null,
@@ -116,7 +120,7 @@ function accessOf(
   const value = JSON.stringify(user);
   const given = server.file.given(key);
   const made = { key, line: given?.line ?? null, from: given?.value ?? null, to: value };
-  // A broker of release 5.3 can take over the accounts of a file that it does not check by.
+  // A 5.3 broker can import the accounts of a file even when `aclEnable` is off.
   const readsFiles = isOn(settings.aclEnable) || accounts.length > 0;
   const { homeFiles, changes } = readsFiles ? labFiles(accounts, own, hosts) : nothing;
   return {
@@ -126,7 +130,7 @@ function accessOf(
   };
 }
 
-/** What the user should know of who gets in here, and did not in production, or the other way round. */
+/** Returns notes on how access control in the rehearsal differs from production. */
 function notesOf(checking: readonly Checking[], own: Account | null, hosts: readonly string[]): string[] {
   const inFile = checking.filter(({ settings }) => isOn(settings.aclEnable));
   const lacking = inFile.filter(({ accounts }) => accounts.length === 0).map(({ server }) => server.file.path);
@@ -149,7 +153,7 @@ function notesOf(checking: readonly Checking[], own: Account | null, hosts: read
   ].flat();
 }
 
-/** Brokers and controllers: who else asks brokers has an account. */
+/** Returns the hosts of brokers and controllers, which rely on the allow list. All other callers have an account. */
 function hostsOf(servers: readonly Server[]): string[] {
   const addresses = servers.flatMap(({ role, address, controllerAddress }) =>
     role === 'broker' ? [address] : (controllerAddress ?? []),

@@ -10,7 +10,7 @@ export function isToolsFile(file: string): boolean {
   return path.basename(file) === toolsFile;
 }
 
-/** As whom mqadmin signs, by the `tools.yml` that is nearest to a configuration file; null when it does not sign. */
+/** Returns mqadmin's account from the `tools.yml` nearest to a configuration file; null if there is none. */
 export function toolsAccountOf(file: string, base: string): Account | null {
   return nearest(file, base, (folder) => {
     const tools = path.join(folder, toolsFile);
@@ -19,7 +19,7 @@ export function toolsAccountOf(file: string, base: string): Account | null {
   });
 }
 
-/** The same by a file that was named. Throws `SetupError` when it cannot be read. */
+/** Returns mqadmin's account from the given `tools.yml`. Throws `SetupError` if it cannot be read. */
 export function toolsAccountIn(file: string, base: string): Account | null {
   return readToolsFile({ path: file, text: textOf(file, base) }).account;
 }

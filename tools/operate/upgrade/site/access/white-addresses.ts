@@ -2,25 +2,26 @@ import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { isForEverybody, whiteAddress } from '../../../../../reference-impl/access/accounts/white-address.ts';
 import type { Word } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
-/** Where every server of a rehearsal connects from. */
+/** The source address of every server in a rehearsal. */
 export const serverAddress = '127.0.0.1';
 
-/** An allow list as it is in the rehearsal, and each of its entries that had to change. */
+/** An allow list as rewritten for the rehearsal, and the entries that were changed. */
 interface Replaced {
   readonly entries: readonly string[];
   readonly changes: readonly { readonly line: number; readonly from: string; readonly to: string }[];
 }
 
 /**
- * The addresses of the user's machines mean nobody in a rehearsal. An entry for one of the servers becomes the address of them all;
- * one for clients alone goes, as the clients of the lab sign. What is for everybody, or wrong, stays.
- * @param hosts of brokers and controllers
+ * Rewrites an allow list for the rehearsal, where the user's addresses do not occur. An entry that matches a server
+ * becomes the loopback address. An entry only for clients is removed, because the lab's clients sign their requests.
+ * Entries that match everyone or are invalid are kept.
+ * @param hosts the hosts of brokers and controllers
  */
 export function replaceWhite(given: readonly Word[], hosts: readonly string[]): Replaced {
   const replaced = given.map(({ line, text: from }) => {
     const lets = whiteAddress(from);
     if (lets === null || isForEverybody(from)) return { line, from, to: from };
-    // Which address a host name has is known to the user's machines alone.
+    // A host name is assumed to match, because only the user's machines can resolve it.
     const isForServer = hosts.some((host) => !isIpAddress(host) || lets(host));
     return { line, from, to: isForServer ? serverAddress : null };
   });
@@ -30,7 +31,10 @@ export function replaceWhite(given: readonly Word[], hosts: readonly string[]): 
   };
 }
 
-/** Servers that no entry lets in, though in the rehearsal all have the address of those that are. */
+/**
+ * Returns the servers that the allow list excludes but the rehearsal admits, because all servers share one address
+ * there.
+ */
 export function leftOutOf(entries: readonly string[], hosts: readonly string[]): string[] {
   const isLetIn = (host: string) => !isIpAddress(host) || entries.some((entry) => whiteAddress(entry)?.(host));
   const outside = hosts.filter((host) => !isLetIn(host));

@@ -11,7 +11,7 @@ import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
 import { plainSite, siteTlsOf } from './site-tls.ts';
 
-test('servers start with the TLS of their own files, and with certificates of the rehearsal for those that are elsewhere', async () => {
+test('servers keep their own TLS settings, with generated certificates in place of those not on this machine', async () => {
   await using folder = await temporaryFolder();
   cpSync(path.join(projectRoot, 'golden/acl/samples/tls-5.3.3'), folder.path, { recursive: true });
   const servers = sampleServers(['.'], { base: folder.path });
@@ -29,7 +29,7 @@ test('servers start with the TLS of their own files, and with certificates of th
   }
 });
 
-test('without options of Java there is no TLS; options alone are taken as they are', async () => {
+test('TLS is off without Java TLS options, and options in a start script are passed on unchanged', async () => {
   await using around = await temporaryFolder();
   const folder = { path: path.join(around.path, 'site') };
   mkdirSync(path.join(folder.path, 'notes.txt'), { recursive: true });

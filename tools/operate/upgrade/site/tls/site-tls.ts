@@ -6,14 +6,17 @@ import { nearest } from '../../plan/nearest.ts';
 import type { Server } from '../server.ts';
 import { type KnownFolders, tlsOptionsOf } from './tls-options.ts';
 
-/** How the servers of a rehearsal speak TLS, and the lab with them. */
+/** The TLS settings of a rehearsal's servers and of the lab's clients. */
 export interface SiteTls extends Pick<TlsOfProcesses<Server>, 'client' | 'optionsOf'> {
   readonly notes: readonly string[];
 }
 
 export const plainSite: SiteTls = { client: null, notes: [], optionsOf: () => [] };
 
-/** Starts the servers with the TLS settings of the user's own. @param folder takes certificates and settings */
+/**
+ * Derives the rehearsal's TLS settings from those of the user's servers.
+ * @param folder where certificates and settings are written
+ */
 export function siteTlsOf(servers: readonly Server[], base: string, folder: string): SiteTls {
   const known: KnownFolders = new Map();
   const options = servers.map((server) => [server, optionsHere(server, base, known)] as const);
@@ -37,7 +40,10 @@ export function siteTlsOf(servers: readonly Server[], base: string, folder: stri
 
 const settingsFile = 'tls.config.file';
 
-/** The options of a server; the file that they name is mounted, or lies beside the configuration here. */
+/**
+ * Returns a server's TLS options, with `tls.config.file` pointing to a local copy if one is found through a mount or
+ * next to the configuration.
+ */
 function optionsHere(server: Server, base: string, known: KnownFolders): JavaProperties {
   const options = tlsOptionsOf(server, base, known);
   const named = options.get(settingsFile);

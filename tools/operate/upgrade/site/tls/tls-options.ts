@@ -5,15 +5,15 @@ import type { JavaProperties } from '../../../../../reference-impl/base/java-opt
 import { nearest, textOf } from '../../plan/nearest.ts';
 import type { Server } from '../server.ts';
 
-/** No script is longer: a list of anything else may be. */
+/** Larger files are skipped, because they cannot be start scripts. */
 const bytesMost = 1024 * 1024;
 
 export type KnownFolders = Map<string, JavaProperties | null>;
 
 /**
- * The `-Dtls.` options of a server's process: from its container, or from a script or list of options beside its configuration.
- * Empty where nothing has any.
- * @param known options of the folders that were read already: many servers can share one
+ * Returns the `-Dtls.` options of a server's process: from its container, or from a script or options file next to its
+ * configuration. Empty if there are none.
+ * @param known cache of the options found in each folder, which many servers can share
  */
 export function tlsOptionsOf(
   { container, file }: Server,

@@ -1,15 +1,15 @@
 import type { PortSource } from '../../../../lab/machine/ports.ts';
 
 const address = /(?<![\w.-])[A-Za-z0-9][\w.-]*:\d+(?![\w:])/g;
-/** An address of a peer has its id before it: `n0-mq-1:9878`. */
+/** Matches the id prefix of a peer address such as `n0-mq-1:9878`. */
 const peer = /^[a-z]+\d+-/;
 const onThisMachine = /127\.0\.0\.1:\d+/g;
 
-/** Where each port of the user's machines is on this one: one table for all that is started and typed. */
+/** Maps each address of the simulated machines to a local port. All processes and commands share one table. */
 export class Addresses {
   readonly #here = new Map<string, string>();
 
-  /** Finds a free port for each that others reach at a host. Brokers take the neighbours of theirs, too. */
+  /** Assigns a free local port to each published port of a host. A broker's three ports keep their relative offsets. */
   async publish(host: string, ports: readonly number[], free: PortSource): Promise<void> {
     const [fast, own, ha] = ports;
     if (ha !== undefined && own === fast! + 2 && ha === own + 1) {
@@ -23,7 +23,10 @@ export class Addresses {
     this.#here.set(there, `127.0.0.1:${port}`);
   }
 
-  /** A text with addresses of this machine. Throws for one that nobody has: it would lead to a foreign machine. */
+  /**
+   * Replaces the user's addresses in a text with local ones. Throws for an unknown address, which would reach a real
+   * machine.
+   */
   here(text: string): string {
     return text.replaceAll(address, (there) => {
       const known = this.#here.get(there);
@@ -35,7 +38,7 @@ export class Addresses {
     });
   }
 
-  /** The text as the user would read it. */
+  /** Replaces local addresses in a text with the user's. */
   there(text: string): string {
     const back = new Map([...this.#here].map(([there, here]) => [here, there]));
     return text.replaceAll(onThisMachine, (here) => back.get(here) ?? here);

@@ -22,7 +22,7 @@ interface Written {
 
 export const composeFile = 'docker-compose.yml';
 
-/** Every service of the project in a folder. */
+/** Reads all services of the Compose project in a folder. */
 export function servicesIn(folder: string): Service[] {
   const { services } = parse(readFileSync(path.join(folder, composeFile), 'utf8')) as {
     services: Readonly<Record<string, Written>>;

@@ -7,18 +7,18 @@ import { defaultPorts, type Program, type Surroundings, UserProcess } from './us
 
 export interface ContainerOptions {
   readonly name: string;
-  /** Address of its machine, or its own in a network that all share. */
+  /** The address of the container's host, or its own address in a shared network. */
   readonly host: string;
   readonly service: Service;
-  /** Where it listens as long as its port is not published. */
+  /** The local port on which it listens if its port is not published. */
   readonly ownPort: number;
-  /** Others reach the address that it sees as its own, as with pods. */
+  /** Whether other servers can reach the container at its own address, as with pods. */
   readonly isReachedItself: boolean;
-  /** Only the upgrade starts it. */
+  /** The container does not run until the upgrade starts it. */
   readonly joins: boolean;
 }
 
-/** A container of a service: the process in it reads what the real one would read. */
+/** A simulated container. Its process gets the configuration that the real one would read. */
 export class Container {
   readonly process: UserProcess;
   readonly #options: ContainerOptions;
@@ -34,12 +34,15 @@ export class Container {
     return this.#service.image;
   }
 
-  /** File of the user's that its process reads; null without one. */
+  /** The user's configuration file that the process reads; null if there is none. */
   get conf(): string | null {
     return startedBy(this.#service).file;
   }
 
-  /** `docker compose up`: a container that runs as its file says goes on, any other is made anew. */
+  /**
+   * Simulates `docker compose up`: a running container with an unchanged definition keeps running; any other is
+   * recreated or started.
+   */
   async up(service: Service): Promise<void> {
     const isSame = JSON.stringify(service) === JSON.stringify(this.#service);
     if (this.process.isRunning && isSame) return;
@@ -49,22 +52,22 @@ export class Container {
     await this.process.start(this.#program());
   }
 
-  /** What `mqshutdown` does in it. */
+  /** Simulates `mqshutdown` inside the container. */
   async end(role: string): Promise<void> {
     const { isRunning, program, member } = this.process;
     if (!isRunning || role !== program.role) throw new Error(`No mq${role} running in ${member.name}.`);
     await this.process.end();
   }
 
-  /** What is in no volume is gone. */
+  /** Removes the container and all its data that is not on a volume. */
   remove(): void {
     if (this.process.isRunning) throw new Error(`${this.#options.name} runs: stop it before you remove it.`);
     rmSync(this.#layer, { recursive: true, force: true });
   }
 
   /**
-   * Brokers write all their settings into their file, which has other addresses here. 4.x puts a new file in its place, and a mounted
-   * one stays as it is.
+   * Copies the settings that the broker wrote back into the user's file, translated to the user's addresses. 4.x
+   * replaces the file instead of writing to it, so a mounted file stays unchanged.
    */
   takeOverSettings(): void {
     const { file, pairs, version, distribution } = startedBy(this.#service);

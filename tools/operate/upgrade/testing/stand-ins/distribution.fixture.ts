@@ -8,13 +8,16 @@ import type { SetUp, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { UserProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
 
-/** Releases of both sides of an upgrade, each in a folder of its own. */
+/** The releases before and after an upgrade, each installed in its own folder. */
 export interface Releases {
   readonly old: string;
   readonly new: string;
 }
 
-/** Machines with unpacked distributions, and a shell on each. @param hosts machine of each configuration file */
+/**
+ * Simulates machines with unpacked RocketMQ distributions and a shell on each.
+ * @param hosts the host of each configuration file
+ */
 export function distributions(hosts: Readonly<Record<string, string>>, releases: Releases): SetUp {
   return async (files) => {
     const machines = new Map<string, Machine>();
@@ -23,7 +26,7 @@ export function distributions(hosts: Readonly<Record<string, string>>, releases:
       machines.set(host, machine);
       await publishPorts(startOf(file, host, releases.old), files);
     }
-    // Controllers and brokers dial each other: only now every address is known.
+    // Create the processes only after all ports are published, because their configurations refer to each other.
     for (const [file, host] of Object.entries(hosts)) {
       const program = programOnHost(startOf(file, host, releases.old), files);
       const process = new UserProcess(path.basename(file, '.conf'), program, joins(file, releases), files);
@@ -33,9 +36,9 @@ export function distributions(hosts: Readonly<Record<string, string>>, releases:
   };
 }
 
-/** A machine with the folders of its releases, and in one of them a shell. */
+/** A simulated machine with its release folders, and a shell in one of them. */
 class Machine {
-  /** By the configuration file that they read. */
+  /** Keyed by configuration file. */
   readonly processes = new Map<string, UserProcess>();
   readonly host: string;
   readonly #releases: Releases;
@@ -46,12 +49,12 @@ class Machine {
     [this.host, this.#releases, this.#hasNew] = [host, releases, releases.old === releases.new];
   }
 
-  /** Release in whose folder the shell is. */
+  /** The release whose folder is the shell's working folder. */
   get version(): string {
     return this.#releases[this.#entered];
   }
 
-  /** Null until somebody installs it. */
+  /** Null until the new release is installed. */
   get newVersion(): string | null {
     return this.#hasNew ? this.#releases.new : null;
   }
@@ -97,7 +100,7 @@ class Distributions implements StandIn {
     if (task === 'start') await this.#start(machine, file);
   }
 
-  /** Any machine will do that has the new release. */
+  /** Runs `mqadmin` of the new release, which any of the machines may have installed. */
   async #ask(words: readonly string[]): Promise<string> {
     const version = [...this.#machines.values()].find(({ newVersion }) => newVersion !== null)?.newVersion;
     if (version === undefined || version === null)
@@ -107,7 +110,7 @@ class Distributions implements StandIn {
     return printed;
   }
 
-  /** A broker writes all its settings into its file. */
+  /** Copies the settings that a broker wrote back into the user's file. */
   #takeOverSettings(words: readonly string[]): void {
     const { addresses, folder, scratch } = this.#files;
     for (const { host, processes } of this.#machines.values())
@@ -136,21 +139,21 @@ class Distributions implements StandIn {
   }
 }
 
-/** It ends every process of that role on its machine. */
+/** Simulates `mqshutdown`, which stops every process of the role on the machine. */
 async function shutDown(machine: Machine, role: string): Promise<void> {
   const running = machine.running(role);
   if (running.length === 0) throw new Error(`No mq${role} running on ${machine.host}.`);
   await Promise.all(running.map((process) => process.end()));
 }
 
-/** Before 5.0 there were no controllers: the upgrade starts them, on machines of their own. */
+/** Whether the upgrade adds this server. Before 5.0 there were no controllers, so they are started on new machines. */
 function joins(conf: string, { old }: Releases): boolean {
   return conf.startsWith('controller') && old.startsWith('4.');
 }
 
 const newAlone = (releases: Releases): Releases => ({ old: releases.new, new: releases.new });
 
-/** `broker-a-0.conf` is for a broker. */
+/** Derives the role from the file name: `broker-a-0.conf` is a broker. */
 function startOf(conf: string, host: string, version: string): HostStart {
   const role = /^(namesrv|controller|broker)/.exec(path.basename(conf))![1] as Role;
   return { host, role, version, conf };

@@ -6,7 +6,10 @@ import type { SetUp, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { UserProcess } from './user-process.fixture.ts';
 import type { Command } from '../../../../lab/upgrade/instruction.ts';
 
-/** Compose projects, each on a machine of its own. @param projects address of each machine by the folder of a project on it */
+/**
+ * Simulates Docker hosts, each with a Compose project.
+ * @param projects the host address for each project folder
+ */
 export function dockerHosts(projects: Readonly<Record<string, string>>): SetUp {
   return async (files) => {
     const { folder, addresses, ports } = files;
@@ -36,12 +39,12 @@ export function dockerHosts(projects: Readonly<Record<string, string>>): SetUp {
   };
 }
 
-/** Docker of each machine: does to its containers what the real one would do with the files that are there now. */
+/** Simulates Docker on all hosts: commands act on containers as the real ones would, based on the current files. */
 class Docker implements StandIn {
   readonly #files: UsersFiles;
   readonly #containers: ReadonlyMap<string, Container>;
 
-  /** @param containers by project and service: `mq1/broker` */
+  /** @param containers keyed by project and service, such as `mq1/broker` */
   constructor(files: UsersFiles, containers: ReadonlyMap<string, Container>) {
     [this.#files, this.#containers] = [files, containers];
   }
@@ -80,7 +83,7 @@ class Docker implements StandIn {
       return await this.#inside(command, container.image, container);
     }
     if (verb === 'up' && options.includes('-d') && options.includes('--no-deps')) await container.up(found);
-    // The shell that is the first process of the container passes no signal on.
+    // `stop` kills the server, because the container's first process is a shell that does not forward signals.
     else if (verb === 'stop') await container.process.kill();
     else if (verb === 'rm' && options.includes('-f')) container.remove();
     else throw new Error(`docker compose ${verb} ${rest.join(' ')}: nobody knows that here.`);
@@ -107,7 +110,7 @@ class Docker implements StandIn {
   }
 }
 
-/** Options come before the service; `-t` takes a value. */
+/** Splits Compose arguments into options, service and command. `-t` takes a value. */
 function parsed(words: readonly string[]) {
   const at = words.findIndex((word, i) => !word.startsWith('-') && words[i - 1] !== '-t');
   return { options: words.slice(0, at), service: words[at] ?? '', command: words.slice(at + 1) };

@@ -4,17 +4,17 @@ import type { FileEdit, SettingsEdit } from '../../../../lab/upgrade/instruction
 import { omitted } from '../../platforms/excerpt.ts';
 import { literal } from '../../platforms/file-edits.ts';
 
-/** An operator who edits the files below a folder as a runbook says. */
+/** Applies a runbook's edits to the files in a folder, as an operator would. */
 export class Editor {
   readonly #folder: string;
-  /** For each line of a file, the number that it had when the runbook was written; null for a line that was added since. */
+  /** For each current line of a file, its number when the runbook was written; null for a line added since. */
   readonly #numbers = new Map<string, readonly (number | null)[]>();
 
   constructor(folder: string) {
     this.#folder = folder;
   }
 
-  /** Throws when a line is neither as the diff expects it, nor changed already. */
+  /** Throws if a line matches neither the old nor the new text of the diff. */
   edit(edit: FileEdit | SettingsEdit): void {
     const file = path.join(this.#folder, edit.file);
     const texts = readFileSync(file, 'utf8').split('\n');
@@ -48,7 +48,7 @@ function withLines({ file, lines: changes }: FileEdit, lines: readonly Line[]): 
   });
 }
 
-/** The parts of a line that its excerpt leaves out; null if the excerpt is of another line. */
+/** Returns the parts of a line that an excerpt omits; null if the excerpt does not match the line. */
 function omittedIn(line: string, excerpt: string): string[] | null {
   return new RegExp(`^${excerpt.split(omitted).map(literal).join('(.*)')}$`).exec(line)?.slice(1) ?? null;
 }
@@ -64,7 +64,7 @@ function withSettings({ within, changes }: SettingsEdit, lines: readonly Line[])
   return [...lines.slice(0, from), ...written, ...kept, ...lines.slice(to)];
 }
 
-/** Where a text of a ConfigMap begins and ends. */
+/** Returns the line range of a ConfigMap entry. */
 function textIn(lines: readonly Line[], name: string): [from: number, to: number] {
   const head = lines.findIndex(({ text }) => text.trim() === `${name}: |`);
   if (head === -1) throw new Error(`There is no ${name}.`);

@@ -18,20 +18,23 @@ const deadline = { deadlineMs: profile.deadlines.online };
 const messagesBefore = 20;
 
 export interface UpgradeToExecute {
-  /** Folder with the files of the user, which are copied. */
+  /** The folder with the user's files. The test works on a copy. */
   readonly files: string;
   readonly setUp: SetUp;
-  /** Arguments of `rehearse`, given in that folder. */
+  /** Arguments for `rehearse`, relative to that folder. */
   readonly asked: readonly string[];
-  /** Releases of both sides. Default: those of Switchlab's own server. */
+  /** The releases before and after the upgrade. Default: those of Switchlab's own server. */
   readonly releases?: readonly [from: string, to: string];
-  /** Replaces parts of the instructions before anybody reads them. */
+  /** Alters parts of the instructions before they are executed, to simulate a faulty runbook. */
   readonly misprint?: (part: Part) => Part[];
-  /** What is done with it, while messages are sent and read. `printed`: the folder that rehearse has written. */
+  /** The test body, which runs while messages are sent and consumed. `printed` is the folder that `rehearse` wrote. */
   readonly work: (operator: Operator, machines: Machines, printed: string) => Promise<void>;
 }
 
-/** Has the runbook of somebody's files printed, starts what they run, and follows it. Resolves with what became of the messages. */
+/**
+ * Generates the runbook for the user's files, starts the simulated cluster, and runs `work` under load. Returns the
+ * result of the message check.
+ */
 export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<MessageCheck> {
   const { files, setUp, misprint = (part) => [part], work } = upgrade;
   await using temporary = await temporaryFolder();
@@ -51,15 +54,16 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   return await load.checkMessages();
 }
 
-/** The first steps of a runbook, and what they bring to the new release. */
+/** The number of steps to run, and the processes that those steps upgrade. */
 interface Extent {
   readonly steps: number;
   readonly processes: readonly string[];
 }
 
 /**
- * Follows a runbook to its end and the whole way back: everything then runs as before, by the same files, and no message is lost.
- * @param part only so far. Default: all of it
+ * Runs a runbook and then its whole rollback. Asserts that files and releases are back to their original state and that
+ * no message was lost.
+ * @param part run only the first steps. Default: all
  */
 export async function executeAndRollBack(upgrade: Omit<UpgradeToExecute, 'work'>, part?: Extent): Promise<void> {
   const { lost, violations, skipped, text } = await executeUpgrade({
@@ -90,13 +94,13 @@ async function printRunbook(folder: string, output: string, { asked, releases }:
   return path.join(output, 'executed');
 }
 
-/** Release that each process runs. */
+/** Returns the release of each running process. */
 function versionsOf({ standIn }: Machines): Record<string, string> {
   const running = standIn.processes.filter(({ isRunning }) => isRunning);
   return Object.fromEntries(running.map(({ member, program }) => [member.name, program.version]));
 }
 
-/** Lines of the files that a person edits, in any order. */
+/** Returns the sorted lines of each file that an operator may edit. */
 function linesOf(folder: string): Record<string, string[]> {
   const files = globSync('**/*.{conf,yml,yaml,service}', { cwd: folder });
   const lines = (file: string) => readFileSync(path.join(folder, file), 'utf8').split('\n').toSorted();

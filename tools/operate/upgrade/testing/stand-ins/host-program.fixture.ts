@@ -5,16 +5,16 @@ import { folders, pairsIn } from './image.fixture.ts';
 import type { UsersFiles } from './stand-in.fixture.ts';
 import { defaultPorts, type Program } from './user-process.fixture.ts';
 
-/** What is started on a machine itself. */
+/** A server started directly on a host, without a container. */
 export interface HostStart {
   readonly host: string;
   readonly role: Role;
   readonly version: string;
-  /** Configuration as it was given to the rehearsal; null without one. */
+  /** The path of its configuration file as given to the rehearsal; null if there is none. */
   readonly conf: string | null;
 }
 
-/** It sees the files and the address of its machine. */
+/** Returns the program for a server that uses its host's file system and address. */
 export function programOnHost({ host, role, version, conf }: HostStart, files: UsersFiles): Program {
   const pairs = pairsOf(conf, files);
   return {
@@ -27,7 +27,7 @@ export function programOnHost({ host, role, version, conf }: HostStart, files: U
   };
 }
 
-/** Makes its ports known to all others. */
+/** Registers the server's ports in the shared address table. */
 export async function publishPorts({ host, role, conf }: HostStart, files: UsersFiles): Promise<void> {
   const port = portIn(role, pairsOf(conf, files));
   await files.addresses.publish(host, role === 'broker' ? [port - 2, port, port + 1] : [port], files.ports);

@@ -5,7 +5,7 @@ import type { Service } from './compose-file.fixture.ts';
 
 const home = '/home/rocketmq';
 
-/** `conf/broker.conf` of every distribution. */
+/** The sample `conf/broker.conf` that every distribution ships. */
 const sample = `brokerClusterName = DefaultCluster
 brokerName = broker-a
 brokerId = 0
@@ -15,18 +15,18 @@ brokerRole = ASYNC_MASTER
 flushDiskType = ASYNC_FLUSH
 `;
 
-/** What the image makes of the command and the mounts of a service. */
+/** The server that an image starts for the command and mounts of a service. */
 interface Started {
   readonly role: Role;
   readonly version: string;
-  /** Folder of the distribution in the image. */
+  /** The folder of the distribution in the image. */
   readonly distribution: string;
-  /** File of the user's that it reads; null when that is a file inside of the image, or none. */
+  /** The user's configuration file that the server reads; null if it reads one from the image, or none. */
   readonly file: string | null;
   readonly pairs: Readonly<Record<string, string>>;
 }
 
-/** Release of RocketMQ in an image. */
+/** Returns the RocketMQ release of an image. */
 export function versionOf(image: string): string {
   const version =
     /^(?:apache\/rocketmq|apacherocketmq\/rocketmq-\w+):(\d+\.\d+\.\d+)(?:-alpine-operator-[\d.]+)?$/.exec(image)?.[1];
@@ -34,7 +34,7 @@ export function versionOf(image: string): string {
   return version;
 }
 
-/** Throws when the program would end at once. */
+/** Determines which server a service starts. Throws if the real program would exit at once. */
 export function startedBy(service: Service): Started {
   const { image, command, mounts } = service;
   const version = versionOf(image);
@@ -52,13 +52,16 @@ export function startedBy(service: Service): Started {
   if (file === null && conf !== `${distribution}/conf/broker.conf`) throw new Error(`${program}: there is no ${conf}`);
   const pairs = pairsIn(file === null ? sample : readFileSync(file, 'utf8'));
   const { rocketmqHome = distribution } = pairs;
-  // 4.x looks for its logging there, and does not start without.
+  // 4.x looks for its logging configuration under `rocketmqHome`, and does not start without it.
   if (role === 'broker' && isOld && rocketmqHome !== distribution)
     throw new Error(`${program} ended: there is no ${rocketmqHome}/conf/logback_broker.xml in ${image}`);
   return { role, version, distribution, file, pairs };
 }
 
-/** Images for the RocketMQ operator make the file of a broker from a common one, and from what the operator tells the pod. */
+/**
+ * Images for the RocketMQ operator build a broker's configuration from a common file and the pod's environment
+ * variables.
+ */
 function startedForOperator({ name, image, environment, mounts }: Service, version: string): Started {
   const distribution = '/root/rocketmq/broker';
   const alone = { version, distribution, file: null };
@@ -85,7 +88,10 @@ export function pairsIn(text: string): Record<string, string> {
   return Object.fromEntries([...text.matchAll(/^(\w+) *= *(.*)$/gm)].map(([, key, value]) => [key!, value!]));
 }
 
-/** Where a path in a container is on its machine. @param layer has what no volume has, and goes with the container */
+/**
+ * Maps a path in a container to its path on the host.
+ * @param layer the folder for data that is on no volume, which is removed with the container
+ */
 export function placeOnMachine(inside: string, { mounts }: Service, layer: string): string {
   return mountedAt(inside, mounts) ?? path.join(layer, inside);
 }
@@ -95,14 +101,14 @@ function mountedAt(inside: string, mounts: Service['mounts']): string | null {
   return mount === undefined ? null : path.join(mount.source, inside.slice(mount.target.length));
 }
 
-/** The same, back: what the program in the container calls a place. */
+/** Maps a host path to the path in the container; the inverse of `placeOnMachine`. */
 export function placeInContainer(place: string, { mounts }: Service, layer: string): string {
   const mount = mounts.find(({ source }) => `${place}/`.startsWith(`${source}/`));
   if (mount !== undefined) return mount.target + place.slice(mount.source.length);
   return place.startsWith(`${layer}/`) ? place.slice(layer.length) : place;
 }
 
-/** Keys of folders, with what RocketMQ takes for them without a line. */
+/** The default store folder settings of each role. */
 export const folders: Readonly<Record<Role, Readonly<Record<string, string>>>> = {
   namesrv: {},
   controller: { controllerStorePath: `${home}/DLedgerController` },

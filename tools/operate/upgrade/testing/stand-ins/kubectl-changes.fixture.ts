@@ -1,6 +1,9 @@
 import type { StatefulSet } from './manifests.fixture.ts';
 
-/** A StatefulSet after `kubectl scale`, `set` or `patch`. @param words those behind the verb */
+/**
+ * Returns a StatefulSet as changed by `kubectl scale`, `set` or `patch`.
+ * @param words the arguments after the verb
+ */
 export function changedSet(set: StatefulSet, verb: string, words: readonly string[]): StatefulSet {
   const { spec } = set;
   if (verb === 'scale') {

@@ -9,10 +9,10 @@ import type { SetUp, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { UserProcess } from './user-process.fixture.ts';
 import type { Command } from '../../../../lab/upgrade/instruction.ts';
 
-/** How long a pod may take to end. Those of users have 30 s and more. */
+/** The termination grace period. Real pods have 30 s or more. */
 const graceMs = 15_000;
 
-/** A cluster that has what a manifest says. */
+/** Simulates a Kubernetes cluster with the resources of a manifest. */
 export function kubernetes(manifest: string): SetUp {
   return async (files) => {
     const cluster = new Kubernetes(files);
@@ -21,22 +21,24 @@ export function kubernetes(manifest: string): SetUp {
   };
 }
 
-/** A pod of a StatefulSet, and what Kubernetes wants of it. */
+/** A simulated pod of a StatefulSet. */
 interface Pod {
   readonly container: Container;
   readonly namespace: string;
   readonly set: string;
   readonly index: number;
-  /** It was told to end. Its first process, a shell, passes no signal on. */
+  /**
+   * The pod is terminating. Its server still runs, because the first process is a shell that does not forward signals.
+   */
   isEnding: boolean;
 }
 
-/** Does to pods what Kubernetes would do with the manifests that were applied. */
+/** Manages pods as Kubernetes would, based on the applied manifests. */
 class Kubernetes implements StandIn {
   readonly #files: UsersFiles;
   readonly #sets = new Map<string, StatefulSet>();
   readonly #pods = new Map<string, Pod>();
-  /** The RocketMQ operator restarts every broker when a NameServer comes or goes. */
+  /** Whether the RocketMQ operator would restart every broker when a NameServer starts or stops. */
   #restartsBrokers = false;
 
   constructor(files: UsersFiles) {
@@ -113,7 +115,7 @@ class Kubernetes implements StandIn {
     await this.#reconcile(changedSet(set, verb, words));
   }
 
-  /** A pod that is there for one command. */
+  /** Simulates `kubectl run` of a one-off `mqadmin` pod. */
   async #ask(words: readonly string[]): Promise<string> {
     const image = /--image=(\S+)/.exec(words.join(' '))?.[1] ?? '';
     const [shell, program, ...asked] = words.slice(words.indexOf('--') + 1);
@@ -128,11 +130,11 @@ class Kubernetes implements StandIn {
     if (separator !== '--' || shell !== 'sh' || program !== 'mqshutdown')
       throw new Error(`${pod.container.process.member.name} has no ${program} that could be run so.`);
     await pod.container.end(role ?? '');
-    // A container that ends by itself is started again, unless its pod is to end.
+    // Kubernetes restarts a container that exits, unless its pod is terminating.
     if (!pod.isEnding) await pod.container.process.start(pod.container.process.program);
   }
 
-  /** Deleted pods come back, by the StatefulSet as it was applied last. That takes a moment: until somebody looks. */
+  /** Terminates a pod. It is recreated from the current StatefulSet only when a later command queries it. */
   async #end(pod: Pod, isLeftAlone: boolean): Promise<void> {
     if (this.#restartsBrokers && pod.container.process.program.role === 'namesrv')
       throw new Error('The operator restarts every broker, for allowRestart is true.');
@@ -146,7 +148,7 @@ class Kubernetes implements StandIn {
     else await kill();
   }
 
-  /** Has a pod that its set wants. */
+  /** Starts a stopped pod if its StatefulSet's replica count includes it. */
   async #keep(pod: Pod): Promise<void> {
     const set = this.#sets.get(pod.set)!;
     if (pod.container.process.isRunning || pod.index >= set.spec.replicas) return;
@@ -168,13 +170,16 @@ class Kubernetes implements StandIn {
         throw new Error(`the namespace from the provided object "${metadata.namespace}" does not match "${namespace}"`);
       this.#takeOver(resource);
       if (resource.kind !== 'StatefulSet') continue;
-      // A field that no applied manifest ever had keeps its patched value.
+      // A field that is absent from the applied manifests keeps its patched value.
       const { updateStrategy } = this.#sets.get(metadata.name)?.spec ?? {};
       await this.#reconcile({ ...resource, spec: { updateStrategy, ...resource.spec } });
     }
   }
 
-  /** The operator makes StatefulSets only where there are none. */
+  /**
+   * Applies a ConfigMap or an operator `Broker`. The operator creates StatefulSets only once, so existing ones do not
+   * change.
+   */
   #takeOver(resource: Resource): void {
     if (resource.kind === 'ConfigMap') provide(resource, this.#volumes);
     if (resource.kind === 'Broker')
@@ -202,7 +207,10 @@ class Kubernetes implements StandIn {
   }
 }
 
-/** A set has `rollingUpdate` by default, and what is not named stays. */
+/**
+ * Rejects a switch to `OnDelete` that does not clear `rollingUpdate`, which is set by default and would otherwise
+ * remain.
+ */
 function assertStrategy({ metadata, spec }: StatefulSet, before: StatefulSet | undefined): void {
   const [next, old] = [spec.updateStrategy, before?.spec.updateStrategy];
   if (next?.type === 'OnDelete' && old?.type !== 'OnDelete' && next.rollingUpdate !== null)

@@ -11,12 +11,12 @@ import { isConfiguredMaster, Site, type SiteMember } from '../../../../lab/upgra
 import { Addresses } from './addresses.fixture.ts';
 import type { SetUp, StandIn } from './stand-in.fixture.ts';
 
-/** Machines of a user, all of which are this one. */
+/** The user's machines, all simulated on this one. */
 export interface Machines extends AsyncDisposable {
   readonly site: Site;
   readonly standIn: StandIn;
   readonly addresses: Addresses;
-  /** Has the files as they were given to the rehearsal. */
+  /** The folder with the user's files as given to the rehearsal. */
   readonly folder: string;
 }
 
@@ -24,11 +24,11 @@ export interface MachinesOptions {
   readonly folder: string;
   readonly setUp: SetUp;
   readonly profile: Profile;
-  /** Takes logs, and what processes write apart from the files of the user. */
+  /** The folder for logs and for data that processes write outside the user's files. */
   readonly scratch: string;
 }
 
-/** Makes everything that the files have; nothing runs. */
+/** Creates the simulated machines and processes for the files, without starting anything. */
 export async function machinesWith({ folder, setUp, profile, scratch }: MachinesOptions): Promise<Machines> {
   await using resources = new AsyncDisposableStack();
   const [addresses, ports] = [new Addresses(), clusterPorts()];
@@ -50,7 +50,7 @@ export async function machinesWith({ folder, setUp, profile, scratch }: Machines
   return { site, standIn, addresses, folder, [Symbol.asyncDispose]: () => owned.disposeAsync() };
 }
 
-/** Starts what runs before the upgrade: NameServers, controllers, the first broker of each group, and then the others. */
+/** Starts the pre-upgrade cluster: NameServers, controllers, the master of each group, and then the other brokers. */
 export async function startAll({ site }: Machines, profile: Profile): Promise<void> {
   const { ready } = profile.deadlines;
   const start = async (members: readonly SiteMember[]) => {

@@ -39,7 +39,7 @@ export interface ConfigMap {
   readonly data: Readonly<Record<string, string>>;
 }
 
-/** Resources of the RocketMQ operator. */
+/** Custom resources of the RocketMQ operator. */
 export interface NameService {
   readonly kind: 'NameService';
   readonly metadata: Metadata;
@@ -76,20 +76,23 @@ const kinds = new Set<string>([
   'Broker',
 ] satisfies Resource['kind'][]);
 
-/** The resources of a manifest that make or feed pods. */
+/** Reads the resources of a manifest that create or configure pods. */
 export function resourcesIn(file: string): Resource[] {
   const all = parseAllDocuments(readFileSync(file, 'utf8')).map((document) => document.toJS() as Resource);
   return all.filter(({ kind }) => kinds.has(kind));
 }
 
-/** Writes what pods find where they mount a ConfigMap. @param volumes has the volumes of all pods */
+/**
+ * Writes the files of a ConfigMap to the folder that pods mount.
+ * @param volumes the folder with the volumes of all pods
+ */
 export function provide({ metadata, data }: ConfigMap, volumes: string): void {
   const folder = path.join(volumes, metadata.name);
   mkdirSync(folder, { recursive: true });
   for (const [name, text] of Object.entries(data)) writeFileSync(path.join(folder, name), text);
 }
 
-/** The container of a pod, as if Docker ran it. */
+/** Describes the container of a pod as an equivalent Compose service. */
 export function containerOf({ metadata, spec }: StatefulSet, index: number, volumes: string): Service {
   const [container] = spec.template.spec.containers;
   const { image, command = [], env = [], ports = [], volumeMounts = [] } = container!;

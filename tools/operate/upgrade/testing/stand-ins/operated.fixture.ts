@@ -1,12 +1,12 @@
 import type { Broker, Controller, NameService, Resource, StatefulSet } from './manifests.fixture.ts';
 
-/** The StatefulSets that the RocketMQ operator makes for its resources, when there are none yet. */
+/** Returns the StatefulSets that the RocketMQ operator initially creates for its resources. */
 export function operatedSets(resources: readonly Resource[]): StatefulSet[] {
   const services = resources.filter((resource) => resource.kind === 'NameService');
   const controllers = resources.filter((resource) => resource.kind === 'Controller');
   const brokers = resources.filter((resource) => resource.kind === 'Broker');
   const NAMESRV_ADDR = services.flatMap((one) => podsOf(one).map((pod) => `${pod}:9876`)).join(';');
-  // The operator names a Service, which leads to each of them.
+  // The real operator sets the name of a Service in front of these addresses.
   const controllerAddr = controllers.flatMap(addressesOf).join(';');
   return [
     ...services.map(setOfNamesrvs),
@@ -15,7 +15,7 @@ export function operatedSets(resources: readonly Resource[]): StatefulSet[] {
   ];
 }
 
-/** What a runbook calls the address of a pod: the operator gives it no name that others know. */
+/** Returns the host name that a runbook uses for an operator-managed pod, which has no DNS name. */
 export function addressNameOf(pod: string): string {
   return pod
     .replace(/-master-0$/, '-0')

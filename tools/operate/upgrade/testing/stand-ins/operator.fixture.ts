@@ -13,7 +13,7 @@ import type { StepsFile } from '../../runbook/steps-file.ts';
 
 type Step = StepsFile['steps'][number];
 
-/** An operator who has the machines, and executes the instructions of `steps.json` part by part. */
+/** Simulates the person who executes the instructions of `steps.json`, part by part. */
 export class Operator {
   readonly steps: readonly Step[];
   readonly #runbook: StepsFile;
@@ -43,7 +43,7 @@ export class Operator {
       });
   }
 
-  /** From the last step to the first. */
+  /** Rolls back the steps, from the last to the first. */
   async back(steps = this.steps): Promise<void> {
     await this.#inStep('Before the rollback', () => this.execute(this.#runbook.beforeRollback ?? []));
     for (const step of steps.toReversed())
@@ -92,7 +92,7 @@ export class Operator {
   }
 }
 
-/** Does every part of the instructions at the machines. Throws when one cannot be done. */
+/** Executes every part of the instructions on the simulated machines. Throws if one fails. */
 export async function execute(
   hand: readonly Instruction[],
   machines: Machines,
@@ -113,7 +113,8 @@ async function run(own: Command, { standIn, folder }: Machines): Promise<void> {
   const [program = '', ...args] = own.argv;
   if (program === 'cp' && own.beside !== undefined)
     return void (await execa(program, args, { cwd: path.join(folder, path.dirname(own.beside)) }));
-  // The stand-ins have no folders of releases, nor stores at the user's paths: the tests with real tools run these.
+  // Skip file commands: the simulated machines have no release folders, and no stores at the user's paths. The tests
+  // with real tools run them.
   if (['cp', 'rm', 'ls', 'diff', 'chown'].includes(program) || (program === 'sed' && args[0] === '-i')) return;
   const output = await standIn.run(own);
   // A server that has just been started may not answer a query yet.

@@ -20,27 +20,27 @@ export const withCompose: Sample = {
   asked: ['mq1', 'mq2', 'mq3', '--plan', 'fixed-roles'],
 };
 
-/** The same, on the way to controller mode. */
+/** Two groups on three machines with Docker Compose, migrating to controller mode. */
 export const composeToControllerMode: Sample = {
   files: own('three-hosts'),
   setUp: dockerHosts({ ...composeHosts, ...controllers }),
   asked: ['mq1', 'mq2', 'mq3', '--add', 'controllers', '--goal', 'controller-mode'],
 };
 
-/** Three groups of fixed roles, each process on a machine with an unpacked distribution. */
+/** Three groups with fixed roles, each process on a machine with an unpacked distribution. */
 export const withDistributions: Sample = {
   ...shipped('production-4.9', { old: '4.9.7', new: '5.3.3' }),
   asked: ['.', '--plan', 'fixed-roles'],
 };
 
-/** The same in controller mode. */
+/** Groups in controller mode, on machines with unpacked distributions. */
 export const distributionsInControllerMode: Sample = {
   ...shipped('production', { old: '5.2.0', new: '5.3.3' }),
   asked: ['.', '--plan', 'elected-roles'],
   releases: ['5.2.0', '5.3.3'],
 };
 
-/** A group on two machines with units of systemd. */
+/** One group on two machines with systemd units. */
 export const withSystemd: Sample = {
   files: own('units'),
   setUp: systemd({ mq1: '10.0.0.11', mq2: '10.0.0.12' }),
@@ -54,14 +54,14 @@ export const withKubernetes: Sample = {
   asked: ['.', '--plan', 'fixed-roles'],
 };
 
-/** Two groups that the RocketMQ operator runs. */
+/** Two groups managed by the RocketMQ operator. */
 export const withOperator: Sample = {
   files: own('operator'),
   setUp: kubernetes('cluster.yaml'),
   asked: ['.', '--plan', 'fixed-roles'],
 };
 
-/** A group in controller mode, which the operator runs. */
+/** One group in controller mode, managed by the RocketMQ operator. */
 export const operatorInControllerMode: Sample = {
   files: own('operator-controllers'),
   setUp: kubernetes('cluster.yaml'),
@@ -69,12 +69,12 @@ export const operatorInControllerMode: Sample = {
   releases: ['5.1.4', '5.3.3'],
 };
 
-/** A sample that users have, too. */
+/** Uses a sample from `configs/samples`. */
 function shipped(name: string, releases: Releases): Pick<Sample, 'files' | 'setUp'> {
   return onDistributions(path.join(projectRoot, 'configs/samples', name), releases);
 }
 
-/** Such files on the machines that they name in their first lines. */
+/** Places each configuration file of a folder on the host named in its header comment. */
 export function onDistributions(files: string, releases: Releases): Pick<Sample, 'files' | 'setUp'> {
   const hostOf = (file: string) => / on (\S+)$/m.exec(readFileSync(path.join(files, file), 'utf8'))![1]!;
   const confs = globSync('*.conf', { cwd: files }).toSorted();

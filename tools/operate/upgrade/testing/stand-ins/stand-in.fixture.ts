@@ -2,13 +2,15 @@ import type { PortSource } from '../../../../lab/machine/ports.ts';
 import type { Surroundings, UserProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
 
-/** The machines of one user, as the commands of a runbook find them. */
+/** A simulation of the user's machines, on which a runbook's commands can be run. */
 export interface StandIn {
-  /** Everything that runs there, now or after the upgrade. */
+  /** All processes that run before or after the upgrade. */
   readonly processes: readonly UserProcess[];
-  /** Does what the program would do with the files that are there now. Resolves with its output, and throws its error message. */
+  /** Simulates a command, based on the current files. Resolves with its output, or throws its error message. */
   run(command: Command): Promise<string>;
-  /** Does what the runbook leaves to the operator. Absent: none of that matters to these machines. */
+  /**
+   * Simulates the work that the runbook leaves to the operator. Absent if such work has no effect on these machines.
+   */
   doByHand?(work: ManualWork, host: string | null): Promise<void> | void;
 }
 
@@ -16,11 +18,11 @@ export interface StandIn {
 export type Mqadmin = (version: string, words: readonly string[]) => Promise<string>;
 
 export interface UsersFiles extends Surroundings {
-  /** Has the files as they were given to the rehearsal. */
+  /** The folder with the user's files as given to the rehearsal. */
   readonly folder: string;
   readonly ports: PortSource;
   readonly mqadmin: Mqadmin;
 }
 
-/** Makes the machines that files are for; nothing runs. */
+/** Creates the simulated machines for the files, without starting anything. */
 export type SetUp = (files: UsersFiles) => Promise<StandIn>;

@@ -6,7 +6,10 @@ import type { SetUp, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { UserProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
 
-/** Machines on which systemd runs RocketMQ. @param hosts address of each machine by the folder that has its units */
+/**
+ * Simulates machines on which systemd runs RocketMQ.
+ * @param hosts the host address for each folder of units
+ */
 export function systemd(hosts: Readonly<Record<string, string>>): SetUp {
   return async (files) => {
     const found = Object.entries(hosts).flatMap(([folder, host]) =>
@@ -17,7 +20,7 @@ export function systemd(hosts: Readonly<Record<string, string>>): SetUp {
   };
 }
 
-/** A unit as systemd read it last. */
+/** A unit as of the last `daemon-reload`. */
 class Unit {
   readonly file: string;
   readonly host: string;
@@ -48,7 +51,7 @@ class Unit {
     this.#execStart = /^ExecStart=(.*)$/m.exec(readFileSync(path.join(this.#files.folder, this.file), 'utf8'))![1]!;
   }
 
-  /** Folder of the release that it starts. */
+  /** The folder of the release that the unit starts. */
   get release(): string {
     return path.dirname(path.dirname(this.#execStart.split(' ')[0]!));
   }
@@ -65,7 +68,7 @@ class Unit {
 class Systemd implements StandIn {
   readonly #units: readonly Unit[];
   readonly #files: UsersFiles;
-  /** Folders of releases, each with its machine before it. */
+  /** The installed release folders, each prefixed with its host. */
   readonly #installed: Set<string>;
 
   constructor(units: readonly Unit[], files: UsersFiles) {

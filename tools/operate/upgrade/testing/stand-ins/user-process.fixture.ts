@@ -12,39 +12,41 @@ import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { Addresses } from './addresses.fixture.ts';
 import { pairsIn } from './image.fixture.ts';
 
-/** A program of RocketMQ as a machine of the user's starts it. */
+/** A RocketMQ server as one of the user's machines would start it. */
 export interface Program {
   readonly role: Role;
-  /** Release of RocketMQ: `4.9.4`. */
+  /** The RocketMQ release, such as `4.9.4`. */
   readonly version: string;
-  /** Its settings in the words of its machine: those of its file, and what it takes without one. */
+  /** The settings from its file plus defaults, with the user's addresses and paths. */
   readonly pairs: Readonly<Record<string, string>>;
-  /** Address on this machine. */
+  /** The local address on which it listens. */
   readonly listens: string;
-  /** Where a path of its machine is on this one. */
+  /** Maps a path on the simulated machine to a local path. */
   readonly place: (path: string) => string;
-  /** Whether others reach it by what it announces; without a value that is the address of its machine as it sees it. */
+  /**
+   * Whether other servers can reach it at the address that it announces. `undefined` means the default: its own view of
+   * its address.
+   */
   readonly isReached: (announced: string | undefined) => boolean;
 }
 
 export interface Surroundings {
   readonly addresses: Addresses;
   readonly profile: Profile;
-  /** Takes logs, and what processes write apart from the files of the user. */
+  /** The folder for logs and for data that processes write outside the user's files. */
   readonly scratch: string;
   readonly note: Note;
 }
 
-/** Port of each role without a line for it. */
 export const defaultPorts = { namesrv: 9876, controller: 9878, broker: 10911 } as const;
 
-/** A process of Switchlab's own server that runs as the program of the user would. */
+/** A process of Switchlab's own server that stands in for one of the user's servers. */
 export class UserProcess {
   readonly member: SiteMember;
   readonly #around: Surroundings;
   #program: Program;
 
-  /** @param joins only the upgrade starts it */
+  /** @param joins the process does not run until the upgrade starts it */
   constructor(name: string, program: Program, joins: boolean, around: Surroundings) {
     [this.#program, this.#around] = [program, around];
     const { role, pairs, listens } = program;
@@ -79,7 +81,7 @@ export class UserProcess {
     };
   }
 
-  /** What it runs, or ran last. */
+  /** The program that the process runs or last ran. */
   get program(): Program {
     return this.#program;
   }
@@ -88,7 +90,7 @@ export class UserProcess {
     return this.member.prepared.process.state === 'running';
   }
 
-  /** What a running broker has written into its file that it was not started with, with the addresses of the user's machines. */
+  /** The settings that the broker has written to its file since it started, translated to the user's addresses. */
   get writtenSettings(): [key: string, value: string][] {
     const { config, configFile } = this.member.prepared;
     return Object.entries(pairsIn(readFileSync(configFile, 'utf8')))
@@ -104,7 +106,7 @@ export class UserProcess {
     await this.member.prepared.process.start();
   }
 
-  /** What `mqshutdown` does. */
+  /** Stops the process gracefully, as `mqshutdown` does. */
   async end(): Promise<void> {
     await this.member.prepared.process.stop(this.#around.profile.deadlines.stop);
   }
@@ -130,7 +132,7 @@ export class UserProcess {
   }
 }
 
-/** Releases of 4.x are all emulated by one personality of the server, and later ones by the other. */
+/** Switchlab's own server emulates all 4.x releases as `old`, and all later ones as `new`. */
 function targetOf({ version }: Program): Target {
   return referenceTarget(version.startsWith('4.') ? 'old' : 'new');
 }
