@@ -6,17 +6,17 @@ import { type Unchecked, uncheckedKey } from '../../model/cluster/unchecked.ts';
 
 /** A change in the cluster. */
 export interface WatchEvent {
-  /** When it was seen, ms since the epoch. */
+  /** When the change was observed, in ms since the epoch. */
   readonly atMs: number;
   readonly event: 'master' | 'sync-state-set' | 'server' | 'leader' | 'probe' | 'unchecked';
   /** A group, `controllers` or `NameServers`; for `unchecked`, a group or the address of a server. */
   readonly about: string;
   readonly text: string;
-  /** The same in parts, for programs. */
+  /** The content of `text` as separate fields, for programs. */
   readonly facts: Readonly<Record<string, string | number | boolean | readonly string[] | null>>;
 }
 
-/** The changes between two snapshots, causes before their effects. */
+/** Returns the changes between two snapshots, with causes before their effects. */
 export function eventsBetween(before: Snapshot, now: Snapshot): WatchEvent[] {
   const formerGroups = new Map(groupsOf(before).map((group) => [group.name, group]));
   const events = [
@@ -41,7 +41,7 @@ function servers(about: string, before: readonly ServerSnapshot[], now: readonly
   });
 }
 
-/** Each gap is reported when it opens, and not again while it lasts. */
+/** Reports each failed check once when it starts failing, and not again while it keeps failing. */
 function uncheckedEvents(before: readonly Unchecked[], now: readonly Unchecked[]): Untimed[] {
   const known = new Set(before.map(uncheckedKey));
   return now
@@ -103,7 +103,7 @@ function setEvents(before: BrokerGroup, now: BrokerGroup): Untimed[] {
   ];
 }
 
-/** `14:02:11 broker-a: 10.0.1.1:10911 is master, epoch 7; it was 10.0.1.2:10911` */
+/** Formats an event: `14:02:11 broker-a: 10.0.1.1:10911 is master, epoch 7; previously 10.0.1.2:10911` */
 export function eventText({ atMs, about, text }: WatchEvent): string {
   return `${timeText(atMs)} ${oneLine(`${about}: ${text}`)}`;
 }
@@ -112,7 +112,7 @@ export function timeText(ms: number): string {
   return new Date(ms).toLocaleTimeString('sv');
 }
 
-/** One line of JSON. */
+/** Formats an event as one line of JSON. */
 export function eventJson({ atMs, event, about, text, facts }: WatchEvent): string {
   return JSON.stringify({ time: new Date(atMs).toISOString(), event, about, text, ...facts });
 }

@@ -16,7 +16,10 @@ import { watch } from './watch.ts';
 
 const denied = { code: ResponseCode.NO_PERMISSION, remark: 'no permission' };
 
-/** The output of one poll of a server that is NameServer, controller and master, with one answer replaced. */
+/**
+ * Returns the output of one poll of a fake server that acts as NameServer, controller and master, with one response
+ * replaced.
+ */
 async function watched(t: TestContext, code: number, answer: ResponseInit) {
   const { address, answers } = await fakeServer(t);
   const usual = [
@@ -47,7 +50,7 @@ async function watched(t: TestContext, code: number, answer: ResponseInit) {
   return { ...shown, summary: summary.join('\n') };
 }
 
-test('watch does not start at a server that answers without a list of brokers', async (t) => {
+test("watch fails to start if the NameServer's response has no list of brokers", async (t) => {
   const unsupported = { code: ResponseCode.REQUEST_CODE_NOT_SUPPORTED, remark: 'not supported\u001B[2J' };
   await assert.rejects(
     watched(t, RequestCode.GET_BROKER_CLUSTER_INFO, unsupported),
@@ -68,7 +71,7 @@ const requests = [
 ] as const;
 
 for (const [code, what] of requests)
-  test(`a refusal to report ${what} is on the screen, in the events and in the summary`, async (t) => {
+  test(`a rejected request for ${what} is shown on the screen, in the events and in the summary`, async (t) => {
     const { screen, json, summary } = await watched(t, code, denied);
     assert.match(screen, new RegExp(`^NOT CHECKED .*${what}`, 'm'));
     const event = json.find((one) => one.event === 'unchecked' && one.what === what);

@@ -2,17 +2,17 @@ import { secondsText } from '../../base/text/units.ts';
 import type { Attempt } from './probe.ts';
 import type { WatchEvent } from './events.ts';
 
-/** Outages of one kind in one group. Each lasts from the first failed attempt to the next successful one. */
+/** The outages of one kind in one group. Each lasts from the first failed attempt to the next successful one. */
 export interface Outage {
   readonly group: string;
   readonly what: Attempt['what'];
   readonly times: number;
-  /** All of them together. */
+  /** The total duration of these outages. */
   readonly ms: number;
   readonly longestMs: number;
-  /** It lasts. */
+  /** The outage is still ongoing. */
   readonly isOpen: boolean;
-  /** It lasts, and the route has no writable queue in the group. */
+  /** The outage is ongoing because the route has no writable queue in the group. */
   readonly isReadOnly: boolean;
 }
 
@@ -34,7 +34,7 @@ export class Outages {
     const wasReadOnly = this.#readOnly.delete(key);
     if (cause === 'not-writable') this.#readOnly.add(key);
     if (failure !== null) {
-      // A group that returns read-only after a failure would otherwise seem to be still down.
+      // Report when a failed group comes back read-only; otherwise it would seem to be still down.
       if (first !== undefined)
         return cause === 'not-writable' && !wasReadOnly ? event(`${what} remains stopped: ${failure.text}`, null) : [];
       this.#since.set(key, attempt);
@@ -49,7 +49,7 @@ export class Outages {
     return event(`${what} works again after ${secondsText(ms)}`, ms);
   }
 
-  /** Those that are over first. */
+  /** Returns the finished outages, followed by the ongoing ones. */
   all(nowMs: number): Outage[] {
     const open = Array.from(this.#since, ([key, { group, what, beganMs }]): Outage => {
       const ms = nowMs - beganMs;

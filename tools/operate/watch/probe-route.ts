@@ -10,7 +10,9 @@ import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import type { TopicRouteData } from '../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
 
-/** Why an attempt failed. Except for `error`, the route ruled it out and no request was sent. */
+/**
+ * Why a probe attempt failed. For every cause except `error`, the route ruled the attempt out and no request was sent.
+ */
 export interface Failure {
   readonly cause: 'no-route' | 'no-master' | 'not-writable' | 'not-readable' | 'error';
   readonly text: string;
@@ -20,9 +22,9 @@ export const errorFailure = (thrown: unknown): Failure => ({ cause: 'error', tex
 
 const noRoute: Failure = { cause: 'no-route', text: 'the group is not in the route of the topic' };
 
-/** Where the probe may send and read, by the latest route of its topic. */
+/** Decides where the probe may send and read, based on the latest route of its topic. */
 export class ProbeRoute {
-  /** Every group that the route has had. */
+  /** Every group that has ever been in the route. */
   readonly groups = new Set<string>();
   readonly #namesrv: Pick<NamesrvCalls, 'topicRoute'>;
   readonly #topic: string;
@@ -36,18 +38,27 @@ export class ProbeRoute {
     [this.#namesrv, this.#topic] = [namesrv, topic];
   }
 
-  /** Throws when no route is to be had; the last one then stays in use, as in a stock client. */
+  /**
+   * Fetches the route. Throws if none is available; the previous route then stays in use, as in Apache RocketMQ's
+   * clients.
+   */
   refresh(): Promise<void> {
-    // One request at a time: a late answer must not replace a newer one.
+    // Allow one request at a time, so that a late response cannot replace a newer one.
     return (this.#request ??= this.#fetch().finally(() => (this.#request = null)));
   }
 
-  /** A withdrawn route is used for a group only until a send fails there. */
+  /**
+   * Records a failed send. After the NameServer has dropped the topic, the old route is used for a group only until a
+   * send to it fails.
+   */
   sendFailed(group: string): void {
     if (this.#isWithdrawn) this.#dropped.add(group);
   }
 
-  /** Brokers accept sends whatever the permissions say: only producers enforce them. */
+  /**
+   * Returns the master and writable queues of a group. The probe must check permissions itself, because only producers
+   * enforce them; brokers accept sends regardless.
+   */
   forSending(group: string): { readonly address: string; readonly queues: readonly MessageQueue[] } | Failure {
     const route = this.#routeOf(group);
     if (route === null) return noRoute;
@@ -67,7 +78,7 @@ export class ProbeRoute {
     return { cause: 'not-readable', text: 'the route has no readable queue in this group' };
   }
 
-  /** The route with the queues of one group alone; null: it has none. */
+  /** Returns the route restricted to one group's queues; null if the group has none. */
   #routeOf(group: string): TopicRouteData | null {
     const queueDatas = this.#route?.queueDatas.filter(({ brokerName }) => brokerName === group) ?? [];
     return queueDatas.length === 0 || this.#dropped.has(group) ? null : { ...this.#route!, queueDatas };

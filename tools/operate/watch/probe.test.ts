@@ -7,7 +7,10 @@ import { type Attempt, Probe } from './probe.ts';
 const { GET_ROUTEINFO_BY_TOPIC, SEND_MESSAGE_V2, PULL_MESSAGE, GET_ALL_SUBSCRIPTIONGROUP_CONFIG } = RequestCode;
 const noTopic = { code: ResponseCode.TOPIC_NOT_EXIST };
 
-/** A probe of one broker that is also the NameServer. Like a real broker, it stores messages whatever the route says. */
+/**
+ * Creates a probe against a fake broker that is also the NameServer. Like a real broker, it accepts messages regardless
+ * of the route.
+ */
 async function probed(t: TestContext, topic = 'Orders') {
   const server = await fakeServer(t);
   const { address, answers, reached } = server;
@@ -33,7 +36,7 @@ async function probed(t: TestContext, topic = 'Orders') {
   return { ...server, probe, setRoute, round };
 }
 
-test('a group gets no send while its queues are read-only, and no pull while they are write-only', async (t) => {
+test('the probe does not send to a group with read-only queues, or pull from one with write-only queues', async (t) => {
   const { setRoute, round } = await probed(t);
   assert.deepEqual(await round(), { sends: 1, pulls: 1, cause: undefined });
   setRoute(4);
@@ -48,7 +51,7 @@ test('a group that is read-only from the start is reported', async (t) => {
   assert.deepEqual(await round(), { sends: 0, pulls: 0, cause: 'not-writable' });
 });
 
-test('queues and groups that have left the route get no send', async (t) => {
+test('the probe does not send to queues or groups that have left the route', async (t) => {
   const { setRoute, round, fields } = await probed(t);
   await round();
   setRoute(6, 1);
@@ -58,19 +61,19 @@ test('queues and groups that have left the route get no send', async (t) => {
   assert.deepEqual(await round(), { sends: 1, pulls: 1, cause: 'no-route' });
 });
 
-test('a send names no template from which a broker could create the topic', async (t) => {
+test('a probe message names no default topic from which a broker could create the topic', async (t) => {
   const { round, fields } = await probed(t);
   await round();
   const { b: topic, c: defaultTopic } = fields.get(SEND_MESSAGE_V2)!;
   assert.equal(defaultTopic, topic);
 });
 
-test('a retry topic is rejected, since a broker creates it without a template', async (t) => {
+test('a retry topic is rejected, because a send would create it', async (t) => {
   const { probe } = await probed(t, '%RETRY%billing');
   await assert.rejects(probe.findTopic(), /retry topic/);
 });
 
-test('sends outlast a restart of the NameServer, and end when the broker lacks the topic too', async (t) => {
+test('sends continue while the NameServer lacks the route, and stop once the broker lacks the topic too', async (t) => {
   const { answers, setRoute, round } = await probed(t);
   await round();
   answers.set(GET_ROUTEINFO_BY_TOPIC, noTopic);
@@ -82,7 +85,7 @@ test('sends outlast a restart of the NameServer, and end when the broker lacks t
   assert.equal((await round()).sends, 1);
 });
 
-test('no pull goes to a broker on which it might create the consumer group', async (t) => {
+test('the probe does not pull from a broker on which that might create the consumer group', async (t) => {
   for (const answer of [response({ subscriptionGroupTable: {} }), { code: ResponseCode.NO_PERMISSION }]) {
     const { answers, probe, round } = await probed(t);
     answers.set(GET_ALL_SUBSCRIPTIONGROUP_CONFIG, answer);

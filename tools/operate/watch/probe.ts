@@ -16,11 +16,11 @@ export interface Attempt {
   readonly what: 'sending' | 'reading';
   readonly beganMs: number;
   readonly endedMs: number;
-  /** Null: it worked. */
+  /** Null if the attempt succeeded. */
   readonly failure: Failure | null;
 }
 
-/** Null: it worked. */
+/** Null means success. */
 type Result = Failure | 'skipped' | null;
 
 /** How long a round waits for a new route. */
@@ -40,9 +40,9 @@ export class Probe implements AsyncDisposable {
   readonly #topic: string;
   readonly #busy = new Set<string>();
   readonly #last = new Map<string, Stored>();
-  /** Sends to each group so far, which selects the next queue. */
+  /** The number of sends to each group so far, used to select the next queue. */
   readonly #sends = new Map<string, number>();
-  /** Groups that are not read, with the reason. */
+  /** Groups from which the probe does not read, with the reason. */
   readonly #unread = new Map<string, string>();
   readonly #route: ProbeRoute;
   readonly #toolsGroup: ToolsGroup;
@@ -59,14 +59,17 @@ export class Probe implements AsyncDisposable {
     return Array.from(this.#unread, ([subject, reason]) => ({ subject, what: 'reading', reason }));
   }
 
-  /** Throws what a NameServer answers for a topic that is not there, and for a topic that a send can create. */
+  /** Fetches the topic's route. Throws if the topic does not exist, or is a retry topic, which a send could create. */
   async findTopic(): Promise<void> {
     if (this.#topic.startsWith('%RETRY%'))
       throw new Error('A send to a retry topic can create that topic and its consumer group.');
     await this.#route.refresh();
   }
 
-  /** An attempt that is still in progress is not repeated, and does not delay the others. */
+  /**
+   * Sends to and reads from every group once. An attempt that is still in progress is not repeated, and does not delay
+   * the others.
+   */
   async round(report: (attempt: Attempt) => void): Promise<void> {
     // Like other clients, the probe keeps the last route while no NameServer responds.
     await Promise.race([this.#route.refresh().catch(() => undefined), delay(routeWaitMs, undefined, { ref: false })]);
@@ -107,7 +110,7 @@ export class Probe implements AsyncDisposable {
     const count = this.#sends.get(group) ?? 0;
     this.#sends.set(group, count + 1);
     const queue = queues[count % queues.length]!;
-    // The topic is its own template: a broker that lacks the topic has nothing to create it from.
+    // Use the topic as its own `defaultTopic`, so that a broker that lacks it has no template from which to create it.
     const message = { body: Buffer.from('switchlab watch'), tags: 'switchlab-watch', defaultTopic: this.#topic };
     const { outcome } = await this.#operator.send(address, 'switchlab-watch', queue, message);
     if (outcome.queueOffset === null) throw new Error(`${address} answered ${outcome.code}, ${outcome.remark}`);

@@ -19,10 +19,10 @@ export interface Size {
 }
 
 const heading = ['GROUP', 'BROKER', 'ROLE', 'BEHIND', 'SENDS/S'];
-/** Columns that can be shortened, the longest names first, and what is left of them. */
+/** The columns that may be shortened (broker, then group), and their minimum width. */
 const [nameColumns, nameMin] = [[1, 0], 16];
 
-/** A snapshot as lines that fit the size. Brokers that do not fit are counted. */
+/** Renders a snapshot as lines that fit the screen. Brokers that do not fit are summarized as a count. */
 export function renderSnapshot(now: Snapshot, { columns, rows }: Size): string[] {
   const { controllers, namesrvs, unchecked } = now;
   const others = [
@@ -37,7 +37,7 @@ export function renderSnapshot(now: Snapshot, { columns, rows }: Size): string[]
   return [...table([heading, ...shown], columns), ...(left === 0 ? [] : [`and ${left} more brokers`]), '', ...others];
 }
 
-/** The events with the reasons scroll away; this line stays. */
+/** Lists what could not be checked. This line stays on the screen, whereas the events with the reasons scroll away. */
 function uncheckedLines(unchecked: Snapshot['unchecked']): string[] {
   const parts = Array.from(
     Map.groupBy(unchecked, ({ what }) => what),
@@ -58,7 +58,7 @@ function table(rows: readonly (readonly string[])[], columns: number): string[] 
   return tableLines(rows.map((row) => row.map((cell, i) => shortened(cell, widths[i]!))));
 }
 
-/** Without its middle: names differ at their ends. */
+/** Shortens a text by removing its middle, because names tend to differ at their ends. */
 function shortened(text: string, length: number): string {
   if (text.length <= length) return text;
   const end = Math.floor(length / 2);

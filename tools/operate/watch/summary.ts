@@ -12,7 +12,7 @@ export class Tally {
   readonly #lastMasters = new Map<string, unknown>();
   /** How often the master of each group changed to another broker. */
   readonly masters = new Map<string, number>();
-  /** What was not checked at some time, with the latest reason. */
+  /** Everything that could not be checked at some point, with the latest reason. */
   readonly unchecked = new Map<string, Unchecked>();
 
   addUnchecked(unchecked: readonly Unchecked[]): void {
@@ -23,7 +23,7 @@ export class Tally {
     this.events += events.length;
     for (const { event, about, facts } of events) {
       if (event !== 'master') continue;
-      // A master that returns after a time without one is not another master.
+      // The same broker becoming master again after a period without a master is not a change of master.
       const former = facts.former ?? this.#lastMasters.get(about);
       this.#lastMasters.set(about, facts.master ?? former);
       if (facts.master !== null && facts.master !== former) this.masters.set(about, (this.masters.get(about) ?? 0) + 1);

@@ -2,13 +2,17 @@ import type { GroupCalls } from '../../../reference-impl/client/group-calls.ts';
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import { isTooLarge, refusalText, unreachableOf } from '../../model/cluster/unreachable.ts';
 
-/** How long an answer is reused. A broker with a few dozen consumer groups is asked before every pull, one with 1000 every 10 s. */
+/**
+ * How long a response is cached, per consumer group in it. A broker with a few dozen groups is queried before every
+ * pull; one with 1000 groups, every 10 s.
+ */
 const reuseMsPerGroup = 10;
 const reuseRefusalMs = 60_000;
 
 /**
- * A pull creates its consumer group on a broker that lacks it. Brokers create TOOLS_CONSUMER when they start, but it can be deleted.
- * Only the request for all groups finds that out: the request for a single group creates it, too.
+ * Checks that the consumer group `TOOLS_CONSUMER` exists, because a pull would create it on a broker that lacks it.
+ * Brokers create it at startup, but it can be deleted. The check must list all groups: the request for a single group
+ * also creates it.
  */
 export class ToolsGroup {
   readonly #calls: Pick<GroupCalls, 'subscriptionGroups'>;
@@ -18,7 +22,10 @@ export class ToolsGroup {
     this.#calls = calls;
   }
 
-  /** Why a pull from this broker might create the group; null: the group exists. Throws if the broker does not answer. */
+  /**
+   * Returns why a pull from this broker might create the group; null if the group exists. Throws if the broker does not
+   * respond.
+   */
   async obstacleAt(address: string): Promise<string | null> {
     const last = this.#answers.get(address);
     if (last !== undefined && performance.now() < last.untilMs) return last.obstacle;

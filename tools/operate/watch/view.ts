@@ -10,13 +10,13 @@ export interface View {
   end(): void;
 }
 
-/** A line for each event, for people or programs. */
+/** Returns a view that prints one line per event, as text or JSON. */
 export function lines(print: (line: string) => void, asJson: boolean): View {
   const text = asJson ? eventJson : eventText;
   return { show: (_, events) => events.forEach((event) => print(text(event))), end: () => undefined };
 }
 
-/** For a terminal that does not report its size. */
+/** The size assumed for a terminal that does not report one. */
 const usualSize = { columns: 80, rows: 24 };
 /** Lines of the screen that are reserved for events. */
 const eventRows = 5;
@@ -24,7 +24,10 @@ const eventRows = 5;
 const otherScreen = { begin: '\u001B[?1049h\u001B[?25l', end: '\u001B[?25h\u001B[?1049l' };
 const [home, clearLine, clearBelow] = ['\u001B[H', '\u001B[K', '\u001B[J'];
 
-/** A screen of its own: the cluster above, the last events below. What was there before comes back at the end. */
+/**
+ * Returns a full-screen view with the cluster at the top and the latest events below. It uses the alternate screen, so
+ * the previous content is restored at the end.
+ */
 export function screen(stream: Pick<WriteStream, 'columns' | 'rows' | 'write'>): View {
   const past: string[] = [];
   stream.write(otherScreen.begin);

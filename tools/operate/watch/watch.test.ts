@@ -60,7 +60,7 @@ const tallyOf = (events: readonly WatchEvent[]) => {
 const texts = (before: Snapshot, now: Snapshot) =>
   eventsBetween(before, now).map(({ about, text }) => `${about}: ${text}`);
 
-test('a failover is told in the order in which it happens', () => {
+test('the events of a failover are reported in causal order', () => {
   const brokers = [broker(one, gone), broker(other)];
   assert.deepEqual(texts(snapshot(), snapshot({ master: other, epoch: 7, inSync: [other], brokers })), [
     `broker-a: ${one} is not running (connection refused)`,
@@ -69,19 +69,19 @@ test('a failover is told in the order in which it happens', () => {
   ]);
 });
 
-test('what is there at the beginning is told, and nothing while nothing changes', () => {
+test('the initial state is reported as events, and an unchanged cluster produces none', () => {
   const first = ['controllers: 10.0.0.1:9878 is the leader', `broker-a: ${one} is master, epoch 6`];
   assert.deepEqual(texts(emptySnapshot, snapshot()), first);
   assert.deepEqual(texts(snapshot(), snapshot({ brokers: [broker(one, { sendsPerSecond: 3 }), broker(other)] })), []);
 });
 
-test('without a leading controller nobody knows the epoch: that is no change of it', () => {
+test('an epoch that is unknown while there is no controller leader is not reported as a change', () => {
   const alone = snapshot({ inSync: null }, { controllers: [controllerAt(1, { address: '10.0.0.1:9878' })] });
   assert.deepEqual(texts(snapshot(), alone), ['controllers: no leader']);
   assert.deepEqual(texts(alone, snapshot()), ['controllers: 10.0.0.1:9878 is the leader']);
 });
 
-test('a master that is elected again has a new epoch', () => {
+test('a master that is re-elected is reported with its new epoch', () => {
   assert.deepEqual(texts(snapshot(), snapshot({ epoch: 7 })), [`broker-a: ${one} is master again, epoch 7`]);
   const [event] = eventsBetween(snapshot(), snapshot({ epoch: 7 }));
   assert.deepEqual(JSON.parse(eventJson(event!)), {
@@ -95,7 +95,7 @@ test('a master that is elected again has a new epoch', () => {
   });
 });
 
-test('the picture has who is master, who is behind and who is silent, in 80 columns', () => {
+test('the screen shows the master, lagging slaves and unresponsive brokers within 80 columns', () => {
   const brokers = [broker(one), broker(other, endingAt(0)), broker('10.0.1.3:10911', gone)];
   const lines = renderSnapshot(snapshot({ brokers, inSync: [one] }), { columns: 80, rows: 24 });
   assert.match(lines[1]!, /^broker-a +10\.0\.1\.1:10911 +master, epoch 6 +812$/);
@@ -104,7 +104,7 @@ test('the picture has who is master, who is behind and who is silent, in 80 colu
   assert.ok(lines.every(({ length }) => length <= 80));
 });
 
-test('a long event goes on in the next line', () => {
+test('a long event wraps onto the next line', () => {
   const line = `14:02:11 broker-a: ${'word '.repeat(30)}end`;
   const lines = folded(line, 80);
   assert.equal(folded(`14:02:11 ${'x'.repeat(100)}`, 80).length, 2);
@@ -113,7 +113,7 @@ test('a long event goes on in the next line', () => {
   assert.equal(lines.map((part) => part.trim()).join(' '), line);
 });
 
-test('an outage lasts from the first attempt that failed to the first that works', () => {
+test('an outage lasts from the first failed attempt to the next successful one', () => {
   const outages = new Outages();
   const tried = (beganMs: number, text: string | null): Attempt => {
     const failure = text === null ? null : ({ cause: 'no-master', text } as const);
@@ -147,12 +147,12 @@ test('a group that returns read-only after a failure is reported as such, once',
   assert.equal(lines.at(-1), 'broker-a: sending has been stopped for 3.0 s: no writable queue.');
 });
 
-test('a replica is not shown as a plain slave because no controller reports on it', () => {
+test('a replica on which no controller reports is shown as "sync unknown", not as a plain slave', () => {
   const lines = renderSnapshot(snapshot({ inSync: null }), { columns: 80, rows: 24 });
   assert.match(lines[2]!, /sync unknown/);
 });
 
-/** What a terminal of this size shows at last, and what it was told beside text. */
+/** Returns the lines that a terminal of this size shows, and the control sequences that it received. */
 function shownOn(columns: number, rows: number, now: Snapshot) {
   let written = '';
   const write = (text: string) => (written = text) !== '';
@@ -163,7 +163,7 @@ function shownOn(columns: number, rows: number, now: Snapshot) {
 }
 const many = Array.from({ length: 40 }, (_, i) => broker(`10.0.2.${i}:10911`));
 
-test('a cluster that is larger than the screen leaves room for events, servers and controllers', () => {
+test('a cluster too large for the screen still leaves room for events, NameServers and controllers', () => {
   const { lines } = shownOn(80, 24, snapshot({ brokers: [broker(one), ...many] }));
   assert.ok(lines.length < 24);
   assert.match(
@@ -172,7 +172,7 @@ test('a cluster that is larger than the screen leaves room for events, servers a
   );
 });
 
-test('long names leave room for what is said of them', () => {
+test('long names are shortened so that the other columns stay visible', () => {
   const name = (number: number) => `broker-a-${number}.broker.rocketmq-production.svc.cluster.local:10911`;
   const brokers = [broker(name(0)), broker(name(1), gone)];
   const controllers = [7, 8, 9].map((number) => controllerAt(0, { ...gone, address: name(number), metadata: null }));
@@ -183,11 +183,11 @@ test('long names leave room for what is said of them', () => {
   assert.equal(lines.join().match(/SILENT/g)!.length, 4);
 });
 
-test('a terminal that does not know its size has a usual one', () => {
+test('a terminal that reports no size is treated as 80 by 24', () => {
   assert.deepEqual(shownOn(0, 0, snapshot()), shownOn(80, 24, snapshot()));
 });
 
-test('what servers say is text, and no command for a terminal', () => {
+test('control characters from servers are escaped in all output', () => {
   const name = 'broker\u001B[2J';
   const now = snapshot({
     name,
@@ -201,7 +201,7 @@ test('what servers say is text, and no command for a terminal', () => {
   assert.doesNotMatch(all.join(''), /\p{Cc}/u);
 });
 
-test('what happens all week long is told in a few lines', () => {
+test('a thousand repeated failovers and outages are summarized in a few lines', () => {
   const [tally, outages] = [new Tally(), new Outages()];
   const now = snapshot({ master: other, epoch: 7 });
   for (let i = 0; i < 1000; i++) {
@@ -217,7 +217,7 @@ test('what happens all week long is told in a few lines', () => {
   ]);
 });
 
-test('who ends a watch does not wait for a server that is silent', async (t) => {
+test('stopping watch does not wait for an unresponsive server', async (t) => {
   const { address, answers, reached } = await fakeServer(t);
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({}));
   const [client, end] = [clientFor(t, { answerMs: 600_000 }), new AbortController()];
@@ -234,11 +234,11 @@ test('who ends a watch does not wait for a server that is silent', async (t) => 
   const isAgain = (count: number) => count > 1;
   await until('it looks again', () => reached.length, isAgain, { deadlineMs: 60_000 });
   end.abort();
-  // Had it waited for the request to time out, the silence would be an event.
+  // If `watch` had waited for the request to time out, the timeout would be an event.
   assert.match((await over)[0]!, /: nothing changed\.$/);
 });
 
-test('a master that restarts is not counted as another master', () => {
+test('a master that restarts is not counted as a change of master', () => {
   const down = snapshot({ inSync: null }, { namesrvs: [namesrvWith([])] });
   const through = (last: Snapshot) =>
     tallyOf([...eventsBetween(snapshot(), down), ...eventsBetween(down, last)]).masters;

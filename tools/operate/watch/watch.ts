@@ -21,9 +21,9 @@ export interface WatchOptions {
   /** The topic that the probe writes to and reads; null: no probe. */
   readonly probeTopic: string | null;
   readonly say: (line: string) => void;
-  /** Made once the cluster has answered. */
+  /** Creates the view. Called only after the cluster has responded. */
   readonly viewOf: () => View;
-  /** Ends it. */
+  /** Stops watching. */
   readonly signal: AbortSignal;
 }
 
