@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { durationOf } from './arguments.ts';
 
-test('the longest time can be typed in any unit: a campaign prints it in seconds', () => {
+test('the maximum duration is accepted in every unit, since a campaign prints it in seconds', () => {
   assert.deepEqual(['2073600s', '34560m', '576h'].map(durationOf), [2_073_600, 2_073_600, 2_073_600]);
   assert.throws(() => durationOf('577h'), /at most 576h/);
 });

@@ -1,14 +1,14 @@
 import { InvalidArgumentError } from 'commander';
 import type { Shard } from '../suite/report/types.ts';
 
-/** A command line argument that must be a positive integer. */
+/** Parses a command-line argument that must be a positive integer. */
 export function positiveInteger(text: string): number {
   const value = Number(text);
   if (!Number.isSafeInteger(value) || value < 1) throw new InvalidArgumentError('must be a positive integer');
   return value;
 }
 
-/** `2/4` is the second of four parts. */
+/** Parses a shard such as `2/4`, the second of four parts. */
 export function shardOf(text: string): Shard {
   const [index, of] = (/^(\d{1,4})\/(\d{1,4})$/.exec(text) ?? []).slice(1).map(Number);
   if (index === undefined || of === undefined || index < 1 || index > of)
@@ -16,10 +16,10 @@ export function shardOf(text: string): Shard {
   return { index, of };
 }
 
-/** Longer is more than a timer holds. */
+/** The maximum duration, 24 days. A Node.js timer cannot wait much longer. */
 const longestSeconds = 24 * 24 * 3600;
 
-/** `10m`, `90s` or `1h`, in seconds. */
+/** Parses a duration such as `10m`, `90s` or `1h` into seconds. */
 export function durationOf(text: string): number {
   const [, count, unit] = /^(\d{1,7})([smh])$/.exec(text) ?? [];
   if (count === undefined || unit === undefined)

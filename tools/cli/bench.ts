@@ -18,7 +18,7 @@ const program = ownProgram('bench').description(
   'Measures throughput, start-up time and failover time, to compare releases.',
 );
 
-/** A measurement of one target. */
+/** Adds a subcommand that measures one target. */
 function measurement(name: string, description: string): Command {
   return program.command(name).description(description).option('--target <list>', targetForms, 'reference');
 }

@@ -83,7 +83,7 @@ async function releaseOf(option: string, typed: string): Promise<string> {
   return release;
 }
 
-/** The oldest first. */
+/** Returns the known releases from `--from` to `--to`, oldest first. */
 async function releasesOf({ from, to }: Options): Promise<string[]> {
   const known = (await releasesKnownHere()).map(({ version }) => version);
   const ends = [await releaseOf('--from', from), await releaseOf('--to', to ?? known[0]!)] as const;
@@ -106,7 +106,7 @@ async function bisect(typed: string, options: Options): Promise<number> {
   await using _scratch = await watchedScratch();
   const run = `${new Date().toISOString().replaceAll(/[:.]/g, '-')}-bisect`;
   await using _held = await holdRunFolder(run);
-  // A failure is an answer here.
+  // Cache failures too: for bisection, a failure is a valid result.
   const cache = new CellCache(await cacheFolder('bisect'), [...lasting, 'fail']);
   const screen = screenOf(options.json ? process.stderr : process.stdout);
   const surroundings = { run, cache, useCache: options.cache, stop: interrupted, screen };
@@ -144,7 +144,7 @@ program.action(async (typed: string, options: Options) => {
     if (interrupted.aborted) process.exitCode = interruptedCode(interrupted);
     else printError(thrown);
   }
-  // A download may still go on.
+  // Exit explicitly, because a download may still be in progress.
   if (interrupted.aborted) process.exit();
 });
 await program.parseAsync();

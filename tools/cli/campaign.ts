@@ -22,7 +22,7 @@ import { outputArguments } from '../base/paths/user-folder.ts';
 interface Options {
   readonly target: string;
   readonly from?: string;
-  /** Seconds. */
+  /** The duration in seconds. */
   readonly for: number;
   readonly seed: number;
   readonly conf?: string;
@@ -71,7 +71,7 @@ async function campaign(options: Options): Promise<number> {
   const variants = variantsOf([conf, against].filter((typed) => typed !== undefined));
   const target = await settleTargets(options.target);
   const origin = options.from === undefined ? {} : { from: await settleOrigin(options.from, target) };
-  // Their time-outs are those of production, and so is what they cost.
+  // With the user's configuration, use production timeouts, so that the measured downtime is realistic.
   const profile = options.profile ?? (conf === undefined ? null : 'documented');
   const name = options.name ?? campaignName(new Date());
   await using _held = await holdCampaign(runFolderOf(name));
@@ -96,7 +96,7 @@ async function campaign(options: Options): Promise<number> {
   return exitCodeOf(journal);
 }
 
-/** The target of `--from` as scenarios name it, ready to start. Throws `SetupError`. */
+/** Resolves and prepares the target of `--from`, and returns its name for use in scenarios. Throws `SetupError`. */
 async function settleOrigin(typed: string, target: string): Promise<string> {
   const settled = absoluteTargets(await settleTargets(typed));
   const from = parseOneTarget(settled);
@@ -106,7 +106,7 @@ async function settleOrigin(typed: string, target: string): Promise<string> {
   return settled;
 }
 
-/** The options as they are typed. */
+/** Formats the options as command-line arguments. */
 function commandLine(options: Options): string {
   const asked = { ...options, for: `${options.for}s` };
   const words = Object.entries(asked).flatMap(([name, value]) => [`--${name}`, String(value)]);
@@ -121,7 +121,7 @@ program.action(async (options: Options) => {
   }
   if (!interrupted.aborted) return;
   process.exitCode = interruptedCode(interrupted);
-  // A download may still go on.
+  // Exit explicitly, because a download may still be in progress.
   process.exit();
 });
 await program.parseAsync();

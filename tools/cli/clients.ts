@@ -84,7 +84,7 @@ function needsProxy(feature: ClientFeature): boolean {
   return feature.startsWith('grpc-');
 }
 
-/** The master of the first group is killed, and comes back when another one has taken over. */
+/** Kills the master of the first group, and restarts it after another broker has taken over. */
 async function loseMaster(name: ClusterName, cluster: LocalCluster): Promise<void> {
   const { deadlines } = readProfile(cluster.profile);
   const [first] = await groupsOf(cluster);

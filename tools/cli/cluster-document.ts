@@ -5,7 +5,10 @@ import { type ClusterName, nameOption, type LocalCluster, clusterFolder } from '
 import { groupsOf, serversOf } from '../lab/local-cluster/status.ts';
 import { unfinishedStart } from '../lab/local-cluster/claim.ts';
 
-/** What `--json` prints of a cluster as it is now; `cluster` is null, and there is no address, when none stands. */
+/**
+ * Builds the `--json` output for a cluster's current state. If no cluster is up, `cluster` is null and there are no
+ * addresses.
+ */
 export async function clusterDocument(name: ClusterName, cluster: LocalCluster | null) {
   if (cluster === null) return { name, cluster, servers: [], groups: [], unfinishedStart: null };
   const [servers, groups] = await Promise.all([serversOf(cluster), groupsOf(cluster)]);
@@ -16,16 +19,16 @@ export async function clusterDocument(name: ClusterName, cluster: LocalCluster |
     namesrvAddr: addresses('namesrv').join(';'),
     controllerAddr: addresses('controller').join(';'),
     brokerAddrs: addresses('broker'),
-    /** For clients that speak gRPC; empty without a Proxy. */
+    /** The endpoint for gRPC clients; empty without a Proxy. */
     proxyAddr: addresses('proxy').join(';'),
-    /** Of the first group; `groups` has that of each. */
+    /** The master of the first group. `groups` has the master of each. */
     master: masters[0] ?? null,
     groups,
     servers,
     /** Null when `up` has finished. */
     unfinishedStart: await unfinishedStart(name, cluster),
     folder: clusterFolder(name),
-    /** Has what clients sign with, as mqadmin reads it; null: nobody checks that. */
+    /** The path of the `tools.yml` with the clients' credentials; null without access control. */
     account: existsSync(toolsFile(clusterFolder(name))) ? toolsFile(clusterFolder(name)) : null,
     down: ownCommand('cluster', `down${nameOption(name)}`),
     cluster,

@@ -6,7 +6,7 @@ import { clusterFolder, type LocalCluster } from '../lab/local-cluster/state.ts'
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { commandsToTry } from './commands-to-try.ts';
 
-test('the lines to try can be typed where a folder has a blank in its name', async (t) => {
+test('suggested commands quote a folder whose name contains a space', async (t) => {
   await using folder = await temporaryFolder();
   const { XDG_STATE_HOME: before = '' } = process.env;
   t.after(() => (process.env.XDG_STATE_HOME = before));

@@ -9,12 +9,12 @@ import {
   type LocalServer,
 } from '../lab/local-cluster/state.ts';
 
-/** Command lines that work on a cluster as it stands, for somebody who looks at one for the first time. */
+/** Returns example commands that work on a running cluster, for first-time users. */
 export function commandsToTry(name: ClusterName, { processes }: LocalCluster): string[] {
   const servers = processes.flatMap((process) => process.servers);
   const first = (role: LocalServer['role']) => servers.find((server) => server.role === role);
   const [namesrv, controller, broker] = [first('namesrv'), first('controller'), first('broker')];
-  // With access control, its account is there.
+  // With access control, the commands find their account in the cluster's folder.
   const home = existsSync(toolsFile(clusterFolder(name))) ? `ROCKETMQ_HOME=${quoted(clusterFolder(name))} ` : '';
   const admin = (args: string) => home + ownCommand('mqadmin', args);
   const own = (verb: string) => ownCommand('cluster', `${verb}${nameOption(name)}`);

@@ -5,28 +5,28 @@ import { shownSample } from '../base/paths/user-folder.ts';
 import { helpColumns, ownCommandForPrograms } from './program.ts';
 import { tableLines } from '../base/text/table.ts';
 
-/** One command of `switchlab`; each has an npm script of its name. */
+/** One subcommand of `switchlab`. Each also has an npm script of the same name. */
 export interface SwitchlabCommand {
   readonly name: string;
-  /** Module that runs it, from here. */
+  /** The module that runs the command, relative to this file. */
   readonly script: string;
   readonly about: string;
-  /** What is typed behind the name, and what it is for. Empty: its own help has examples. */
+  /** Example arguments, each with a description. Empty if the command's own help has examples. */
   readonly examples: readonly Example[];
-  /** It has no `--help`. */
+  /** The command does not support `--help`. */
   readonly mute?: true;
 }
 
 type Example = readonly [line: string, what: string, output?: 'for programs'];
 
 interface CommandGroup {
-  /** What somebody wants who looks here. */
+  /** The heading in the help, named after the user's goal. */
   readonly title: string;
   readonly commands: readonly SwitchlabCommand[];
 }
 
 const bin = '../../reference-impl/bin';
-/** As it can be typed: servers take files from the folder that they are started in. */
+/** Returns a sample's path relative to the working folder, against which servers resolve their files. */
 const sample = (file: string) => path.relative(process.cwd(), path.join(projectRoot, 'configs/samples', file));
 
 const operating: readonly SwitchlabCommand[] = [
@@ -279,7 +279,7 @@ export const commandGroups: readonly CommandGroup[] = [
 
 export const commands: readonly SwitchlabCommand[] = commandGroups.flatMap((group) => group.commands);
 
-/** Examples of a command as its help ends with them. */
+/** Formats the examples at the end of a command's help. */
 export function renderExamples({ name, examples }: SwitchlabCommand): string {
   const lines = examples.map(([line, what, output]) => {
     return [output === undefined ? ownCommand(name, line) : ownCommandForPrograms(name, line), what] as const;

@@ -14,7 +14,7 @@ interface Options {
 
 const runsAtATime = 2;
 
-/** Returns 0 if every issue showed on its affected release and not on its fixed one. */
+/** Returns 0 if every issue was reproduced on its affected release and not on its fixed one. */
 export async function trackRecord(ids: string | true, options: Options, stop: AbortSignal): Promise<number> {
   if (isPackage) throw new SetupError('--track-record writes to matrix/track-record: run it in a checkout.');
   const asked = ids === true ? unrecordedIssues(options.shard ?? null).map(({ id }) => id) : ids.split(',');
@@ -22,7 +22,7 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
   for (const one of asked) left.push(...(await plannedRuns(one, isAvailable)));
   if (left.length === 0) console.log('Every scenario has a recorded result. To repeat some, specify their issues.');
   let unexpected = 0;
-  // Repetitions of one run share a result folder, so they follow each other.
+  // Repetitions of one run share a result folder, so they run sequentially.
   const queue = [...Map.groupBy(left, ({ issue, release }) => `${issue.id}@${release}`).values()];
   const work = async () => {
     for (let same = queue.shift(); same !== undefined; same = queue.shift())

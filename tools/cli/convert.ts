@@ -12,7 +12,7 @@ import type { ConversionSummary } from '../lab/upgrade/store-conversion.ts';
 import { positiveInteger } from './arguments.ts';
 import { attempt, ownProgram } from './program.ts';
 
-// Every record leaves some short texts behind. Without this the space for them grows with the log, by 100 MB.
+// Each record creates short-lived strings. Without this flag, V8's young generation grows with the log, by 100 MB.
 setFlagsFromString('--semi-space-growth-factor=1');
 
 interface Options {
@@ -49,7 +49,7 @@ const program = ownProgram('convert')
 program.action((stores: string[], options: Options) =>
   attempt(async () => {
     try {
-      // An option of several words takes the stores behind it too.
+      // `--lines` is variadic, so it also consumes store folders that follow it.
       const lines = options.lines ?? [];
       const behind = lines.filter((word) => existsSync(fromUser(word)) && statSync(fromUser(word)).isDirectory());
       const others = lines.filter((word) => !behind.includes(word));

@@ -10,14 +10,15 @@ import { isAddress } from '../model/cluster/same-server.ts';
 
 interface LiveOptions {
   readonly save?: string;
-  /** One release: the cluster is to be upgraded to it. */
+  /** At most one release: the target of a planned upgrade. */
   readonly version?: readonly string[];
   readonly from?: readonly string[];
 }
 
 /**
- * `doctor --live`: whom it asks goes to standard error, apart from the findings. Throws `SetupError`.
- * @param kept files that are compared with what runs
+ * Runs `doctor --live`. The servers that it contacts are reported on standard error, separately from the findings.
+ * Throws `SetupError`.
+ * @param kept configuration files to compare with the running servers
  */
 export async function examineLive(live: string, kept: readonly ConfFile[], options: LiveOptions): Promise<Examined> {
   const namesrvAddrs = addressesIn('--live', live);
@@ -36,7 +37,7 @@ export async function examineLive(live: string, kept: readonly ConfFile[], optio
   });
 }
 
-/** Addresses as `mqadmin -n` takes them. Throws `SetupError`. */
+/** Parses a list of addresses in the format of `mqadmin -n`. Throws `SetupError`. */
 export function addressesIn(option: string, text: string): string[] {
   const addresses = text.split(/[;,\s]+/).filter((address) => address !== '');
   const wrong = addresses.find((address) => !isAddress(address));

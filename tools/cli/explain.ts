@@ -20,7 +20,10 @@ const program = ownProgram('explain')
   .option('--json', 'print the result as JSON')
   .addHelpText('after', '\nTimes are shown as in the logs. Exit codes: 0, or 3 if the input is not a log.');
 
-/** A terminal or an inherited socket is read only on request, since it may never end. */
+/**
+ * Whether standard input is a pipe or file. A terminal or inherited socket is read only on request, since it may never
+ * end.
+ */
 function isRedirected(): boolean {
   const input = fstatSync(0);
   return input.isFIFO() || input.isFile();

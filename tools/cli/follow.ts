@@ -55,7 +55,7 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
     const namesrvAddrs = addressesIn('--live', live);
     writeProgress(folder, progress);
     await using client = new ReadOnlyClient({ ...accessOf(process.env), answerMs: 2000 });
-    // Without `terminal`, Ctrl-C stays a signal.
+    // With `terminal: false`, Ctrl-C still sends a signal.
     const keyboard = process.stdin.isTTY ? createInterface({ input: process.stdin, terminal: false }) : undefined;
     const reached = await follow({
       keyboard,

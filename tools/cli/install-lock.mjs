@@ -1,14 +1,14 @@
-// One installation at a time. The lock is a link whose target is the number of the process that has it: a link is there with its
-// target, or not at all. Dependency-free, for any Node from 18 on.
+// A lock that allows one installation at a time. It is a symbolic link whose target is the holder's pid, because a link
+// and its target are created atomically. This file has no dependencies and runs on Node 18 and later.
 import { mkdirSync, readlinkSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
 /**
- * Waits while a living process has the lock.
- * @param lock its path
- * @param tell is called once, with the number of that process
- * @returns what frees the lock; the end of this process does so too
+ * Acquires the lock, waiting while a live process holds it.
+ * @param lock the path of the lock
+ * @param tell called once per holder, with its pid
+ * @returns a function that releases the lock; it is also released when this process exits
  */
 export async function take(lock, tell = () => {}) {
   mkdirSync(path.dirname(lock), { recursive: true });
@@ -32,7 +32,10 @@ export async function take(lock, tell = () => {}) {
   return free;
 }
 
-/** Several may find that the holder is dead. Without a lock for this, the second would remove what the first has taken since. */
+/**
+ * Removes a stale lock. This needs a second lock: if two processes find the holder dead, one could remove the lock that
+ * the other has just acquired.
+ */
 async function removeLeft(lock, holder) {
   const free = await take(`${lock}.left`);
   if (holderOf(lock) === holder) rmSync(lock);
@@ -58,7 +61,9 @@ function holderOf(lock) {
   }
 }
 
-/** In a container the next process often has the number of the last one: who waits is not the holder. */
+/**
+ * A lock with this process's own pid is stale: in a container, a new process often gets the pid of the previous one.
+ */
 function isAlive(pid) {
   if (pid === process.pid) return false;
   try {

@@ -1,5 +1,6 @@
-// Installs what a command needs and the checkout does not have yet. Other commands may run out of node_modules meanwhile: npm works
-// in a folder apart, and only packages that are missing or others are moved in. Dependency-free, for any Node from 18 on.
+// Installs the packages that a command needs and the checkout lacks. Other commands may be running from node_modules,
+// so npm works in a staging folder and only missing or changed packages are moved in. Has no dependencies, and runs on
+// Node 18 and later.
 import { spawn } from 'node:child_process';
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,20 +8,20 @@ import { constants } from 'node:os';
 import path from 'node:path';
 import { take } from './install-lock.mjs';
 
-/** Commands that read files or start a cluster: they do without the packages that build, check and test the project. */
+/** Commands that need no dev dependencies. */
 const light = new Set(
   'cluster convert doctor explain follow help list mqadmin mqbroker mqcontroller mqnamesrv releases report requirements watch'.split(
     ' ',
   ),
 );
-/** With these every command only tells something. */
+/** Options with which any command only prints information. */
 const tells = new Set(['--help', '-h', '--dry-run']);
-/** Typed without `--`, it is only here. */
+/** npm consumes a `--dry-run` typed without `--`, and passes it on only in this variable. */
 const isDryRun = process.env.npm_config_dry_run === 'true';
-/** From here on Node runs the sources as they are. */
+/** The first major version of Node that runs the TypeScript sources directly. */
 const firstOwnMajor = 24;
 const nodeProgram = 'node_modules/node/bin/node';
-/** npm's own copy of the lock file, which it writes last: without what this machine cannot run. */
+/** npm's hidden lock file. It is written last, and omits packages for other platforms. */
 const installedLock = 'node_modules/.package-lock.json';
 
 const allPackages = {
@@ -37,9 +38,9 @@ const lightPackages = {
 export const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
- * @param root of the checkout
- * @param script that is to run, and its arguments
- * @returns the Node for it: the pinned one, or the user's where the pinned one is not needed
+ * @param root the checkout's root folder
+ * @param script the script to run, followed by its arguments
+ * @returns the Node executable to use: the pinned one, or the user's if that suffices
  */
 export async function install(root, [script, ...args]) {
   const command = commandOf(args);
@@ -53,7 +54,7 @@ export async function install(root, [script, ...args]) {
   const free = await take(path.join(root, '.cache/install.lock'), (pid) =>
     console.error(`Process ${pid} is installing packages in this checkout: waiting for it …`),
   );
-  // Who had the lock may have installed all of it.
+  // The previous lock holder may have installed everything.
   if (!isReady()) {
     if (!isLight || !isInstalled(root, wanted)) await installPackages(root, wanted);
     if (node() === undefined) await installNode(root);
@@ -62,7 +63,7 @@ export async function install(root, [script, ...args]) {
   return node();
 }
 
-/** What every command takes may stand before its name. */
+/** Finds the command's name, skipping the common options that may precede it. */
 function commandOf(args) {
   return args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--output');
 }
@@ -75,13 +76,13 @@ function nodeOf(root, isLight) {
 
 async function installPackages(root, wanted) {
   const modules = path.join(root, 'node_modules');
-  // npm that outlives its killed parent goes on writing: each has a folder of its own.
+  // One staging folder per process, because npm keeps writing if its parent is killed.
   const apart = path.join(modules, `.apart-${process.pid}`);
   remove(apart);
   mkdirSync(apart, { recursive: true });
   for (const file of ['package-lock.json', '.npmrc'])
     if (existsSync(path.join(root, file))) copyFileSync(path.join(root, file), path.join(apart, file));
-  // Its scripts build the package, and the checkout runs its sources.
+  // Drop the scripts: they build the npm package, and a checkout runs from source.
   const manifest = { ...JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')), scripts: {} };
   writeFileSync(path.join(apart, 'package.json'), JSON.stringify(manifest));
   await npm(wanted.what, ['ci', '--prefix', apart, ...wanted.options], () => isInstalled(apart, wanted));
@@ -93,7 +94,9 @@ function remove(folder) {
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 }
 
-/** Packages that are whole and the same stay, and so do those that only other commands need. */
+/**
+ * Moves staged packages into node_modules. Keeps those that are intact and unchanged, or needed only by other commands.
+ */
 function moveIn(root, apart, { isNeeded }) {
   const installed = installedIn(root);
   const ofOthers = Object.entries(installed).filter(([, found]) => !isNeeded(found));
@@ -103,7 +106,7 @@ function moveIn(root, apart, { isNeeded }) {
     const own = names.filter((name) => `${name}/`.startsWith(`${folder}/`));
     return own.length > 0 && own.every((name) => isWhole(root, name, installed[name], packages[name]));
   };
-  // Without it nobody takes for whole what is left half moved by a killed process.
+  // Remove the hidden lock file first, so that an interrupted move is not mistaken for a complete installation.
   rmSync(path.join(root, installedLock), { force: true });
   for (const folder of new Set([...foldersIn(root), ...foldersIn(apart)])) {
     if (stays(folder)) continue;
@@ -115,7 +118,7 @@ function moveIn(root, apart, { isNeeded }) {
   renameSync(path.join(apart, installedLock), path.join(root, installedLock));
 }
 
-/** Packages in node_modules, each with those that lie in it. */
+/** The top-level package folders in node_modules, including scoped packages. */
 function foldersIn(root) {
   const names = namesIn(root, 'node_modules').filter((name) => !path.basename(name).startsWith('.'));
   return names.flatMap((name) => (path.basename(name).startsWith('@') ? namesIn(root, name) : [name]));
@@ -153,7 +156,7 @@ function packagesOf(root, file) {
   }
 }
 
-/** What npm has noted as installed: nothing, if the note is missing or damaged. */
+/** The packages in npm's hidden lock file; none if it is missing or damaged. */
 function installedIn(root) {
   try {
     return packagesOf(root, installedLock);
@@ -162,7 +165,7 @@ function installedIn(root) {
   }
 }
 
-/** Whether node_modules has what the lock file names. */
+/** Whether node_modules has all needed packages of the lock file. */
 function isInstalled(root, { isNeeded }) {
   const installed = installedIn(root);
   return Object.entries(packagesOf(root, 'package-lock.json')).every(
@@ -173,7 +176,7 @@ function isInstalled(root, { isNeeded }) {
   );
 }
 
-/** Whether the installed package is the wanted one, and has the files that are named with it. */
+/** Whether the installed package has the wanted integrity hash, its package.json and its executables. */
 function isWhole(root, name, installed, wanted) {
   if (!installed || !wanted || installed.integrity !== wanted.integrity) return false;
   return ['package.json', ...Object.values(installed.bin ?? {})].every((file) =>
@@ -187,7 +190,7 @@ async function npm(what, args, isDone) {
     child.kill(signal);
     process.exit(128 + constants.signals[signal]);
   };
-  // Before npm begins: a signal right after that must end it, too.
+  // Install the handlers before spawning npm, so that an early signal stops it too.
   for (const signal of signals) process.on(signal, stop);
   const child = spawn('npm', [...args, '--no-dry-run'], { stdio: ['ignore', 2, 2] });
   const { status, error } = await new Promise((resolve) => {

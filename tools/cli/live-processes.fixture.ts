@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** Command lines of live processes that name this text. */
+/** Command lines of running processes that contain `text`. */
 export function processesThatName(text: string): string[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
@@ -9,7 +9,7 @@ export function processesThatName(text: string): string[] {
       try {
         return readFileSync(path.join('/proc', pid, 'cmdline'), 'utf8').replaceAll('\0', ' ');
       } catch {
-        return ''; // it ended meanwhile
+        return ''; // the process has exited
       }
     })
     .filter((commandLine) => commandLine.includes(text));

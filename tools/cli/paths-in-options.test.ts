@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { pathsInOptions } from './paths-in-options.ts';
 
-test('files behind the values of an option are files again', () => {
+test('paths after the values of a variadic option are recovered as arguments', () => {
   const options = {
     version: ['5.3.3', 'broker=4.9.7', 'configs/samples'],
     host: ['configs/a.conf=mq-1', 'nowhere/', 'package.json'],

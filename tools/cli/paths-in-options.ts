@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 
 /**
- * An option that takes several values takes every word behind it, also the files that its user names last. Gives them back:
- * what no such option can mean, and is a file, a folder or written like one. Removes them from `options`.
+ * A variadic option consumes all following words, including trailing file arguments. Removes the words that exist as
+ * paths, or look like paths, from `options` and returns them.
  */
 export function pathsInOptions<Name extends string>(
   options: Readonly<Partial<Record<Name, string[]>>>,

@@ -1,5 +1,5 @@
-// Dependency-free start of every npm script: installs what the script needs when it is missing or stale, then goes on with it on
-// the Node that `install` names. Usage: node prelude.mjs script.ts [arguments…]
+// Dependency-free entry point of every npm script. Installs missing or stale packages, then runs the script on the Node
+// that `install` returns. Usage: node prelude.mjs script.ts [arguments…]
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import path from 'node:path';
@@ -32,7 +32,7 @@ if (!env.NODE_V8_COVERAGE) env.NODE_COMPILE_CACHE ??= path.join(root, '.cache/co
 
 for (const signal of signals) process.on(signal, () => child.kill(signal));
 const child = spawn(node, ['--disable-warning=ExperimentalWarning', path.resolve(root, script), ...args], {
-  // By the channel the script notices when this process is killed.
+  // The script detects that this process was killed when the IPC channel closes.
   stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
   env,
 });

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { attempt } from './program.ts';
 
-test('a folder that cannot be made is a matter of set-up, told without a stack', async (t) => {
+test('a folder that cannot be created is a setup error, printed without a stack trace', async (t) => {
   const { exitCode } = process;
   t.after(() => (process.exitCode = exitCode));
   const printed = t.mock.method(console, 'error', () => undefined);

@@ -12,21 +12,21 @@ class OwnProgram extends Command {
   }
 }
 
-/** The command line of one command: its help shows how it is typed here, and whatever is typed wrongly is exit code 3. */
+/** Creates a command's parser. Its help shows the invocation for this installation, and usage errors exit with 3. */
 export function ownProgram(name: string): Command {
   return (
     new OwnProgram(name)
       .configureHelp({ commandUsage: usageOf, helpWidth: helpColumns })
       .configureOutput({ writeOut: (text) => process.stdout.write(text.split('\n').map(folded).join('\n')) })
-      // Without the command of its own that it needs, it prints the help too.
+      // A missing subcommand prints the help, which is not an error.
       .exitOverride(({ exitCode, code }) => process.exit(exitCode === 0 || code === 'commander.help' ? 0 : 3))
   );
 }
 
-/** What a terminal has by default. */
+/** The default width of a terminal. */
 export const helpColumns = 80;
 
-/** What is said behind the options is not folded by commander. */
+/** Wraps a line at `helpColumns`. Commander does not wrap the text that follows the options. */
 function folded(line: string): string {
   const lines = [''];
   for (const word of line.length > helpColumns ? line.split(' ') : [line]) {
@@ -44,12 +44,12 @@ function usageOf(command: Command): string {
   return ownCommand(first!, [...below, command.usage()].join(' '));
 }
 
-/** A command whose output goes to a program: npm must add no lines of its own to it. */
+/** The invocation for machine-readable output: `npm run -s` keeps npm's own lines out of it. */
 export function ownCommandForPrograms(command: string, args: string): string {
   return ownCommand(command, args).replace(/^(npm\b.*?) run /, '$1 run -s ');
 }
 
-/** What the lab throws for people: its text says everything. Any other error is a mistake of ours, and keeps its stack. */
+/** Errors whose message is written for users. Any other error is a bug in Switchlab and is printed with its stack. */
 const printedAsMessage = [SetupError, ConditionFailure, Inconclusive, NotYet, ProcessExit, Unsupported];
 
 /** Runs the work of a command, and sets its exit code. */
@@ -61,7 +61,7 @@ export async function attempt(work: () => number | Promise<number>): Promise<voi
   }
 }
 
-/** Prints what ended the work of a command, and sets the exit code for it. */
+/** Prints the error that a command failed with, and sets the exit code. */
 export function printError(thrown: unknown): void {
   const environment = environmentText(thrown);
   console.error(
@@ -70,12 +70,12 @@ export function printError(thrown: unknown): void {
   process.exitCode = exitCodeOfError(thrown);
 }
 
-/** 3 where the usage, the set-up or the environment is wrong, 2 for any other error. */
+/** Returns 3 for a usage, setup or environment error, and 2 for any other error. */
 export function exitCodeOfError(thrown: unknown): 2 | 3 {
   return thrown instanceof SetupError || environmentText(thrown) !== null ? 3 : 2;
 }
 
-/** What to say if the environment caused an error, directly or by ending a child process; null if it did not. */
+/** The message for an error that the environment caused, directly or by killing a child process; otherwise null. */
 export function environmentText(thrown: unknown): string | null {
   if (thrown instanceof SetupError) return null;
   const text = systemErrorText(thrown);

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// What `bin` in package.json names. In a checkout it is the same as `npm run switchlab --`, from any folder; installed as a
-// package it runs what was built, on the Node that is there.
+// The `bin` entry of package.json. In a checkout it equals `npm run switchlab --`, from any folder. In an installed
+// package it runs the built code on the user's Node.
 import { existsSync } from 'node:fs';
 
 const [major, minor] = process.versions.node.split('.').map(Number);
@@ -14,7 +14,7 @@ if (existsSync(new URL('switchlab.ts', import.meta.url))) {
   );
   process.exitCode = 3;
 } else {
-  // Node 22 calls experimental what later ones have for good.
+  // Node 22 warns about experimental features that are stable in later versions.
   process.removeAllListeners('warning');
   process.on('warning', ({ name, message }) => name === 'ExperimentalWarning' || console.error(`${name}: ${message}`));
   await import('../../dist/tools/cli/switchlab.js');

@@ -4,16 +4,18 @@ import { type Command, Option } from 'commander';
 import { ownCommand, quoted } from '../base/text/own-command.ts';
 
 /**
- * Without `--` npm takes the options of a command for its own: of `npm run drill --moments 3` the command gets the argument 3, and
- * npm_config_moments=true in its environment.
+ * Without `--`, npm consumes a command's options. For `npm run drill --moments 3`, the command gets only the argument
+ * 3, and npm_config_moments=true in its environment.
  */
 const prefix = 'npm_config_';
 
-/** npm has these, too, and they mean the same. */
+/** Options that mean the same to npm and to Switchlab. */
 const shared = ['dry_run', 'json'];
-/** What npm takes for one of its own that begins so, or for several of one letter. */
+/** Options that npm reads as an abbreviation of one of its own, or as a series of one-letter flags. */
 const takenAs: Readonly<Record<string, string>> = { plan: 'long', prove: 'provenance', to: 'token_description' };
-/** Options of RocketMQ's programs, what npm takes them for, and the value where others type that, too. */
+/**
+ * Options of RocketMQ's programs: the npm config key that each becomes, and its value if the key alone is ambiguous.
+ */
 const ofServers: readonly (readonly [typed: string, key: string, value?: string])[] = [
   ['-a', 'all'],
   ['-b', 'b'],
@@ -28,14 +30,14 @@ const ofServers: readonly (readonly [typed: string, key: string, value?: string]
 ];
 
 interface Taken {
-  /** As it is typed, with its value if npm has kept that, too. */
+  /** The option as typed, with its value if npm consumed that too. */
   readonly text: string;
   readonly key: string;
-  /** Its value is among the arguments. */
+  /** True if the option's value was left among the positional arguments. */
   readonly isOpen: boolean;
 }
 
-/** Obeys what npm has taken and both know, as if it stood behind `--`; ends with 3 if npm has taken other options of the command. */
+/** Restores the `shared` options that npm consumed. Exits with 3 if npm consumed any other option of the command. */
 export function takeBack(program: Command): void {
   const typed = typedForNpm();
   if (typed.get('offline') === 'true') process.env.SWITCHLAB_OFFLINE = '1';
@@ -50,9 +52,9 @@ export function takeBack(program: Command): void {
   if (taken.length > 0) refuse(program.name(), taken, lineOf(args, command === program ? 0 : 1, taken));
 }
 
-/** The same for a command that reads its options itself. */
+/** Exits with 3 if npm consumed options of a command that parses its own arguments. */
 export function refuseTaken(command: string): void {
-  // npx has some of them itself, and they stand before the name of the command.
+  // npx has some of these options itself, and they precede the command's name.
   if (process.env.npm_command === 'exec') return;
   const typed = typedForNpm();
   const taken = ofServers
@@ -69,12 +71,14 @@ function refuse(command: string, taken: readonly Pick<Taken, 'text' | 'key'>[], 
   process.exit(3);
 }
 
-/** What was typed for npm, by the end of its variable. What its files say comes in the same variables. */
+/**
+ * The options that npm consumed, by config key. Excludes keys from .npmrc files, which arrive in the same variables.
+ */
 function typedForNpm(): ReadonlyMap<string, string> {
   const { npm_lifecycle_script: script = '', npm_config_local_prefix: project = '', ...env } = process.env;
-  // Scripts of others may have such options of their own, and start us with what they make of them.
+  // Another project's script may have options with the same names, and translate them before calling Switchlab.
   if (!script.includes('switchlab')) return new Map();
-  // Nor was it typed for the commands that this one starts.
+  // Keep child commands from treating these options as their own.
   delete process.env.npm_lifecycle_script;
   const files = [env.npm_config_userconfig, env.npm_config_globalconfig, path.join(project, '.npmrc')];
   const configured = new Set(files.flatMap(keysIn));
@@ -100,7 +104,7 @@ function takenOf(option: Option, typed: ReadonlyMap<string, string>): Taken[] {
   const own = keyOf(option.name().replace(/^no-/, ''));
   const key = typed.has(own) ? own : (takenAs[own] ?? own);
   const value = typed.get(key);
-  // `--no-confirm` comes as an empty `confirm`.
+  // npm passes `--no-confirm` as an empty `confirm`.
   if (value === undefined || option.negate !== (value === '')) return [];
   const hasValue = option.required || option.optional;
   return value.split('\n\n').map((each) => {
@@ -109,7 +113,9 @@ function takenOf(option: Option, typed: ReadonlyMap<string, string>): Taken[] {
   });
 }
 
-/** What is to be typed behind `--`, as far as it can be told: npm does not say which argument was the value of which option. */
+/**
+ * Reconstructs the arguments to type after `--`. Returns `…` if it is ambiguous which value belongs to which option.
+ */
 function lineOf(args: readonly string[], firstWord: number, taken: readonly Taken[]): string {
   const open = taken.filter(({ isOpen }) => isOpen);
   const words = args.slice(firstWord).filter((arg) => !arg.startsWith('-'));

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isPackage, projectRoot } from '../base/paths/project-root.ts';
 
-/** Of Switchlab, and of the Node that runs it. */
 export function versionText(): string {
   const file = path.join(projectRoot, isPackage ? '../package.json' : 'package.json');
   const { version } = JSON.parse(readFileSync(file, 'utf8')) as { version: string };

@@ -17,13 +17,13 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
   attempt(async () => {
     const namesrvAddrs = addressesIn('watch', namesrvAddr);
     const access = accessOf(process.env);
-    // A busy broker can take 2 s and is there.
+    // A healthy but busy broker can take 2 s to respond.
     await using client = new ReadOnlyClient({ ...access, answerMs: 3000 });
     const { stdout } = process;
     const isScreen = stdout.isTTY && process.env.TERM !== 'dumb' && !json;
     let view: ReturnType<typeof lines> | null = null;
     const unread = new AbortController();
-    // Whoever reads only the first events, as `head` does, has seen enough.
+    // Stop when the reader, such as `head`, closes the pipe.
     stdout.on('error', () => unread.abort());
     const signal = AbortSignal.any([interruption(), unread.signal]);
     const summary = await watch({
@@ -32,7 +32,7 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
       namesrvAddrs,
       probeTopic: probe,
       signal,
-      // A screen has no place for it once it is there.
+      // Once the full-screen view is up, extra lines would corrupt it.
       say: (line) => (view === null || !isScreen ? console.error(line) : undefined),
       viewOf: () => (view = isScreen ? screen(stdout) : lines((line) => console.log(line), json)),
     });

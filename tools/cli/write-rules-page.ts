@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { rulesPage, rulesPageFile } from './rules-page.ts';
 
-// Run it after changing a rule of the doctor.
+// Run this script after changing a doctor rule.
 writeFileSync(rulesPageFile, rulesPage());
