@@ -64,7 +64,7 @@ function reproducedTable(issues: readonly KnownIssue[]): string {
   return markdownTable(['Bug', 'Releases', 'Id', 'Reproduced', 'Passes after the fix'], rows).join('\n');
 }
 
-/** `5.3.3: 3 of 3`. */
+/** Counts the decisive runs with the wanted outcome per release, such as `5.3.3: 3 of 3`. */
 function tally(runs: readonly RecordedRun[], wanted: RecordedRun['outcome']): string {
   const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, own]) => {
     const decided = own.filter(({ outcome }) => outcome !== 'inconclusive');
