@@ -83,7 +83,8 @@ Given(
 Given(
   'a group under two controllers of the implementation under test and one of the second, with traffic',
   async function (this: SwitchlabWorld) {
-    // It comes when the others agreed on something: so one controller of each implementation has all of it.
+    // This controller joins after the other two have committed entries, so one controller of each implementation has
+    // the whole log.
     const last = 'controller-1';
     this.heldBack = [last];
     await startGroup(this, ['nameservers/two-controllers-and-a-guest', 'brokers/controller-mode']);
@@ -100,7 +101,7 @@ Given(
   },
 );
 
-/** The two processes have their folders side by side. */
+/** Points `broker-b-0` at the store of `broker-a-0`. Their working folders are siblings. */
 const storeOfTheFirst = {
   storePathRootDir: '../broker-a-0/store',
   storePathCommitLog: '../broker-a-0/store/commitlog',

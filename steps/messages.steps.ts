@@ -27,7 +27,7 @@ Given('producers and consumers work', async function (this: SwitchlabWorld) {
 });
 
 Given('producers and consumers start', async function (this: SwitchlabWorld) {
-  // A second ledger would replace the first, whose messages nothing would check.
+  // Starting traffic again would replace the ledger, and the messages in the first ledger would go unchecked.
   await (this.trial.hasTraffic ? this.trial.traffic.startProducing() : this.trial.startTraffic());
 });
 
@@ -64,7 +64,7 @@ When('the large messages stop', afterLargeMessages, async function (this: Switch
 });
 
 When('producers stop', afterTraffic, async function (this: SwitchlabWorld) {
-  // What is asked of the slaves afterwards must not fail for a topic that they have not copied yet.
+  // Later steps query the slaves, and must not fail merely because a slave has not copied the topic yet.
   if (this.trial.isElected) await knowTheTopic(this.trial);
   await this.trial.traffic.stopProducing();
 });
