@@ -3,8 +3,8 @@ interface Order {
 }
 
 /**
- * Option of a step: what must come before it, as the list of steps tells. Every step but those that start a cluster, or set
- * something for it, needs one that runs; that is not said again.
+ * A step option that documents, in the list of steps, what must precede the step. A running cluster is implied, except
+ * for steps that start or configure one.
  */
 export function after(what: string): Order {
   return { wrapperOptions: { order: `after: ${what}` } };
@@ -13,5 +13,5 @@ export function after(what: string): Order {
 export const afterLostMaster = after('the master is killed, terminated, paused or disconnected');
 export const afterFault = after('a fault of a broker');
 export const afterTraffic = after('producers and consumers work');
-/** For settings: a cluster that runs has its files already. */
+/** The option for steps that change settings: configuration files are written when the cluster starts. */
 export const beforeCluster: Order = { wrapperOptions: { order: 'before: the step that starts the cluster' } };

@@ -6,8 +6,8 @@ import { formerSteps, playedFor } from '../../tools/lab/settings/former-steps.ts
 import './params.ts';
 import type { SwitchlabWorld } from './world.ts';
 
-// Features that were written for a former version keep working: `matrix/former-steps.yaml` says which sentences do today what
-// each of its texts did. Nothing is defined twice.
+// Keeps features written for earlier versions working. `matrix/former-steps.yaml` maps each old step text to the
+// current steps that replace it.
 
 const folder = path.join(import.meta.dirname, '..');
 for (const file of globSync(`*.steps${moduleExtension}`, { cwd: folder })) await import(path.join(folder, file));
@@ -16,7 +16,7 @@ const { stepDefinitions: present, undefinedParameterTypes } = supportCodeLibrary
 if (undefinedParameterTypes.length > 0)
   throw new Error(`Steps use undefined parameter types: ${JSON.stringify(undefinedParameterTypes)}`);
 
-/** Does what a feature with this sentence does. */
+/** Runs the current step definition that matches `sentence`. */
 async function runStep(world: SwitchlabWorld, sentence: string): Promise<void> {
   for (const { expression, unwrappedCode } of present) {
     const found = expression.match(sentence);
@@ -33,7 +33,7 @@ for (const [former] of formerSteps()) {
   const runAll = async function (this: SwitchlabWorld) {
     for (const sentence of playedFor(former, this.sentence)) await runStep(this, sentence);
   };
-  // Cucumber compares how many parameters a text and its function have.
+  // Cucumber requires the function's arity to equal the number of parameters in the step text.
   Object.defineProperty(runAll, 'length', { value: former.match(/\{[^}]*\}/g)?.length ?? 0 });
   defineStep(former, { wrapperOptions: { former: true } }, runAll);
 }

@@ -4,7 +4,7 @@ import type { SwitchlabWorld } from './world.ts';
 const old = 'nameservers/old';
 const elected = 'brokers/controller-mode';
 
-/** Groups with everything around them, and their files in `configs/topologies`. */
+/** Maps each `{group}` phrase to its files in `configs/topologies`. */
 export const groups: Readonly<Record<string, readonly string[]>> = {
   'a group under one controller': ['nameservers/old-and-controller', elected],
   'a group under three controllers': ['nameservers/three-controllers', elected],
@@ -29,7 +29,10 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Starts a cluster and waits until its group is online, and if asked until producers and consumers are at work. */
+/**
+ * Starts a cluster and waits until its group is online. With `traffic`, also waits until producers and consumers are
+ * running.
+ */
 export async function startGroup(world: SwitchlabWorld, parts: readonly string[], traffic = true): Promise<void> {
   await world.startTrial(parts);
   await isOnline(world.trial);

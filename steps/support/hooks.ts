@@ -6,12 +6,12 @@ import { needsFailpoints } from '../../tools/lab/faults/failpoint-faults.ts';
 import { hasDiskFault } from '../../tools/lab/faults/faults.ts';
 import { failureMediaType } from '../../tools/suite/report/types.ts';
 
-// Every wait has a deadline of its own, from the profile; this one only ends a step whose deadline is broken.
+// Every wait has its own deadline from the profile. This timeout only catches a step whose deadline fails to fire.
 setDefaultTimeout(60 * 60 * 1000);
 
 /**
- * Tag of scenarios that nobody has thought through: what their `When` steps cannot do, they pass over. Each is still a step of its own, in
- * the words of every other scenario, so that what is left of one reads like them.
+ * The tag of generated scenarios, in which a `When` step that cannot be carried out is skipped instead of failing. They
+ * use the ordinary step texts, so that a shrunk scenario reads like any other.
  */
 const asFarAsPossible = '@as-far-as-possible';
 
@@ -38,14 +38,14 @@ setDefinitionFunctionWrapper(
       } catch (thrown) {
         if (this.passesOver(thrown)) return undefined;
         const failure = this.explained(thrown);
-        // Cucumber keeps only the class and the text of an error.
+        // Attach the structured details, because Cucumber keeps only the class and message of an error.
         this.attach(JSON.stringify(failureDetails(failure)), failureMediaType);
         throw failure;
       }
     },
 );
 
-// Cucumber runs these hooks from the last to the first, each even if another one fails, and reports each failure separately.
+// Cucumber runs `After` hooks in reverse order, runs each even if another fails, and reports each failure separately.
 
 After(async function (this: SwitchlabWorld) {
   try {
@@ -60,7 +60,8 @@ After(async function (this: SwitchlabWorld) {
 });
 
 After(async function (this: SwitchlabWorld, { result, pickle }) {
-  // An unexpected exit fails a scenario that did not notice it, and one that took it for a fault of the lab.
+  // An unexpected process exit fails the scenario, even if no step noticed it or a step mistook it for an injected
+  // fault.
   this.assertNoUnexpectedExit();
   if (result?.status === Status.PASSED) await this.audit(isGenerated(pickle));
 });

@@ -18,14 +18,14 @@ import { groups } from './groups.ts';
 
 const former = formerValues();
 
-/** The texts that features write for each parameter type, for the list of steps; those of former versions are not there. */
+/** The values of each parameter type, as shown in the list of steps. Excludes the phrases of earlier versions. */
 export const placeValues = new Map<string, readonly string[]>();
 
-/** A parameter type with the texts that features write for it, and those that they wrote in former versions. */
+/** Defines a parameter type that matches the keys of `words`, and the phrases that earlier versions used for them. */
 function defineWords(name: string, words: Readonly<Record<string, unknown>>, shown = Object.keys(words)): void {
   placeValues.set(name, shown);
   const formerly = Object.keys(former).filter((text) => !(text in words) && Object.hasOwn(words, former[text]!));
-  // Longer texts first: the shorter ones are their beginnings.
+  // Match longer phrases first, because a shorter one may be a prefix of a longer one.
   const texts = [...Object.keys(words), ...formerly].sort((a, b) => b.length - a.length);
   const regexp = new RegExp(texts.map((text) => text.replaceAll(/[.()]/g, String.raw`\$&`)).join('|'));
   defineParameterType({
@@ -37,7 +37,7 @@ function defineWords(name: string, words: Readonly<Record<string, unknown>>, sho
 
 const asWritten = (texts: readonly string[]) => Object.fromEntries(texts.map((text) => [text, text]));
 
-/** What one server does, also as several do it: `is killed`, `are killed`. */
+/** Adds the plural of each phrase: `are killed` for `is killed`. */
 function ofAnyNumber<T>(words: Readonly<Record<string, T>>): Record<string, T> {
   return { ...words, ...Object.fromEntries(Object.entries(words).map(([text, value]) => [plural(text), value])) };
 }
@@ -67,7 +67,7 @@ defineWords('shape', asWritten(Object.keys(shapes)));
 defineWords('group', groups);
 defineWords('traffic', { ', with traffic': true, '': false });
 
-/** NameServer set-ups, and their file in `configs/topologies`. */
+/** Maps each NameServer setup to its file in `configs/topologies`. */
 defineWords('nameservers', {
   'an old NameServer': 'nameservers/old',
   'an old NameServer and a standalone controller': 'nameservers/old-and-controller',
@@ -90,7 +90,7 @@ defineWords('brokers', {
 
 defineWords('peer', { NameServer: 'namesrv', controller: 'controller' });
 
-/** The two implementations of a cluster that mixes them: `--target` and `--guest`. */
+/** The two implementations in a mixed cluster: `--target` and `--guest`. */
 defineWords('party', { 'implementation under test': 'target', 'second implementation': 'guest' });
 
 defineWords('role', { NameServer: 'namesrv', controller: 'controller', broker: 'broker' });
@@ -108,7 +108,7 @@ defineWords('recovery', {
 defineWords('pending', asWritten(pendingBeginnings));
 defineWords('pendingEnd', asWritten(pendingEnds));
 
-/** Releases, and the range of their numbers. */
+/** Maps each phrase to a release range. */
 defineWords('releases', { 'up to 5.1.0': '<=5.1.0', 'from 5.1.1 on': '>=5.1.1' });
 
 placeValues.set('int', ['1500']);
@@ -118,7 +118,7 @@ placeValues.set('period', ['', ' for 1500 ms']);
 placeValues.set('release', ['', ' on Apache 5.1.0']);
 placeValues.set('site', ['1 NameServer, 1 controller, 2 groups of 2 replicas']);
 
-/** Key and value of a configuration file. */
+/** One `key=value` line of a configuration file. */
 export type Setting = Readonly<Record<string, string>>;
 defineParameterType({
   name: 'setting',
@@ -126,7 +126,7 @@ defineParameterType({
   transformer: (text: string): Setting => ({ [text.slice(0, text.indexOf('='))]: text.slice(text.indexOf('=') + 1) }),
 });
 
-/** How sends end. */
+/** The outcome of a send, such as `SEND_OK`. */
 defineParameterType({
   name: 'outcome',
   regexp: /are acknowledged|end with \w+/,
@@ -139,7 +139,7 @@ defineParameterType({
   transformer: (text?: string) => (text ? Number(/\d+/.exec(text)![0]) : null),
 });
 
-/** Of upgrades: what it starts from, and whether steps that lose data are run. */
+/** Parameters of upgrade steps: the starting release, and whether plan steps that lose data are run. */
 defineParameterType({
   name: 'release',
   regexp: / on Apache \S+(?=,)|/,
@@ -147,7 +147,7 @@ defineParameterType({
 });
 defineWords('harm', { ' with its harmful steps': true, '': false });
 
-/** `2 NameServers, 1 controller, 2 groups of 2 replicas`. */
+/** The shape of a cluster, such as `2 NameServers, 1 controller, 2 groups of 2 replicas`. */
 defineParameterType({
   name: 'site',
   regexp: /(\d+) NameServers?, (?:(\d+) controllers?, )?(\d+) groups? of (\d+) replicas?/,
