@@ -29,7 +29,7 @@ const recorded = (atMs: number, master: string, ids: Record<string, number> = {}
   return { kind: 'record' as const, atMs, controller: 'controller-0', group, master, ...record };
 };
 
-test('a broker that runs and is left out of a route is a gap, one that was killed is none', () => {
+test('a running broker missing from a route is a gap, but a killed broker is not', () => {
   const both = listed(1_000, first, second);
   assert.deepEqual(routeGaps([both, listed(50_000, first), listed(52_000, first, second)], 5_000), [
     { namesrv: 'namesrv-0', broker: second, fromMs: 50_000, untilMs: 52_000 },
@@ -46,7 +46,7 @@ test('a broker that runs and is left out of a route is a gap, one that was kille
   assert.deepEqual(routeGaps([both, replaced, listed(50_000, second)], 5_000), []);
 });
 
-test('an id that two brokers had was given twice, unless controllers had lost their data', () => {
+test('a broker id held by two brokers is a violation, unless the controllers lost their data', () => {
   const history = [
     recorded(1, first, { [first]: 1, [second]: 2 }),
     recorded(2, first, { [first]: 1, 'broker-a-2': 2 }),
@@ -59,7 +59,7 @@ test('an id that two brokers had was given twice, unless controllers had lost th
   assert.equal(idsGivenTwice(asMasters, brokers, group, 0).length, 0);
 });
 
-test('what an operator changed is known to whoever had it when the answer came, and after a while to all', () => {
+test("an operator's change is required on brokers that had it when it was acknowledged, and later on all", () => {
   const change = (value: number, answeredMs: number, ...knownTo: string[]): Change => {
     return { entry: 'topic', value: String(value), master: first, answeredMs, knownTo };
   };
@@ -105,7 +105,7 @@ test('a killed broker may lose a consumer offset only until its next flush', () 
   );
 });
 
-test('a log that begins with another file of the same name was thrown away', async () => {
+test('a commit log counts as discarded when its first file is recreated under the same name', async () => {
   await using scratch = await temporaryFolder();
   const owner = { name: first, commitLog: path.join(scratch.path, 'commitlog') };
   const file = path.join(owner.commitLog, '0'.repeat(20));
@@ -123,12 +123,12 @@ test('a log that begins with another file of the same name was thrown away', asy
   assert.deepEqual(logs.replaced([owner]), []);
 });
 
-test('a log whose oldest file is deleted just now is looked at another time', async () => {
+test('a commit log whose first file is being deleted is recorded at the next poll', async () => {
   await using scratch = await temporaryFolder();
   const file = path.join(scratch.path, '0'.repeat(20));
   const owner = { name: first, commitLog: scratch.path };
   const logs = new KeptLogs();
-  // Its name is still there.
+  // A dangling symlink is listed in the folder but cannot be opened, like a file that was just deleted.
   symlinkSync('gone', file);
   logs.look([owner]);
   rmSync(file);
@@ -137,7 +137,7 @@ test('a log whose oldest file is deleted just now is looked at another time', as
   assert.deepEqual(logs.replaced([owner]), []);
 });
 
-test('a lost broker is no member after an election, and nobody joins over and over', () => {
+test('an exited broker in the SyncStateSet after an election, and a flapping SyncStateSet, are violations', () => {
   const set = (atMs: number, masterEpoch: number, syncStateSetEpoch: number, ...inSync: string[]): Timed => {
     return {
       kind: 'record' as const,
@@ -154,14 +154,14 @@ test('a lost broker is no member after an election, and nobody joins over and ov
   const before = set(0, 1, 2, first, second);
   assert.equal(endedInSync([before, ended, set(6, 2, 3, first, second)], group).length, 1);
   assert.equal(endedInSync([before, ended, set(6, 2, 3, second)], group).length, 0);
-  // It joined after the election, and ended just before the controller was heard.
+  // The broker joined after the election, and exited just before the controller was polled.
   assert.equal(endedInSync([before, ended, set(6, 2, 4, first, second)], group).length, 0);
   assert.equal(endedInSync([before, ended, set(9_000, 2, 4, first, second)], group).length, 1);
   assert.equal(flappingSet([set(0, 1, 3), set(600, 1, 104)], group).length, 1);
   assert.equal(flappingSet([set(0, 1, 3), set(9_000, 1, 104), set(9_100, 2, 300)], group).length, 0);
 });
 
-test('a group that elects a master each second is restless, one that loses its masters is not', () => {
+test('frequent elections count as flapping unless faults or operator requests explain them', () => {
   const elected = (everyMs: number) =>
     Array.from({ length: 12 }, (_, i): Timed => {
       const record = { masterEpoch: i + 1, syncStateSetEpoch: i + 1, inSync: [first] };
@@ -183,7 +183,7 @@ test('a group that elects a master each second is restless, one that loses its m
   }
 });
 
-test('a NameServer that knows no route of a topic which its master has is told', async () => {
+test('the route check fails if a NameServer has no route for a topic that the master has', async () => {
   const observer = { history: [], routesOf: () => Promise.reject(new Error('No topic route info')) };
   const listedMaster = () => Promise.resolve({ address: 'a:1' });
   const operator = { topicConfigs: () => Promise.resolve({ [changedTopic]: { writeQueueNums: 5 } }) };

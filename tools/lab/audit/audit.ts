@@ -40,18 +40,21 @@ import { hasSuccessor, replaceTwice } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { sleptOn } from './woken-consumers.ts';
 
-/** A slave of RocketMQ that copies a table lacks some of its entries for a moment. */
+/** An Apache RocketMQ slave briefly lacks entries of a metadata table while it copies the table. */
 const copyingMs = 1_000;
-/** A slave that does not answer in that time is not waited for. */
+/** A master that responds sooner than this has waited for its slaves. After this time it may have given up on one. */
 const slaveAnswerMs = 900;
 
-/** What is true of a group whatever a scenario is about. It begins with the traffic, and is checked after the last step. */
+/**
+ * Checks the invariants that hold for a broker group in every scenario. Recording starts with the traffic, and the
+ * checks run after the last step.
+ */
 export class Audit {
   readonly #trial: Trial;
   readonly #changes: OperatorChanges;
   readonly #known: KnownFindings;
   readonly #logs = new KeptLogs();
-  /** Texts of the violations that were thrown already. */
+  /** The texts of violations that have already been thrown. */
   readonly #reported = new Set<string>();
 
   constructor(trial: Trial) {
@@ -80,8 +83,8 @@ export class Audit {
   }
 
   /**
-   * The full audit, after the last step has passed. Throws `ConditionFailure` that names every violation.
-   * @param assigned the endings of the scenario. Null: the cluster is not healed either.
+   * Runs the full audit after the last step has passed. Throws a `ConditionFailure` that lists every violation.
+   * @param assigned the scenario's endings. With null, the cluster is not healed either.
    */
   async check(assigned: readonly AssignedEnding[] | null): Promise<void> {
     const { hasTraffic, controllers } = this.#trial;
@@ -198,7 +201,8 @@ export class Audit {
   async #restart(ending: 'planned' | 'killed', awaitsFlush: boolean): Promise<Violation[]> {
     const settings = new ChangedSettings(this.#trial);
     const undone = await settings.change();
-    // Otherwise the offsets of the traffic are still to be written, and take the last change along whether the broker noticed it or not.
+    // Flush the traffic's offsets first. Otherwise their flush would also persist the last change, even if the broker
+    // failed to mark it dirty.
     if (awaitsFlush) await this.#awaitOffsetFlush();
     await this.#changes.beginRestart();
     if (awaitsFlush && ending === 'killed') await this.#awaitOffsetFlush();
@@ -206,14 +210,14 @@ export class Audit {
     return [...undone, ...found, ...(await settings.forgotten())];
   }
 
-  /** Waits until the brokers must have flushed the consumer offsets that they have now. No request tells whether they did. */
+  /** Waits until the brokers must have flushed their current consumer offsets. No request reports whether they have. */
   async #awaitOffsetFlush(): Promise<void> {
     const flushMs = intervalMs(this.#trial, 'flushConsumerOffsetInterval');
     const waitMs = flushedByMs(calmTimesOf(this.#trial), Date.now(), flushMs) - Date.now();
     if (waitMs <= this.#trial.within('online').deadlineMs) await delay(waitMs);
   }
 
-  /** Whether controllers no longer know a replica that had started. */
+  /** Whether a replica that has started is missing from the controllers' metadata. */
   get #isRemoved(): boolean {
     const { cluster, group, replicas } = this.#trial;
     const last = cluster.observer.history.findLast((event) => event.kind === 'record' && event.group === group);
@@ -232,7 +236,7 @@ export class Audit {
     await traffic.stop();
   }
 
-  /** Whether the scenario ends with a master that can be asked. */
+  /** Whether the group has a running master. */
   async #isServed(): Promise<boolean> {
     const { observer } = this.#trial.cluster;
     const master = await observer.master(this.#trial.group).catch(ignoreUnlessLabDefect);
@@ -241,7 +245,10 @@ export class Audit {
     return isServed;
   }
 
-  /** A new master that could copy no tables lacks the topic of the traffic, and some scenarios are about that. */
+  /**
+   * A new master that could not copy the metadata tables lacks the traffic's topic. Some scenarios cause this on
+   * purpose.
+   */
   async #hasTopic(address: string): Promise<boolean> {
     const { operator, traffic } = this.#trial;
     const isThere = (await operator.topicConfigs(address))[traffic.topic] !== undefined;
@@ -253,7 +260,10 @@ export class Audit {
     this.#trial.observe(auditNotes.notChecked, what, `not checked in the final audit: ${what}`);
   }
 
-  /** What a step threw. When a promise was broken before that, the failure is its consequence, and the message begins with it. */
+  /**
+   * If the history already contains a violation, returns that violation as the cause of the step's error. Otherwise
+   * returns the error unchanged.
+   */
   explained(thrown: unknown): unknown {
     if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
     try {
@@ -266,18 +276,21 @@ export class Audit {
     }
   }
 
-  /** Slaves that may not ask their master copy nothing, and a scenario is about that. */
+  /**
+   * Returns the operator's changes that brokers have lost. Returns none if the master denies its slaves access, which
+   * one scenario arranges.
+   */
   async #forgotten(): Promise<Violation[]> {
     let found = await this.#changes.forgotten();
     if (found.length === 0 || (await refusedCopy(this.#trial)) !== null) return [];
     const look = async () => (found = await this.#changes.forgotten());
     const isNone = (forgotten: readonly Violation[]) => this.#known.unexplained(forgotten).length === 0;
-    // What is still forgotten then is for the audit to say.
+    // A timeout is not an error here: the caller reports whatever is still missing.
     await until('metadata tables are complete', look, isNone, { deadlineMs: copyingMs }).catch(ignoreUnlessLabDefect);
     return found;
   }
 
-  /** Promises that were broken at any time, by what everybody said. */
+  /** The violations found in the observer's history. */
   get #inHistory(): Violation[] {
     const { cluster, group, replicas, epochsSinceMs, isElected } = this.#trial;
     const { history } = cluster.observer;
@@ -302,7 +315,7 @@ export class Audit {
     );
   }
 
-  /** Brokers whose log is in files that can be read, and was not deleted by a step. */
+  /** The brokers whose commit log exists on disk and was not wiped by a step. */
   get #logOwners(): LogOwner[] {
     const owners = this.#trial.replicas.map((server) => ({
       name: server.name,

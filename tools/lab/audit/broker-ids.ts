@@ -3,8 +3,9 @@ import { type Violation, violationsOf } from '../check/ledger.ts';
 import type { RecordEvent, Timed } from '../run/timeline.ts';
 
 /**
- * Ids of a group that controllers gave to two brokers: the first one may come back with it.
- * @param sinceMs controllers that lost all of their data start over
+ * Finds broker ids that the controllers assigned to two brokers of a group. The first broker could return with the same
+ * id.
+ * @param sinceMs earlier records are ignored, because controllers that lost all their data assign ids afresh
  */
 export function idsGivenTwice(
   history: readonly Timed[],
@@ -19,7 +20,8 @@ export function idsGivenTwice(
   );
   for (const { ids = {}, atMs } of records.filter((record) => record.atMs >= sinceMs)) {
     for (const [broker, id] of Object.entries(ids)) {
-      // An address that nobody has any more is nobody's name, and up to 5.1.0 whoever is master has 0 for so long.
+      // Skip addresses that no broker has any more. Skip id 0 too: up to 5.1.0, it is reported for whichever broker is
+      // master.
       if (!brokers.includes(broker) || id === MASTER_ID) continue;
       const owner = owners.get(id);
       if (owner === undefined) owners.set(id, broker);

@@ -3,12 +3,12 @@ import { groupDefaults } from '../assertions/copied-tables.ts';
 
 export const changedTopic = 'SwitchlabChanged';
 const changedGroup = 'GID_switchlab_changed';
-/** The name of the other one ends with it: what an operator deletes of one group must not be that of another. */
+/** Deliberately a suffix of `changedGroup`, to catch a broker that deletes the data of both groups. */
 const deletedGroup = 'switchlab_changed';
 export const deletedTopic = 'SwitchlabDeleted';
 export const typedTopic = 'SwitchlabTyped';
 
-/** One entry in the tables of a broker, as a broker tells it. */
+/** An entry in a broker's metadata tables, and how to read it as text. */
 interface Entry {
   readonly what: string;
   read(operator: Operator, address: string): Promise<string>;
@@ -65,13 +65,13 @@ export const entries = {
 
 export type EntryName = keyof typeof entries;
 
-/** One thing that an operator does. */
+/** One admin request that changes a metadata entry. */
 export interface Act {
   readonly entry: EntryName;
   readonly make: (operator: Operator, address: string, namesrvs: readonly string[]) => Promise<void>;
-  /** How the entry reads after it, by how it read before. Absent: as the master tells it then. */
+  /** Computes the entry's new value from its previous value. If absent, the new value is read from the master. */
   readonly expected?: (before: string) => string;
-  /** Release 4 does not know the request, or one of its fields. */
+  /** Release 4 does not support the request, or one of its fields. */
   readonly needsRelease5?: true;
 }
 
@@ -88,7 +88,7 @@ const offset =
   (operator, address) =>
     operator.commitOffset(address, { topic: changedTopic, consumerGroup, queueId: 0, offset: value });
 
-/** Right before all servers end: brokers that are told to end write it down. */
+/** Made just before all servers stop: a broker must persist it during a clean shutdown. */
 export const lastAct: Act = { entry: 'offset', make: offset(3), expected: () => '3' };
 
 const withFiveQueues = (before: string) => before.replace('writeQueueNums=2', 'writeQueueNums=5');
@@ -99,7 +99,7 @@ export const messageTypeScript: readonly Act[] = [
   { entry: 'typedTopic', make: topic(5, undefined, typedTopic), expected: withFiveQueues, needsRelease5: true },
 ];
 
-/** What is made, and then changed. An offset goes back twice, for slaves need not copy at once how it went forward. */
+/** Creates entries and then changes them. The offset is rewound twice, because slaves may copy a forward move late. */
 export const script: readonly Act[] = [
   { entry: 'topic', make: topic(2) },
   { entry: 'group', make: group(3) },
@@ -121,14 +121,14 @@ export const script: readonly Act[] = [
   { entry: 'deleted', make: offset(6, deletedGroup), needsRelease5: true },
   {
     entry: 'deletedTopic',
-    // As mqadmin does: NameServers keep what a broker no longer names.
+    // Like `mqadmin`, delete the topic in the NameServers too: they keep topics that a broker stops registering.
     async make(operator, address, namesrvs) {
       await operator.deleteTopic(address, deletedTopic);
       for (const namesrv of namesrvs) await operator.deleteTopicInNamesrv(namesrv, deletedTopic, null);
     },
     expected: () => 'none',
   },
-  // Brokers register with it, and so with all that they have deleted.
+  // Changing a topic makes the broker register again, which also publishes the deletions above.
   { entry: 'topic', make: topic(5), expected: withFiveQueues },
   { entry: 'group', make: group(7), expected: (before) => before.replace('retryMaxTimes=3', 'retryMaxTimes=7') },
   { entry: 'offset', make: offset(4), expected: () => '4' },

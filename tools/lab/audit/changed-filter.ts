@@ -10,7 +10,7 @@ import type { Trial } from '../trial/trial.ts';
 const consumerGroup = 'CG_changed_filter';
 const timeoutMs = 5_000;
 
-/** Messages that a master gives to consumers whose application was deployed with another expression meanwhile. */
+/** Checks that a consumer that restarts with a new SQL filter gets no messages that the new filter excludes. */
 export async function givenByFormerFilter(trial: Trial, address: string): Promise<Violation[]> {
   const { cluster, traffic, replicas } = trial;
   if (!replicas.every((one) => isOn(cluster.configOf(one).enablePropertyFilter))) return [];

@@ -1,12 +1,12 @@
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Keys that no scenario is about, with values that change nothing here. */
+/** Keys that no scenario depends on, with harmless values. */
 const settings = { consumerFallbehindThreshold: '17179869183', diskSpaceWarningLevelRatio: '89' };
 
 type Said = ReadonlyMap<string, readonly (string | undefined)[]>;
 
-/** What running brokers say of these keys, by name. */
+/** Reads the values of `settings` from each running broker, keyed by broker name. */
 async function settingsOfBrokers({ cluster, operator }: Trial): Promise<Said> {
   const said = cluster.running('broker').map(async (server) => {
     const config = await operator.config('broker', cluster.addressOf(server));
@@ -15,7 +15,7 @@ async function settingsOfBrokers({ cluster, operator }: Trial): Promise<Said> {
   return new Map(await Promise.all(said));
 }
 
-/** What an operator has changed on the master of a group, one key after the other. */
+/** Changes settings on a group's master one key at a time, and checks that the changes last. */
 export class ChangedSettings {
   readonly #trial: Trial;
   #before: Said = new Map();
@@ -24,7 +24,7 @@ export class ChangedSettings {
     this.#trial = trial;
   }
 
-  /** Returns settings that the next change has undone. */
+  /** Makes the changes. Returns a violation if a later change reverted an earlier one. */
   async change(): Promise<Violation[]> {
     const { name, address } = await this.#trial.listedMaster();
     for (const [key, value] of Object.entries(settings))
@@ -36,7 +36,7 @@ export class ChangedSettings {
     return violationsOf('settings', rows, "settings were reverted by an operator's next change");
   }
 
-  /** Returns settings that brokers have lost since, by a restart. */
+  /** Returns a violation if a broker has lost the changed settings, as in a restart. */
   async forgotten(): Promise<Violation[]> {
     const now = await settingsOfBrokers(this.#trial);
     const lost = [...this.#before].flatMap(([broker, before]) => {

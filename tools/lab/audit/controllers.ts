@@ -1,7 +1,7 @@
 import { ControllerRecord } from '../assertions/controller-record.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Every controller is killed. Throws `ConditionFailure` when they forget who was elected last. */
+/** Kills and restarts every controller. Throws `ConditionFailure` if they forget the last elected master. */
 export async function restartControllers(trial: Trial): Promise<void> {
   const { cluster } = trial;
   const record = trial.with(ControllerRecord);

@@ -1,10 +1,13 @@
 import { type Violation, occurrencesOf, violation } from '../check/ledger.ts';
 import type { RecordEvent, Timed } from '../run/timeline.ts';
 
-/** Later than that nobody hears of a change of the set, ms. */
+/** The observer sees a change of the SyncStateSet within this time. */
 const heardMs = 5_000;
 
-/** Elections after which the SyncStateSet had a broker that had ended before: the next election could choose it, without what came meanwhile. */
+/**
+ * Finds elections that left an exited broker in the SyncStateSet. The next election could choose that broker and lose
+ * the messages written since.
+ */
 export function endedInSync(history: readonly Timed[], group: string): Violation[] {
   const ended = new Map<string, number>();
   const found: object[] = [];
@@ -19,7 +22,8 @@ export function endedInSync(history: readonly Timed[], group: string): Violation
     const before = last;
     last = event;
     if (masterEpoch === before?.masterEpoch || master === null) continue;
-    // Each election is one change of the set. After others the broker may have joined since, and ended just now.
+    // Each election changes the set once. If there were further changes, the broker may have rejoined and exited only
+    // just now.
     const isByElection =
       before !== null && syncStateSetEpoch - before.syncStateSetEpoch === masterEpoch - before.masterEpoch;
     const isOld = (name: string) => (ended.get(name) ?? Infinity) <= (isByElection ? atMs : atMs - heardMs);
@@ -29,11 +33,14 @@ export function endedInSync(history: readonly Timed[], group: string): Violation
   return occurrencesOf('sync-state-set', found, 'the SyncStateSet had a lost broker after an election');
 }
 
-/** More changes of the set within `flappingMs` than faults and returns of all replicas explain. */
+/** Faults and restarts cannot explain more changes of the SyncStateSet than this within `flappingMs`. */
 const changesMost = 20;
 const flappingMs = 3_000;
 
-/** A replica that joins the SyncStateSet and leaves it again, over and over: a master that is lost meanwhile has no successor. */
+/**
+ * Detects a replica that repeatedly joins and leaves the SyncStateSet. If the master fails meanwhile, there may be no
+ * successor.
+ */
 export function flappingSet(history: readonly Timed[], group: string): Violation[] {
   const records = history.filter(
     (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group,
@@ -55,11 +62,11 @@ export function flappingSet(history: readonly Timed[], group: string): Violation
       ];
 }
 
-/** So many elections within `electionsMs`, and one for each fault or order of an operator, can be consequences of these. */
+/** The number of elections tolerated within `electionsMs`, plus one for each fault or operator request. */
 const electionsMost = 8;
 const electionsMs = 15_000;
 
-/** Masters that are elected over and over: each of them refuses sends until it has its role. */
+/** Detects elections in rapid succession. Each new master refuses sends until it has switched roles. */
 export function flappingMaster(history: readonly Timed[], group: string): Violation[] {
   const atMs = new Map<number, number>();
   for (const event of history) {

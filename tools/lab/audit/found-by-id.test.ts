@@ -8,7 +8,7 @@ import { contentsOf } from '../check/contents.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import { misplaced } from './found-by-id.ts';
 
-test('messages on both sides of the end of a log file are where the broker says', async () => {
+test('messages on both sides of a commit log file boundary are found at their reported offsets', async () => {
   const mappedFileSizeCommitLog = 64 * 1024;
   await using broker = await brokerLab('new', { mappedFileSizeCommitLog });
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };

@@ -7,21 +7,26 @@ import { type Delivery, groupBy, type Violation, violationsOf } from '../check/l
 import { isReadable } from '../assertions/found-by-key.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Of the last files of the log: more would take long. */
+/** Only this many messages, from the newest files, are checked, to save time. */
 const lookedAtMost = 6;
 
-/** Messages beside the ends of log files that the master does not find by the place which it tells: that is in the id of a message. */
+/**
+ * Checks that the master finds messages next to commit log file boundaries by their physical offset, which is part of
+ * the message id.
+ */
 export async function unfoundIds(trial: Trial): Promise<Violation[]> {
   const { cluster, operator, traffic } = trial;
   const { name, address } = await trial.listedMaster();
   const master = cluster.server(name);
-  // One of release 4 with access control refuses newer clients: they sign another text.
+  // A release 4 broker with ACLs refuses newer clients, because they sign a different string.
   if (master.target.release === 'old') return [];
   const given = traffic.ledger.deliveries.filter((row) => row.address === address);
   return await misplaced(operator, given, Number(cluster.configOf(master).mappedFileSizeCommitLog));
 }
 
-/** Of messages that a master gave out, those beside the ends of its log files that are elsewhere than it says. */
+/**
+ * Reports the delivered messages next to a file boundary that are not at the physical offset that the master reports.
+ */
 export async function misplaced(
   operator: Operator,
   given: readonly Delivery[],
@@ -31,7 +36,7 @@ export async function misplaced(
     const { address, topic, queueId, queueOffset, key } = row;
     const request = { consumerGroup: TOOLS_CONSUMER, topic, queueId, queueOffset, maxMsgNums: 1 };
     const [message] = (await operator.pull(address, { ...request, suspendTimeoutMillis: 0 })).messages;
-    // It may have been cut.
+    // The message may have been truncated.
     if (message === undefined || keyOf(message) !== key) return [];
     const { physicalOffset } = message;
     const found = await operator.messageAt(address, physicalOffset).catch(nothingFor);

@@ -3,10 +3,13 @@ import { keyOf } from '../check/contents.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** The newest deliveries: more would take long. */
+/** Only the newest deliveries are checked, to save time. */
 const lookedAtMost = 3;
 
-/** Messages that a consumer group misses which an operator sets back to the time at which they were stored. */
+/**
+ * Checks that searching a queue for a message's store time does not skip the message, as a reset of consumer offsets
+ * would.
+ */
 export async function unfoundTimes({ operator, traffic }: Trial, address: string): Promise<Violation[]> {
   const given = traffic.ledger.deliveries.filter((row) => row.address === address).slice(-lookedAtMost);
   const missed = await Promise.all(

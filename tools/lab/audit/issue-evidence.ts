@@ -1,5 +1,5 @@
-// Whether the files that a scenario left support a known issue: its settings were in effect, and its log line was written by the broker
-// that stored the affected messages, at that time.
+// Decides whether a scenario's evidence files support a known issue: the issue's settings were in effect, and the
+// broker that stored the affected messages wrote the issue's log line at that time.
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllProperties } from '../../../reference-impl/config/properties.ts';
@@ -9,10 +9,10 @@ import type { KnownIssue, LogSignature, Mode } from '../../model/known-issues/kn
 import { liveChangesFile } from '../run/evidence-folder.ts';
 import { defaultsOf, roleOf } from '../settings/asked-settings.ts';
 
-/** One process of a scenario. */
+/** The settings and logs that one process left in the evidence folder. */
 export interface ProcessEvidence {
   readonly name: string;
-  /** Those of its file, and those after an operator's changes. */
+  /** The settings in its configuration file and, if an operator changed any, the settings after those changes. */
   readonly settings: readonly Settings[];
   readonly logs: () => readonly string[];
 }
@@ -20,7 +20,10 @@ export interface ProcessEvidence {
 /** The part of a failure that is to be explained. */
 type Part = Pick<ViolatedInvariant, 'origins' | 'fields'>;
 
-/** Every offset of a time zone is a multiple of this, so times compare modulo it. Distributions log in GMT+8, whatever the machine's zone. */
+/**
+ * Times are compared modulo this, since every time zone offset is a multiple of it. Distributions log in GMT+8
+ * regardless of the machine's zone.
+ */
 const zoneStepMs = 15 * 60_000;
 const timeOfLine = /^(?:\d{3,4}-\d\d-\d\d[ T])?(\d\d):(\d\d):(\d\d)(?:[.,](\d{3}))?/;
 

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import { segmentFiles } from '../traffic/commit-log.ts';
 
-/** A broker with the folder of its commit log. */
 export interface LogOwner {
   readonly name: string;
   readonly commitLog: string;
@@ -11,18 +10,18 @@ export interface LogOwner {
 
 interface FirstFile {
   readonly file: string;
-  /** Another one after the file was deleted and recreated. */
+  /** Inode and creation time. Changes if the file is deleted and recreated. */
   readonly identity: string;
 }
 
 /**
- * Knows with which files the logs of brokers began. A slave that throws its log away and copies it again has the same messages in the end:
- * only the files tell.
+ * Remembers the first file of each broker's commit log. A slave that discards its log and copies it again ends up with
+ * the same messages, so only the identity of the files reveals it.
  */
 export class KeptLogs {
   readonly #first = new Map<string, FirstFile>();
 
-  /** Logs that have begun since the last poll are known from now on. */
+  /** Records the first file of each log that has not been recorded yet. */
   look(owners: readonly LogOwner[]): void {
     for (const { name, commitLog } of owners) {
       const first = firstFileOf(commitLog);
@@ -30,7 +29,7 @@ export class KeptLogs {
     }
   }
 
-  /** Logs that begin with another file of the same name. */
+  /** Reports logs whose first file was recreated under the same name. */
   replaced(owners: readonly LogOwner[]): Violation[] {
     const again = owners.flatMap(({ name, commitLog }) => {
       const [before, now] = [this.#first.get(name), firstFileOf(commitLog)];
@@ -41,7 +40,7 @@ export class KeptLogs {
   }
 }
 
-/** Null: there is none, or the broker deletes it just now. */
+/** Returns null if the log has no file, or if the broker is deleting the file right now. */
 function firstFileOf(commitLog: string): FirstFile | null {
   try {
     const [first] = segmentFiles(commitLog);

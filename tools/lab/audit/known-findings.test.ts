@@ -39,7 +39,7 @@ test('message types are postponed only on releases whose slaves lose topics beca
   assert.deepEqual(postponed, [true, false, false]);
 });
 
-test('no check asks whose server it tests', () => {
+test('no check depends on which implementation is under test', () => {
   const files = globSync('{tools/lab/{audit,assertions,actions},tools/lab/check,steps}/**/*.ts', { cwd: projectRoot });
   const identity = /isReference|referenceOnly|inheritedRelease|target\.name( [!=]==|\.)/;
   const asking = files

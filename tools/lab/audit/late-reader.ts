@@ -9,19 +9,19 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changed-entries.ts';
 
-/** Nobody else sends there. */
+/** No other check sends to this queue. */
 const queueId = 4;
 const bodyBytes = 1_000_000;
-/** More than the system takes over for a client that does not read. */
+/** Enough responses to overflow the socket buffers of a client that is not reading. */
 const questions = 24;
 const lateMs = 200;
 
-/** Asks the master for much, reads none of it for a moment, and then tells what it has not got. */
+/** Requests many large responses from the master, pauses reading, and checks that all of them arrive afterwards. */
 export async function answersWithheld(trial: Trial): Promise<Violation[]> {
   const { operator, group, cluster } = trial;
-  // It does not sign.
+  // The raw requests below are unsigned, so ACLs would reject them.
   if (cluster.plan.account !== null) return [];
-  // RocketMQ acknowledges and drops a message that fits into no file, which has a scenario of its own.
+  // Apache RocketMQ acknowledges and drops a message larger than a commit log file. A separate scenario covers that.
   if (trial.replicas.some((one) => Number(cluster.configOf(one).mappedFileSizeCommitLog) <= bodyBytes)) return [];
   const { address } = await trial.listedMaster();
   const target = { topic: changedTopic, brokerName: group, queueId };

@@ -5,13 +5,16 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic, deletedTopic, entries } from './changed-entries.ts';
 
-/** Routes that lack what the group has, or still contain what it no longer has. */
+/** Reports routes that differ from the master's topic configuration or contain stale entries. */
 export async function wrongRoutes(trial: Trial): Promise<Violation[]> {
   const [wrong, stale] = await Promise.all([wrongQueues(trial), staleRoutes(trial, await deletedTopics(trial))]);
   return [...wrong, ...stale];
 }
 
-/** A slave that has not copied the deletion registers the topic again as soon as the master is missing. That is no mistake of a NameServer. */
+/**
+ * The topics that must be absent from routes. None after a master change: a slave that has not copied the deletion
+ * registers the topic again, which is not the NameServer's fault.
+ */
 async function deletedTopics({ cluster, operator, group, running }: Trial): Promise<string[]> {
   const masters = cluster.observer.history.flatMap((one) =>
     one.kind === 'route' && one.group === group ? [one.master] : [],
@@ -24,7 +27,7 @@ async function deletedTopics({ cluster, operator, group, running }: Trial): Prom
   return isDeleted ? [deletedTopic] : [];
 }
 
-/** NameServers that tell other queues of the changed topic than its master has, or the same broker twice. */
+/** Reports NameServers whose queue count for `changedTopic` differs from the master's, or that list a broker twice. */
 async function wrongQueues(trial: Trial): Promise<Violation[]> {
   const { group, operator, cluster } = trial;
   const { address } = await trial.listedMaster();
@@ -49,7 +52,8 @@ async function wrongQueues(trial: Trial): Promise<Violation[]> {
     );
     return [];
   } catch (thrown) {
-    // After so long it is wrong on a busy machine, too. Without any answer the failure says why.
+    // A route still wrong at the deadline is a violation even on a busy machine. If no NameServer responded, rethrow:
+    // the error says why.
     if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive) || wrong.length === 0) throw thrown;
     const what = "NameServers report queues that differ from the master's, or list a broker twice";
     return violationsOf('routes', wrong, what);

@@ -4,12 +4,12 @@ export const auditNotes = {
   skipped: 'skipped check',
   /** The value is the id of a file in `matrix/known-issues`. */
   knownIssue: 'known issue',
-  /** The same, where the issue lost acknowledged messages. */
+  /** Like `knownIssue`, for an issue that lost acknowledged messages. */
   knownLoss: 'known loss',
   /** The value is the name of an ending that was assigned to the scenario and could not run. */
   skippedEnding: 'skipped ending',
   /** The value says what was not checked, and why. */
   notChecked: 'not checked',
-  /** That value, if the scenario's acknowledged messages could not be checked. */
+  /** The value of a `notChecked` note when the scenario's acknowledged messages could not be checked. */
   unreadMessages: 'acknowledged messages, because neither a master nor the commit logs can be read',
 } as const;

@@ -6,34 +6,37 @@ import type { RecordEvent, Timed } from '../run/timeline.ts';
 import { type Act, entries, type EntryName, lastAct, messageTypeScript, script } from './changed-entries.ts';
 import { flushedByMs } from './offset-flush.ts';
 
-/** Slaves copy tables at least once a minute: `SlaveSynchronize` looks every few seconds, and copies when its last copy is that old. */
+/**
+ * Slaves copy metadata tables at least once a minute: `SlaveSynchronize` runs every few seconds and copies when its
+ * last copy is a minute old.
+ */
 const copiedMs = 75_000;
 
-/** A change that a master answered. */
+/** A metadata change that a master acknowledged. */
 export interface Change {
   readonly entry: EntryName;
-  /** How the entry reads since then. */
+  /** The entry's value after the change. */
   readonly value: string;
   readonly master: string;
   readonly answeredMs: number;
-  /** Brokers that had it at that time. */
+  /** The brokers that had the change when it was acknowledged. */
   readonly knownTo: readonly string[];
 }
 
 export interface ChangedGroup {
   readonly observer: Observer;
   readonly group: string;
-  /** Its master answers an operator when the slaves in the SyncStateSet have the change, or after that time; null: at once. */
+  /** How long the master waits for in-sync slaves to copy a change before it responds. Null if it responds at once. */
   readonly waitsForSlavesMs: number | null;
-  /** A broker runs release 4, now or later. */
+  /** Whether any broker runs release 4 at some point in the scenario. */
   readonly hasRelease4: boolean;
-  /** `begin` leaves message types to `changeMessageTypes`. */
+  /** If true, `begin` skips the message type changes, and `changeMessageTypes` makes them later. */
   readonly postponesMessageTypes: boolean;
   /** `flushConsumerOffsetInterval` of the brokers; `Infinity` if it is not known. */
   readonly offsetFlushMs: number;
 }
 
-/** Changes that an operator makes on the master of a group, and that its later masters must know. */
+/** Makes metadata changes on a group's master, as an operator would, and checks that later masters keep them. */
 export class OperatorChanges {
   readonly #group: ChangedGroup;
   #changes: Change[] = [];
@@ -48,14 +51,17 @@ export class OperatorChanges {
     return this.#group.group;
   }
 
-  /** Makes them once. What a fault leaves without an answer need not be known to anybody. */
+  /** Makes the changes, once. A change whose request fails because of a fault is not required of any broker. */
   async begin(): Promise<void> {
     const acts = this.#group.postponesMessageTypes ? script : [...messageTypeScript, ...script];
     this.#making ??= this.#make(acts).catch((thrown: unknown) => void (this.#unmade = errorText(thrown)));
     await this.#making;
   }
 
-  /** Makes them again if the master lacks one, as it may after a failover that came before the slaves had copied them. */
+  /**
+   * Repeats the changes if the master lacks one, as it may after a failover that came before the slaves had copied
+   * them.
+   */
   async restore(): Promise<void> {
     const { observer, group } = this.#group;
     const { address } = await observer.master(group);
@@ -65,7 +71,9 @@ export class OperatorChanges {
     await this.begin();
   }
 
-  /** Returns what running slaves lack now. From here on, a slave must keep what it was seen to have. */
+  /**
+   * Returns the changes that running slaves lack. From here on, a slave must keep each change that it was seen to have.
+   */
   async compareSlaves(): Promise<Violation[]> {
     const { observer, group } = this.#group;
     const { name: master } = await observer.master(group);
@@ -84,7 +92,7 @@ export class OperatorChanges {
     return found;
   }
 
-  /** Makes the postponed changes, and returns what the master has lost of them. */
+  /** Makes the postponed message type changes, and returns a violation if the master loses one. */
   async changeMessageTypes(): Promise<Violation[]> {
     const { observer, group, postponesMessageTypes, hasRelease4 } = this.#group;
     if (!postponesMessageTypes || hasRelease4 || this.#unmade !== null) return [];
@@ -95,17 +103,20 @@ export class OperatorChanges {
     return name !== change.master || value === change.value ? [] : [mismatch(name, 'master', value, [change])];
   }
 
-  /** Makes one more, when the others were made. A master that lacks the group refuses it. */
+  /**
+   * Makes one last change before a restart, if the others succeeded. Errors are ignored: a master that lacks the
+   * consumer group refuses it.
+   */
   async beginRestart(): Promise<void> {
     if (this.#changes.length > 0 && this.#unmade === null) await this.#make([lastAct]).catch(() => undefined);
   }
 
-  /** Why some changes were not made; null: all were. */
+  /** Why some changes could not be made, or null if all were made. */
   get unmade(): string | null {
     return this.#unmade;
   }
 
-  /** What brokers that run have forgotten of it. */
+  /** Returns the changes that running brokers should have but do not. */
   async forgotten(): Promise<Violation[]> {
     await this.#making;
     const { observer, group, offsetFlushMs } = this.#group;
@@ -141,7 +152,7 @@ export class OperatorChanges {
     return entries[entry].read(this.#group.observer.operator, address);
   }
 
-  /** Brokers of the SyncStateSet that run: a master waits for nobody else. */
+  /** The running members of the SyncStateSet, which are the only brokers that a master waits for. */
   get #electable(): string[] {
     const { observer, group } = this.#group;
     const running = observer.running('broker').map(({ name }) => name);
@@ -162,7 +173,7 @@ export class OperatorChanges {
       const isWithSlaves = waitsForSlavesMs !== null && answeredMs - sentMs < waitsForSlavesMs;
       const members = isWithSlaves ? this.#electable.filter((name) => before.includes(name)) : [];
       const last = this.#changes.findLast((change) => change.entry === entry);
-      // Another master than then may lack it.
+      // A different master may lack the previous change, so its new value cannot be predicted.
       const isFollowing = last === undefined || last.knownTo.includes(master);
       const value =
         expected !== undefined && isFollowing ? expected(last?.value ?? '') : await this.#read(entry, address);
@@ -184,8 +195,8 @@ function mismatch(
 }
 
 /**
- * What a broker may have for an entry, by the changes to it: the last one that it must know, and those after it. Null when it need know
- * none, also because one of the masters since then need not.
+ * Returns the values that a broker may have for an entry: that of the last change it must have, and those of later
+ * changes. Returns null if no change is required, for example because an intervening master may have lacked it.
  */
 export function valuesOf(
   changes: readonly Change[],
@@ -202,13 +213,14 @@ export function valuesOf(
     const forget =
       entry === 'offset' || entry === 'deleted' ? killedIn(since.filter(({ atMs }) => atMs < flushedMs)) : [];
     const isKnownTo = (name: string) => knownTo.includes(name) && !forget.includes(name);
-    // What the master forgets when it ends is with those who follow it.
+    // The masters that succeeded the one that acknowledged the change. They keep the change even if the original master
+    // loses it.
     const followersUntil = (untilMs: number) => {
       const masters = since.flatMap((event) => (event.atMs > untilMs ? [] : (masterIn(event, group) ?? [])));
       const first = masters.findIndex((name) => name !== master);
       return masters.slice(first === -1 ? masters.length : first);
     };
-    // Slaves copy from the master at that time, and drop what that one lacks.
+    // Slaves copy from the current master, and drop entries that it lacks.
     const isCopied = calm.some(({ fromMs, untilMs }) => {
       const doneMs = Math.max(fromMs, answeredMs) + copiedMs;
       return doneMs <= Math.min(untilMs, nowMs) && followersUntil(doneMs).every(isKnownTo);
@@ -223,7 +235,7 @@ function killedIn(history: readonly Timed[]): string[] {
   return history.flatMap((event) => (event.kind === 'process' && event.what === 'SIGKILL' ? [event.process] : []));
 }
 
-/** Who an event says is master of the group: controllers, or NameServers where roles are fixed. */
+/** The group's master according to a controller's record or, with fixed roles, a NameServer's route. */
 function masterIn(event: Timed, group: string): string | null {
   return (event.kind === 'record' || event.kind === 'route') && event.group === group ? event.master : null;
 }
@@ -235,7 +247,7 @@ function brokersIn(history: readonly Timed[], group: string): ReadonlySet<string
   return new Set(listed.filter((name) => name !== null));
 }
 
-/** The SyncStateSet, by the last word of any controller. */
+/** The SyncStateSet as last reported by any controller. */
 function membersOf(history: readonly Timed[], group: string): readonly string[] {
   const last = history.findLast(
     (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group && event.master !== null,

@@ -1,4 +1,3 @@
-// The final audit's check of the messages that the scenario itself sent.
 import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
 import { ignoreUnlessLabDefect } from '../../base/errors.ts';
 import { storedKeys, certainlyMissing } from '../assertions/certain-loss.ts';
@@ -16,7 +15,7 @@ import { mayBeginApart } from './stored-queues.ts';
 
 type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 
-/** Checks that the scenario's acknowledged messages are still there, as far as the settings protect them. */
+/** Checks that the messages acknowledged during the scenario still exist, as far as the settings guarantee it. */
 export class OwnMessages {
   readonly #trial: Trial;
   readonly #check: LedgerCheck;
@@ -28,7 +27,7 @@ export class OwnMessages {
     this.#check = trial.with(LedgerCheck);
   }
 
-  /** For a healthy group: waits until its master serves them. */
+  /** Checks a healthy group, waiting until its master serves every message. */
   async served(): Promise<Found> {
     await this.#trial.traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
@@ -37,14 +36,14 @@ export class OwnMessages {
     return await this.#check.evaluate(ledger, await readUntilComplete(this.#trial, ledger));
   }
 
-  /** Call it once every in-sync replica has the whole log. */
+  /** Call this once every in-sync replica has the whole log. */
   noteReplicated(): void {
     this.#verifiedMs = Math.min(this.#verifiedMs, Date.now());
   }
 
   /**
-   * For a group in any state: does not wait, and accepts a message that is in the commit log but not served. Without a master, some
-   * replica must have it. Null if neither a master nor the files can be read.
+   * Checks a group in any state. Does not wait, and accepts a message that is in the commit log but not served. Without
+   * a master, some replica must have it. Returns null if neither a master nor the files can be read.
    */
   async stored(): Promise<Found | null> {
     const { traffic, cluster } = this.#trial;
@@ -56,7 +55,7 @@ export class OwnMessages {
     const missing = missingIn(this.#unsettled());
     const gone = await certainlyMissing(this.#trial, read, missing);
     const inLog = missing.length === gone.size ? null : storedKeys(this.#trial, cluster.server(read.master));
-    // After the reads, because the master may be deleting old files.
+    // Get the log's start offset after the reads, because the master may be deleting old files.
     const ledger = await this.#retained(cluster.server(read.master));
     const pending = new Set(missingIn(ledger).map(({ key }) => key)).difference(gone);
     if (gone.size === 0 && !pending.isSubsetOf(inLog ?? new Set())) return this.#inAnyLog();
@@ -96,7 +95,7 @@ export class OwnMessages {
   }
 }
 
-/** The evidence without any requirement on these messages: they may be readable or not. */
+/** Returns the evidence with the exempt messages made optional: they may or may not be readable. */
 function without(evidence: Evidence, isExempt: (row: Attempt | Delivery) => boolean): Evidence {
   return {
     ...evidence,

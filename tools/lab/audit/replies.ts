@@ -12,11 +12,11 @@ import { changedTopic } from './changed-entries.ts';
 const clientId = 'switchlab@requester';
 const producerGroup = 'PG_requester';
 const answerMs = 5_000;
-/** A broker has heard by then that a connection ended. */
+/** Time for the broker to notice that a connection has closed. */
 const heardMs = 100;
 const triesMost = 5;
 
-/** A producer that waits for a reply reconnects before its first connection has ended. Tells when the reply does not reach it. */
+/** Checks that a reply reaches a producer that reconnected before its first connection closed. */
 export async function lostReplies(trial: Trial): Promise<Violation[]> {
   const { cluster, group } = trial;
   const { address } = await trial.listedMaster();
@@ -35,10 +35,11 @@ export async function lostReplies(trial: Trial): Promise<Violation[]> {
   const reply = sendRequest(target, { body: Buffer.from('reply'), properties }, context);
   const request = { ...reply, code: RequestCode.SEND_REPLY_MESSAGE_V2 };
   const seen = new Set<string>();
-  // A busy broker hears late of both connections.
+  // Retry, because a busy broker is slow to process the two connections.
   for (let tries = 0; tries < triesMost; tries++) {
     const { code, remark } = await present.invoke(address, request, answerMs);
-    // Changes that a fault cut short leave no topic: that is no word about the producer.
+    // Other errors say nothing about the producer. For example, the topic is missing if a fault interrupted its
+    // creation.
     if (code === ResponseCode.SUCCESS || !remark?.startsWith('push reply message')) return [];
     seen.add(`${code} ${remark}`);
     await delay(heardMs);

@@ -13,14 +13,16 @@ import { loseMaster } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { WaitingMessages } from './waiting-messages.ts';
 
-/** A timer looks ten times a second for what is new. */
+/** Time for the broker's timer service, which polls every 100 ms, to pick up new messages. */
 const takenMs = 200;
-/** Nobody waits longer for a wheel to be written. */
+/** The longest wait for the timer wheel to be flushed. */
 const wheelMostMs = 1_100;
-/** Longer logs are not compared byte by byte. */
+/** Logs larger than this many bytes are not compared byte by byte. */
 const comparedMost = 64 * 1024 * 1024;
 
-/** Ends every server at once under traffic and starts all again. Returns lost messages, and queues that have less than before. */
+/**
+ * Stops all servers at once under traffic and restarts them. Returns violations for lost messages and shortened queues.
+ */
 export async function restartAll(trial: Trial, fault: FaultName): Promise<Violation[]> {
   const { cluster } = trial;
   const before = await queuesOfMaster(trial);
@@ -31,7 +33,7 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
   using writes = new SteadyWrites(trial);
   await waiting.send();
   if (fault === 'killed') {
-    // What comes after a broker has written its wheel down is in the timer's log alone.
+    // Messages sent after the timer wheel is flushed exist only in the timer log, and must be recovered from there.
     await delay(Math.min(intervalMs(trial, 'timerFlushIntervalMs') + 100, wheelMostMs));
     await waiting.send();
     await delay(takenMs);
@@ -50,8 +52,8 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
 }
 
 /**
- * One more fault under traffic: the master is lost and comes back. Call it after every check of the restart, because a failover excuses
- * some of what a restarted broker may have forgotten.
+ * Takes the master down under traffic and brings it back. Call this after all checks of the restart, because a failover
+ * excuses some losses that those checks would catch.
  */
 export async function loseRestartedMaster(trial: Trial): Promise<Violation[]> {
   using writes = new SteadyWrites(trial);
@@ -66,7 +68,7 @@ async function compareLogs(trial: Trial): Promise<void> {
     await becomeEqual(trial, trial.replicas, hasMessages);
 }
 
-/** RocketMQ's slaves learn an epoch from the bytes that belong to it, so they can lack one that is empty. */
+/** Apache RocketMQ's slaves learn of an epoch only by receiving its data, so they may lack an empty epoch. */
 function hasMessages(epoch: EpochEntry, { epochList, maxOffset }: BrokerEpochs): boolean {
   return epoch.startOffset < (epochList[epochList.indexOf(epoch) + 1]?.startOffset ?? maxOffset);
 }

@@ -2,25 +2,25 @@ import { type Violation, occurrencesOf } from '../check/ledger.ts';
 import { faultOf } from '../cluster/master-switches.ts';
 import type { RouteEvent, Timed } from '../run/timeline.ts';
 
-/** A NameServer did not list a broker that ran. */
+/** A period in which a NameServer did not list a running broker. */
 export interface RouteGap {
   readonly namesrv: string;
   readonly broker: string;
   readonly fromMs: number;
-  /** Infinity: until the end. */
+  /** `Infinity` if the gap never closed. */
   readonly untilMs: number;
 }
 
-/** A broker that gets another role is under no name for a moment, and registers again with the next period of its release. */
+/** A broker that changes role is briefly unlisted, until its next periodic registration. */
 const changingMs = 5_000;
-/** The lab looks four times a second. */
+/** Shorter gaps are ignored. The observer polls only four times a second. */
 const noticedMs = 1_000;
 
 /**
- * Times in which a NameServer left out a broker that it had listed, although nothing was done to any server or link for so long that this
- * explains it, no fault lasts, and no broker changed its role.
- * @param history what happened to a cluster, in order
- * @param calmMs how long a fault, a start or a change of roles explains a gap
+ * Finds periods in which a NameServer dropped a broker from its routes, with no active fault and no recent fault, start
+ * or role change to explain it.
+ * @param history the cluster's events, in order
+ * @param calmMs for how long a fault, a start or a role change explains a gap
  */
 export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[] {
   const listed = new Map<string, Set<string>>();
@@ -37,7 +37,7 @@ export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[]
         else lasting.delete(place);
       }
       for (const gap of open.values()) if (event.atMs - gap.fromMs > calmMs) gaps.push({ ...gap, untilMs: event.atMs });
-      // Whatever was not listed then need not come back at once.
+      // After a disturbance, brokers that were already unlisted need not return at once.
       open.clear();
       continue;
     }
@@ -59,7 +59,7 @@ export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[]
   return [...gaps, ...open.values()];
 }
 
-/** Gaps that clients notice. */
+/** Reports the route gaps that are long enough for clients to notice. */
 export function assertedGaps(history: readonly Timed[], nowMs: number): Violation[] {
   const long = routeGaps(history, changingMs).filter(
     ({ fromMs, untilMs }) => Math.min(untilMs, nowMs) - fromMs > noticedMs,

@@ -5,27 +5,28 @@ import { until } from '../../base/waiting/until.ts';
 import { nameAt } from '../trial/descriptions.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
-/** Where each queue of the traffic ends on a broker. */
+/** The max offset of each queue of the traffic's topic on a broker, by queue id. */
 async function endsOn({ operator }: Trial, address: string): Promise<ReadonlyMap<number, number>> {
   const stats = await operator.topicStats(address, topic);
   return new Map(stats.map(({ queue, maxOffset }) => [queue.queueId, maxOffset]));
 }
 
-/** Queues of which a slave in sync does not come to have for consumers what its master has now. */
+/** Checks that every in-sync slave eventually serves each queue up to the master's current max offset. */
 export async function withheldBySlaves(trial: Trial): Promise<Violation[]> {
   const { cluster, controllers, group, isElected, traffic } = trial;
-  // Without a majority of controllers nobody tells who is in sync.
+  // Without a majority of controllers, the SyncStateSet cannot be queried.
   if (!isElected || cluster.running('controller').length * 2 <= controllers.length) return [];
   if (calmTimesOf(trial).at(-1)?.untilMs !== Infinity) return [];
   const { address } = await trial.listedMaster();
   const wanted = await endsOn(trial, address);
   const seen: { lacking: readonly object[] } = { lacking: [] };
   const look = async () => {
-    // Who cannot follow leaves the set, and need not have it.
+    // Reread the set on each poll: a slave that falls behind leaves it, and is then exempt.
     const members = (await cluster.observer.record(group))?.inSyncReplicas ?? [];
     const slaves = members.filter(({ brokerAddress }) => brokerAddress !== address);
     const lacking = slaves.map(async ({ brokerAddress }) => {
-      // The statistics of a topic would have to wait until the slave has copied its configuration, which takes RocketMQ 12 s.
+      // Ask for offsets, not topic statistics: those need the topic's configuration, which an Apache RocketMQ slave
+      // takes 12 s to copy.
       const endOf = async (queueId: number) =>
         [queueId, await trial.operator.maxOffset(brokerAddress, topic, queueId)] as const;
       const ends = new Map(await Promise.all([...wanted.keys()].map(endOf)));

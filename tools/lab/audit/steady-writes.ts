@@ -82,7 +82,7 @@ export class SteadyWrites implements Disposable {
     return found;
   }
 
-  /** Does not wait for sends in flight: those to a lost master end only with their time-out. */
+  /** Does not wait for sends in flight, because sends to a dead master finish only when they time out. */
   [Symbol.dispose](): void {
     void this.#sending.stop();
   }

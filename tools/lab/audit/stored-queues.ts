@@ -1,16 +1,19 @@
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Where a queue begins and ends. */
+/** The min and max offset of a queue. */
 interface Span {
   readonly begin: number;
   readonly end: number;
 }
 
-/** By topic and id. */
+/** Keyed by `topic/queueId`. */
 export type Queues = ReadonlyMap<string, Span>;
 
-/** The logs of replicas may begin at different places: each deletes its oldest files by itself, or copied only the last one. */
+/**
+ * Whether the replicas' logs may start at different offsets, because each deletes old files independently or copies
+ * only the last file.
+ */
 export function mayBeginApart({ cluster, replicas }: Trial): boolean {
   return replicas.some((server) => {
     const { fileReservedTime, syncFromLastFile } = cluster.configOf(server);
@@ -18,7 +21,10 @@ export function mayBeginApart({ cluster, replicas }: Trial): boolean {
   });
 }
 
-/** Every queue of the master, those of the system too; none where replicas may have other messages. */
+/**
+ * Returns every queue of the master, including system queues. Returns none if the replicas' logs may start at different
+ * offsets.
+ */
 export async function queuesOfMaster(trial: Trial): Promise<Queues> {
   const { operator } = trial;
   const { address } = await trial.listedMaster();
@@ -30,7 +36,7 @@ export async function queuesOfMaster(trial: Trial): Promise<Queues> {
   return queues;
 }
 
-/** Queues that have less than before, at their beginning or at their end. */
+/** Reports queues that have lost messages at either end. */
 export function shortenedQueues(before: Queues, now: Queues, since: string): Violation[] {
   const shorter = [...before].flatMap(([queue, had]) => {
     const has = now.get(queue) ?? { begin: 0, end: 0 };

@@ -18,18 +18,22 @@ import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
 import { WaitingMessages } from './waiting-messages.ts';
 
 const sends = 5;
-/** A master that is cut off is replaced when it was silent for controllerHeartBeatTimeoutMills: nobody waits longer for that, ms. */
+/**
+ * A master is disconnected only if its heartbeat timeout (`controllerHeartBeatTimeoutMills`) is at most this many ms,
+ * to bound the wait.
+ */
 const silenceMost = 5_000;
 
-/** Whether another replica can take over: it has what its master has. */
+/** Whether another replica can take over: the controllers have a majority, and a slave is in the SyncStateSet. */
 export async function hasSuccessor({ cluster, group, controllers }: Trial): Promise<boolean> {
   if (cluster.running('controller').length * 2 <= controllers.length) return false;
   return ((await cluster.observer.record(group))?.inSyncReplicas.length ?? 0) > 1;
 }
 
 /**
- * The master is cut off while clients still send to it, and comes back as a slave that cuts its log; then the next one is killed. After
- * each, replication continues. Tells which queues have less than before.
+ * Fails over twice. First the master is disconnected while clients still send to it, and returns as a slave that
+ * truncates its log. Then the new master is killed. Replication must resume after each failover. Returns the violations
+ * found.
  */
 export async function replaceTwice(trial: Trial): Promise<Violation[]> {
   const found: Violation[] = [];
@@ -39,7 +43,7 @@ export async function replaceTwice(trial: Trial): Promise<Violation[]> {
   for (const fault of [canBeCutOff(trial) ? 'disconnected' : 'killed', 'killed'] as const) {
     await write(trial);
     await haveCaughtUp(trial);
-    // Connections broke a moment ago: until slaves are in sync again nobody may take over.
+    // Replication connections were just broken, so wait until a slave is in sync again.
     await until('another replica can take over', () => hasSuccessor(trial), Boolean, trial.within('switch'));
     const before = await queuesOfMaster(trial);
     await replace(trial, fault);
@@ -54,14 +58,15 @@ export async function replaceTwice(trial: Trial): Promise<Violation[]> {
   return [...found, ...(await waiting.wrong())];
 }
 
-/** The master is lost once, and comes back. Another replica takes over if one can. */
+/** Takes the master down once and brings it back. Another replica takes over if one can. */
 export async function loseMaster(trial: Trial): Promise<void> {
   const { cluster } = trial;
   await write(trial);
   if (trial.isElected) await haveCaughtUp(trial);
   const look = () => trial.isElected && hasSuccessor(trial);
   if (await until('the controllers report the SyncStateSet', look, () => true, trial.within('switch'))) {
-    // Only with this setting is it a mistake for a master that is cut off to acknowledge, and that fault takes longer than a kill.
+    // A disconnected master is forbidden to acknowledge only with this setting. Otherwise prefer a kill, which is
+    // faster.
     const waitsForAll = isOn(cluster.configOf(await trial.master()).allAckInSyncStateSet);
     return await replace(trial, waitsForAll && canBeCutOff(trial) ? 'disconnected' : 'killed');
   }
@@ -72,7 +77,9 @@ export async function loseMaster(trial: Trial): Promise<void> {
   await isOnline(trial);
 }
 
-/** Links are cut between the addresses with which servers began, and a cut is proved only where a server answers. */
+/**
+ * Links exist only between the servers' original addresses, and a cut can be verified only if every replica is running.
+ */
 function canBeCutOff(trial: Trial): boolean {
   const inPlace = trial.running.filter((server) => trial.cluster.addressOf(server) === addressOf(server));
   return silenceMs(trial)[1] <= silenceMost && inPlace.length === trial.replicas.length;
@@ -90,7 +97,10 @@ async function replace(trial: Trial, fault: FaultName): Promise<void> {
   await isOnline(trial);
 }
 
-/** Connections between brokers close once: slaves find their present master again, also those that have had another one before. */
+/**
+ * Closes the connections between brokers once. Slaves must reconnect to the current master, even if they had another
+ * master before.
+ */
 async function breakConnections({ cluster, replicas }: Trial): Promise<void> {
   const names = replicas.map(({ name }) => name);
   const links = cluster.links.filter(({ from, to }) => names.includes(from) && names.includes(to));
@@ -98,11 +108,11 @@ async function breakConnections({ cluster, replicas }: Trial): Promise<void> {
   for (const link of links) await link.heal();
 }
 
-/** What is not acknowledged need not be there. */
+/** Sends a few messages. Failures are ignored, because an unacknowledged message need not be stored. */
 async function write(trial: Trial, to?: PlannedServer): Promise<void> {
   const address = to === undefined ? (await trial.listedMaster()).address : addressOf(to);
   const all = Array.from({ length: sends }, () => send(trial.operator, address, trial.group));
-  // Nobody waits for a master that is cut off.
+  // Do not wait for responses from a disconnected master.
   if (to === undefined) await Promise.all(all);
 }
 

@@ -6,31 +6,31 @@ import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changed-entries.ts';
 import { canCheck } from './declared-capabilities.ts';
 
-/** Nobody else sends there. */
+/** No other check sends to this queue. */
 const queueId = 3;
-/** Due when other servers may have taken over, or the same ones start again. */
+/** Delays chosen so that the messages become due during the failover or restart. */
 const dueMs = [1_000, 2_000, 3_000];
 
-/** Nobody sends more. */
+/** No scenario sends more scheduled messages than this. */
 const readMost = 32;
 
-/** Messages that a master holds back for a moment, and that a later master must deliver. */
+/** Timer and delayed messages that are sent to one master and must be delivered by a later one. */
 export class WaitingMessages {
   readonly #trial: Trial;
   readonly #acknowledged: string[] = [];
-  /** Where their queue ended before them. */
+  /** The queue's max offset before the first send. */
   #from: number | null = null;
-  /** Who got the first of them, and when. */
+  /** The master that received the first message, and when. */
   #first: { readonly master: string; readonly sentMs: number } | null = null;
 
   constructor(trial: Trial) {
     this.#trial = trial;
   }
 
-  /** Also more than once. */
+  /** Sends one batch of scheduled messages. May be called more than once. */
   async send(): Promise<void> {
     const { operator, group, cluster } = this.#trial;
-    // A timer that has seen a later time continues from there.
+    // After a clock jump, the broker's timer continues from the later time, so delivery times are unpredictable.
     if (cluster.observer.history.some((event) => event.kind === 'fault' && event.fault === 'clock-jump')) return;
     const { name, address } = await this.#trial.listedMaster();
     this.#first ??= { master: name, sentMs: Date.now() };
@@ -43,13 +43,16 @@ export class WaitingMessages {
       const sent = await operator
         .send(address, 'PG_waiting', target, { body: Buffer.from(text), properties })
         .catch(() => null);
-      // What is not acknowledged need not come.
+      // Only acknowledged messages must be delivered.
       if (sent?.outcome.kind === 'SEND_OK') this.#acknowledged.push(text);
     };
     await Promise.all(kinds.map(send));
   }
 
-  /** Resolves when they are delivered: with those that came twice, or with what is missing at the deadline. */
+  /**
+   * Waits for delivery. Returns a violation for messages that are delivered twice, or are still missing at the
+   * deadline.
+   */
   async wrong(): Promise<Violation[]> {
     if (this.#acknowledged.length === 0) return [];
     let delivered: string[] = [];
@@ -71,7 +74,7 @@ export class WaitingMessages {
     return violationsOf('waiting', rowsOf(twice), 'scheduled messages are delivered twice');
   }
 
-  /** Whether a process was killed or another broker was master since they were sent. */
+  /** Whether a process was killed or the master changed since the first message was sent. */
   get #wasInterrupted(): boolean {
     const { master, sentMs } = this.#first!;
     const since = this.#trial.cluster.observer.history.filter(({ atMs }) => atMs >= sentMs);

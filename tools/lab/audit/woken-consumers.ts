@@ -3,17 +3,20 @@ import type { Operator } from '../../../reference-impl/client/operator.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import { changedTopic } from './changed-entries.ts';
 
-/** Nobody else sends there. */
+/** No other check sends to this queue. */
 const queueId = 1;
-/** A broker looks after all who wait each 5 s: until then only the message itself can wake them. */
+/** The broker rechecks held pulls every 5 s. Before that, only the arrival of a message can wake one. */
 const waitMs = 10_000;
-/** So often others read the message, and who waits for it still does. A busy broker serves both late. */
+/**
+ * A held pull is late once other pulls have read the message this many times. Counting reads, not time, allows for a
+ * busy broker.
+ */
 const looks = 10;
 const lookMs = 100;
-/** Who comes just when the message does may miss it once. */
+/** A pull that arrives at the same moment as the message can miss its wakeup, so only repeated misses count. */
 const tries = 3;
 
-/** Times a consumer of this master waited on for a message that others could read, when that is more than chance. */
+/** Checks that the master wakes a long-polling consumer as soon as a new message is readable. */
 export async function sleptOn(operator: Operator, group: string, address: string): Promise<Violation[]> {
   const stats = await operator.topicStats(address, changedTopic).catch(() => []);
   const queue = stats.find((one) => one.queue.queueId === queueId);
@@ -25,13 +28,13 @@ export async function sleptOn(operator: Operator, group: string, address: string
     const seen = { isAnswered: false };
     const waiting = read(waitMs).finally(() => (seen.isAnswered = true));
     waiting.catch(() => undefined);
-    // It is behind the one that waits.
+    // This pull is handled after the long poll, so the long poll is being held by the time it returns.
     await read(0);
     const target = { topic: changedTopic, brokerName: group, queueId };
     const sent = await operator
       .send(address, 'PG_waking', target, { body: Buffer.from('wakes who waits') })
       .catch(() => null);
-    // Some scenarios end with a group that takes no writes, or waits for a slave that hangs.
+    // Some scenarios end with a group that refuses writes, or that waits for a hung slave.
     if (sent?.outcome.kind !== 'SEND_OK') return [];
     const pause = () => Promise.race([waiting.catch(() => undefined), delay(lookMs)]);
     for (let readable = 0; readable < looks && !seen.isAnswered; await pause())
