@@ -7,7 +7,7 @@ import type { Attempt, Delivery } from './ledger.ts';
 
 const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max: 100 }) });
 
-/** A run whose master and one slave in sync hold the same. */
+/** The evidence of a correct run, in which the master and one in-sync slave hold the same messages. */
 function run(seed: number, messages: number) {
   const { attempts, log } = honestRun(seed, messages);
   const keys = new Set(log.map(({ key }) => key));
@@ -20,7 +20,7 @@ const checks = (found: readonly { check: string }[]) => found.map(({ check }) =>
 const without = (rows: readonly Delivery[], { key }: Attempt) => rows.filter((row) => row.key !== key);
 const lastAcknowledged = (attempts: readonly Attempt[]) => attempts.findLast(({ outcome }) => outcome === 'SEND_OK')!;
 
-test('an honest run has no violation, whatever may be lost', () => {
+test('a correct run has no violations, with or without loss windows', () => {
   fc.assert(
     fc.property(runs, fc.boolean(), ({ seed, messages }, lenient) => {
       const evidence = run(seed, messages);
@@ -32,7 +32,7 @@ test('an honest run has no violation, whatever may be lost', () => {
   );
 });
 
-test('a message that a slave in sync forgot is a violation, although the master has it', () => {
+test('a message missing from an in-sync slave is a violation, even if the master has it', () => {
   fc.assert(
     fc.property(runs, ({ seed, messages }) => {
       const evidence = run(seed, messages);
@@ -46,7 +46,7 @@ test('a message that a slave in sync forgot is a violation, although the master 
   );
 });
 
-test('a loss is counted always, and a violation outside the time in which it is allowed', () => {
+test('a lost message is always counted, and is a violation only outside its loss window', () => {
   const evidence = run(1, 50);
   const last = lastAcknowledged(evidence.attempts);
   assert.ok(last.sentMs < last.answeredMs);
@@ -61,14 +61,14 @@ test('a loss is counted always, and a violation outside the time in which it is 
   assert.deepEqual(lostAt(tailBefore(ms)), []);
   assert.deepEqual(lostAt(tailBefore(ms + 1_999)), []);
   assert.deepEqual(lostAt(tailBefore(ms + 2_000)), ['no-acknowledged-loss']);
-  // The answer was on its way when the master was lost.
+  // The response was in transit when the master failed.
   assert.deepEqual(lostAt(tailBefore(last.sentMs)), []);
   assert.deepEqual(lostAt(tailBefore(last.sentMs - 1)), ['no-acknowledged-loss']);
   assert.deepEqual(lostAt(whileAway(ms - 100, ms + 5_000)), []);
   assert.deepEqual(lostAt(whileAway(ms + 500, ms + 5_000)), ['no-acknowledged-loss']);
 });
 
-test('the place of a message that was lost as allowed may go to another one', () => {
+test('the offset of a message lost within a loss window may be reused', () => {
   const evidence = run(2, 50);
   const last = lastAcknowledged(evidence.attempts);
   const successor = { ...last, key: 'successor', sentMs: last.answeredMs + 10, answeredMs: last.answeredMs + 20 };
@@ -78,7 +78,7 @@ test('the place of a message that was lost as allowed may go to another one', ()
   assert.deepEqual(checks(checkHistory({ ...switched, mayLose: [tailBefore(last.answeredMs)] }).violations), []);
 });
 
-test('the place of a message that was never acknowledged, and that consumers got, goes to another one only where it may', () => {
+test('the offset of a delivered but unacknowledged message may be reused only within a loss window', () => {
   const evidence = run(3, 50);
   const acknowledged = new Set(evidence.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key));
   const given = evidence.deliveries.find(({ key }) => !acknowledged.has(key))!;
@@ -94,7 +94,7 @@ test('the place of a message that was never acknowledged, and that consumers got
   assert.deepEqual(checkHistory({ ...switched, mayLose: [tailBefore(given.readMs)] }).violations, []);
 });
 
-test('a message that a consumer got, and that is gone, was given out too early, unless it may be lost', () => {
+test('a delivered message that disappears is a violation, unless the settings allow its loss', () => {
   const evidence = run(3, 50);
   const acknowledged = new Set(evidence.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key));
   const given = evidence.deliveries.find(({ key }) => !acknowledged.has(key))!;

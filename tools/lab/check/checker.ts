@@ -16,67 +16,77 @@ import { type CalmTime, progressKept } from './progress.ts';
 import { acknowledgedInEverySyncReplica } from './replicas.ts';
 import type { Tally } from './tally.ts';
 
-/** Everything that is known of the messages of a run. */
+/** Everything recorded about the messages of a run. */
 export interface Evidence {
   readonly attempts: readonly Attempt[];
-  /** What consumers got while it ran. */
+  /** The messages that consumers received during the run. */
   readonly deliveries: readonly Delivery[];
-  /** Whether brokers give out only what no failover can cut: controllers elect, and allAckInSyncStateSet is on. */
+  /**
+   * Whether brokers deliver only messages that no failover can truncate: controller mode with `allAckInSyncStateSet`.
+   */
   readonly givesOutSafely: boolean;
-  /** Every message that the masters give out now. */
+  /** Every message that the masters serve at the time of the check. */
   readonly readable: readonly Delivery[];
-  /** What consumers got of them that ask for some messages only. */
+  /** What consumers with a filter received during the run. */
   readonly filtered: readonly Filtered[];
-  /** The same of consumers that begin now. */
+  /** What consumers with a filter receive if they start at the time of the check. */
   readonly filteredNow?: readonly Filtered[];
-  /** Logs of the replicas that count as in sync, once they had their chance to catch up. */
+  /** The logs of the in-sync replicas, read after they have had time to catch up. */
   readonly replicas: readonly ReplicaLog[];
-  /** When something acknowledged may be lost; empty: never. */
+  /** The periods in which acknowledged messages may be lost. Empty if none may be. */
   readonly mayLose: readonly LossWindow[];
   /** Names the broker at an address. Needed for windows that cover only one broker. */
   readonly brokerAt?: (address: string) => string | undefined;
-  /** Where consumer groups were. */
+  /** The offsets that consumer groups committed and found. */
   readonly progress: readonly Progress[];
-  /** When slaves could copy that from their master. */
+  /** The fault-free periods, in which slaves could copy consumer offsets from their master. */
   readonly calm: readonly CalmTime[];
 }
 
-/** What was acknowledged in it may be lost, as the settings of the group allow. */
+/** A period whose acknowledged messages the group's settings allow to be lost. */
 export interface LossWindow {
-  /** Only the messages of this broker. Absent: those of any. */
+  /** Limits the window to messages stored by this broker. If absent, it covers all brokers. */
   readonly broker?: string;
   readonly afterMs: number;
   readonly untilMs: number;
 }
 
 export interface CheckResult {
-  /** Acknowledged messages that are not readable, allowed or not. */
+  /** Acknowledged messages that are not readable, including those whose loss is allowed. */
   readonly lost: readonly Attempt[];
-  /** Broken promises; none of them is a loss that is allowed. */
+  /** Excludes losses that a loss window allows. */
   readonly violations: readonly Violation[];
 }
 
-/** Under the default settings, what was acknowledged so long before a fault must have been replicated. */
+/** With the default settings, a message acknowledged at least this long before a fault must have been replicated. */
 export const replicationLagMs = 2_000;
-/** A master may notice the loss of its slave, and continue without it, so much earlier than the lab. */
+/** A master may notice that its slave is gone, and continue alone, up to this long before the lab does. */
 const noticeMs = 500;
-/** What a broker answered just before it was lost comes to the client so much later, at most. */
+/** The longest time that a response sent just before a broker failed can take to reach the client. */
 const arrivalMs = 1_000;
 
-/** The default settings acknowledge what the master alone has: the last of it may go with a master lost at that time. */
+/**
+ * The loss window for the default settings: the master acknowledges before replicating, so the tail of its log may be
+ * lost with it.
+ */
 export function tailBefore(masterLostMs: number): LossWindow {
   return { afterMs: masterLostMs - replicationLagMs, untilMs: masterLostMs };
 }
 
-/** An unclean election makes a replica master that was away: what the old master took meanwhile may be lost. */
+/**
+ * The loss window for an unclean election: everything that the old master accepted while the new one was out of sync.
+ */
 export function whileAway(awayMs: number, masterLostMs: number): LossWindow {
   return { afterMs: awayMs - noticeMs, untilMs: masterLostMs };
 }
 
-/** For runs that show a loss, and count it. */
+/** Allows any loss, for runs that demonstrate and count data loss. */
 export const atAnyTime: LossWindow = { afterMs: -Infinity, untilMs: Infinity };
 
-/** Compares what was acknowledged with what masters, consumers and replicas have: the one verdict on the messages of a run. */
+/**
+ * Checks all message invariants of a run, by comparing acknowledged messages with what masters, consumers and replicas
+ * have.
+ */
 export function checkHistory(evidence: Evidence): CheckResult {
   const { attempts, deliveries, readable, replicas, mayLose, progress, calm, givesOutSafely, filtered } = evidence;
   const { filteredNow = [] } = evidence;
@@ -94,7 +104,7 @@ export function checkHistory(evidence: Evidence): CheckResult {
     ...early,
     ...exactlyOnce(kept, readable),
     ...nothingInvented(attempts, readable),
-    // The place of a message that went away goes to another one, and consumers may have got both.
+    // The offset of a lost message is reused, and consumers may have received both messages.
     ...oneValuePerPlace(kept, lost.length === 0 ? [...deliveries.filter((one) => !mayGo(one)), ...readable] : readable),
     ...orderWithinQueue(kept),
     ...contentsKept(attempts, read),
@@ -106,7 +116,7 @@ export function checkHistory(evidence: Evidence): CheckResult {
   return { lost, violations };
 }
 
-/** The acknowledged and the delivered messages that must be readable, and are not. */
+/** Returns the acknowledged or delivered messages that must be readable but are not. */
 export function missingMessages(evidence: Evidence): (Attempt | Delivery)[] {
   const { attempts, deliveries, readable, mayLose, givesOutSafely } = evidence;
   const lost = unreadable(attempts, readable);
@@ -120,7 +130,7 @@ export function missingMessages(evidence: Evidence): (Attempt | Delivery)[] {
 /** Whether a loss window covers an acknowledged message. */
 export function mayBeLost(attempt: Attempt, evidence: Pick<Evidence, 'mayLose' | 'brokerAt'>): boolean {
   const { sentMs, answeredMs } = attempt;
-  // A lost master answers nothing that was sent to it later.
+  // A failed master cannot have acknowledged a message that was sent after the failure.
   return evidence.mayLose.some(
     (window) =>
       isIn(window, answeredMs, sentMs <= window.untilMs ? arrivalMs : 0) &&
@@ -128,7 +138,7 @@ export function mayBeLost(attempt: Attempt, evidence: Pick<Evidence, 'mayLose' |
   );
 }
 
-/** The broker that named itself in its response to a send. */
+/** The broker that stored a message, according to the offset message id in its response. */
 export function storedBy({ offsetMsgId }: Attempt, { brokerAt }: Pick<Evidence, 'brokerAt'>): string | undefined {
   const id = parseOffsetMsgId(offsetMsgId ?? '');
   return id === null ? undefined : brokerAt?.(hostText(id.storeHost));
@@ -138,19 +148,19 @@ function wasReadUnprotected(readMs: number, mayLose: readonly LossWindow[]): boo
   return mayLose.some((window) => isIn(window, readMs, arrivalMs));
 }
 
-/** Acknowledged, and not among these messages. */
+/** The acknowledged attempts whose messages are not in `readable`. */
 function unreadable(attempts: readonly Attempt[], readable: readonly Delivery[]): Attempt[] {
   const keys = new Set(readable.map(({ key }) => key));
   return attempts.filter(({ outcome, key }) => outcome === 'SEND_OK' && !keys.has(key));
 }
 
-/** Of these messages, those that were acknowledged. */
+/** The messages in `readable` that were acknowledged. */
 export function confirmed(attempts: readonly Attempt[], readable: readonly Delivery[]): Delivery[] {
   const keys = new Set(attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key));
   return readable.filter(({ key }) => keys.has(key));
 }
 
-/** How sends ended, in words. */
+/** Summarizes the outcomes of the sends in one line. */
 export function sendsText(attempts: readonly Attempt[], tally: Tally, readable: readonly Delivery[]): string {
   const [acknowledged, refused, unknown] = (['SEND_OK', 'refused', 'unknown'] as const).map((end) => tally.count(end));
   const half = attempts.length - acknowledged! - refused! - unknown!;

@@ -1,15 +1,15 @@
 import { type Delivery, queueName, type Violation, violationsOf } from './ledger.ts';
 
-/** A step of a message that a broker holds back. */
+/** An event in the life of a timer or transactional message. */
 interface Chosen {
   readonly key: string;
-  /** Queue that its producer chose; absent in steps of other kinds. */
+  /** The queue that the producer chose. Only `sent` events have it. */
   readonly queueId?: number;
 }
 
 /**
- * A message that waited comes into the queue that its producer chose: others with the same order are there.
- * @param what the messages are, for people
+ * Checks that a timer or transactional message lands in the queue that its producer chose, as ordered messages require.
+ * @param what names the messages in the violation's text
  */
 export function inChosenQueue(steps: readonly Chosen[], log: readonly Delivery[], what: string): Violation[] {
   const chosen = new Map(steps.flatMap(({ key, queueId }) => (queueId === undefined ? [] : [[key, queueId]])));

@@ -5,7 +5,7 @@ import { alterationOf, contentsKept, contentsOf, keyOf, rankOf, tagOf } from './
 
 const keys = Array.from({ length: 300 }, (_, n) => `7-new-${n}`);
 
-/** The message as a broker stores it. @param change what the broker does to its properties */
+/** Builds a message as a broker stores it. @param change modifies its properties, as a faulty broker would */
 function stored(key: string, change: (properties: Map<string, string>) => void = () => undefined, length?: number) {
   const { body, keys: all, tags, properties, bornTimestamp } = contentsOf(key, length);
   const text = [...Object.entries(properties), ['KEYS', all], ...(tags === undefined ? [] : [['TAGS', tags]])];
@@ -14,7 +14,7 @@ function stored(key: string, change: (properties: Map<string, string>) => void =
   return { body, bornTimestamp, properties: encodeProperties(entries, 'new') };
 }
 
-test('a message that is as it was sent differs in nothing, however long it is', () => {
+test('an unchanged message has no alteration, whatever its length', () => {
   for (const length of [undefined, 1, 100_000])
     for (const key of keys) {
       const message = stored(key, undefined, length);
@@ -23,7 +23,7 @@ test('a message that is as it was sent differs in nothing, however long it is', 
     }
 });
 
-test('messages have different tags, colours and lengths', () => {
+test('generated messages vary in tag, colour and length', () => {
   const sent = keys.map((key) => contentsOf(key));
   for (const tag of ['TagA', 'TagB', undefined])
     assert.ok(sent.filter(({ tags }) => tags === tag).length > keys.length / 5, tag);
@@ -33,7 +33,7 @@ test('messages have different tags, colours and lengths', () => {
   assert.equal(new Set(keys.map(rankOf)).size, 10);
 });
 
-test('what a broker drops or changes is named', () => {
+test('an alteration names the part of the message that the broker dropped or changed', () => {
   const key = keys.find((one) => tagOf(one) === 'TagA' && contentsOf(one).properties.colour === 'red')!;
   const without = (name: string) =>
     alterationOf(
@@ -61,7 +61,7 @@ test('what a broker drops or changes is named', () => {
   );
 });
 
-test('a message without properties is known by its body, and one of others by nothing', () => {
+test('a message without properties is identified by its body, and a foreign message has no key', () => {
   const { body, bornTimestamp } = stored(keys[0]!);
   assert.equal(keyOf({ body, properties: '' }), keys[0]);
   const { altered, lacksKeys } = alterationOf(keys[0]!, { body, bornTimestamp, properties: '' });
@@ -70,7 +70,7 @@ test('a message without properties is known by its body, and one of others by no
   assert.equal(keyOf({ body: Buffer.from('not allowed'), properties: '' }), '');
 });
 
-test('each difference is reported once, with the number of messages, and only of messages that were sent', () => {
+test('each alteration is reported once with its message count, and only for messages that the lab sent', () => {
   const row = (key: string, altered?: string) => ({ key, altered });
   const sent = ['a', 'b', 'c'].map((key) => ({ key }));
   const tags = 'without their tags';

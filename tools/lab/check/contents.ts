@@ -3,20 +3,19 @@ import { PropertyName, propertyOf, propertyPattern } from '../../../reference-im
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { type Alteration, groupBy, type Violation, violationsOf } from './ledger.ts';
 
-// Everything in a message of the lab follows from its key and from two of its own properties, so that whoever reads it can tell
-// whether it is as it was sent, and nobody has to remember it.
+// The contents of a lab message are derived from its key and its `length` and `born` properties. Any reader can
+// therefore verify a message without a copy of what was sent.
 
-/** What a message is sent with. */
 export interface Contents {
   readonly body: Buffer;
-  /** The key of the message, then one that others have too. */
+  /** The message's unique key, followed by a key that it shares with other messages. */
   readonly keys: string;
   readonly tags?: string;
   readonly properties: Readonly<Record<string, string>>;
   readonly bornTimestamp: number;
 }
 
-/** What a stored message still has of that. */
+/** The parts of a stored message that are compared with its `Contents`. */
 type Stored = Pick<StoredMessage, 'properties' | 'body' | 'bornTimestamp'>;
 
 const ownProperty = { length: 'length', born: 'born', colour: 'colour', rank: 'rank' } as const;
@@ -29,14 +28,14 @@ const patterns = {
   rank: propertyPattern(ownProperty.rank),
 };
 const tags = ['TagA', 'TagB', undefined] as const;
-/** With letters of two and of three bytes. */
+/** Includes characters of two and three bytes in UTF-8. */
 const colours = ['red', 'grün 绿', undefined] as const;
 const ranks = 10;
 const orders = 50;
-/** Bodies without a length of their own have at least so many bytes, and fewer than that and so many more. */
+/** The default body length is at least `least` bytes and less than `least + more`. */
 const lengths = { least: 64, more: 128 };
 
-/** @param length of the body; by default the key decides */
+/** @param length the body length in bytes; by default derived from the key */
 export function contentsOf(key: string, length?: number, bornTimestamp = Date.now()): Contents {
   const number = numberOf(key);
   const bytes = Math.max(length ?? lengths.least + (number % lengths.more), key.length);
@@ -55,24 +54,24 @@ export function contentsOf(key: string, length?: number, bornTimestamp = Date.no
   };
 }
 
-/** The tag that the message with this key has; undefined: none. */
+/** The tag of the message with this key, if it has one. */
 export function tagOf(key: string): string | undefined {
   return tags[numberOf(key) % tags.length];
 }
 
-/** The property `colour` of the message with this key; undefined: none. */
+/** The `colour` property of the message with this key, if it has one. */
 export function colourOf(key: string): string | undefined {
   return colours[(numberOf(key) >>> 8) % colours.length];
 }
 
-/** A number from 0 to 9 that the message with this key has as a property. */
+/** The `rank` property of the message with this key, from 0 to 9. */
 export function rankOf(key: string): number {
   return (numberOf(key) >>> 16) % ranks;
 }
 
 /**
- * The key that the ledger knows a message by. Every body begins with it: one that lost its properties still has it. '' for messages of
- * others.
+ * Returns a message's ledger key, or '' for a message that the lab did not send. The body begins with the key, so a
+ * message that lost its properties can still be identified.
  */
 export function keyOf({ properties, body }: Pick<Stored, 'properties' | 'body'>): string {
   const keys = propertyOf(properties, patterns.keys);
@@ -102,24 +101,24 @@ export function alterationOf(key: string, message: Stored): Alteration {
   return { altered: [...words].join(', '), ...(read('keys') === undefined ? { lacksKeys: true } : {}) };
 }
 
-/** How messages were sent, where it may matter, and what they are called then. */
+/** How violations refer to messages that were sent in a special way. */
 const sentAsText = { batch: 'batched messages', large: 'large messages', ordered: 'ordered messages' } as const;
 
-/** A message that somebody sent: a row of the ledger. */
+/** A sent message, as the ledger records it. */
 interface Sent {
   readonly key: string;
   readonly sentAs?: keyof typeof sentAsText;
 }
 
-/** A message that was read. */
 interface Read extends Alteration {
   readonly key: string;
 }
 
 /**
- * Messages have the contents that they were sent with. One violation for each difference and way of sending, the most frequent first.
- * @param sent other messages are not checked
- * @param what names a special kind of messages: `timer messages`
+ * Checks that messages arrive with the contents that were sent. Returns one violation per kind of alteration and way of
+ * sending, the most frequent first.
+ * @param sent only these messages are checked
+ * @param what names a special kind of message, such as `timer messages`
  */
 export function contentsKept(sent: readonly Sent[], rows: readonly Read[], what?: string): Violation[] {
   const altered = rows.filter((row) => row.altered !== undefined);
@@ -145,7 +144,7 @@ function difference(what: string, wanted: string | undefined, found: string | un
   return found === undefined ? `without their ${what}` : `with different ${what}`;
 }
 
-/** Of the texts of keys that differ in their last digits only, the hash codes are neighbours: the mixing spreads them. */
+/** Keys that differ only in their last digits have adjacent hash codes, so the hash is mixed to spread them. */
 function numberOf(key: string): number {
   const hash = Math.imul(javaHashCode(key), 0x9e3779b1);
   return (hash ^ (hash >>> 15)) >>> 0;

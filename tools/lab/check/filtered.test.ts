@@ -19,14 +19,14 @@ const readUpTo = (end: number, rows: readonly Delivery[]): Filtered => ({
 const found = (filtered: Filtered, readable: readonly Delivery[] | null = log) =>
   filteredRight(filtered, readable).map(({ check, text }) => `${check}: ${text.split(':')[0]}`);
 
-test('a consumer that asks for a tag gets all messages with it, as far as it has read, and may get some again', () => {
+test('a consumer that filters by tag must get every matching message up to its offset, and may get duplicates', () => {
   assert.ok(tagged.length > 10);
   assert.deepEqual(found(readUpTo(log.length, tagged)), []);
   assert.deepEqual(found(readUpTo(log.length, [...tagged.slice(0, 9), ...tagged.slice(3)])), []);
   assert.deepEqual(found(readUpTo(tagged[3]!.queueOffset, tagged.slice(0, 3))), []);
 });
 
-test('messages with other tags, withheld ones and those out of order are told', () => {
+test('non-matching, withheld and out-of-order messages are violations of a filter', () => {
   const asked = 'consumers that filter by TagA';
   const stranger = log.find(({ key }) => tagOf(key) !== 'TagA')!;
   const withStranger = log.filter((row) => row === stranger || tagged.includes(row));

@@ -1,20 +1,21 @@
 import type { Filter } from './filters.ts';
 import { type Delivery, queueName, type Violation, violationsOf } from './ledger.ts';
 
-/** What a consumer got that asks for some messages only, and reads each queue in its order. */
+/** What a consumer with a filter received. It reads each queue in order. */
 export interface Filtered {
   readonly filter: Filter;
-  /** In the order in which they came. */
+  /** In order of arrival. */
   readonly rows: readonly Delivery[];
-  /** Queue offset up to which it has read each queue, by the queue's name. */
+  /** The offset up to which the consumer has read each queue, by queue name. */
   readonly ends: ReadonlyMap<string, number>;
-  /** Answers after which it would read again what it has read. */
+  /** Pull responses whose next offset pointed back to messages that the consumer had already read. */
   readonly sentBack: readonly object[];
 }
 
 /**
- * Such a consumer gets the messages that it asks for, all of them, each queue in its order, and no others.
- * @param readable every message that the masters give out in the end; null when some may be lost: then others have their places
+ * Checks that a consumer with a filter got all matching messages, in queue order, and no others.
+ * @param readable every message that the masters serve at the end; null if messages may have been lost and their
+ * offsets reused
  */
 export function filteredRight(
   { filter, rows, ends, sentBack }: Filtered,
@@ -39,7 +40,7 @@ export function filteredRight(
   ];
 }
 
-/** Messages that came for the first time when the consumer had later ones of their queue. Redeliveries are ignored. */
+/** Messages first delivered after a later message of the same queue. Redeliveries are ignored. */
 function behindLaterOnes(rows: readonly Delivery[]): Delivery[] {
   const last = new Map<string, number>();
   const seen = new Set<string>();

@@ -1,6 +1,6 @@
 import { colourOf, rankOf, tagOf } from './contents.ts';
 
-/** What a consumer asks for, as brokers are told it, and whether a message is among that, by its key. */
+/** A subscription expression, with a predicate that tells from a message's key whether it matches. */
 export interface Filter {
   readonly expressionType: 'TAG' | 'SQL92';
   readonly expression: string;
@@ -13,7 +13,7 @@ export const tagFilter: Filter = {
   wants: (key) => tagOf(key) === 'TagA',
 };
 
-/** Each part has messages that only it lets through. */
+/** Each `OR` branch matches some messages that no other branch does. */
 export const sqlFilter: Filter = {
   expressionType: 'SQL92',
   expression:

@@ -1,11 +1,11 @@
 import { type Delivery, groupBy, type Violation, violation } from './ledger.ts';
 
 /**
- * What a consumer was given stays: a broker gives out only what no failover can cut from its log. One violation for each broker that gave
- * out more.
- * @param given by brokers that promise that
- * @param readable every message that the masters give out in the end
- * @param mayGo messages whose loss is allowed, or is told otherwise
+ * Checks that brokers deliver only messages that no failover can truncate. Returns one violation for each broker that
+ * delivered a message that later disappeared.
+ * @param given deliveries by brokers whose settings guarantee this
+ * @param readable every message that the masters serve at the end
+ * @param mayGo selects messages whose loss is allowed, or is reported by another check
  */
 export function givenOutStays(
   given: readonly Delivery[],

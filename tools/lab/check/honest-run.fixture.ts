@@ -3,7 +3,7 @@ import type { Attempt, Delivery, OutcomeKind } from './ledger.ts';
 
 const outcomes: readonly OutcomeKind[] = ['SEND_OK', 'SEND_OK', 'SEND_OK', 'FLUSH_SLAVE_TIMEOUT', 'refused', 'unknown'];
 
-/** A ledger as a correct broker leaves it behind, from a seed: material for the tests of the checkers. */
+/** Generates from a seed the ledger that a correct broker would produce, as input for tests of the checkers. */
 export function honestRun(seed: number, messages: number): { attempts: Attempt[]; log: Delivery[] } {
   const random = seededRandom(seed);
   const attempts: Attempt[] = [];

@@ -2,24 +2,26 @@ import type { ViolatedInvariant } from '../../base/failure.ts';
 import type { Check } from './checks.ts';
 
 /**
- * The ledger of one run: what a producer tried, what a consumer was given, what each replica's log holds and what was
- * seen of masters and epochs. Rows are plain data, one JSON line each in the evidence folder.
- * All instants are wall-clock ms of one machine.
+ * The row types of a run's ledger: send attempts, deliveries, the contents of each replica's log, and observations of
+ * masters and epochs. Rows are plain data, stored as JSON lines in the evidence folder. All times are wall-clock ms on
+ * one machine.
  */
 
-/** What came back of one attempted send, by the names of `SendStatus`, or why nothing did. */
+/** The outcome of one send attempt: a `SendStatus` name, `refused` or `unknown`. */
 export type OutcomeKind =
   | 'SEND_OK'
-  /** Stored by the master, but not as safely as asked for: neither promised nor forbidden to be readable later. */
+  /**
+   * This and the next two: stored by the master, but not as durably as requested. The message may or may not survive.
+   */
   | 'FLUSH_DISK_TIMEOUT'
   | 'FLUSH_SLAVE_TIMEOUT'
   | 'SLAVE_NOT_AVAILABLE'
-  /** The broker (or the client before it sent anything) said no: must not be stored. */
+  /** Rejected by the broker, or by the client before sending. The message must not be stored. */
   | 'refused'
-  /** No answer: may be stored or not. */
+  /** No response. The message may or may not be stored. */
   | 'unknown';
 
-/** One send of one message: a retry of the same key is a row of its own. */
+/** One attempt to send one message. Each retry is a separate row with the same key. */
 export interface Attempt {
   readonly producer: string;
   /** Unique per message: `<run>-<producer>-<n>`. */
@@ -27,25 +29,31 @@ export interface Attempt {
   readonly attemptNo: number;
   readonly topic: string;
   readonly brokerName: string;
-  /** Queue asked for; for stored messages the queue that the broker named. */
+  /** The requested queue or, for a stored message, the queue in the broker's response. */
   readonly queueId: number;
   readonly sentMs: number;
   readonly answeredMs: number;
   readonly outcome: OutcomeKind;
-  /** Response code, or the client's own (10001 …), or null without an answer. */
+  /** The response code, a client error code (10001 and up), or null without a response. */
   readonly code: number | null;
   readonly remark: string | null;
-  /** Place in the queue; null unless stored. */
+  /** Null unless the message was stored. */
   readonly queueOffset: number | null;
-  /** Offset message id; null unless stored. */
+  /** Null unless the message was stored. */
   readonly offsetMsgId: string | null;
-  /** `ordered`: to the queue of its producer, once the one before it was answered. Most are sent alone, and have none. */
+  /**
+   * Absent for ordinary single messages. `ordered`: sent to the producer's own queue, after the response to the
+   * previous one.
+   */
   readonly sentAs?: 'batch' | 'large' | 'ordered';
 }
 
-/** How a message that was read differs from what was sent. Absent if it does not, and in ledgers of former versions. */
+/**
+ * How a received message differs from what was sent. The fields are absent if it does not, and in ledgers of earlier
+ * versions.
+ */
 export interface Alteration {
-  /** For people, after `messages came`: `without their tags`. */
+  /** A phrase that follows `messages arrived`, such as `without their tags`. */
   readonly altered?: string;
   readonly lacksKeys?: true;
 }
@@ -56,50 +64,50 @@ export interface Delivery extends Alteration {
   readonly key: string;
   readonly topic: string;
   readonly brokerName: string;
-  /** Address it was read from. */
+  /** The address of the broker that delivered the message. */
   readonly address: string;
   readonly queueId: number;
   readonly queueOffset: number;
   readonly physicalOffset: number;
   readonly readMs: number;
-  /** Its broker gave it out as a slave. */
+  /** Set if the broker was a slave when it delivered the message. */
   readonly isFromSlave?: true;
 }
 
-/** Where a consumer group is in one queue, as one broker stores it. */
+/** A consumer group's offset in one queue, as one broker stores it. */
 export interface Progress {
-  /** `found`: what a broker had when the group first came to it. */
+  /** `found`: the offset that a broker had when the group first queried it. */
   readonly what: 'found' | 'committed';
   readonly consumerGroup: string;
   readonly topic: string;
   readonly brokerName: string;
   readonly address: string;
   readonly queueId: number;
-  /** Queue offset; null: the broker knows of none. */
+  /** Null if the broker has no offset for the group. */
   readonly offset: number | null;
   readonly atMs: number;
 }
 
-/** Keys that the log of one replica holds, however they were read. */
+/** The keys of the messages in one replica's commit log. */
 export interface ReplicaLog {
   readonly brokerName: string;
-  /** Controller broker id. */
+  /** The broker id assigned by the controllers. */
   readonly brokerId: number;
   readonly address: string;
-  /** Where it begins: a replica may have started its copy later than the master's log does. */
+  /** The log's first physical offset. It can be later than the master's, if the replica did not copy from the start. */
   readonly startOffset: number;
   readonly keys: ReadonlySet<string>;
-  /** Its messages as a consumer gets them, where they were read so. */
+  /** The replica's messages, if they were read by pulling them as a consumer. */
   readonly given?: readonly Delivery[];
 }
 
-/** Somebody presented itself, or was presented, as a master that takes writes. */
+/** A report that a broker was the writable master in an epoch. */
 export interface MasterObservation {
   readonly brokerName: string;
   readonly masterEpoch: number;
   readonly masterAddress: string;
   readonly seenMs: number;
-  /** Who said so: a controller, a broker, a route. */
+  /** The origin of the report: a controller, a broker or a route. */
   readonly source: string;
 }
 
@@ -110,7 +118,7 @@ export interface ConfirmSample {
   readonly confirmOffset: number;
 }
 
-/** Epoch list of one replica, as GET_BROKER_EPOCH_CACHE names it. */
+/** The epoch list of one replica, from `GET_BROKER_EPOCH_CACHE`. */
 export interface ReplicaEpochs {
   readonly address: string;
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
@@ -139,7 +147,7 @@ export function queueName(row: {
   return `${row.topic}/${row.brokerName}/${row.queueId}`;
 }
 
-/** Rows by the key that `keyOf` gives, in their order. */
+/** Groups rows by `keyOf`, preserving their order. */
 export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const row of rows) {
@@ -151,7 +159,7 @@ export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<st
   return groups;
 }
 
-/** What known issues distinguish a violation by. */
+/** The fields by which known issues match a violation. */
 type Marks = Pick<Violation, 'id' | 'fields' | 'keys'>;
 
 /** The rows that the text of a violation shows, as JSON. */
@@ -159,7 +167,7 @@ export function exampleRows(rows: readonly object[]): string[] {
   return rows.slice(0, 3).map((row) => JSON.stringify(row));
 }
 
-/** A violation over many rows: the text shows the first three, the rows keep the first twenty. */
+/** Creates a violation whose text shows the first three rows. Only the first twenty rows are kept. */
 export function violation(check: Check, what: string, rows: readonly object[], marks: Marks = {}): Violation {
   const shown = exampleRows(rows);
   const more = rows.length > 3 ? ` … and ${rows.length - 3} more` : '';
@@ -182,7 +190,10 @@ export function violationsOf(check: Check, rows: readonly object[], what: string
   return rows.length === 0 ? [] : [countedViolation(check, rows.length, what, rows, marks)];
 }
 
-/** The same for something that happened `count` times. @param event a clause: `a NameServer left out a broker` */
+/**
+ * One violation for an event that happened `count` times, or none. @param event a clause: `a NameServer left out a
+ * broker`
+ */
 export function occurrencesOf(check: Check, rows: readonly object[], event: string, count = rows.length): Violation[] {
   if (count === 0) return [];
   return [

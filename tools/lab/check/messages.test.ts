@@ -14,7 +14,10 @@ import {
 
 const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max: 200 }) });
 
-/** Checks that `check` finds nothing in an honest run, and something after `breakIt`, naming the key it returns. */
+/**
+ * Asserts that `check` accepts a correct run, and after `breakIt` reports one violation with the key that `breakIt`
+ * returns.
+ */
 function sees(
   check: (attempts: Attempt[], log: Delivery[]) => { text: string }[],
   breakIt: (attempts: Attempt[], log: Delivery[]) => string,
@@ -33,7 +36,7 @@ function sees(
 
 const firstAcknowledged = (attempts: Attempt[]) => attempts.find((row) => row.outcome === 'SEND_OK')!;
 
-test('a lost acknowledged message is named', () => {
+test('a lost acknowledged message is reported', () => {
   sees(noAcknowledgedLoss, (attempts, log) => {
     const { key } = firstAcknowledged(attempts);
     log.splice(0, log.length, ...log.filter((row) => row.key !== key));
@@ -41,7 +44,7 @@ test('a lost acknowledged message is named', () => {
   });
 });
 
-test('a message stored twice without a retry is named', () => {
+test('a message stored twice without a retry is reported', () => {
   sees(exactlyOnce, (attempts, log) => {
     const single = attempts.find((row) => row.outcome === 'SEND_OK' && row.attemptNo === 1)!;
     const original = log.find((row) => row.key === single.key)!;
@@ -50,7 +53,7 @@ test('a message stored twice without a retry is named', () => {
   });
 });
 
-test('a refused message that is stored is named', () => {
+test('a refused message that is stored is reported', () => {
   sees(exactlyOnce, (attempts, log) => {
     const refused = { ...attempts[0]!, key: 'run-p0-refused', outcome: 'refused' as const, queueOffset: null };
     attempts.push(refused);
@@ -59,7 +62,7 @@ test('a refused message that is stored is named', () => {
   });
 });
 
-test('an acknowledged message at another place than acknowledged is named', () => {
+test('an acknowledged message stored at a different offset than acknowledged is reported', () => {
   sees(exactlyOnce, (attempts, log) => {
     const single = firstAcknowledged(attempts);
     const at = log.findIndex((row) => row.key === single.key && row.queueOffset === single.queueOffset);
@@ -68,20 +71,20 @@ test('an acknowledged message at another place than acknowledged is named', () =
   });
 });
 
-test('the same place read from two replicas is no duplicate', () => {
+test('the same offset read from two replicas is not a duplicate', () => {
   const { attempts, log } = honestRun(1, 50);
   const slave = log.map((row) => Object.assign({}, row, { address: '127.0.0.1:20911' }));
   assert.deepEqual(exactlyOnce(attempts, [...log, ...slave]), []);
 });
 
-test('a message nobody sent is named', () => {
+test('a message that no producer sent is reported', () => {
   sees(nothingInvented, (_, log) => {
     log.push({ ...log[0]!, key: 'run-p9-0', queueOffset: 100_000 });
     return 'run-p9-0';
   });
 });
 
-test('a queue offset that changes its message is named', () => {
+test('a queue offset that returns two different messages is reported', () => {
   sees(oneValuePerPlace, (attempts, log) => {
     const acknowledged = firstAcknowledged(attempts);
     const at = log.findIndex((row) => row.key === acknowledged.key && row.queueOffset === acknowledged.queueOffset);
@@ -90,7 +93,7 @@ test('a queue offset that changes its message is named', () => {
   });
 });
 
-test('a later send of the same producer at a smaller offset is named', () => {
+test("a producer's later send stored at a smaller offset is reported", () => {
   sees(orderWithinQueue, (attempts) => {
     const first = firstAcknowledged(attempts);
     const sentMs = Math.max(...attempts.map((row) => row.answeredMs)) + 1;
@@ -99,7 +102,7 @@ test('a later send of the same producer at a smaller offset is named', () => {
   });
 });
 
-test('several queues out of order are one violation, whoever sent there', () => {
+test('out-of-order messages of several producers are reported as one violation', () => {
   const base = { ...honestRun(3, 1).attempts[0]!, outcome: 'SEND_OK' as const };
   const rows = ['old', 'new'].flatMap((producer) => [
     { ...base, producer, key: `${producer}-first`, queueOffset: 9, sentMs: 10, answeredMs: 15 },
@@ -110,7 +113,7 @@ test('several queues out of order are one violation, whoever sent there', () => 
   assert.deepEqual(others, []);
 });
 
-test('sends in flight together may be stored in any order', () => {
+test('concurrent sends may be stored in any order', () => {
   const { attempts } = honestRun(3, 1);
   const base = { ...attempts[0]!, outcome: 'SEND_OK' as const, sentMs: 10, answeredMs: 20 };
   assert.deepEqual(
@@ -122,7 +125,7 @@ test('sends in flight together may be stored in any order', () => {
   );
 });
 
-test('what was stored without an acknowledgement may lose its place', () => {
+test('a message stored without an acknowledgement is exempt from the order check', () => {
   const { attempts } = honestRun(3, 1);
   const base = { ...attempts[0]!, sentMs: 10, answeredMs: 20 };
   assert.deepEqual(
@@ -134,7 +137,7 @@ test('what was stored without an acknowledgement may lose its place', () => {
   );
 });
 
-test('an unknown attempt is recovered when it shows up, and never a violation', () => {
+test('a send without a response counts as recovered if its message is in the log', () => {
   fc.assert(
     fc.property(runs, ({ seed, messages }) => {
       const { attempts, log } = honestRun(seed, messages);

@@ -9,8 +9,8 @@ import {
 } from './ledger.ts';
 
 /**
- * Every message answered with SEND_OK is readable.
- * @param log every message of the topic, read after the run from every broker set that took sends
+ * Checks that every message acknowledged with `SEND_OK` is readable.
+ * @param log every message of the topic, read after the run from every broker group that accepted sends
  */
 export function noAcknowledgedLoss(attempts: readonly Attempt[], log: readonly Delivery[]): Violation[] {
   const readable = new Set(log.map((row) => row.key));
@@ -21,8 +21,8 @@ export function noAcknowledgedLoss(attempts: readonly Attempt[], log: readonly D
 }
 
 /**
- * A message is in the log at most once per attempt that may have stored it, at least once per SEND_OK, at the place that
- * each SEND_OK named, and never when every attempt was refused. An unknown attempt allows one more place and demands none.
+ * Checks that a message is stored at most once per attempt that was not refused, and at the offset that each `SEND_OK`
+ * reported. An attempt without a response allows one more copy but requires none.
  */
 export function exactlyOnce(attempts: readonly Attempt[], log: readonly Delivery[]): Violation[] {
   const placesByKey = groupBy(uniquePlaces(log), (row) => row.key);
@@ -55,8 +55,8 @@ export function nothingInvented(attempts: readonly Attempt[], log: readonly Deli
 }
 
 /**
- * A place (queue, offset) holds one message for ever: what the broker acknowledged there and every later read agree.
- * Applies where nothing acknowledged may be lost; a lost and overwritten message breaks it too.
+ * Checks that each queue offset always holds the same message: the acknowledgement and every later read agree. Use it
+ * only where no acknowledged message may be lost, since a lost and overwritten message violates it too.
  */
 export function oneValuePerPlace(attempts: readonly Attempt[], deliveries: readonly Delivery[]): Violation[] {
   const seen = new Map<string, Attempt | Delivery>();
@@ -74,16 +74,16 @@ export function oneValuePerPlace(attempts: readonly Attempt[], deliveries: reado
 }
 
 /**
- * Within one queue, what a producer sent after an earlier send of its own was acknowledged lies behind that one.
- * Sends in flight together have no order: a broker serves a connection's requests concurrently.
+ * Checks that, within a queue, a message sent after the same producer's earlier send was acknowledged has a larger
+ * offset. Concurrent sends have no order, because a broker handles a connection's requests concurrently.
  */
 export function orderWithinQueue(attempts: readonly Attempt[]): Violation[] {
-  // What was stored but not acknowledged may be cut away at a switch, and its place be given to another message.
+  // A stored but unacknowledged message may be truncated in a failover, and its offset reused.
   const acknowledged = attempts.filter(({ outcome, queueOffset }) => outcome === 'SEND_OK' && queueOffset !== null);
   const found: Attempt[][] = [];
   for (const rows of groupBy(acknowledged, (row) => `${row.producer} in ${queueName(row)}`).values()) {
     const byOffset = rows.sort((a, b) => a.queueOffset! - b.queueOffset!);
-    // From the end: the earliest answer among larger offsets must not precede the send at this offset.
+    // Scan backwards: the earliest response among larger offsets must not precede the send at this offset.
     let earliest: Attempt | undefined;
     for (const row of byOffset.reverse()) {
       if (earliest !== undefined && earliest.answeredMs < row.sentMs) {
@@ -101,7 +101,7 @@ export function orderWithinQueue(attempts: readonly Attempt[]): Violation[] {
   );
 }
 
-/** Attempts without an answer that turned out to be stored: counted, never a violation. */
+/** Attempts without a response whose message was stored. They are counted, but are never a violation. */
 export function recovered(attempts: readonly Attempt[], log: readonly Delivery[]): Attempt[] {
   const readable = new Set(log.map((row) => row.key));
   return attempts.filter((attempt) => attempt.outcome === 'unknown' && readable.has(attempt.key));
@@ -111,7 +111,7 @@ function placeName(row: Attempt | Delivery): string {
   return `${queueName(row)}@${row.queueOffset}`;
 }
 
-/** The same place read twice, or from two replicas, counts once. */
+/** Drops repeated reads of the same message at the same offset, including reads from different replicas. */
 function uniquePlaces(log: readonly Delivery[]): Delivery[] {
   const places = new Map<string, Delivery>();
   for (const row of log) places.set(`${placeName(row)} ${row.key}`, row);

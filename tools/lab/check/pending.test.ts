@@ -8,13 +8,13 @@ import { type Decision, openTransactions, transactionsKept, type TransactionStep
 
 const checks = (found: readonly Violation[]) => found.map(({ check }) => check);
 
-/** A message as a master gives it out. */
+/** A message as read from a master. */
 function stored(key: string, queueOffset: number, storedMs = 0): TimedDelivery {
   const place = { topic: 'T', brokerName: 'broker-a', queueId: 0, queueOffset, physicalOffset: queueOffset * 100 };
   return { consumer: 'c', key, address: '127.0.0.1:1', readMs: 0, ...place, storedMs };
 }
 
-test('a transaction ends as its producer decided, once', () => {
+test('a committed transaction must be delivered exactly once, and a rolled-back one never', () => {
   const half = (key: string, decision: Decision, outcome: TransactionStep['outcome'] = 'SEND_OK') =>
     ({ what: 'sent', key, decision, outcome, atMs: 1 }) as const;
   const steps: TransactionStep[] = [
@@ -36,7 +36,7 @@ test('a transaction ends as its producer decided, once', () => {
   assert.deepEqual([checks(inQueue(0)), checks(inQueue(1))], [[], ['chosen-queue']]);
 });
 
-test('a timer message comes once, not early, and not when it was recalled', () => {
+test('a timer message must be delivered once, not early, and never after a recall', () => {
   const sent = (key: string, outcome: TimerStep['outcome'] = 'SEND_OK') =>
     ({ what: 'sent', key, dueMs: 1000, outcome, atMs: 1 }) as const;
   const steps: TimerStep[] = [
@@ -55,7 +55,7 @@ test('a timer message comes once, not early, and not when it was recalled', () =
   assert.deepEqual(checks(timersKept(steps, [onTime, stored('recalled', 1, 1000)])), ['recalled-never']);
 });
 
-test('a message of POP comes again when its time is over, and only when nobody acknowledged it', () => {
+test('a POP message may be redelivered only after its invisible time, and only if it was not acknowledged', () => {
   const sent: PopStep = { what: 'sent', key: 'k', outcome: 'SEND_OK', atMs: 1 };
   const given = (atMs: number, untilMs: number): PopStep => ({ what: 'given', key: 'k', atMs, untilMs });
   const acknowledged = (atMs: number, untilMs: number): PopStep => ({ what: 'acknowledged', key: 'k', atMs, untilMs });
@@ -70,11 +70,11 @@ test('a message of POP comes again when its time is over, and only when nobody a
   assert.deepEqual(checks(popKept([sent, given(10, 100), acknowledged(20, 100), given(300, 400)])), [
     'pop-acknowledged',
   ]);
-  // Too late: the broker was free to give it out again.
+  // The acknowledgement came after the invisible time, so the broker may redeliver the message.
   assert.deepEqual(popKept([sent, given(10, 100), acknowledged(120, 100), given(130, 200)]), []);
 });
 
-test('a message on which a consumer failed comes again after its pause, with its own topic', () => {
+test('a failed message must be retried after its delay, under its original topic', () => {
   const sent: RetryStep = { what: 'sent', key: 'k', outcome: 'SEND_OK', atMs: 1 };
   const given = (times: number, atMs: number, topic = 'T'): RetryStep => ({
     what: 'given',
@@ -87,7 +87,7 @@ test('a message on which a consumer failed comes again after its pause, with its
   const first = [sent, given(0, 10), failed(1, 20)];
   assert.deepEqual(unfinished(first), ['k']);
   assert.deepEqual(unfinished([...first, given(1, 1020), { what: 'consumed', key: 'k', atMs: 1020 }]), []);
-  // What comes once more belongs to the failure before.
+  // A duplicate delivery is timed from the earlier failure, which has the same retry count.
   const twice = [...first, given(1, 1020), failed(2, 1030), given(1, 1040), given(2, 2030)];
   assert.deepEqual(retriesKept(twice, 'T'), []);
   assert.deepEqual(checks(retriesKept([...first, given(1, 1019)], 'T')), ['retry-pause']);

@@ -1,26 +1,27 @@
 import { contentsKept } from './contents.ts';
 import { type Alteration, groupBy, type OutcomeKind, type Violation, violationsOf } from './ledger.ts';
 
-/** A step of a message that one consumer group takes by POP. */
+/** An event in the life of a message that one consumer group consumes by POP. */
 export interface PopStep extends Alteration {
   /**
-   * `sent` by a producer; `given` to a consumer; `hidden` for another time, by a change of invisibility; `acknowledged`, as the broker
-   * answered; `repeated`: the change of invisibility was sent a second time.
+   * `given`: delivered to a consumer. `hidden`: its invisible time was changed. `acknowledged`: the broker confirmed
+   * the consumer's ack. `repeated`: the change of invisible time was sent a second time.
    */
   readonly what: 'sent' | 'given' | 'hidden' | 'acknowledged' | 'repeated';
   readonly key: string;
-  /** Of `given` and `hidden`: time of the broker; of the others, when the answer came. ms since the epoch. */
+  /** Unix time in ms: the broker's time for `given` and `hidden`, otherwise the arrival of the response. */
   readonly atMs: number;
-  /** Of all but `sent`: until when it is invisible to the group, by the handle that the consumer has or had. */
+  /** The end of the invisible time, according to the consumer's receipt handle. Absent for `sent`. */
   readonly untilMs?: number;
   /** The broker that answered. */
   readonly address?: string | null;
-  /** Of `sent`. */
+  /** Only for `sent`. */
   readonly outcome?: OutcomeKind;
 }
 
 /**
- * A group gets every acknowledged message, none of them again while it is invisible, and none that it has acknowledged in time.
+ * Checks that the group receives every acknowledged send, and that no message is redelivered while invisible or after a
+ * timely ack.
  * @param steps in the order in which the client saw them
  */
 export function popKept(steps: readonly PopStep[]): Violation[] {
@@ -30,7 +31,7 @@ export function popKept(steps: readonly PopStep[]): Violation[] {
   for (const [key, rows] of groupBy(steps, (step) => step.key)) {
     if (rows.some(({ outcome }) => outcome === 'SEND_OK') && !rows.some(({ what }) => what === 'given'))
       lost.push({ key });
-    // The last word counts: a change may make the time shorter, too.
+    // The latest value applies, because a change can also shorten the invisible time.
     let invisibleUntilMs = 0;
     let isDone = false;
     let isRepeated = false;
@@ -39,9 +40,9 @@ export function popKept(steps: readonly PopStep[]): Violation[] {
       if (what === 'repeated') continue;
       if (what === 'given' && isDone) again.push({ key, atMs });
       else if (what === 'given' && atMs < invisibleUntilMs) early.push({ key, atMs, invisibleUntilMs });
-      // Each change of invisibility has its own handle, and the message comes again once for each.
+      // Each change of invisible time has its own handle, and the message is redelivered once per handle.
       if (what === 'given' && isRepeated) break;
-      // Later it may have come again already.
+      // An ack after the invisible time does not count: the message may already have been redelivered.
       if (what === 'acknowledged') isDone ||= atMs <= untilMs;
       else if (what !== 'sent') invisibleUntilMs = untilMs;
     }
@@ -54,7 +55,7 @@ export function popKept(steps: readonly PopStep[]): Violation[] {
   ];
 }
 
-/** Acknowledged sends that the group has not acknowledged yet. */
+/** The keys of successfully sent messages that the consumer group has not acknowledged yet. */
 export function unconsumed(steps: readonly PopStep[]): string[] {
   const done = new Set(steps.filter(({ what }) => what === 'acknowledged').map(({ key }) => key));
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !done.has(key)).map(({ key }) => key);

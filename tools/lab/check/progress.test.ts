@@ -14,7 +14,7 @@ const row = (what: Progress['what'], address: string, atMs: number, offset: numb
   atMs,
 });
 
-/** A group that commits once a second, the second as its offset, until its master is lost after `lostMs`. */
+/** Rows of a consumer group that commits offset n at second n, until its master fails at `lostMs`. */
 function untilLoss(lostMs: number, found: number | null): Progress[] {
   const commits = Array.from({ length: lostMs / 1000 }, (_, i) => row('committed', 'a:1', (i + 1) * 1000, i + 1));
   return [row('found', 'a:1', 0, null), ...commits, row('found', 'b:1', lostMs + 3_000, found)];
@@ -22,7 +22,7 @@ function untilLoss(lostMs: number, found: number | null): Progress[] {
 
 const always = [{ fromMs: 0, untilMs: Infinity }];
 
-test('a new master must know what was committed before its last copy can have been made', () => {
+test('a new master must have the consumer offsets committed at least one copy interval before the failover', () => {
   assert.deepEqual(progressKept(untilLoss(20_000, 5), always), []);
   const [found, ...others] = progressKept(untilLoss(20_000, 4), always);
   assert.deepEqual(others, []);
@@ -30,13 +30,13 @@ test('a new master must know what was committed before its last copy can have be
   assert.equal(progressKept(untilLoss(20_000, null), always).length, 1);
 });
 
-test('on a busy machine a copy takes longer, and the pause between two does not', () => {
+test('machine load extends the time allowed for a copy, but not the interval between copies', () => {
   const busy = [{ ...always[0]!, stretch: 3 }];
   assert.deepEqual(progressKept(untilLoss(24_000, 5), busy), []);
   assert.equal(progressKept(untilLoss(24_000, 4), busy).length, 1);
 });
 
-test('nothing is asked of slaves that had no time to copy, or could not', () => {
+test('no consumer offset is required of slaves that had no chance to copy it', () => {
   for (const [lostMs, calm] of [
     [14_000, always],
     [20_000, []],
@@ -48,13 +48,13 @@ test('nothing is asked of slaves that had no time to copy, or could not', () => 
   assert.equal(provesProgress(untilLoss(20_000, null), always), true);
 });
 
-test('a master that was cut off gets commits that no slave can copy', () => {
+test('offsets committed to a disconnected master are not required of the new master', () => {
   const calm = [{ fromMs: 0, untilMs: 17_000 }];
   assert.deepEqual(progressKept(untilLoss(30_000, 2), calm), []);
   assert.equal(progressKept(untilLoss(30_000, 1), calm).length, 1);
 });
 
-test('a group that went back by itself may be found there', () => {
+test('a new master may have a lower offset if the consumer group itself committed it', () => {
   const [first, ...rows] = untilLoss(20_000, 3);
   const back = row('committed', 'a:1', 19_500, 3);
   assert.deepEqual(progressKept([first!, ...rows.slice(0, -1), back, rows.at(-1)!], always), []);

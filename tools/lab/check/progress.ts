@@ -1,27 +1,30 @@
 import { groupBy, type Progress, queueName, type Violation, occurrencesOf } from './ledger.ts';
 
-/** A time without faults: all replicas ran and reached each other, ms since the epoch. */
+/** A period in which all replicas were running and connected. Unix time in ms. */
 export interface CalmTime {
   readonly fromMs: number;
   readonly untilMs: number;
-  /** How much longer than on a quiet machine things took meanwhile; absent: no longer. */
+  /** The factor by which machine load slowed things down in this period. Absent means 1. */
   readonly stretch?: number;
 }
 
-/** `SlaveSynchronize` looks every 3 s, and copies when its last copy ended more than 10 s ago. */
+/** `SlaveSynchronize` runs every 3 s, and copies if its last copy finished more than 10 s ago. */
 const pauseMs = 13_000;
-/** One copy of all tables, on a quiet machine. */
+/** The time to copy all metadata tables on an idle machine. */
 const copyingMs = 2_000;
 
-/** Slaves copy the progress of consumer groups from their master. What was committed so long before a failover, a new master must know. */
+/**
+ * How long slaves may take to copy consumer offsets. A new master must have the offsets committed this long before the
+ * failover.
+ */
 export function progressCopyMs(stretch = 1): number {
   return pauseMs + copyingMs * stretch;
 }
 
 /**
- * A new master lets consumer groups resume where they were, as far as its copy can reach: not further back than what they had
- * committed `progressCopyMs` before the end of the last calm time of the old master.
- * @param rows in the order in which they were noted
+ * Checks that a new master's consumer offsets are no lower than those committed `progressCopyMs` before the end of the
+ * old master's last fault-free period.
+ * @param rows in the order in which they were recorded
  */
 export function progressKept(rows: readonly Progress[], calm: readonly CalmTime[]): Violation[] {
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
@@ -29,7 +32,7 @@ export function progressKept(rows: readonly Progress[], calm: readonly CalmTime[
   return occurrencesOf('group-progress', behind, "a new master moved a consumer group's offset backwards");
 }
 
-/** Of one group in one queue: what each new master had, where that is less than it must have. */
+/** For one consumer group and queue, finds new masters whose offset is lower than required. */
 function furtherBack(rows: readonly Progress[], calm: readonly CalmTime[]): object[] {
   return masterships(rows).flatMap(({ before, found }) => {
     const due = progressDue(before, calm);
@@ -39,19 +42,22 @@ function furtherBack(rows: readonly Progress[], calm: readonly CalmTime[]): obje
   });
 }
 
-/** Whether any new master was asked for something that it must know: otherwise nothing was shown. */
+/** Whether any new master was required to have an offset. If not, `progressKept` passes without checking anything. */
 export function provesProgress(rows: readonly Progress[], calm: readonly CalmTime[]): boolean {
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
   return [...queues.values()].some((queue) => masterships(queue).some(({ before }) => progressDue(before, calm)));
 }
 
-/** Each change of the broker that serves a queue: the rows of the one before it, and what the new one had. */
+/**
+ * For each change of the broker that serves a queue: the rows of the previous broker, and the offset found on the new
+ * one.
+ */
 function masterships(rows: readonly Progress[]): { readonly before: readonly Progress[]; readonly found: Progress }[] {
   const starts = rows.flatMap(({ what }, i) => (what === 'found' ? [i] : []));
   return starts.slice(1).map((start, i) => ({ before: rows.slice(starts[i], start), found: rows[start]! }));
 }
 
-/** What every slave must have copied of these rows of one master; null when it had no time to. */
+/** The offset that every slave must have copied, given one master's rows. Null if there was no time to copy any. */
 function progressDue(rows: readonly Progress[], calm: readonly CalmTime[]): number | null {
   const [fromMs, lastMs] = [rows[0]!.atMs, rows.at(-1)!.atMs];
   const within = calm.map((time) => ({
@@ -63,6 +69,6 @@ function progressDue(rows: readonly Progress[], calm: readonly CalmTime[]): numb
   if (last === undefined) return null;
   const copied = rows.findLastIndex(({ what, atMs }) => what === 'committed' && atMs <= last.untilMs - last.copyMs);
   if (copied === -1) return null;
-  // A consumer that was sent back commits less than before.
+  // Take the minimum, because a consumer that was rewound commits a lower offset than before.
   return Math.min(...rows.slice(copied).map(({ offset }) => offset ?? 0));
 }

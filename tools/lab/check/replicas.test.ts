@@ -13,7 +13,7 @@ import {
 
 const texts = (found: { text: string }[]) => found.map((violation) => violation.text).join('\n');
 
-test('acknowledged messages are looked for in every log, as far as it reaches back', () => {
+test("every replica's log must contain the acknowledged messages from its start offset on", () => {
   const { log } = honestRun(7, 60);
   const keys = new Set(log.map((row) => row.key));
   const replica = (brokerId: number, held: ReadonlySet<string>, startOffset = 0): ReplicaLog => ({
@@ -33,7 +33,7 @@ test('acknowledged messages are looked for in every log, as far as it reaches ba
   assert.deepEqual(check(replica(2, lacking, physicalOffset + 1)), []);
 });
 
-test('two masters in one epoch, and an epoch that goes back, are named', () => {
+test('two masters in one epoch, and a decreasing epoch, are reported', () => {
   const epochs = fc.array(fc.integer({ min: 0, max: 3 }), { minLength: 2, maxLength: 50 });
   fc.assert(
     fc.property(epochs, (steps) => {
@@ -54,7 +54,7 @@ test('two masters in one epoch, and an epoch that goes back, are named', () => {
   );
 });
 
-test('a confirm offset that goes down within one role is named, across roles it may', () => {
+test('a confirm offset may decrease across master epochs, but not within one', () => {
   const sample = (masterEpoch: number, confirmOffset: number) => ({ address: 'a:1', masterEpoch, confirmOffset });
   assert.deepEqual(confirmOffsetMonotone([sample(1, 5), sample(1, 9), sample(2, 7), sample(2, 7)]), []);
   assert.match(
@@ -63,7 +63,7 @@ test('a confirm offset that goes down within one role is named, across roles it 
   );
 });
 
-test('histories that differ after healing are named', () => {
+test('replicas whose epoch lists or log ends differ are reported', () => {
   const history = {
     address: 'a:1',
     epochs: [

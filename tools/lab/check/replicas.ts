@@ -12,8 +12,8 @@ import {
 } from './ledger.ts';
 
 /**
- * What was acknowledged is in the log of every replica that counts as in sync, as far as its log reaches back.
- * @param acknowledged rows as the master gives them out
+ * Checks that every in-sync replica's log contains the acknowledged messages from its start offset on.
+ * @param acknowledged the messages as read from the master
  */
 export function acknowledgedInEverySyncReplica(
   acknowledged: readonly Delivery[],
@@ -27,7 +27,7 @@ export function acknowledgedInEverySyncReplica(
   });
 }
 
-/** One broker set never has two masters in one epoch. */
+/** Checks that a broker group never has two masters in one epoch. */
 export function oneMasterPerEpoch(observations: readonly MasterObservation[]): Violation[] {
   const found: Violation[] = [];
   for (const [epoch, rows] of groupBy(observations, (row) => `${row.brokerName} epoch ${row.masterEpoch}`)) {
@@ -38,7 +38,7 @@ export function oneMasterPerEpoch(observations: readonly MasterObservation[]): V
   return found;
 }
 
-/** The master epoch of a broker set never goes back, in the order of the observations of one source. */
+/** Checks that a group's master epoch never decreases in the observations of any one source. */
 export function masterEpochMonotone(observations: readonly MasterObservation[]): Violation[] {
   const sources = groupBy(observations, (row) => `${row.brokerName} by ${row.source}`);
   return [...sources].flatMap(([source, rows]) => {
@@ -47,7 +47,7 @@ export function masterEpochMonotone(observations: readonly MasterObservation[]):
   });
 }
 
-/** While a broker keeps its role (one master epoch), its confirm offset never goes down. */
+/** Checks that a broker's confirm offset never decreases within one master epoch. */
 export function confirmOffsetMonotone(samples: readonly ConfirmSample[]): Violation[] {
   const roles = groupBy(samples, (row) => `${row.address} in epoch ${row.masterEpoch}`);
   return [...roles].flatMap(([role, rows]) => {
@@ -56,22 +56,22 @@ export function confirmOffsetMonotone(samples: readonly ConfirmSample[]): Violat
   });
 }
 
-/** The first row with a smaller value than the one before it, and that one. */
+/** The first two consecutive rows whose value decreases, or null. */
 function fallOf<T>(rows: readonly T[], valueOf: (row: T) => number): readonly T[] | null {
   const step = rows.findIndex((row, i) => i > 0 && valueOf(row) < valueOf(rows[i - 1]!));
   return step === -1 ? null : rows.slice(step - 1, step + 1);
 }
 
 /**
- * After healing all replicas tell the same history: the same end of the log, and the same (epoch, startOffset) list as
- * far as their lists reach back. A list may start later where a replica lacks the beginning of the log.
+ * Checks that, after healing, all replicas have the same log end and the same (epoch, startOffset) list. A replica that
+ * lacks the beginning of the log may have only a suffix of the list.
  */
 export function epochsEqual(replicas: readonly ReplicaEpochs[]): Violation[] {
   assert(replicas.length > 1, 'epochsEqual compares at least two replicas');
   const longest = replicas.reduce((a, b) => (b.epochs.length > a.epochs.length ? b : a));
   for (const replica of replicas) {
     const tail = replica.epochs.length === 0 ? [] : longest.epochs.slice(-replica.epochs.length);
-    // The first entry that a replica keeps may begin where its own log begins, not where the epoch did.
+    // A replica's first entry may start where its own log starts, not where the epoch did.
     const same = tail.every((entry, i) => {
       const own = replica.epochs[i]!;
       const partial = i === 0 && replica.epochs.length < longest.epochs.length;

@@ -1,25 +1,25 @@
 import { contentsKept } from './contents.ts';
 import { type Alteration, groupBy, type OutcomeKind, type Violation, violationsOf } from './ledger.ts';
 
-/** A step of a message on which a consumer may fail. */
+/** An event in the life of a message that a consumer may fail to process. */
 export interface RetryStep extends Alteration {
-  /** `failed`: its consumer sent it back; `consumed`: it needs it no more. */
+  /** `given`: delivered. `failed`: the consumer sent it back for a retry. `consumed`: the consumer processed it. */
   readonly what: 'sent' | 'given' | 'failed' | 'consumed';
   readonly key: string;
   readonly atMs: number;
-  /** Of `sent`. */
+  /** Only for `sent`. */
   readonly outcome?: OutcomeKind;
-  /** How often the consumer had failed on it: of `given` by the word of the broker, of `failed` with this time. */
+  /** The number of failures so far: as reported by the broker for `given`, and including this one for `failed`. */
   readonly times?: number;
-  /** Of `failed`: how long it is to wait at least. */
+  /** Only for `failed`: the minimum delay before the retry. */
   readonly delayMs?: number;
-  /** Of `given`: the topic that the code of the consumer is told. */
+  /** Only for `given`: the topic that the application sees. */
   readonly topic?: string;
 }
 
 /**
- * A message on which a consumer failed comes again until it succeeds: not before its pause is over, with all that it was sent with, and
- * under the name of its own topic. It may come more often than that.
+ * Checks that a failed message is redelivered no earlier than its retry delay, with its original contents and topic.
+ * Duplicates are allowed.
  * @param steps in the order in which the consumer saw them
  */
 export function retriesKept(steps: readonly RetryStep[], topic: string): Violation[] {
@@ -33,7 +33,7 @@ export function retriesKept(steps: readonly RetryStep[], topic: string): Violati
   ];
 }
 
-/** Acknowledged sends that no consumer has finished. */
+/** The keys of acknowledged sends that no consumer has processed yet. */
 export function unfinished(steps: readonly RetryStep[]): string[] {
   const done = new Set(steps.filter(({ what }) => what === 'consumed').map(({ key }) => key));
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !done.has(key)).map(({ key }) => key);

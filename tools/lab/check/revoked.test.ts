@@ -5,7 +5,7 @@ import { withoutRevocable } from './revoked.ts';
 
 const checksOf = (steps: readonly PopStep[]) => popKept(steps).map(({ check }) => check);
 
-test('only the answers that a failover may undo lose their promise', () => {
+test('only responses that a failover may undo are exempt from the checks', () => {
   const steps: PopStep[] = [
     { what: 'sent', key: 'lost', outcome: 'SEND_OK', address: 'old', atMs: 10 },
     { what: 'given', key: 'again', untilMs: 100, address: 'old', atMs: 10 },
@@ -17,7 +17,7 @@ test('only the answers that a failover may undo lose their promise', () => {
   assert.deepEqual(revoking('new'), ['pop-delivered', 'pop-acknowledged']);
 });
 
-test('after a repeated change of invisibility a message may come twice, but not early', () => {
+test('after a repeated change of invisible time, a message may be delivered twice, but not early', () => {
   const repeated: PopStep[] = [
     { what: 'hidden', key: 'k', untilMs: 100, atMs: 10 },
     { what: 'repeated', key: 'k', atMs: 20 },

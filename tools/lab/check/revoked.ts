@@ -1,9 +1,9 @@
 import type { OutcomeKind } from './ledger.ts';
 
-/** A step of a message that a broker holds back. */
+/** The fields that timer, transaction and POP events have in common. */
 export interface AnsweredStep {
   readonly atMs: number;
-  /** The broker that answered it. */
+  /** The broker that responded. */
   readonly address?: string | null;
   readonly outcome?: OutcomeKind;
   readonly untilMs?: number;
@@ -12,7 +12,7 @@ export interface AnsweredStep {
 /** Whether the settings allow a failover to undo what this broker answered at that time. */
 export type IsRevocable = (address: string, atMs: number) => boolean;
 
-/** The steps, with each answer that a failover may have undone as if it had never come. */
+/** Returns the steps with every response that a failover may have undone treated as never received. */
 export function withoutRevocable<Step extends AnsweredStep>(steps: readonly Step[], isRevocable: IsRevocable): Step[] {
   return steps.map((step) => {
     const { address = null, atMs, outcome, untilMs } = step;

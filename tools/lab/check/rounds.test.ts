@@ -6,7 +6,7 @@ import { checkHistory } from './checker.ts';
 import type { Attempt, Delivery } from './ledger.ts';
 import { Rounds } from './rounds.ts';
 
-/** Judges a run in rounds; what is read of a message may come a round before its answer. */
+/** Checks a run in rounds. Some messages are read one round before their send completes. */
 function inRounds(attempts: readonly Attempt[], log: readonly Delivery[], size: number): string[] {
   const rounds = new Rounds();
   const roundOf = new Map(attempts.map(({ key }, i) => [key, Math.floor(i / size)]));
@@ -22,7 +22,7 @@ function inRounds(attempts: readonly Attempt[], log: readonly Delivery[], size: 
 
 const runs = fc.record({ seed: fc.integer(), size: fc.integer({ min: 5, max: 50 }) });
 
-/** One attempt for each message, as a drill sends them. */
+/** A correct run with one attempt per message, as in a failover drill. */
 function singles(seed: number) {
   const { attempts, log } = honestRun(seed, 150);
   const last = new Map(attempts.map((row) => [row.key, row]));
@@ -31,7 +31,7 @@ function singles(seed: number) {
   return { attempts: kept, log: log.filter(({ key }) => keys.has(key)) };
 }
 
-test('rounds of an honest run are honest', () => {
+test('a correct run has no violations when it is checked in rounds', () => {
   fc.assert(
     fc.property(runs, ({ seed, size }) => {
       const { attempts, log } = singles(seed);
@@ -40,7 +40,7 @@ test('rounds of an honest run are honest', () => {
   );
 });
 
-test('a loss shows in its round, and a message that is stored again much later in that one', () => {
+test('a loss is reported in its own round, and a late duplicate in the round in which it is read', () => {
   fc.assert(
     fc.property(runs, ({ seed, size }) => {
       const { attempts, log } = singles(seed);

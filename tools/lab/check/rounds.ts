@@ -2,9 +2,8 @@ import type { Evidence } from './checker.ts';
 import type { Attempt, Delivery } from './ledger.ts';
 
 /**
- * Splits a long run into rounds, so that checking after each fault does not walk everything since the start. A round has what
- * came since the last one and whatever belongs to the same messages, however old; and the attempts of the round before,
- * behind which those of this one must lie.
+ * Splits a long run into rounds, so that the check after each fault need not scan the whole history. A round contains
+ * the new rows, all older rows of the same messages, and the previous round's attempts, which the order check needs.
  */
 export class Rounds {
   readonly #attempts = new Map<string, Attempt[]>();
@@ -12,8 +11,9 @@ export class Rounds {
   #last: readonly Attempt[] = [];
 
   /**
-   * @param attempts that ended since the last round
-   * @param readable messages read since then; those of attempts that have not ended wait for their round
+   * @param attempts the attempts that completed since the last round
+   * @param readable the messages read since then; one whose attempt is still in flight is checked in that attempt's
+   * round
    */
   next(attempts: readonly Attempt[], readable: readonly Delivery[]): Evidence {
     for (const row of attempts) add(this.#attempts, row);

@@ -19,24 +19,24 @@ const expected: ExpectedGroup = { group: 'a', brokers: [master, slave], ownTopic
 const found = (seen: Partial<ListedGroup>, wanted: Partial<ExpectedGroup> = {}) =>
   staleEntries({ ...listed, ...seen }, { ...expected, ...wanted }).join('\n');
 
-test('running brokers under their present ids are not stale', () => {
+test('running brokers listed under their current ids are not stale', () => {
   assert.equal(found({}), '');
 });
 
-test('an ended broker is stale, also when only the route has it', () => {
+test('a broker that has exited is stale, even if only a topic route lists it', () => {
   assert.match(
     found({ brokerAddrs: [] }, { brokers: [master, { ...slave, ...gone }] }),
     /still lists a-1, whose process/,
   );
 });
 
-test('a former address, a former id and a deleted topic are stale', () => {
+test('an old address, an old broker id and a deleted topic are stale', () => {
   assert.match(found({}, { brokers: [master, { ...slave, address: 'h:3' }] }), /still lists the address h:2/);
   assert.match(found({}, { brokers: [master, { ...slave, brokerId: 3 }] }), /under the id 2 instead of 3/);
   assert.match(found({ topics: ['D'] }), /still lists the deleted topic D/);
 });
 
-test('a group and its topics go with its last broker', () => {
+test('a group and its topics are stale once all its brokers have exited', () => {
   const brokers = [
     { ...master, ...gone },
     { ...slave, ...gone },

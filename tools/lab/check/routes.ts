@@ -1,11 +1,11 @@
-/** A broker of the group, as one NameServer should know it. */
+/** The state of a broker that a NameServer is expected to reflect. */
 export interface ExpectedBroker {
   readonly name: string;
-  /** Its present address. */
+  /** The broker's current address. */
   readonly address: string;
-  /** Its process has ended, and nothing keeps the NameServer from noticing that its connection has closed. */
+  /** The process has exited, and no fault keeps the NameServer from noticing the closed connection. */
   readonly isGone: boolean;
-  /** The id that it has by its own word; null when that is unknown, or when it cannot register. */
+  /** The id that the broker itself reports. Null if that is unknown, or if the broker cannot register. */
   readonly brokerId: number | null;
 }
 

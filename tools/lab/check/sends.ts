@@ -1,16 +1,16 @@
 import type { Attempt, OutcomeKind } from './ledger.ts';
 
-/** Answers of one kind in a row, without any other, that show that sends end so now. */
+/** The number of consecutive sends with the same outcome that establishes it as the current outcome. */
 export const proofAnswers = 20;
-/** A send that left just before a fault may still be answered as before it. */
+/** A send made within this time after a fault may still get the response it would have got before. */
 const graceMs = 200;
 
-/** Attempts that left after a fault, in the order of their answers. */
+/** The attempts sent after a fault took effect, in the order of their responses. */
 export function sentSince(attempts: readonly Attempt[], faultMs: number): Attempt[] {
   return attempts.filter(({ sentMs }) => sentMs > faultMs + graceMs);
 }
 
-/** Whether enough rows, the last ones of a ledger, all ended like this. */
+/** Whether there are `proofAnswers` rows and all have this outcome. Pass the last rows of a ledger. */
 export function endAlike(rows: readonly Attempt[], outcome: OutcomeKind): boolean {
   return rows.length === proofAnswers && rows.every((row) => row.outcome === outcome);
 }

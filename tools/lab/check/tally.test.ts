@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { honestRun } from './honest-run.fixture.ts';
 import { Tally } from './tally.ts';
 
-test('a tally says what a walk over all rows says, whichever of answer and delivery comes first', () => {
+test('a tally matches a scan of all rows, whether acknowledgements or deliveries arrive first', () => {
   const runs = fc.record({ seed: fc.integer(), read: fc.nat(100), deliveredFirst: fc.boolean() });
   fc.assert(
     fc.property(runs, ({ seed, read, deliveredFirst }) => {

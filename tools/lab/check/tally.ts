@@ -1,6 +1,6 @@
 import type { Attempt, Delivery, OutcomeKind } from './ledger.ts';
 
-/** What a ledger comes to so far, kept while its rows come in: a frequent poller must not walk all of them. */
+/** Running totals of a ledger, updated as rows arrive, so that frequent polls need not scan all rows. */
 export class Tally {
   readonly #outcomes = new Map<string, number>();
   readonly #delivered = new Set<string>();
@@ -11,7 +11,7 @@ export class Tally {
     for (const name of [outcome, `${outcome} ${brokerName}`]) this.#outcomes.set(name, this.#of(name) + 1);
     if (outcome !== 'SEND_OK') return;
     this.#firstAcknowledgedMs = Math.min(this.#firstAcknowledgedMs, answeredMs);
-    // A consumer may have a message before its producer has the answer.
+    // A consumer may receive a message before its producer receives the acknowledgement.
     if (!this.#delivered.has(key)) this.#undelivered.add(key);
   }
 
@@ -20,22 +20,21 @@ export class Tally {
     this.#undelivered.delete(key);
   }
 
-  /** Attempts that ended so; @param brokerName of one broker group alone */
+  /** The number of attempts with this outcome. @param brokerName counts only this broker group */
   count(outcome: OutcomeKind, brokerName?: string): number {
     return this.#of(brokerName === undefined ? outcome : `${outcome} ${brokerName}`);
   }
 
-  /** When the first message was acknowledged; Infinity before. */
+  /** When the first message was acknowledged, or `Infinity` if none has been. */
   get firstAcknowledgedMs(): number {
     return this.#firstAcknowledgedMs;
   }
 
-  /** Keys that were acknowledged, and that no consumer got yet. */
+  /** Keys that were acknowledged but not yet delivered. */
   get undelivered(): ReadonlySet<string> {
     return this.#undelivered;
   }
 
-  /** Keys that a consumer got. */
   get deliveredKeys(): ReadonlySet<string> {
     return this.#delivered;
   }

@@ -2,30 +2,30 @@ import { inChosenQueue } from './chosen-queue.ts';
 import { contentsKept } from './contents.ts';
 import { type Delivery, groupBy, type OutcomeKind, queueName, type Violation, violationsOf } from './ledger.ts';
 
-/** A step of a timer message. */
+/** An event in the life of a timer message. */
 export interface TimerStep {
-  /** `recalled`: the broker took the order to drop it, before it was due. */
+  /** `recalled`: a request to cancel the message was sent before it was due. */
   readonly what: 'sent' | 'recalled';
   readonly key: string;
-  /** When it is to be delivered, ms since the epoch. */
+  /** The requested delivery time, as Unix time in ms. */
   readonly dueMs: number;
   readonly atMs: number;
   /** The broker that answered. */
   readonly address?: string | null;
-  /** Of `sent`: the queue that its producer chose. */
+  /** Only for `sent`: the queue that the producer chose. */
   readonly queueId?: number;
-  /** How the send ended, of the message or of the order to drop it; `unknown` orders promise nothing. */
+  /** The outcome of the send or of the recall. A recall with the outcome `unknown` guarantees nothing. */
   readonly outcome: OutcomeKind;
 }
 
-/** A message with the time at which it came into its topic, by the broker. */
+/** A delivery with the time at which the broker stored the message in its real topic. */
 export interface TimedDelivery extends Delivery {
   readonly storedMs: number;
 }
 
 /**
- * A timer message comes once, and not before its time; one that was recalled never. One whose send was not acknowledged may come or
- * not, and never twice.
+ * Checks that a timer message is delivered exactly once and not early, and a recalled one never. A message whose send
+ * was not acknowledged is delivered at most once.
  * @param steps in any order
  * @param log every message of the topic, read after the last one was due
  */
@@ -52,19 +52,19 @@ export function timersKept(steps: readonly TimerStep[], log: readonly TimedDeliv
   ];
 }
 
-/** Acknowledged timer messages that were not recalled: what has to be delivered in the end. */
+/** The keys of acknowledged timer messages that were not recalled, all of which must be delivered. */
 export function wantedTimers(steps: readonly TimerStep[]): string[] {
   const orders = recalls(steps);
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !orders.has(key)).map(({ key }) => key);
 }
 
-/** Those of them that are not in the log yet. */
+/** The keys from `wantedTimers` that are not in the log yet. */
 export function undeliveredTimers(steps: readonly TimerStep[], log: readonly Delivery[]): string[] {
   const there = new Set(log.map(({ key }) => key));
   return wantedTimers(steps).filter((key) => !there.has(key));
 }
 
-/** Orders to drop a message by its key, with their end. */
+/** The outcome of each recall, by message key. */
 function recalls(steps: readonly TimerStep[]): ReadonlyMap<string, OutcomeKind> {
   return new Map(steps.flatMap(({ what, key, outcome }) => (what === 'recalled' ? [[key, outcome] as const] : [])));
 }

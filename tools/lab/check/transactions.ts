@@ -2,27 +2,31 @@ import { inChosenQueue } from './chosen-queue.ts';
 import { contentsKept } from './contents.ts';
 import { type Delivery, groupBy, type OutcomeKind, queueName, type Violation, violationsOf } from './ledger.ts';
 
-/** What a producer decided of a transaction. */
 export type Decision = 'COMMIT_MESSAGE' | 'ROLLBACK_MESSAGE';
 
-/** A step of a transaction. */
+/** An event in the life of a transaction. */
 export interface TransactionStep {
-  /** `sent`: its half message; `ended`: its producer told the broker; `asked`: the broker asked, and was told. */
+  /**
+   * `sent`: the half message. `ended`: the producer sent its decision. `asked`: the producer answered the broker's
+   * transaction check.
+   */
   readonly what: 'sent' | 'ended' | 'asked';
   readonly key: string;
   readonly decision: Decision;
   readonly atMs: number;
   /** The broker that answered. */
   readonly address?: string | null;
-  /** Of `sent`: the queue that its producer chose. */
+  /** Only for `sent`: the queue that the producer chose. */
   readonly queueId?: number;
-  /** How the send of the half message ended, or the order to end the transaction: without an answer the broker may have done it. */
+  /**
+   * The outcome of the half message or of the end request. Without a response, the broker may still have applied it.
+   */
   readonly outcome?: OutcomeKind;
 }
 
 /**
- * A transaction ends as its producer decided, however often it is asked: a committed message is there once, one that was rolled back
- * never. A half message without an acknowledgement may be there or not, and never twice.
+ * Checks that a committed message is stored exactly once and a rolled-back one never, however often the broker checks
+ * the transaction. A half message without an acknowledgement is stored at most once.
  * @param steps in any order
  * @param log every message of the topic, read after the last transaction ended
  */
@@ -46,8 +50,8 @@ export function transactionsKept(steps: readonly TransactionStep[], log: readonl
 }
 
 /**
- * Acknowledged half messages whose transaction has not ended: the message of a commit is not there, or no broker has heard of the
- * rollback.
+ * The keys of acknowledged half messages whose transaction is still open: the committed message is not in the log, or
+ * no broker has received the rollback.
  */
 export function openTransactions(steps: readonly TransactionStep[], log: readonly Delivery[]): string[] {
   const decided = new Set(steps.filter(({ what }) => what !== 'sent').map(({ key }) => key));
