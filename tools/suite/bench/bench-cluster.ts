@@ -10,24 +10,27 @@ import { readTopology } from '../../lab/settings/topology.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { Trial } from '../../lab/trial/trial.ts';
 
-/** What a producer is measured against, by the names that the tables give it, and the topology files of each. */
+/** The topology files of each benchmarked setup, by its name in the result tables. */
 export const shapes = {
   'one broker': ['nameservers/new-without-controller', 'brokers/single'],
   'pair, all in sync acknowledge': ['nameservers/new-and-controller', 'brokers/controller-mode'],
 } as const;
 
-/** One broker group at work, with topics of 4 queues. */
+/** One running broker group, with topics of 4 queues. */
 export interface BenchCluster extends AsyncDisposable {
   readonly trial: Trial;
   readonly folder: string;
   readonly namesrvAddrs: readonly string[];
   /** `host:port` */
   readonly master: string;
-  /** Of its brokers, the master first. */
+  /** The brokers' process ids by name, the master first. */
   readonly pids: Readonly<Record<string, number>>;
 }
 
-/** Resolves when every NameServer has the route of each topic. @param broker keys over those that every measurement has */
+/**
+ * Resolves when every NameServer has a route for each topic. @param broker settings that override the benchmark's
+ * defaults
+ */
 export async function startBenchCluster(
   shape: keyof typeof shapes,
   targets: Targets,

@@ -12,7 +12,7 @@ const runs = 5;
 const pair = readTopology('nameservers/new-and-controller', 'brokers/controller-mode');
 const processes = { 'namesrv-0': 'NameServer', 'controller-0': 'controller', 'broker-a-0': 'broker, first of a pair' };
 
-/** Boots every process, and a pair, again and again; prints the medians. */
+/** Starts each kind of server, and a whole pair, several times, and prints the median start times. */
 export async function benchBoot(targets: Targets): Promise<void> {
   console.log(
     `Median of ${runs} after one warm-up; ${availableParallelism()} cores; a server is ready when it answers a request (polled every 30 ms).`,
@@ -32,7 +32,7 @@ export async function benchBoot(targets: Targets): Promise<void> {
   );
 }
 
-/** One after the other, each with the machine to itself. */
+/** Starts the servers one at a time, so that they do not compete for the CPU. */
 async function bootEach(targets: Targets, note: (what: string, ms: number) => void): Promise<void> {
   await using folder = await temporaryFolder();
   const heldBack = [...Object.keys(processes), 'broker-a-1'];

@@ -14,17 +14,17 @@ import { asServer } from './java-options.ts';
 
 export const clientVersion = '5.3.3';
 
-/** One measured piece of work of a client. */
+/** The result of one client workload. */
 export interface ClientRun {
   readonly messagesPerSecond: number;
-  /** Microseconds of processor time for each message: of each server, and of the client. */
+  /** CPU time per message in µs, for each server and for the client. */
   readonly serverMicros: readonly number[];
   readonly clientMicros: number;
 }
 
-/** A Java process with Apache's client, which sends or consumes when it is told to. Disposal kills it. */
+/** A Java process that sends or consumes with Apache's client on command. Disposal kills it. */
 export interface ClientLoad extends AsyncDisposable {
-  /** @param order as `java/ClientLoad.java` reads it */
+  /** @param order a command line in the format that `java/ClientLoad.java` reads */
   run(order: string): Promise<ClientRun>;
 }
 
@@ -32,13 +32,16 @@ export interface ClientLoadOptions {
   readonly namesrvAddrs: readonly string[];
   /** Servers whose processor time is measured. */
   readonly pids: readonly number[];
-  /** Its working folder. */
+  /** The client's working folder. */
   readonly folder: string;
 }
 
 const sourceFolder = path.join(import.meta.dirname, 'java');
 
-/** Fetches the client and compiles the program, both into the user's cache. @returns its class path. Throws `SetupError`. */
+/**
+ * Downloads the client and compiles the load program into the user's cache. Returns the class path. Throws
+ * `SetupError`.
+ */
 export async function prepareClientLoad(): Promise<string[]> {
   const installation = await installApache(clientVersion, 'new');
   assertParts(clientVersion, installation, ['client']);

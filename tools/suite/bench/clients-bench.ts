@@ -9,12 +9,12 @@ import { atTheirBest } from './java-options.ts';
 import { median, table } from './table.ts';
 
 export interface ClientsBenchOptions {
-  /** Prepared; the first one is divided by the last one. */
+  /** Must be prepared already. Ratios are relative to the last target. */
   readonly targets: readonly Targets[];
   readonly rounds: number;
 }
 
-/** One server under the stock client. */
+/** One target, with the Java client that loads it. */
 interface Contender {
   readonly version: string;
   readonly client: ClientLoad;
@@ -22,19 +22,22 @@ interface Contender {
 
 const threads = 64;
 const sendMs = 2_000;
-/** Rounds that do not count: servers and clients compile what runs often. */
+/** Unmeasured rounds, in which servers and clients JIT-compile their hot paths. */
 const warmUps = 3;
-/** At most: a consumer gets what the rounds so far have sent. */
+/** The most messages to consume per round. A consumer can get only what earlier rounds have sent. */
 const consumed = 60_000;
 const topics = ['Bench128', 'Bench1024'];
-/** What the client is told to do in a round. */
+/** The client's command for each workload, by round. */
 const work: Readonly<Record<string, (round: number) => string>> = {
   'send 128 B': () => `send Bench128 128 ${threads} ${sendMs}`,
   'send 1 KiB': () => `send Bench1024 1024 ${threads} ${sendMs}`,
   'consume 1 KiB': (round) => `consume Bench1024 CG_BENCH_${round + warmUps} ${consumed}`,
 };
 
-/** Apache's Java client against each target in turn, again and again; prints the medians, and the ratios in pairs of a round. */
+/**
+ * Runs Apache's Java client against each target in turn for several rounds. Prints the medians, and ratios paired by
+ * round.
+ */
 export async function benchClients({ targets, rounds }: ClientsBenchOptions): Promise<void> {
   console.log(
     `Java client ${clientVersion}: ${threads} threads send for ${sendMs / 1000} s, one message at a time each; a push consumer ` +
@@ -67,7 +70,7 @@ function loadOf({ folder, namesrvAddrs, pids }: BenchCluster) {
   return { folder: own, namesrvAddrs, pids: Object.values(pids) };
 }
 
-/** @returns by kind of work, a list of runs for each contender */
+/** @returns for each workload, a list of runs per contender */
 async function measure(contenders: readonly Contender[], rounds: number): Promise<Record<string, ClientRun[][]>> {
   const measured: Record<string, ClientRun[][]> = {};
   for (let round = 1 - warmUps; round <= rounds; round++) {

@@ -15,17 +15,18 @@ import { Trial } from '../../lab/trial/trial.ts';
 import { rowOfTimes, table } from './table.ts';
 
 export interface FailoverBenchOptions {
-  /** Prepared, each measured in turn. */
+  /** Must be prepared already. They are measured in turn. */
   readonly targets: readonly Targets[];
   readonly profile: string;
   readonly runs: number;
 }
 
 const topology = readTopology('nameservers/three-controllers', 'brokers/controller-mode');
-// Room for every send that a dead broker leaves unanswered: a stuck window would be measured instead of the failover.
+// The window must hold every send that a dead broker leaves unanswered, or the benchmark would measure a full window
+// instead of the failover.
 const pace: Pace = { rate: 100, window: 4096, pollNameServerInterval: 100, tickMs: 20 };
 
-/** What happens to whom, at once. */
+/** A fault, and the servers that get it simultaneously. */
 interface Loss {
   readonly who: readonly string[];
   readonly fault: FaultName;
@@ -38,8 +39,8 @@ const losses: Readonly<Record<string, Loss>> = {
 };
 
 /**
- * Takes the master away `runs` times for each kind of loss; prints the medians. The ledger of every cluster is checked at
- * its end: throws when an acknowledged message is lost, or no other replica takes over in the time of the profile.
+ * Fails the master `runs` times for each kind of fault, and prints the median failover times. Throws if an acknowledged
+ * message is lost, or if no replica takes over within the profile's deadline.
  */
 export async function benchFailover({ targets, profile, runs }: FailoverBenchOptions): Promise<void> {
   console.log(

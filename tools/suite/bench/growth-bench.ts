@@ -4,7 +4,9 @@ import { growthOfLog } from './growth/log.ts';
 import { growthOfTopics } from './growth/topics.ts';
 import { table } from './table.ts';
 
-/** What one broker costs by the number of its topics, of its connections, and by the size of its log: a table for each. */
+/**
+ * Prints how one broker's CPU cost grows with its number of topics, its number of connections and the size of its log.
+ */
 export async function benchGrowth(targets: Targets): Promise<void> {
   console.log(
     'CPU time of one broker; start times run from launch to ready. Compare how the figures grow, not their absolute values.',

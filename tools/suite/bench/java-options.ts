@@ -1,16 +1,16 @@
 import type { Target } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 
-/** Over those of the lab, whose processes live for seconds. */
+/** Overrides the lab's JVM options, which are tuned for processes that live for seconds. */
 const serverOptions = ['-XX:TieredStopAtLevel=4', '-Xmx1g'];
 
-/** Arguments of `java` with the whole compiler and a heap for a server under load: of two equal options the last one counts. */
+/** Adds full JIT compilation and a larger heap to `java` arguments. If an option is repeated, the last one applies. */
 export function asServer(args: readonly string[]): string[] {
   const at = args.indexOf('-cp');
   return [...args.slice(0, at), ...serverOptions, ...args.slice(at)];
 }
 
-/** The same targets, already prepared, with Apache's servers at their best. */
+/** Wraps prepared targets so that Apache's servers start with `serverOptions`. */
 export function atTheirBest(targets: Targets): Targets {
   const best = (target: Target): Target => {
     if (!target.name.startsWith('apache:')) return target;

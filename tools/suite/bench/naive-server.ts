@@ -1,5 +1,5 @@
-// The floor that a broker is compared with: takes remoting frames and acknowledges each send at once, without looking at
-// it, storing it or bounding anything. It is its own NameServer. Argument: port.
+// The baseline for send benchmarks: acknowledges each remoting frame at once, without validation, storage or limits. It
+// also acts as its own NameServer. Argument: port.
 //   frame: length i32 | header encoding u8, header length u24 | header | body
 //   binary header: code i16 | language u8 | version i16 | opaque i32 | flag i32 | remark length i32 | ext length i32
 import { createServer } from 'node:net';
@@ -57,7 +57,7 @@ function answer(frame: Buffer): Buffer {
 createServer((socket) => {
   let rest = nothing;
   socket.setNoDelay();
-  socket.on('error', () => undefined); // a client that went away
+  socket.on('error', () => undefined); // the client disconnected
   socket.on('data', (chunk: Buffer) => {
     rest = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
     const answers: Buffer[] = [];

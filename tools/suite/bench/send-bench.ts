@@ -12,23 +12,23 @@ import { shapes, startBenchCluster } from './bench-cluster.ts';
 import { median, table } from './table.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 
-/** What receives the messages: where it is found, and its processes. */
+/** A server setup that receives the benchmark's messages. */
 interface Receiver {
   readonly namesrvAddrs: readonly string[];
-  /** The one that acknowledges comes first. */
+  /** Process ids by name. The process that acknowledges sends comes first. */
   readonly pids: Readonly<Record<string, number>>;
 }
 
-/** One kind of load on every receiver in turn. */
+/** The results of one kind of load on every receiver. */
 interface Comparison {
   readonly header: SendOrder['header'];
   readonly bodyBytes: number;
-  /** By receiver, a run for each round. */
+  /** One run per round, by receiver. */
   readonly runs: Readonly<Record<string, MeasuredApart[]>>;
 }
 
 const topic = 'BenchTopic';
-/** Of each receiver before the first round, and of each producer. */
+/** The warm-up of each receiver before the first round. `warmUpMs` is the warm-up of each producer. */
 const firstWarmUpMs = 3_000;
 const warmUpMs = 1_000;
 const measureMs = 1_500;
@@ -132,7 +132,7 @@ function render(comparisons: readonly Comparison[]): string {
   return table([...heading, ...cpu], rows);
 }
 
-/** To the naive server, in pairs of a round: what else the machine did then, it did to both. */
+/** The median ratio to the naive server. Runs are paired by round, to cancel out machine load. */
 function ratio({ runs }: Comparison, name: string, of: (run: MeasuredApart) => number): string {
   return median(runs[name]!.map((run, round) => of(run) / of(runs[naive]![round]!))).toFixed(2);
 }
@@ -141,7 +141,7 @@ function cpuRatio(comparison: Comparison, name: string): string {
   return ratio(comparison, name, (run) => cpuPerMessage(run)[0]!);
 }
 
-/** Microseconds of each process, the acknowledging one first. */
+/** CPU time per message in µs for each process, the acknowledging one first. */
 function cpuPerMessage({ cpuSeconds, outcomes }: MeasuredApart): number[] {
   return Object.values(cpuSeconds).map((seconds) => (seconds * 1e6) / outcomes.SEND_OK!);
 }

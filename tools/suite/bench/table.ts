@@ -1,6 +1,6 @@
 import { tableLines } from '../../base/text/table.ts';
 
-/** Rows under a heading, the first column to the left, the others to the right. */
+/** Formats a table with the first column left-aligned and the others right-aligned. */
 export function table(heading: readonly string[], rows: readonly (readonly string[])[]): string {
   return tableLines([heading, ...rows], { isRight: (column) => column > 0 }).join('\n');
 }
@@ -10,7 +10,7 @@ export function median(values: readonly number[]): number {
   return sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
 }
 
-/** `what`, then median, least and most of its times in whole ms. */
+/** A table row: `what`, then the median, minimum and maximum in whole ms. */
 export function rowOfTimes(what: string, ms: readonly number[]): string[] {
   return [what, ...[median(ms), Math.min(...ms), Math.max(...ms)].map((value) => value.toFixed(0))];
 }

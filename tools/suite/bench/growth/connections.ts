@@ -9,7 +9,7 @@ const sizes = [100, 1_000, 5_000];
 const idleMs = 5_000;
 const topic = { topicName: 'BenchTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 };
 
-/** Connections that say nothing: what they cost, and what a message on another one costs beside them. */
+/** Measures the CPU cost of idle connections, and their effect on the cost of a send on another connection. */
 export async function growthOfConnections(targets: Targets): Promise<Growth> {
   await using broker = await prepareBroker(targets);
   await broker.start();

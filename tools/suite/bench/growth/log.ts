@@ -6,7 +6,7 @@ const sizesMiB = [50, 200, 800];
 const bodyBytes = 16_384;
 const topic = { topicName: 'BenchTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 };
 
-/** A log within one segment: a start after a clean stop, and after a kill. */
+/** Measures the start time after a clean stop and after a kill, for logs of growing size within one segment. */
 export async function growthOfLog(targets: Targets): Promise<Growth> {
   await using broker = await prepareBroker(targets);
   await broker.start();
@@ -28,7 +28,7 @@ export async function growthOfLog(targets: Targets): Promise<Growth> {
   return { what: 'log MiB', rows };
 }
 
-/** @returns MiB that half a second of sends added */
+/** Sends for half a second, and returns the MiB added. */
 async function fill({ cluster }: OneBroker): Promise<number> {
   const load = { topic: topic.topicName, bodyBytes, inFlight: 64, warmUpMs: 0, measureMs: 500 };
   const namesrvAddrs = cluster.addresses('namesrv');

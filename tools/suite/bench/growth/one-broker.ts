@@ -13,17 +13,17 @@ import { shapes } from '../bench-cluster.ts';
 
 const name = 'broker-a-0';
 
-/** A broker that has not started, with its NameServer. Disposal ends both. */
+/** A broker that has not been started, with its NameServer. Disposal stops both. */
 export interface OneBroker extends AsyncDisposable {
   readonly cluster: Cluster;
   readonly process: LabProcess;
   readonly address: string;
-  /** Writes a table of its own before its first start. */
+  /** Writes a metadata file into the broker's store. Call it before the first start. */
   writeTable(file: string, content: object): void;
-  /** @returns CPU time until it serves, ms */
+  /** @returns the CPU time used until the broker is ready, in ms */
   start(): Promise<number>;
   stop(): Promise<void>;
-  /** CPU time since its start, ms. */
+  /** The CPU time used since the broker started, in ms. */
   cpuMs(): number;
 }
 
@@ -64,10 +64,9 @@ export async function prepareBroker(targets: Targets): Promise<OneBroker> {
   };
 }
 
-/** A row of a table: what grows comes first. */
+/** A table row. The first column is the quantity that grows. */
 export type GrowthRow = Readonly<Record<string, number | string>>;
 
-/** One table. */
 export interface Growth {
   /** Heading of the first column. */
   readonly what: string;

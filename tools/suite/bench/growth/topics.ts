@@ -6,10 +6,10 @@ import { type Growth, type GrowthRow, type OneBroker, prepareBroker } from './on
 const sizes = [1_000, 4_000, 20_000];
 const created = 200;
 const settleMs = 12_000;
-/** Registers once in that time, and looks at its offsets several times. */
+/** Long enough for one registration and several offset flush intervals. */
 const idleMs = 11_000;
 
-/** Topics, each with the offsets of a consumer group: a start, one topic more, and a time in which nothing happens. */
+/** Measures starting, adding a topic and idling, for growing numbers of topics that each have consumer offsets. */
 export async function growthOfTopics(targets: Targets): Promise<Growth> {
   await using resources = new AsyncDisposableStack();
   const brokers: { readonly broker: OneBroker; readonly row: GrowthRow }[] = [];
@@ -23,9 +23,9 @@ export async function growthOfTopics(targets: Targets): Promise<Growth> {
       row: { topics: size, 'start ms': startMs.toFixed(0), 'add a topic ms': oneMoreMs.toFixed(2) },
     });
   }
-  // Offsets and topics are written once more after a start.
+  // Wait for the flush of offsets and topics that follows a start.
   await setTimeout(settleMs);
-  // All at the same time: each is measured by its own CPU time.
+  // The brokers can idle concurrently, because each is measured by its own CPU time.
   const before = brokers.map(({ broker }) => broker.cpuMs());
   await setTimeout(idleMs);
   const rows = brokers.map(({ broker, row }, i) =>
@@ -53,7 +53,7 @@ function writeTopics(broker: OneBroker, size: number): void {
   });
 }
 
-/** @returns CPU time for each, ms */
+/** @returns the CPU time per created topic, in ms */
 async function createTopics(broker: OneBroker): Promise<number> {
   const { operator } = broker.cluster.observer;
   const before = broker.cpuMs();
