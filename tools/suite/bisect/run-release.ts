@@ -14,32 +14,32 @@ import { reasonOf } from '../report/verdict.ts';
 import { isWrongFeature } from '../report/wrong-feature.ts';
 import { answerOf, type ReleaseRun, type TestedRelease } from './tested-release.ts';
 
-/** What is run on every release. */
+/** The scenario and options to run on every release. */
 export interface BisectRequest {
   readonly scenario: NamedScenario;
-  /** Null: what suits the release. */
+  /** Null selects each release's default profile. */
   readonly profile: string | null;
-  /** Of the first run; each further one has the next number. */
+  /** The seed of the first run. Each further run adds 1. */
   readonly seed: number;
-  /** Runs of a release that does not fail. */
+  /** How many times to run the scenario on a release that does not fail. */
   readonly times: number;
-  /** Published client beside the lab's own, null for none. */
+  /** A published client to run in addition to the lab's own, or null. */
   readonly client: string | null;
 }
 
 interface Surroundings {
-  /** Name of the whole run. */
+  /** The name of the whole bisection, used as its results folder. */
   readonly run: string;
   readonly cache: CellCache;
-  /** Whether runs of earlier runs count. */
+  /** Whether cached results of earlier runs are reused. */
   readonly useCache: boolean;
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
 
 /**
- * Runs a scenario on a release until it fails, at most so many times. Null when it was stopped before that. Throws
- * `SetupError` when it could start on no release.
+ * Runs a scenario on a release until it fails, at most `request.times` times. Returns null if stopped early. Throws
+ * `SetupError` if the scenario cannot start on any release.
  */
 export async function runRelease(
   release: string,
@@ -67,7 +67,8 @@ async function runOnce(
   const profile = request.profile ?? targets.defaultProfile;
   const lineUp = { name: target, target, roles: {}, client, targets, profile };
   const feature = `${scenario.uri}:${scenario.line}`;
-  // One failure is an answer where a race is looked for; elsewhere it may be that of a busy machine.
+  // With several runs the user is looking for a race, so one failure counts. With a single run, retry to rule out
+  // machine load.
   const confirm = times === 1;
   const keyNow = () =>
     hashOf([

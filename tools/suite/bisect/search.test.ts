@@ -4,7 +4,7 @@ import { type Answer, changesOf, nextRelease, sentenceOf } from './search.ts';
 
 const releases = ['5.0.0', '5.1.0', '5.1.1', '5.2.0', '5.3.0', '5.3.1', '5.3.2', '5.3.3', '5.3.4', '5.4.0', '5.5.0'];
 
-/** Runs until the search asks for nothing more. @param others what does not pass */
+/** Runs a search to completion. @param others the answers of the releases that do not pass */
 function search(others: Readonly<Record<string, Answer>>, among: readonly string[] = releases) {
   const answers = new Map<string, Answer>();
   for (let next = nextRelease(among, answers); next !== null; next = nextRelease(among, answers)) {
@@ -17,14 +17,14 @@ function search(others: Readonly<Record<string, Answer>>, among: readonly string
 const all = (answer: Answer, some: readonly string[] = releases) =>
   Object.fromEntries(some.map((release) => [release, answer]));
 
-test('a change is found by halves', () => {
+test('the first failing release is found by binary search', () => {
   const { tested, text } = search(all('fails', releases.slice(releases.indexOf('5.3.2'))));
   assert.deepEqual(tested.slice(0, 3), ['5.0.0', '5.5.0', '5.3.1']);
   assert.ok(tested.length <= 6, tested.join(' '));
   assert.equal(text, 'The scenario fails from 5.3.2 on.');
 });
 
-test('releases that are bad in the middle are found, one alone too', () => {
+test('a range of failing releases between passing ones is found, even a single release', () => {
   assert.equal(
     search(all('fails', ['5.3.1', '5.3.2', '5.3.3'])).text,
     'The scenario fails from 5.3.1 on; passes again in 5.3.4.',
@@ -36,12 +36,12 @@ test('releases that are bad in the middle are found, one alone too', () => {
     );
 });
 
-test('releases that are good in the middle are found', () => {
+test('a range of passing releases between failing ones is found', () => {
   const { text } = search({ ...all('fails'), '5.3.1': 'passes', '5.3.2': 'passes' });
   assert.equal(text, 'The scenario already fails in 5.0.0; passes again in 5.3.1; fails again from 5.3.3 on.');
 });
 
-test('when all pass, all are run; when all fail, both ends and the middle', () => {
+test('all releases are run if all pass, but only both ends and the middle if all fail', () => {
   const good = search({});
   assert.deepEqual(good.tested.toSorted(), releases);
   assert.equal(good.text, 'The scenario passes from 5.0.0 to 5.5.0.');
@@ -50,7 +50,7 @@ test('when all pass, all are run; when all fail, both ends and the middle', () =
   assert.equal(bad.text, 'The scenario fails from 5.0.0 to 5.5.0.');
 });
 
-test('for a release without an answer its neighbour is run', () => {
+test('a release without a result is replaced by its neighbour', () => {
   const { tested, text } = search({ '5.0.0': 'none', '5.1.0': 'none', '5.5.0': 'none', '5.4.0': 'fails' });
   assert.deepEqual(tested.slice(0, 5), ['5.0.0', '5.1.0', '5.1.1', '5.5.0', '5.4.0']);
   assert.equal(text, 'The scenario fails from 5.4.0 on. No result for 5.0.0, 5.1.0, 5.5.0.');
@@ -59,7 +59,7 @@ test('for a release without an answer its neighbour is run', () => {
   assert.deepEqual(middle.changes, [{ release: '5.3.2', to: 'fails', perhaps: ['5.3.1'] }]);
 });
 
-test('a single release is enough for an answer, and without any there is none', () => {
+test('the summary handles a single release, and releases that all give no result', () => {
   assert.deepEqual(search({ '5.3.3': 'fails' }, ['5.3.3']).text, 'The scenario fails in 5.3.3.');
   const silent = search(all('none'));
   assert.equal(silent.tested.length, releases.length);

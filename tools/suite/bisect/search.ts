@@ -1,17 +1,17 @@
-/** What a release came to; `none`: it was asked, and neither passed nor failed. */
+/** The result of a release. `none`: it was run, but neither passed nor failed. */
 export type Answer = 'passes' | 'fails' | 'none';
-/** By release; one that is missing was not run. */
+/** Results by release. Releases that were not run are absent. */
 export type Answers = ReadonlyMap<string, Answer>;
 
-/** A release that does otherwise than the last one before it that gave an answer. */
+/** A release whose result differs from that of the previous release with a result. */
 export interface Change {
   readonly release: string;
   readonly to: 'passes' | 'fails';
-  /** Releases just before it that gave no answer: the change may be older. */
+  /** The releases just before it that gave no result. The change may have come in one of them. */
   readonly perhaps: readonly string[];
 }
 
-/** Releases next to each other that were not run, and the answers on both sides of them. */
+/** Consecutive releases that were not run, and the results on either side. */
 interface Gap {
   readonly open: readonly string[];
   readonly before: Answer;
@@ -19,10 +19,10 @@ interface Gap {
 }
 
 /**
- * The release to run next, null when all is known: both ends, the middle, then the middle of what lies between a release that
- * passes and one that fails. While nothing fails every release is run, as one alone may be bad. A release that gave no answer
- * is skipped in favour of its neighbour.
- * @param releases the oldest first
+ * Returns the next release to run, or null when the search is complete. The order is both ends, the middle, then the
+ * midpoint between a passing and a failing release. While nothing fails, every release is run, because a single one may
+ * be bad. A release without a result is replaced by its neighbour.
+ * @param releases oldest first
  */
 export function nextRelease(releases: readonly string[], answers: Answers): string | null {
   const isAsked = (release: string) => answers.get(release) !== 'none';
@@ -39,7 +39,7 @@ export function nextRelease(releases: readonly string[], answers: Answers): stri
   return middleOf(gaps.reduce((one, other) => (other.open.length >= one.open.length ? other : one)));
 }
 
-/** Where the answers change, the oldest first. The first release that gave one is no change. */
+/** The releases at which the result changes, oldest first. */
 export function changesOf(releases: readonly string[], answers: Answers): Change[] {
   const changes: Change[] = [];
   let last: Answer | null = null;
@@ -55,7 +55,7 @@ export function changesOf(releases: readonly string[], answers: Answers): Change
   return changes;
 }
 
-/** `The scenario fails from 5.3.2 on; passes again in 5.3.4. No answer from 5.1.2.` */
+/** Summarizes the search: `The scenario fails from 5.3.2 on; passes again in 5.3.4. No result for 5.1.2.` */
 export function sentenceOf(releases: readonly string[], answers: Answers): string {
   const silent = releases.filter((release) => answers.get(release) === 'none');
   return [answerOfAll(releases, answers), ...(silent.length === 0 ? [] : [`No result for ${silent.join(', ')}.`])].join(
@@ -81,7 +81,7 @@ function answerOfAll(releases: readonly string[], answers: Answers): string {
   return `The scenario ${[...(isBadFirst ? [`already fails in ${first}`] : []), ...texts].join('; ')}.`;
 }
 
-/** @param candidates their ends have answers */
+/** @param candidates the first and the last must have results */
 function gapsOf(candidates: readonly string[], answers: Answers): Gap[] {
   const known = candidates.flatMap((release, at) =>
     answers.has(release) ? [{ at, answer: answers.get(release)! }] : [],

@@ -6,7 +6,7 @@ import type { Answer } from './search.ts';
 
 const step = (status: string) => ({ status }) as StepResult;
 
-test('a known issue is a failure; a scenario that passes against a list of known issues is none', () => {
+test('a known issue counts as a failure, and an unexpected pass counts as a pass', () => {
   const [whole, broken] = [[step('PASSED')], [step('PASSED'), step('FAILED')]];
   const answers = (steps: readonly StepResult[], verdicts: readonly Verdict[]) =>
     verdicts.map((verdict) => answerOf({ verdict, steps }));
@@ -29,7 +29,7 @@ const run = (answer: Answer, verdict: Verdict, reason: string | null = null): Re
   report: null,
 });
 
-test('one failure of several runs decides, then one that passed', () => {
+test('among several runs of a release, a failure decides, and otherwise a pass', () => {
   const [passed, open, failed] = [
     run('passes', 'pass'),
     run('none', 'inconclusive', 'busy'),
@@ -41,7 +41,7 @@ test('one failure of several runs decides, then one that passed', () => {
   assert.match(lineOf({ release: '5.3.3', plays: [passed, failed] }), /^5\.3\.3 +failed +41 s, 2 runs$/);
 });
 
-test('the table has every release, also one that was not run', () => {
+test('the table lists every release, including those that were not run', () => {
   const table = renderTable(['5.3.2', '5.3.3'], [{ release: '5.3.3', plays: [run('fails', 'deviates', 'a reason')] }]);
   assert.match(table, /^5\.3\.2 +not run\n5\.3\.3 +known issue +20 s\n +a reason$/);
 });

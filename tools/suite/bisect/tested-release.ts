@@ -3,34 +3,37 @@ import { verdictWords } from '../report/verdicts.ts';
 import type { Answer } from './search.ts';
 import { tableLines } from '../../base/text/table.ts';
 
-/** The scenario once on one release. */
+/** One run of the scenario on one release. */
 export interface ReleaseRun {
   readonly seed: number;
   readonly answer: Answer;
   readonly verdict: Verdict;
-  /** Why it did not pass; null when it did. */
+  /** Why the run did not pass, or null if it did. */
   readonly reason: string | null;
   readonly seconds: number;
   readonly source: 'played' | 'cache';
-  /** Its page, below the folder for results; null: it could not start. */
+  /** The path of the HTML report, relative to the results folder. Null if the run could not start. */
   readonly report: string | null;
 }
 
-/** A release with everything that was run on it, the first run first. */
+/** A release and its runs, in order. */
 export interface TestedRelease {
   readonly release: string;
-  /** `bisect --json` has this name. */
+  /** The runs. The name `plays` is part of the output of `bisect --json`. */
   readonly plays: readonly ReleaseRun[];
 }
 
-/** Whether the scenario itself failed. One that passes although a known issue is listed for it has a verdict of its own: the list is wrong. */
+/**
+ * Whether the scenario itself failed. A scenario that passes although a known issue predicts a failure has the verdict
+ * `fail`, but counts as passing here.
+ */
 export function answerOf({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 'steps'>): Answer {
   if (verdict === 'inconclusive' || verdict === 'unsupported') return 'none';
   const isWhole = steps.every(({ status }) => status === 'PASSED' || status === 'SKIPPED');
   return verdict === 'pass' || (verdict === 'fail' && isWhole) ? 'passes' : 'fails';
 }
 
-/** The run that decides: a race that was lost once is there. */
+/** The run that determines a release's result. One failure is enough, because it proves that a race exists. */
 export function decidingRun({ plays }: TestedRelease): ReleaseRun {
   const first = (answer: Answer) => plays.find((run) => run.answer === answer);
   return first('fails') ?? first('passes') ?? plays.at(-1)!;
@@ -41,7 +44,7 @@ function rowLine(...cells: string[]): string {
   return tableLines([cells], { minWidths: [6, 13, 6], isRight: (column) => column === 2 })[0]!;
 }
 
-/** `5.5.0  known issue     41 s, 3 runs`. */
+/** Formats a release's result: `5.5.0  known issue     41 s, 3 runs`. */
 export function lineOf(tested: TestedRelease): string {
   const { plays, release } = tested;
   const { answer, verdict } = decidingRun(tested);
@@ -52,7 +55,7 @@ export function lineOf(tested: TestedRelease): string {
   return `${rowLine(release, word, `${seconds} s`)}${count}${isKnown ? ', from the cache' : ''}`;
 }
 
-/** Every release of the range; below each that did not pass the reason. */
+/** Lists every release of the range, with the reason below each one that did not pass. */
 export function renderTable(releases: readonly string[], all: readonly TestedRelease[]): string {
   return releases
     .flatMap((release) => {
