@@ -3,14 +3,14 @@ import { plural } from '../../lab/trial/plural.ts';
 
 export interface FaultOperation {
   readonly kind: 'fault';
-  /** Each names one server, as steps do: `the master`. Several get the fault at the same moment. */
+  /** Each entry names one server as steps do, such as `the master`. All get the fault at the same moment. */
   readonly who: readonly string[];
   readonly fault: FaultName;
   /** Null: the fault lasts until a recovery. */
   readonly durationMs: number | null;
 }
 
-/** What is done to a running cluster. */
+/** Something that a schedule does to a running cluster. */
 export type Operation =
   | FaultOperation
   | { readonly kind: 'restart' | 'upgrade' | 'recovery'; readonly who: string }

@@ -13,21 +13,24 @@ import type { Schedule } from './schedule.ts';
 import { takeTurns } from './turns.ts';
 import { weighBy } from './weights.ts';
 
-/** For each place: enough for all to be busy most of the time, and few enough to hear of what they find. */
+/**
+ * Schedules per round for each parallel slot: enough to keep the slots busy, and few enough to report findings
+ * promptly.
+ */
 const schedulesEach = 4;
-/** Campaigns with different seeds have no schedule in common. */
+/** Spaces out the seeds, so that campaigns with different seeds share no schedule. */
 const apart = 1_000_003;
 
 interface CampaignOptions extends Stage {
-  /** Its folder in `test-results`. */
+  /** The campaign's folder in `test-results`. */
   readonly name: string;
-  /** What is not generated. Every schedule is run with each. */
+  /** The fixed parts of schedules. Every generated schedule is run once with each. */
   readonly given: readonly Given[];
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
 
-/** Generates schedules and runs them until it is stopped. What is found is run again, and made small. */
+/** Generates and runs schedules until stopped. Each finding is rerun and shrunk. */
 export async function runCampaign({ name, given, stop, screen, ...stage }: CampaignOptions): Promise<Journal> {
   const journal = new Journal(runFolderOf(name));
   const targets = parseTargets(stage.target);
@@ -55,14 +58,14 @@ export async function runCampaign({ name, given, stop, screen, ...stage }: Campa
     const generated = Array.from({ length: inARound / given.length }, () =>
       generateSchedule(random, weigh, given[0], targets.new.isReference),
     );
-    // The schedule that starts last runs alone at the end.
+    // Longest first, because the schedule that starts last ends up running alone.
     generated.sort((a, b) => b.actions.length - a.actions.length);
     const runs = await run(
       generated.flatMap((schedule) => given.map((own) => ({ ...schedule, ...own }))),
       'new schedules',
     );
     keepEvidence(runs, noteNew(runs));
-    // After the findings: a campaign that is killed in between runs these schedules again.
+    // Record the runs after their findings, so that a campaign killed in between reruns these schedules.
     journal.add(runs);
   };
   await takeTurns({

@@ -13,20 +13,20 @@ const causeOfLoss = (violations: readonly Violation[]) =>
   causeOf({ ...scenario, broken: violations.map(reportedViolation) });
 const acknowledged = (...keys: readonly string[]) => keys.map((key) => ({ key, outcome: 'SEND_OK' }) as Attempt);
 
-test('violations of a checker have one cause, whatever their messages and their number', () => {
+test('violations of one check have the same cause, regardless of which and how many messages they affect', () => {
   const cause = causeOfLoss(noAcknowledgedLoss(acknowledged('a'), []));
   assert.equal(cause?.check, 'no-acknowledged-loss');
   assert.deepEqual(causeOfLoss(noAcknowledgedLoss(acknowledged('b', 'c'), [])), cause);
   assert.notDeepEqual(causeOfLoss(nothingInvented([], [{ key: 'a' } as Delivery])), cause);
 });
 
-test('names of servers, addresses, times and numbers make no difference', () => {
+test('a fingerprint ignores server names, addresses, times and numbers', () => {
   assert.equal(fingerprint('broker-a-0 at 127.0.0.1:1: 2.5 s'), fingerprint('broker-a-1 at 127.0.0.2:22: 12 s'));
   assert.equal(fingerprint('x at 02:30:00.000Z, y'), fingerprint('x from 02:30:00.000Z to 02:31:00.500Z, y'));
   assert.notEqual(fingerprint('broker-a-0'), fingerprint('controller-0'));
 });
 
-test('a cause keeps the key that existing campaign folders have, whatever was seen', async () => {
+test('the text of a cause stays compatible with existing campaign folders', async () => {
   const keyOf = (failureDetails: FailureDetails) => causeOf({ ...scenario, failureDetails, broken: [] })!.text;
   const fields = { missing: 'broker-a-1 is not in the SyncStateSet of broker-a' };
   assert.equal(

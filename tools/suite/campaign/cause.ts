@@ -16,11 +16,11 @@ export interface CauseKey {
 
 /** Failures with the same `key` are one finding. */
 export interface Cause {
-  /** For people. A journal gives all failures of a finding the text of the first. */
+  /** The display text. A journal gives all failures of a finding the text of the first. */
   readonly text: string;
-  /** A known issue of the release: it is counted, and needs no report. */
+  /** Whether this is a known issue of the release, which is counted but needs no bug report. */
   readonly isKnown: boolean;
-  /** The violated invariant, if it is one. */
+  /** The violated check, if the failure is a violation. */
   readonly check?: string;
   /** Absent for known issues, and in folders of earlier versions. */
   readonly key?: CauseKey;
@@ -41,7 +41,7 @@ export function causeOf(scenario: ScenarioResult): Cause | null {
   }
   const { kind, id, fields: { missing, ...fields } = {} } = failure;
   const text = [labelOf(failure), ...(missing === undefined ? [] : [missing])].map(fingerprint).join(' ');
-  // A wait or assertion without an id has only its text to tell it from others.
+  // A wait or assertion without an id can be told from others only by its text.
   const masked = Object.entries(id === undefined ? { text } : fields).map(([name, value]) => [
     name,
     fingerprint(value),

@@ -5,7 +5,7 @@ import { answerOf, costsIn } from './cost.ts';
 
 const told = (what: string, value: number | string): Observation => ({ what, value, text: '', atMs: 0 });
 
-test('what masters cost is read from observations, and told in a sentence', () => {
+test('the cost of each failover is read from the observations and summarized', () => {
   const masters = costsIn([
     told('without a master', 8000),
     told('lost with a master', 41),

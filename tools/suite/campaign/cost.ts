@@ -2,15 +2,15 @@ import { masterObservations, noSuccessor } from '../../lab/assertions/lost-maste
 import type { Observation } from '../report/types.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 
-/** What the loss of one master cost in a run. */
+/** The downtime and data loss caused by one master failure. */
 export interface CostOfMaster {
-  /** Until the next acknowledgement; null: nobody took over until a server came back. */
+  /** The time until the next acknowledgement. Null if no replica took over until a server recovered. */
   readonly awayMs: number | null;
-  /** Acknowledged messages. */
+  /** The number of acknowledged messages that were lost. */
   readonly lost: number;
 }
 
-/** What a scenario tells of its lost masters: for each both figures, in order. */
+/** Extracts the cost of each master failure from a scenario's observations, in order. */
 export function costsIn(observations: readonly Observation[]): CostOfMaster[] {
   const of = (name: string) => observations.filter(({ what }) => what === name).map(({ value }) => value);
   const lost = of(masterObservations.lost);
@@ -20,7 +20,7 @@ export function costsIn(observations: readonly Observation[]): CostOfMaster[] {
   }));
 }
 
-/** The answer for an operator, in a sentence or two. */
+/** Summarizes the costs for an operator in a sentence or two. */
 export function answerOf(masters: readonly CostOfMaster[]): string {
   if (masters.length === 0) return 'No master was lost.';
   const lossy = masters.filter(({ lost }) => lost > 0);

@@ -9,7 +9,7 @@ import type { Timed } from '../../lab/run/timeline.ts';
 import { beginMs, report, scenario, schedule } from './draft.fixture.ts';
 import { writeDraft } from './draft.ts';
 
-test('a violation is written as a scenario that can be run, and a report in which nothing is secret or formats itself', async () => {
+test('a violation is written as a runnable scenario and a bug report, with secrets masked and Markdown escaped', async () => {
   await using run = await temporaryFolder();
   const evidence = path.join(run.path, 'scenarios/x');
   mkdirSync(evidence, { recursive: true });

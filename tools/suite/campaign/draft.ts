@@ -20,24 +20,24 @@ import { eventsOf } from './events.ts';
 import { type Schedule, scenarioOf } from './schedule.ts';
 import { markdownTable } from '../../base/text/table.ts';
 
-/** A schedule that breaks a promise, and one run that shows it. */
+/** A schedule that violates an invariant, and one run that reproduces it. */
 export interface Violation {
   readonly schedule: Schedule;
-  /** The report of that run, and its folder. */
+  /** The run's report and folder. */
   readonly report: RunReport;
   readonly runFolder: string;
   readonly scenario: ScenarioResult;
-  /** How often it showed, of how many runs. */
+  /** The violation occurred in `shown` of `plays` runs. */
   readonly shown: number;
   readonly plays: number;
 }
 
 const featureFile = 'scenario.feature';
-/** An issue on GitHub has 65,536 characters. */
+/** Limits in characters, because a GitHub issue holds at most 65,536. */
 const logsMost = 40_000;
 const dataMost = 4_000;
 
-/** Writes what others need to see a violation: a scenario that `conformance` runs, and the draft of a report. Nothing is sent. */
+/** Writes a scenario that reproduces a violation, and a draft bug report. Nothing is submitted. */
 export async function writeDraft(folder: string, violation: Violation): Promise<void> {
   const { schedule, report, runFolder, scenario, shown, plays } = violation;
   const evidence = readEvidence(runFolder, scenario);
@@ -76,13 +76,13 @@ export async function writeDraft(folder: string, violation: Violation): Promise<
   writeFileSync(path.join(folder, 'report.md'), `${blanked(parts.join('\n\n'))}\n`);
 }
 
-/** Whoever reads it has the folder of Switchlab elsewhere. */
+/** The replay command without `--prefix`, since the reader's checkout is in another folder. */
 function commandOf(report: RunReport, feature: string): string {
   const line = feature.split('\n').findIndex((text) => text.startsWith('  Scenario:')) + 1;
   return replayCommand(report, { uri: featureFile, line }).replace(` --prefix ${quoted(projectRoot)}`, '');
 }
 
-/** Of the releases of a run those whose servers took part; without evidence all. */
+/** The versions of the targets whose servers took part, or of all targets if there is no evidence. */
 function versionsIn({ versions }: RunReport, evidence: Evidence | null): Record<string, string> {
   const file = path.join(evidence?.folder ?? '', 'cluster.json');
   const { servers } = (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : { servers: null }) as {
@@ -94,7 +94,7 @@ function versionsIn({ versions }: RunReport, evidence: Evidence | null): Record<
   return Object.fromEntries(Object.entries(versions).filter(tookPart));
 }
 
-/** Headings are those of RocketMQ's form for bugs. */
+/** The headings follow Apache RocketMQ's bug report template. */
 function environmentParts(releases: readonly string[], java: string | null): string[] {
   return [
     '## Runtime platform environment',
@@ -134,7 +134,7 @@ function timelineParts(scenario: ScenarioResult, evidence: Evidence | null, fail
   return [`What happened, in seconds since the first action, which began at ${clock} UTC:`, table(['s', 'What'], rows)];
 }
 
-/** Where the evidence is, and what each server logged around the moment, as far as an issue has room for it. */
+/** The evidence folder, and as many log excerpts from the time of the failure as fit into an issue. */
 function evidenceParts(folder: string, evidence: Evidence, { momentMs }: Failure): string[] {
   let left = logsMost;
   const logs = evidence.logs.flatMap((file) => {

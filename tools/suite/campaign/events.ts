@@ -4,7 +4,7 @@ import type { Failure } from '../report/failure.ts';
 import { lanesOf, spanOf } from '../report/lanes.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
-/** Something that happened while a scenario was run. */
+/** One row in the timeline of a bug report. */
 export interface RunEvent {
   readonly atMs: number;
   readonly text: string;
@@ -13,7 +13,10 @@ export interface RunEvent {
 /** Events that occur all the time are not informative. */
 const usual = ['starts', 'runs'];
 
-/** What was done to a cluster and what came of it, in order. It begins with the first action, and with how things were then. */
+/**
+ * The actions on a cluster and their effects, in order. Starts at the first action, with the cluster's state at that
+ * time.
+ */
 export function eventsOf(
   scenario: ScenarioResult,
   timeline: readonly Timed[],
@@ -24,7 +27,7 @@ export function eventsOf(
   const beginMs = first === undefined ? fromMs : first.endedMs - first.durationMs;
   const rows = lanesOf(scenario, timeline).flatMap(({ bars, marks }) => {
     const shown = bars.filter((bar) => bar.toMs > beginMs && (bar.fromMs >= beginMs || !usual.includes(bar.kind)));
-    // Who comes back to the others after a cut gives up what they do not have.
+    // Show the end of a partition too, because a returning replica then truncates the messages that the others lack.
     const over = shown.filter((bar) => bar.kind === 'cut' && bar.toMs < toMs);
     return shown
       .map(({ fromMs: atMs, text }) => ({ atMs: Math.max(atMs, beginMs), text }))
@@ -36,7 +39,7 @@ export function eventsOf(
   return rows.sort((a, b) => a.atMs - b.atMs);
 }
 
-/** A fault of the disk or the clock, or at a failpoint, shows in no signal and no link. */
+/** Disk, clock and failpoint faults, which leave no signal or link event in the timeline. */
 function unseenFaults(timeline: readonly Timed[]): RunEvent[] {
   return timeline.flatMap((event) => {
     if (event.kind !== 'fault' || event.what !== 'begins') return [];

@@ -28,8 +28,10 @@ const finding: Finding = {
 };
 
 /**
- * @param shows of how many runs in a row each shows the violation, or another one by its name
- * @param generated schedules of the campaign that showed it once
+ * Examines a finding with simulated runs.
+ * @param shows for each run in turn: whether it reproduces the violation, or the name of another violation that it
+ * shows
+ * @param generated the campaign's schedules that showed the violation once
  */
 async function examined(
   shows: readonly (boolean | string)[],
@@ -76,12 +78,12 @@ async function examined(
   }
 }
 
-test('what does not show again is noted as such after three runs', async () => {
+test('a finding that does not reproduce is marked as flaky after three runs', async () => {
   const { findings } = await examined([]);
   assert.deepEqual(findings, [{ ...finding, plays: 3, isExamined: true, unsteady: [schedule] }]);
 });
 
-test('what shows now and then is run five times, and stays as it was found', async () => {
+test('a finding that reproduces intermittently is run five times and is not shrunk', async () => {
   const { findings } = await examined([true, false, false, true]);
   assert.deepEqual(findings, [{ ...finding, shown: 2, plays: 5, isExamined: true, unsteady: [schedule] }]);
 });
@@ -91,7 +93,7 @@ const killing = (...whom: readonly string[]): Schedule => ({
   actions: whom.map((who) => fault(who, 'killed')),
 });
 
-test('what was unsteady in its first schedule is run again in the shortest other one, and shrunk from there', async () => {
+test('a flaky finding is retried with the shortest other schedule that showed it, and shrunk from there', async () => {
   const generated = [
     schedule,
     killing('a NameServer', 'the controller', 'a slave'),
@@ -106,14 +108,14 @@ test('what was unsteady in its first schedule is run again in the shortest other
   assert.deepEqual(findings, [{ ...finding, schedule: killing('a slave'), shown: 3, plays: 3, isExamined: true }]);
 });
 
-test('a race is given up after five schedules, and the one that showed it most often stays', async () => {
+test('a flaky finding is abandoned after five schedules, keeping the one that reproduced it most often', async () => {
   const generated = Array.from({ length: 9 }, (_, i) => killing(`broker-a-${i}`));
   const { findings } = await examined([false, false, false, true], finding, 1, generated);
   const unsteady = [schedule, ...generated.slice(0, 4)];
   assert.deepEqual(findings, [{ ...finding, schedule: generated[0], shown: 1, plays: 5, isExamined: true, unsteady }]);
 });
 
-test('what shows again is made smaller while it still shows', async () => {
+test('a reproducible finding is shrunk for as long as it reproduces', async () => {
   const { findings } = await examined(Array.from({ length: 6 }, () => true));
   const [found] = findings;
   assert.equal(found?.schedule.actions.length, 1);
@@ -121,30 +123,30 @@ test('what shows again is made smaller while it still shows', async () => {
   assert.ok(found?.isExamined);
 });
 
-test('with two places a smaller schedule is given up after two runs beside each other', async () => {
+test('with two parallel slots, a smaller schedule is abandoned after two runs that do not reproduce', async () => {
   const yes = [true, true, true];
   const { findings } = await examined([...yes, false, false, ...yes], finding, 2);
   assert.deepEqual(findings[0]?.schedule.actions, finding.schedule.actions.slice(0, 1));
 });
 
-test('one run in which nothing shows is chance, also where there is room for no other', async () => {
+test('a single run that does not reproduce never rejects a schedule, even with one parallel slot', async () => {
   const yes = [true, true, true];
   const { findings } = await examined([...yes, false, ...yes], finding, 1);
   assert.deepEqual(findings[0]?.schedule.actions, finding.schedule.actions.slice(1));
 });
 
-test('what had shown again before a campaign was stopped still counts when it goes on', async () => {
+test('reproductions counted before a campaign was stopped still count when it resumes', async () => {
   const known = { ...finding, shown: 4, plays: 5 };
   assert.deepEqual((await examined([], known)).findings, [{ ...known, isExamined: true }]);
 });
 
-test('what shows only while something else is examined is a finding, too, and keeps its evidence', async () => {
+test('a different violation seen during shrinking becomes a finding and keeps its evidence', async () => {
   const { findings } = await examined([true, true, true, 'stored twice', true, true, true]);
   const [, other, ...others] = findings;
   assert.deepEqual([other?.cause, other?.isExamined, others], ['stored twice', false, []]);
 });
 
-test('two smaller schedules are tried beside each other, and the evidence of the one that shows it stays', async () => {
+test('two smaller schedules are tried in parallel, and the evidence of the one that reproduces is kept', async () => {
   const [no, yes] = [false, true].map((shown) => Array.from({ length: 3 }, () => shown)) as [boolean[], boolean[]];
   const { findings } = await examined([...yes, ...no, ...yes], finding, 6);
   assert.deepEqual(findings[0]?.schedule.actions, finding.schedule.actions.slice(0, 1));

@@ -5,47 +5,48 @@ import { keepEvidence, type ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import { shrink } from './shrink.ts';
 
-/** Of so many runs most must show a violation, or a smaller schedule does not take the place of the larger one. */
+/** A smaller schedule replaces a larger one only if it reproduces the violation in most of this many runs. */
 const runsEach = 5;
 const enough = 3;
-/** Fewer runs in which nothing shows can be chance. */
+/** A schedule is rejected only after at least this many runs without the violation, since fewer could be chance. */
 const noneLeast = 2;
 
 interface Examination {
   readonly journal: Journal;
   readonly stop: AbortSignal;
-  /** So many runs have room beside each other. */
+  /** The number of runs that can execute in parallel. */
   readonly places: number;
-  /** Runs all of these, each as often as it is there. */
+  /** Runs each entry once. A schedule may be listed several times. */
   readonly run: (schedules: readonly Schedule[]) => Promise<readonly ScheduleRun[]>;
-  /** Notes what runs show besides, and returns those whose evidence stays for that. */
+  /** Records other violations that the runs show, and returns the runs whose evidence must be kept for them. */
   readonly noteNew: (runs: readonly ScheduleRun[]) => readonly ScheduleRun[];
-  /** Writes down what others need to see it. */
+  /** Writes the scenario and the draft bug report. */
   readonly write: typeof writeDraft;
 }
 
-/** What became of a schedule. */
+/** How often a schedule was run, and the runs that reproduced the violation. */
 interface Seen {
   readonly schedule: Schedule;
   readonly plays: number;
   readonly shown: readonly ScheduleRun[];
 }
 
-/** Schedules that were run beside each other. */
+/** Schedules that were run in parallel. */
 interface Batch {
   readonly seen: readonly Seen[];
   readonly runs: readonly ScheduleRun[];
-  /** They show something else. */
+  /** Runs that showed a different, new violation. */
   readonly others: readonly ScheduleRun[];
 }
 
 /**
- * Runs what was found again, makes it as small as it can be, and writes down what others need to see it. A violation that does not show
- * again keeps its first evidence, and comes here again with another schedule that showed it. What is stopped meanwhile resumes with the campaign.
+ * Reruns a finding, shrinks its schedule, and writes a draft bug report. A finding that does not reproduce keeps its
+ * first evidence, and is retried later with another schedule that showed it. An interrupted examination resumes with
+ * the campaign.
  */
 export async function examine(finding: Finding, examination: Examination): Promise<void> {
   const { journal, stop, places, run, noteNew, write } = examination;
-  /** @param least so many runs in which nothing shows are enough */
+  /** @param least the number of runs without the violation after which a schedule is rejected */
   const runBatch = async (schedules: readonly Schedule[], least: number): Promise<Batch> => {
     const runs: ScheduleRun[] = [];
     const seen = () =>
@@ -53,7 +54,7 @@ export async function examine(finding: Finding, examination: Examination): Promi
         const own = runs.filter((one) => one.schedule === schedule);
         return { schedule, plays: own.length, shown: own.filter(({ cause }) => cause?.text === finding.cause) };
       });
-    // What always shows, or never, needs no more runs.
+    // Stop early for a schedule that always or never reproduces.
     const lacking = ({ plays: count, shown: { length } }: Seen) => {
       if (count === 0) return least;
       return length === 0 || length >= enough ? 0 : (length === count ? enough : runsEach) - count;
@@ -66,7 +67,7 @@ export async function examine(finding: Finding, examination: Examination): Promi
     return { seen: seen(), runs, others: noteNew(runs) };
   };
   let former: Batch = { seen: [], runs: [], others: [] };
-  /** Takes the place of what was known before, also its evidence. */
+  /** Replaces the finding's schedule and evidence with those of this batch. */
   const note = async (now: Batch, { schedule, plays, shown }: Seen, unsteady?: readonly Schedule[]) => {
     const [first] = shown;
     keepEvidence(now.runs, [...(first === undefined ? [] : [first]), ...now.others]);
@@ -80,7 +81,7 @@ export async function examine(finding: Finding, examination: Examination): Promi
   };
   const isSteady = ({ shown }: Seen) => shown.length >= enough;
   const start = journal.untried(finding) ?? finding.schedule;
-  // Otherwise it had shown again before the campaign was stopped.
+  // Skip the rerun if the finding had already reproduced before the campaign was stopped.
   if (finding.shown < enough) {
     const again = await runBatch([start], enough);
     if (stop.aborted) return keepEvidence(again.runs, again.others);
@@ -94,7 +95,7 @@ export async function examine(finding: Finding, examination: Examination): Promi
     await note(again, seen);
   }
   const showing = async (schedules: readonly Schedule[]) => {
-    // What nothing was done to shows nothing.
+    // A schedule without actions cannot reproduce anything.
     const some = schedules.filter(({ actions }) => actions.length > 0);
     if (stop.aborted || some.length === 0) return undefined;
     const now = await runBatch(some, Math.min(enough, Math.max(noneLeast, places)));

@@ -11,7 +11,7 @@ interface Loss {
 
 /** A sequence of related faults. Data loss takes such sequences, and independent random choices would hardly ever produce them. */
 export interface FaultTemplate {
-  /** The smallest group in which it makes sense. */
+  /** The minimum number of replicas that the template needs. */
   readonly replicas: number;
   readonly actions: readonly (Action | Loss)[];
 }
@@ -52,7 +52,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
       recovery(everyone, electing),
     ],
   },
-  // One machine runs both, and the master may return before it could be replaced.
+  // Simulates one machine that hosts both. The master may return before it can be replaced.
   { replicas: 2, actions: [loss(['the master', 'the leading controller']), recovery(everyone)] },
   // Two replicas continue without the one that the controllers still reach.
   {
@@ -65,7 +65,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
   },
 ];
 
-/** Chooses the fault of each loss. One action in four does not wait for its event, because coming too early is a case too. */
+/** Chooses a fault for each loss. One action in four skips its trigger, to cover actions that come too early. */
 export function instantiate(
   { actions }: FaultTemplate,
   pickLoss: (who: readonly string[]) => FaultName,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formerPhrases, presentCause } from './former-causes.ts';
 
-test('a stored cause gets the present wording of its message', () => {
+test('a cause stored in an old wording is converted to the current wording', () => {
   assert.equal(
     presentCause('contents: … messages of batches came with other tags, with another body'),
     'contents: … batched messages arrived with different tags, with a different body',
@@ -13,6 +13,6 @@ test('a stored cause gets the present wording of its message', () => {
   );
 });
 
-test('a cause in the present wording stays as it is', () => {
+test('a cause in the current wording is unchanged', () => {
   for (const [former] of formerPhrases) assert.equal(presentCause(presentCause(former)), presentCause(former));
 });

@@ -1,6 +1,6 @@
 /**
- * For campaign folders whose causes have no key: phrases of their texts, each with its later wording, applied in this order. The table
- * is complete, because a cause with a key does not depend on its wording.
+ * Maps old phrases to their later wording, for campaign folders whose causes have no key. Applied in order. The table
+ * needs no new entries, because a cause with a key does not depend on its wording.
  */
 export const formerPhrases: readonly (readonly [former: string, present: string])[] = [
   ['This step is about', 'This step refers to'],
@@ -111,7 +111,7 @@ export const formerPhrases: readonly (readonly [former: string, present: string]
   ['was elected, and was not in', 'was elected, but was not in'],
 ];
 
-/** A cause from a campaign folder, in the wording that the same failure has now. */
+/** Converts a cause from a campaign folder to the current wording. */
 export function presentCause(stored: string): string {
   return formerPhrases.reduce((text, [former, present]) => text.replaceAll(former, present), stored);
 }

@@ -17,12 +17,12 @@ const isLasting = (one: Action) => one.kind === 'fault' && one.durationMs === nu
 const faultsIn = (schedules: readonly Schedule[]) =>
   schedules.flatMap(({ actions }) => actions.filter((one) => one.kind === 'fault'));
 
-test('the same seed generates the same schedule, and another seed another one', () => {
+test('the same seed generates the same schedule, and different seeds generate different ones', () => {
   assert.deepEqual(generateSchedule(seededRandom(7), evenly), many[7]);
   assert.ok(new Set(many.map((one) => JSON.stringify(one))).size > 490);
 });
 
-test('schedules have 2 to 8 actions, and a recovery comes only after a fault that lasts', () => {
+test('schedules have 2 to 8 actions, and a recovery comes only after a lasting fault', () => {
   for (const { actions } of many) {
     assert.ok(actions.length >= 2 && actions.length <= 8);
     const first = actions.findIndex(({ kind }) => kind === 'recovery');
@@ -30,13 +30,13 @@ test('schedules have 2 to 8 actions, and a recovery comes only after a fault tha
   }
 });
 
-test('a second fault comes while the first lasts', () => {
+test('some schedules inject a second fault while the first is active', () => {
   assert.ok(
     many.some(({ actions }) => actions.some((one, i) => i > 2 && isLasting(actions[i - 1]!) && one.kind === 'fault')),
   );
 });
 
-test('each fault template begins many schedules', () => {
+test('each fault template starts more than 5 % of the schedules', () => {
   const subjects = (actions: readonly object[]) => JSON.stringify(actions, ['who']);
   for (const { actions } of faultTemplates) {
     const own = many.filter((schedule) => subjects(schedule.actions.slice(0, actions.length)) === subjects(actions));
@@ -44,7 +44,7 @@ test('each fault template begins many schedules', () => {
   }
 });
 
-test('two servers have a fault at once, also for a while, and it is one that a machine has', () => {
+test('simultaneous faults hit two different servers, and are faults of a whole machine', () => {
   const together = faultsIn(many).filter(({ who }) => who.length > 1);
   assert.ok(together.some(({ fault, durationMs }) => fault === 'paused' && durationMs === 4000));
   assert.deepEqual(
@@ -54,7 +54,7 @@ test('two servers have a fault at once, also for a while, and it is one that a m
   for (const { who } of together) assert.equal(new Set(who).size, 2);
 });
 
-test('messages that wait are generated only where the settings let none be lost, and no clock jumps', () => {
+test('pending messages are generated only with lossless settings and without clock jumps', () => {
   const waiting = many.filter(({ pending }) => pending !== undefined);
   assert.equal(new Set(waiting.map(({ pending }) => pending)).size, 4);
   assert.doesNotMatch(JSON.stringify(waiting), /clock/);
@@ -62,7 +62,7 @@ test('messages that wait are generated only where the settings let none be lost,
     assert.deepEqual([settings.allAckInSyncStateSet, settings.flushDiskType], ['true', 'SYNC_FLUSH']);
 });
 
-test('from an earlier release every server is upgraded, in the documented order and among the faults', () => {
+test('with an earlier release, every server is upgraded in the documented order, interleaved with the faults', () => {
   const generated = many.map((_, seed) => generateSchedule(seededRandom(seed), evenly, { from: 'apache:5.3.3' }));
   for (const [seed, { from, actions }] of generated.entries()) {
     assert.equal(from, 'apache:5.3.3');
@@ -80,7 +80,7 @@ test('from an earlier release every server is upgraded, in the documented order 
   assert.ok(generated.filter(isInTheMiddle).length > generated.length / 2);
 });
 
-test('the longer a campaign goes on, the more even are its faults: none of them counts as rare for ever', () => {
+test('in a long campaign every fault occurs, and rare faults do not crowd out kills', () => {
   const history: { schedule: Schedule; cause: null }[] = [];
   for (let round = 0; round < 20; round++) {
     const weigh = weighBy(history);
@@ -95,7 +95,7 @@ test('the longer a campaign goes on, the more even are its faults: none of them 
   assert.ok(Math.min(...others) > 0);
 });
 
-test('servers of others get only what they can have, and soon do', () => {
+test('third-party servers get only the faults and commands that they support, including failpoints', () => {
   const generated = Array.from({ length: 100 }, (_, seed) => generateSchedule(seededRandom(seed), evenly, {}, false));
   assert.deepEqual(
     faultsIn(generated).filter(({ fault }) => faults[fault].isOwn),
@@ -111,14 +111,14 @@ test('servers of others get only what they can have, and soon do', () => {
     assert.ok(drawn.has(fault), fault);
 });
 
-test('who comes back was away: nobody returns twice', () => {
+test('the same server never recovers twice in a row', () => {
   for (const { actions } of many) {
     const subjects = actions.map((one) => (one.kind === 'recovery' ? one.who : null));
     assert.ok(!subjects.some((who, i) => who !== null && who === subjects[i + 1]), JSON.stringify(actions));
   }
 });
 
-test('what is given is not generated', () => {
+test('a given group and given settings are used unchanged', () => {
   const given = { group: 'a group under one controller', settings: { inSyncReplicas: '2' } };
   for (let seed = 0; seed < 100; seed++) {
     const { actions: _acts, ...rest } = generateSchedule(seededRandom(seed), evenly, given);
@@ -126,7 +126,7 @@ test('what is given is not generated', () => {
   }
 });
 
-test('a seed generates the campaign that it has always generated', () => {
+test('the schedules generated from a fixed seed do not change', () => {
   const history: { schedule: Schedule; cause: { text: string } | null }[] = [];
   for (let round = 0; round < 15; round++) {
     const [weigh, random] = [weighBy(history), seededRandom(1000 + round)];

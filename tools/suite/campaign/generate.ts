@@ -14,13 +14,13 @@ export type Weigh = (trait: Trait) => number;
 /** A weighted random choice. */
 type Pick = <T>(choices: readonly T[], traitOf: (choice: T) => Trait) => T;
 
-/** What a schedule is run on, where that is not generated. */
+/** The parts of a schedule that are fixed instead of generated. */
 export type Given = Partial<Omit<Schedule, 'actions' | 'pending'>>;
 
 interface Servers {
   readonly replicas: number;
   readonly controllers: number;
-  /** The one NameServer goes with its controller, and nobody says who is master until it is back. */
+  /** The controller is embedded in the only NameServer, so there are no routes while it is down. */
   readonly isEmbedded?: true;
 }
 
@@ -32,23 +32,23 @@ const groups: Readonly<Record<string, Servers>> = {
   '3 replicas under three controllers': { replicas: 3, controllers: 3 },
 };
 
-/** Values that people give these keys. */
+/** Typical values of these keys. Repeating a value makes it more likely. */
 const usualValues: Readonly<Record<string, readonly string[]>> = {
-  // Otherwise nearly every loss is allowed.
+  // Mostly `true`, because with `false` nearly every loss is allowed.
   allAckInSyncStateSet: ['true', 'true', 'true', 'false'],
   flushDiskType: ['ASYNC_FLUSH', 'SYNC_FLUSH'],
   inSyncReplicas: ['1', '2'],
-  // With 2, a group of two takes no messages while one of them is away.
+  // With 2, a pair refuses writes while one replica is down.
   minInSyncReplicas: ['1', '1', '1', '2'],
-  // Files of 1 GB are full after a day, these after seconds.
+  // The small size makes commit log files roll over within seconds.
   mappedFileSizeCommitLog: ['1073741824', '262144'],
 };
 
-/** What happens most, and so is generated more often than the rest of the table. */
+/** The most common faults in production, which are generated more often than the others. */
 const usualFaults: readonly FaultName[] = ['killed', 'killed', 'terminated', 'paused', 'disconnected'];
-/** Others take over from whoever has one of these. */
+/** Faults after which another server takes over. */
 const losing: readonly FaultName[] = [...usualFaults, 'no-controllers', 'power-loss'];
-/** What befalls a machine, and so several servers at once. */
+/** Faults of a whole machine, which can hit several servers at once. */
 const ofMachines: readonly FaultName[] = ['killed', 'terminated', 'paused', 'power-loss'];
 
 const actionsMin = 2;
@@ -59,18 +59,18 @@ const quickOrders = [
   'topics and consumer groups are created',
   'an operator elects a slave',
 ];
-/** It waits until slaves have copied offsets: those of RocketMQ take 10 s for that, or never do. */
+/** The offset reset waits for slaves to copy offsets. Apache RocketMQ's slaves take 10 s for that, or never do. */
 const orders = [...quickOrders, 'an operator sets a consumer group back'];
 
-/** Of so many schedules one begins with a template, and of so many faults one hits two servers. */
+/** One schedule in `template` starts from a template, and one fault in `together` hits two servers. */
 const oneOf = { template: 2, together: 5 };
 
-/** What the servers of the target support. */
+/** The faults and commands that the target supports. */
 interface Possible {
   readonly faults: readonly FaultName[];
-  /** Faults at the failpoints that a server in this role soon reaches. */
+  /** Faults at the failpoints that a server in this role reaches often. */
   readonly atFailpoints: (role: Role) => readonly FaultName[];
-  /** Faults after which others take over: of one server, and of several at once. */
+  /** Faults after which another server takes over. `lossesTogether` has those that hit several servers at once. */
   readonly losses: readonly FaultName[];
   readonly lossesTogether: readonly FaultName[];
   readonly orders: readonly string[];
@@ -78,15 +78,18 @@ interface Possible {
 
 type Role = 'master' | 'slave' | 'controller';
 
-/** A fault or a restart, as the lab notes it: "it" is the server of the last one, "the old master" that of the last one of a master. */
+/**
+ * A past fault or restart. In steps, "it" is the server of the last one, and "the old master" that of the last one that
+ * hit a master.
+ */
 interface Hit {
   readonly role: Role;
-  /** Others take over from the server. */
+  /** Whether another server takes over from the affected one. */
   readonly isLost: boolean;
   readonly isOpen: boolean;
 }
 
-/** What can be seen soon after somebody was lost, or came back. */
+/** Events that are expected soon after a server fails or returns, and so can trigger the next action. */
 const consequences = {
   master: [
     'an election begins',
@@ -97,16 +100,20 @@ const consequences = {
   slave: ['a replica leaves the SyncStateSet'],
   controller: [],
   return: ['NameServers list another slave', 'a slave is nearly in sync', 'a replica joins the SyncStateSet'],
-  // It would be wrong, and takes a while.
+  // A replica that may lack messages has returned. Electing it would be a bug, and waiting for that gives it time to
+  // happen.
   stranger: ['another replica is elected'],
 } as const;
 
-/** What is known of a cluster without running: enough to generate actions that can mostly be done. */
+/** The predicted state of the cluster, precise enough that most generated actions can be carried out. */
 interface State extends Servers {
   readonly hits: readonly Hit[];
-  /** How a step names who leads; null: nobody does until the last master is back, for the others may lack messages. */
+  /**
+   * How a step refers to the master. Null if there is none until the last master returns, because the others may lack
+   * messages.
+   */
   readonly leader: 'the master' | 'the new master' | null;
-  /** What the next action can wait for. */
+  /** The events that the next action can wait for. */
   readonly soon: readonly string[];
 }
 
@@ -124,8 +131,8 @@ const returns: Readonly<Record<string, (hits: readonly Hit[]) => readonly Hit[]>
 };
 
 /**
- * Generates the next schedule: the same for the same random numbers and weights.
- * @param isOwn the servers are ours: those of others cannot have every fault
+ * Generates a schedule, deterministically from the random numbers and weights.
+ * @param isOwn whether the target is Switchlab's own server; other servers support fewer faults
  */
 export function generateSchedule(random: Random, weigh: Weigh, given: Given = {}, isOwn = true): Schedule {
   const pick: Pick = (choices, traitOf) => choose(random, choices, (choice) => weigh(traitOf(choice)));
@@ -161,7 +168,7 @@ export function generateSchedule(random: Random, weigh: Weigh, given: Given = {}
   };
 }
 
-/** Whether every message that waits must come to its end, and in time: none may be lost, and no clock is wrong. */
+/** Whether every pending message must complete on time, which requires lossless settings and no clock jump. */
 function keepsPending(
   { allAckInSyncStateSet, flushDiskType }: Schedule['settings'],
   actions: readonly Action[],
@@ -171,7 +178,7 @@ function keepsPending(
 }
 
 function possibleOn(isOwn: boolean): Possible {
-  // Seeds of campaigns on Switchlab's own server keep the schedules that they had before stalled disks were added.
+  // Stalled disks are excluded for Switchlab's own server, so that existing seeds keep generating the same schedules.
   const all = faultNames.filter((name) => (isOwn ? name !== 'stalled-disk' : faults[name].isOwn !== true));
   const pointsIn = (role: Role) =>
     failpoints.filter(({ frequentIn }) => !isOwn && frequentIn.some((one) => one === role));
@@ -191,7 +198,7 @@ function generateSettings(pick: Pick): Record<string, string> {
   );
 }
 
-/** Half of the actions follow at once. */
+/** Half of the actions have no trigger and follow at once. */
 function generateTrigger({ soon, leader }: State, pick: Pick, random: Random): string | null {
   const counts = leader === null ? [] : messageCounts.map((count) => `${count} more messages are acknowledged`);
   const moments = [...soon, ...counts];
@@ -207,7 +214,7 @@ function generateAction(state: State, pick: Pick, random: Random, possible: Poss
   const { hits, replicas, controllers, isEmbedded, leader } = state;
   const open = openOnes(hits);
   const mustReturn = leader === null || (isEmbedded && leftOf(state).controllers === 0);
-  // The more is down, the less a further fault shows.
+  // The more servers are down, the less another fault reveals, so a recovery becomes more likely.
   if (mustReturn || random.int(replicas + controllers) < open.length) return generateRecovery(state, pick);
   if (open.length === 0 && random.int(4) === 0)
     return {
@@ -246,7 +253,7 @@ function generateAction(state: State, pick: Pick, random: Random, possible: Poss
   };
 }
 
-/** Those that are not lost. No controllers without a majority: nobody leads. */
+/** Counts the servers that are still available. Controllers count as 0 without a majority. */
 function leftOf({ hits, replicas, controllers }: State): Servers {
   const lost = openOnes(hits).filter(({ isLost }) => isLost);
   const lostControllers = lost.filter(({ role }) => role === 'controller').length;
@@ -273,7 +280,7 @@ function generateRecovery(state: State, pick: Pick): Generated {
   return { operation, next: { ...state, ...next } };
 }
 
-/** Words for the servers that can have a further fault. */
+/** The step phrases for the servers that can get another fault, with their roles. */
 function reachable(leader: string, left: Servers): Readonly<Record<string, Role>> {
   return {
     [leader]: 'master',

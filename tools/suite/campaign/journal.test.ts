@@ -16,7 +16,7 @@ import { scenario } from './draft.fixture.ts';
 const schedule = { group: 'a group under one controller', settings: {}, actions: [] };
 const run = { schedule, scenario: { verdict: 'pass', observations: [] }, cause: null } as unknown as ScheduleRun;
 
-test('a campaign that was killed while it wrote goes on, as often as that happens', async () => {
+test('a campaign that is repeatedly killed while writing its journal can always resume', async () => {
   await using folder = await temporaryFolder();
   for (let times = 0; times < 3; times++) {
     const journal = new Journal(folder.path);
@@ -41,7 +41,7 @@ test('a finding is recognized by its key, however its message is reworded', asyn
   );
 });
 
-test('a finding that was stored in a former wording is not found again', async () => {
+test('a finding stored in an old wording is not reported again', async () => {
   await using folder = await temporaryFolder();
   const showing = (text: string) => ({ ...run, cause: { text, isKnown: false }, runFolder: folder.path });
   const former = showing('timer-early: … timer messages came before their time');
@@ -55,7 +55,7 @@ test('a finding that was stored in a former wording is not found again', async (
   assert.deepEqual(resumed.entries[0]!.cause, present.cause);
 });
 
-test('what a campaign without a name found outlives the runs after it', async () => {
+test('an unnamed campaign is not pruned by later runs', async () => {
   await using folder = await temporaryFolder();
   const names = Array.from({ length: 30 }, (_, i) => `2026-01-01T00-${10 + i}-00-000Z-reference`);
   const campaign = campaignName(new Date(0));
@@ -68,7 +68,7 @@ test('what a campaign without a name found outlives the runs after it', async ()
   assert.ok(readdirSync(folder.path).length < names.length);
 });
 
-test('lost messages are examined before anything else, whatever was found first', async () => {
+test('data loss is examined first, regardless of the order of discovery', async () => {
   await using folder = await temporaryFolder();
   const journal = new Journal(folder.path);
   const checks = [undefined, 'routes', 'no-acknowledged-loss'];
@@ -85,10 +85,11 @@ test('lost messages are examined before anything else, whatever was found first'
   assert.deepEqual(order, causes.toReversed());
 });
 
-// A released version wrote these files. It ran the two schedules; the two findings were passed to its journal, and did not occur.
+// A released version wrote these files. It ran the two schedules; the two findings are synthetic and were passed to its
+// journal.
 const released = path.join(import.meta.dirname, 'fixture/released');
 
-test('a campaign of a released version opens and resumes, and its findings are not found anew', async () => {
+test('a campaign folder of a released version resumes without reporting its findings again', async () => {
   await using folder = await temporaryFolder();
   cpSync(released, folder.path, { recursive: true });
   const stored = (from: string) => readFileSync(path.join(from, 'played.ndjson'), 'utf8');

@@ -10,10 +10,10 @@ import type { Schedule } from './schedule.ts';
 import { oldAction, oldFindingCheck } from '../report/old-formats.ts';
 import { type Action, stepText } from './action.ts';
 
-/** So many schedules of one violation are run again at the most: a race of the servers is steady in none. */
+/** The most schedules to rerun for one flaky finding. A race in the servers reproduces reliably in none. */
 const unsteadyMost = 5;
 
-/** One line of `played.ndjson`: what a schedule came to. */
+/** One line of `played.ndjson`: the result of a schedule. */
 export interface JournalEntry {
   readonly schedule: Schedule;
   readonly verdict: string;
@@ -25,29 +25,32 @@ export interface JournalEntry {
 export interface Finding {
   readonly cause: string;
   readonly key?: CauseKey;
-  /** The violated invariant; null for another kind of failure. */
+  /** The violated check, or null for another kind of failure. */
   readonly check: string | null;
-  /** The smallest schedule that showed it so far. */
+  /** The smallest schedule that has shown the violation so far. */
   readonly schedule: Schedule;
-  /** Of its last runs, so many showed it; none before it was run again. */
+  /** `shown` of the last `plays` reruns reproduced the violation. Both are 0 before the first rerun. */
   readonly shown: number;
   readonly plays: number;
-  /** Nothing smaller is to be tried any more. */
+  /** Whether shrinking is finished. */
   readonly isExamined: boolean;
-  /** While no schedule shows it in most runs: those that were run again. */
+  /** For a flaky finding: the schedules that were rerun and did not reproduce it in most runs. */
   readonly unsteady?: readonly Schedule[];
-  /** What the first run left, below the folder of the campaign. */
+  /** The evidence of the first run, relative to the campaign's folder. */
   readonly evidence: string;
-  /** Likewise, a scenario and the draft of a report; there once it has shown again. */
+  /**
+   * The folder for the scenario and draft bug report, relative to the campaign's. It exists once the finding has
+   * reproduced.
+   */
   readonly folder: string;
 }
 
-/** Of a campaign without a name. Runs whose names begin with the time are removed when there are many. */
+/** The default name of a campaign. It has a prefix because runs whose names start with a timestamp are pruned. */
 export function campaignName(begins: Date): string {
   return `campaign-${begins.toISOString().replaceAll(/[:.]/g, '-')}`;
 }
 
-/** What a campaign knows, in its folder: started again with the same name, it resumes from there. */
+/** The state of a campaign, persisted in its folder. A campaign started again with the same name resumes from it. */
 export class Journal {
   readonly folder: string;
   readonly entries: JournalEntry[];
@@ -72,7 +75,10 @@ export class Journal {
     }
   }
 
-  /** The runs, each failure with the text under which this journal knows its key. Findings are then compared by that text. */
+  /**
+   * Returns the runs with each cause relabelled with the first text recorded for its key. Findings are then compared by
+   * text.
+   */
   labelled(runs: readonly ScheduleRun[]): ScheduleRun[] {
     const known = [...this.entries, ...runs].flatMap(({ cause }) => cause ?? []);
     const stored = this.findings.map(({ cause: text, key }) => ({ text, key }));
@@ -84,14 +90,14 @@ export class Journal {
     });
   }
 
-  /** The gravest finding that is to be examined. */
+  /** The most severe finding that still needs examining. */
   get next(): Finding | undefined {
     const rank = ({ check }: Finding) => gravity({ broken: check === null ? [] : [{ check }] });
     const open = this.findings.filter((finding) => !finding.isExamined || this.untried(finding) !== undefined);
     return open.toSorted((a, b) => rank(a) - rank(b))[0];
   }
 
-  /** Of an unsteady finding: the schedule with the fewest actions that showed it too, and was not run again. */
+  /** For a flaky finding: the shortest schedule that also showed it and has not been rerun yet. */
   untried({ cause, unsteady }: Finding): Schedule | undefined {
     if (unsteady === undefined || unsteady.length >= unsteadyMost) return undefined;
     const isNew = (schedule: Schedule) => !unsteady.some((tried) => isDeepStrictEqual(tried, schedule));
@@ -99,7 +105,7 @@ export class Journal {
     return showing.filter(isNew).toSorted((a, b) => a.actions.length - b.actions.length)[0];
   }
 
-  /** Notes each violation that is neither known nor noted, and returns the run with the fewest actions that shows it. */
+  /** Records each violation that is neither a known issue nor already recorded. Returns the shortest run for each. */
   noteNew(runs: readonly ScheduleRun[]): readonly ScheduleRun[] {
     const shortestFirst = runs.toSorted((a, b) => a.schedule.actions.length - b.schedule.actions.length);
     return shortestFirst.filter(({ cause, schedule, scenario, runFolder }) => {
@@ -122,18 +128,18 @@ export class Journal {
     });
   }
 
-  /** Takes the place of what was known of the same cause. */
+  /** Adds a finding, or replaces the one with the same cause. */
   note(finding: Finding): void {
     const isSame = ({ cause }: Finding) => cause === finding.cause;
     const at = this.findings.findIndex(isSame);
     this.findings = at < 0 ? [...this.findings, finding] : this.findings.with(at, finding);
-    // Whole at any time.
+    // Write and rename, so that the file is never incomplete.
     writeFileSync(`${this.#findingsFile}.new`, `${JSON.stringify(this.findings, toStored, 1)}\n`);
     renameSync(`${this.#findingsFile}.new`, this.#findingsFile);
   }
 }
 
-/** An action in the files. They also have its step, for readers; those of earlier versions have only the step. */
+/** An action as stored. `step` is its text, for human readers. Files of earlier versions have only `step` and `at`. */
 type StoredAction = (Action | { readonly kind?: undefined; readonly at: string | null }) & { readonly step: string };
 
 /** The files call the actions of a schedule `acts`. */
@@ -168,7 +174,7 @@ function findingsIn(file: string): Finding[] {
 
 function linesIn(file: string): JournalEntry[] {
   const bytes = readFileSync(file);
-  // A process that was killed while writing leaves half a line at the end, and the next one would continue that line.
+  // Truncate a partial last line left by a killed process, or the next entry would be appended to it.
   const end = bytes.lastIndexOf('\n') + 1;
   truncateSync(file, end);
   const lines = bytes.toString('utf8', 0, end).split('\n').slice(0, -1);

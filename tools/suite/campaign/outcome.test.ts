@@ -5,7 +5,7 @@ import { exitCodeOf } from './outcome.ts';
 
 const entries = (...verdicts: JournalEntry['verdict'][]) => verdicts.map((verdict) => ({ verdict }) as JournalEntry);
 
-test('a campaign that came to no result has not shown that nothing is lost', () => {
+test('a campaign without any conclusive run exits with code 2', () => {
   const codes = [entries(), entries('inconclusive', 'unsupported'), entries('inconclusive', 'pass')].map((all) =>
     exitCodeOf({ entries: all, findings: [] }),
   );

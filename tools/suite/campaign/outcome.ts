@@ -4,7 +4,7 @@ import { counted } from '../../base/text/units.ts';
 import type { Finding, Journal } from './journal.ts';
 import { stepText } from './action.ts';
 
-/** What a campaign has come to, for people. */
+/** Formats the summary of a campaign. */
 export function renderOutcome({ entries, findings, folder }: Journal): string {
   const known = Map.groupBy(entries, ({ cause }) => (cause?.isKnown ? cause.text : null));
   known.delete(null);

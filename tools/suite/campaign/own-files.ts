@@ -5,18 +5,18 @@ import { ownCommand } from '../../base/text/own-command.ts';
 import { shownSample, userFolder } from '../../base/paths/user-folder.ts';
 import type { Schedule } from './schedule.ts';
 
-/** What a campaign takes from a user's files. */
+/** The parts of a schedule that come from the user's configuration files. */
 export type OfFiles = Required<Pick<Schedule, 'group' | 'settings' | 'controllers'>>;
 
 /**
- * Keys that decide what a failover costs: how many copies there are before an acknowledgement, when they are on disk, how soon somebody is
- * missed, and how fast a broker is. All else, such as names, addresses and folders, belongs to the user's machines.
+ * The keys that affect data loss or downtime in a failover: replication, flushing, failure detection and broker speed.
+ * Other keys, such as names, addresses and folders, are specific to the user's machines.
  */
 const deciding =
   /^(allAck|(min|enableAuto)?inSync|flush|syncFlush|slave|haSend|haMax|haHouse|haTransfer|checkSyncStateSet|controllerHeartBeat|brokerHeartbeat|sync(Broker|Controller)Metadata|transientStorePool|mappedFileSize|sendMessageThreadPool|waitTimeMillsInSendQueue)/i;
 const unclean = 'enableElectUncleanMaster';
 
-/** Shape and settings of the first broker group in a user's files, as a campaign runs them. Throws `SetupError`. */
+/** Reads the shape and settings of the first controller-mode group in the user's files. Throws `SetupError`. */
 export function givenBy(typed: string): OfFiles {
   const sample = shownSample('production');
   const request = { base: userFolder(), paths: [typed] };
@@ -34,7 +34,7 @@ export function givenBy(typed: string): OfFiles {
   };
 }
 
-/** The group of ours that is most like it. */
+/** The built-in group that is most similar to the user's. */
 function shapeOf({ replicas }: BrokerGroup, { controllers }: Deployment): string {
   if (controllers.length > 1)
     return replicas.length > 2 ? '3 replicas under three controllers' : 'a group under three controllers';

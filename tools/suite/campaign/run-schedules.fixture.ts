@@ -7,7 +7,7 @@ import { Journal } from './journal.ts';
 import { keepEvidence, type ScheduleRun, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 
-/** Runs one schedule on Switchlab's own server, and notes it in a campaign that goes with the test. */
+/** Runs one schedule on Switchlab's own server, and records it in a campaign that is deleted after the test. */
 export async function runAndRecord(
   t: TestContext,
   schedule: Schedule,

@@ -11,31 +11,34 @@ import { type Cause, causeOf } from './cause.ts';
 import { type Schedule, scenarioOf } from './schedule.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 
-/** On what a campaign runs. */
+/** The target and run options of a campaign. */
 export type Stage = Pick<Request, 'target' | 'profile' | 'parallel' | 'seed'>;
 
 export interface RunOptions extends Stage {
-  /** Its name. */
+  /** The campaign's name. */
   readonly campaign: string;
-  /** What must hold in the end, where that is something else than always. */
+  /** The `Then` steps, if not the default `promises`. */
   readonly must?: readonly string[];
-  /** Ends the run before its time. */
+  /** Stops the run early. */
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
 
-/** One run of a schedule to its end. */
+/** One completed run of a schedule. */
 export interface ScheduleRun {
   readonly schedule: Schedule;
   readonly scenario: ScenarioResult;
-  /** Null: nothing was found. */
+  /** Null if the run did not fail. */
   readonly cause: Cause | null;
-  /** The run that it was part of, with its evidence. */
+  /** The report and folder of the conformance run that included this schedule. */
   readonly report: RunReport;
   readonly runFolder: string;
 }
 
-/** Runs schedules as scenarios of one feature, by a conformance run of their own. What was stopped before its end is left out. */
+/**
+ * Runs schedules as the scenarios of one feature, in a separate conformance run. Schedules that were stopped early are
+ * omitted.
+ */
 export async function runSchedules(
   schedules: readonly Schedule[],
   options: RunOptions,
@@ -69,7 +72,7 @@ export async function runSchedules(
   });
 }
 
-/** Removes what runs left, but for the evidence of some, and for folders to which the user has added files. */
+/** Deletes the files of `runs`, except the evidence of `kept` and folders to which the user has added files. */
 export function keepEvidence(runs: readonly ScheduleRun[], kept: readonly ScheduleRun[] = []): void {
   const byRun = Map.groupBy(runs, ({ runFolder }) => runFolder);
   for (const [runFolder, own] of byRun) {

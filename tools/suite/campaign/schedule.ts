@@ -1,32 +1,35 @@
 import { steadyPending } from '../../lab/actions/pending-messages.ts';
 import { type Action, stepText } from './action.ts';
 
-/** What a campaign runs: a cluster, what happens to it, and nothing that depends on the clock. */
+/** A generated test case: a cluster and a sequence of actions. Actions are triggered by events, not by the clock. */
 export interface Schedule {
   /** A value of {group}: "a group under three controllers". */
   readonly group: string;
-  /** Keys and values of the brokers. */
+  /** The brokers' settings. */
   readonly settings: Readonly<Record<string, string>>;
-  /** The same of the controllers. */
+  /** The controllers' settings. */
   readonly controllers?: Readonly<Record<string, string>>;
-  /** Target that servers run until an action upgrades them; absent: they begin on the one that is tested. */
+  /** The target that servers run until an action upgrades them. If absent, they start on the target under test. */
   readonly from?: string;
-  /** Messages that brokers hold back, beside the usual ones: a value of {pending}. */
+  /** Extra traffic of transactional, timer, POP or retried messages: a value of {pending}. */
   readonly pending?: string;
   readonly actions: readonly Action[];
 }
 
-/** What must hold after every schedule. The first clears the faults. The audit of the lab follows by itself. */
+/** The `Then` steps of every schedule. The first one clears the faults. The final audit follows automatically. */
 export const promises: readonly string[] = [
   'everything can be mended',
   'at most one broker was master in each epoch',
   'no message is lost that the settings protect',
 ];
 
-/** Slaves of Apache take up to 10 s for it, and one that is elected before that has no route: a known issue that would hide all else. */
+/**
+ * Apache RocketMQ's slaves take up to 10 s to copy the topic, and one that is elected earlier has no route. That known
+ * issue would mask all others.
+ */
 const settled = 'every replica has the topic of the producers';
 
-/** The schedule as a scenario that `conformance` runs. */
+/** Formats the schedule as a Gherkin scenario. */
 export function scenarioOf(
   { group, settings, controllers = {}, from, pending, actions }: Schedule,
   title: string,
@@ -49,7 +52,7 @@ export function scenarioOf(
   return ['  @as-far-as-possible', `  Scenario: ${title}`, ...lines].join('\n');
 }
 
-/** Rows of a table stay as they are. */
+/** Prefixes each step with its keyword. Table rows are left unchanged. */
 function steps(keyword: string, texts: readonly string[]): string[] {
   return texts.map((text, index) =>
     text.trimStart().startsWith('|') ? text : `    ${index === 0 ? keyword : 'And'} ${text}`,

@@ -10,7 +10,7 @@ import { runsMax, shrink } from './shrink.ts';
 const killed = fault('the master', 'killed');
 const chance = 'an election begins';
 
-/** A violation that needs these actions in this order, in a group of three, with one setting, and maybe more. */
+/** Simulates a violation that needs these actions in this order, these settings and a group of three. */
 function needing(
   actions: readonly Action[],
   { settings }: Pick<Schedule, 'settings'>,
@@ -26,7 +26,7 @@ function needing(
   };
 }
 
-/** The first of several schedules that shows it. */
+/** Makes a `showing` callback that returns the first schedule for which `shows` is true. */
 const firstOf = (shows: (schedule: Schedule) => boolean) => (schedules: readonly Schedule[]) =>
   Promise.resolve(schedules.find(shows));
 
@@ -38,7 +38,7 @@ const noise = [
   fault('the master', 'slow-disk'),
 ];
 
-test('of many actions those are left that it takes, without moments and settings that it does not', async () => {
+test('shrinking keeps only the actions, triggers and settings that the violation needs', async () => {
   for (let seed = 0; seed < 200; seed++) {
     const random = seededRandom(seed);
     const some = () => Array.from({ length: random.int(4) }, () => noise[random.int(noise.length)]!);
@@ -61,7 +61,7 @@ test('of many actions those are left that it takes, without moments and settings
   }
 });
 
-test('where two can be tried beside each other, it takes less time', async () => {
+test('trying two schedules in parallel takes fewer rounds', async () => {
   const actions = Array.from({ length: 8 }, (_, i) => command(`topic ${i} is created`));
   const schedule = { group: 'a group', settings: { a: '1', b: '2', c: '3', d: '4' }, actions };
   const rounds = async (atOnce: number) => {
@@ -75,7 +75,7 @@ test('where two can be tried beside each other, it takes less time', async () =>
   assert.ok((await rounds(2)) < 0.85 * (await rounds(1)));
 });
 
-test('the rarer fault, the second server and the larger group go where the simpler one shows the same', async () => {
+test('faults, affected servers and the group are simplified as long as the violation reproduces', async () => {
   const actions = [fault(['the master', 'a slave'], 'paused'), fault('the leading controller', 'no-brokers')];
   const controllers = { enableElectUncleanMaster: 'true' };
   const schedule = { group: 'a group under three controllers', settings: {}, controllers, actions };
@@ -98,7 +98,7 @@ test('the rarer fault, the second server and the larger group go where the simpl
   });
 });
 
-test('messages that wait and an upgrade go where it shows without them, and stay where it does not', async () => {
+test('pending messages and an upgrade are dropped unless the violation needs them', async () => {
   const upgraded = upgrade('every slave');
   const paused = fault(['the master', 'a slave'], 'paused', 4000);
   const plain = { group: '2 replicas under an embedded controller', settings: {} };

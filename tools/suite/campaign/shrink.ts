@@ -2,10 +2,10 @@ import type { Action, FaultOperation } from './action.ts';
 import type { Schedule } from './schedule.ts';
 import { isUpgrade } from './upgrade.ts';
 
-/** How many schedules are run at the most. */
+/** The most schedules that one shrink tries. */
 export const runsMax = 60;
 
-/** Groups with fewer servers, the smallest first. A group that is not here stays. */
+/** For each group, the groups with fewer servers, smallest first. Groups that are not listed cannot be shrunk. */
 export const smallerGroups: Readonly<Record<string, readonly string[]>> = {
   '3 replicas under three controllers': [
     '2 replicas under an embedded controller',
@@ -18,13 +18,13 @@ export const smallerGroups: Readonly<Record<string, readonly string[]>> = {
   '3 replicas under an embedded controller': ['2 replicas under an embedded controller'],
 };
 
-/** One way to make a schedule smaller: so many parts in a row could be simpler, or go. */
+/** One way to shrink a schedule, by simplifying or removing a range of its parts. */
 interface Way {
   parts(schedule: Schedule): number;
   without(schedule: Schedule, from: number, count: number): Schedule;
 }
 
-/** What saves most in later runs comes first. */
+/** Ordered by how much time each saves in later runs. */
 const ways: readonly Way[] = [
   {
     parts: ({ pending }) => (pending === undefined ? 0 : 1),
@@ -50,16 +50,17 @@ const ways: readonly Way[] = [
 ];
 
 interface Limits {
-  /** So many schedules are tried beside each other. */
+  /** The number of schedules to try in parallel. */
   readonly atOnce?: number;
-  /** After so many the smallest so far is the result. */
+  /** After this many schedules, the smallest so far is the result. */
   readonly most?: number;
 }
 
 /**
- * The smallest schedule found that still shows what this one shows: with simpler traffic, no upgrade, fewer actions and moments, default settings, fewer servers,
- * and servers that are killed instead of anything rarer.
- * @param showing runs schedules, and returns the first of them in which it is there again; the same schedule is not run twice
+ * Finds the smallest schedule that still reproduces the violation. It tries simpler traffic, no upgrade, fewer actions
+ * and triggers, default settings, fewer servers, and kills in place of rarer faults.
+ * @param showing runs schedules and returns the first that reproduces the violation; it never gets the same schedule
+ * twice
  */
 export async function shrink(
   schedule: Schedule,
@@ -74,7 +75,7 @@ export async function shrink(
     known.add(text);
     return true;
   };
-  /** Place of the one that is taken; -1: none is. */
+  /** Adopts the first candidate that reproduces the violation. Returns its index, or -1. */
   const take = async (smaller: readonly Schedule[]) => {
     const some = smaller.filter(isNew);
     const shown = some.length === 0 ? undefined : await showing(some);
@@ -83,7 +84,7 @@ export async function shrink(
   };
   for (let before: Schedule | null = null; before !== smallest; ) {
     before = smallest;
-    // All at once, then each half, each quarter, and in the end one by one.
+    // Try removing all parts at once, then each half, each quarter, and finally each single part.
     for (const way of ways)
       for (let count = way.parts(smallest); count > 0; count = count === 1 ? 0 : Math.ceil(count / 2))
         for (let from = 0; from < way.parts(smallest); ) {
@@ -109,7 +110,7 @@ function ofSettings(of: 'settings' | 'controllers'): Way {
   };
 }
 
-/** Actions that could be simpler; one that is as simple as it gets counts no more. */
+/** A way that applies `simpler` to actions. Actions that it would not change do not count as parts. */
 function ofActions(simpler: (action: Action) => Action): Way {
   const canBe = (action: Action) => JSON.stringify(simpler(action)) !== JSON.stringify(action);
   return {

@@ -35,7 +35,8 @@ export function traitsOf({ group, settings, pending, actions }: Schedule): Reado
     `group:${group}`,
     ...(pending === undefined ? [] : [trait('pending')(pending)]),
     ...Object.entries(settings).map(([key, value]) => settingTrait(key, value)),
-    // Released versions count a setting of 3000 as the duration 300, and a seed must generate the same campaign as there.
+    // Released versions count a setting of 3000 as the duration 300. This is kept, so that seeds generate the same
+    // campaigns.
     ...durationsMs
       .filter((ms) => Object.values(settings).some((value) => value.includes(String(ms))))
       .map(trait('duration')),
@@ -49,7 +50,7 @@ function actionTraits(action: Action): Trait[] {
   if (action.kind === 'command') return traits;
   traits.push(...[action.who].flat().map(trait('server')));
   if (action.kind !== 'fault') return traits;
-  // A fault of several servers at once does not make that of one server any less rare.
+  // A fault of several servers does not count as an occurrence of the single-server fault.
   if (action.who.length === 1) traits.push(`fault:${action.fault}`);
   if (action.durationMs !== null) traits.push(`duration:${action.durationMs}`);
   return traits;

@@ -4,8 +4,8 @@ import type { Finding } from './journal.ts';
 import { takeTurns } from './turns.ts';
 
 /**
- * What a campaign does, until its fifth round: a dot for each round, and the cause for each run of two runs.
- * @param found by round; a later one is graver. Each takes five runs to examine
+ * Traces a campaign up to its fifth round: a dot for each round, and the cause for each batch of two examining runs.
+ * @param found the cause found in each round. Later ones are more severe, and each takes five batches to examine.
  */
 async function turns(found: readonly string[]): Promise<string> {
   const end = new AbortController();
@@ -40,10 +40,10 @@ async function turns(found: readonly string[]): Promise<string> {
   return done;
 }
 
-test('new schedules go on while a finding is examined', async () => {
+test('new schedules keep running while a finding is examined', async () => {
   assert.equal(await turns(['a']), '.aaa.aa...');
 });
 
-test('a graver finding is examined first, and the other one goes on after it', async () => {
+test('a more severe finding preempts the current examination, which resumes afterwards', async () => {
   assert.equal(await turns(['a', 'B']), '.aaa.BBB.BBa.a.');
 });

@@ -1,21 +1,21 @@
 import type { Finding, Journal } from './journal.ts';
 
-/** While something is examined, it gets so many runs for each new schedule. */
+/** While a finding is examined, it gets this many runs for each new schedule. */
 const examinedEach = 3;
 
 interface Work {
   readonly journal: Pick<Journal, 'next'>;
   readonly stop: AbortSignal;
-  /** So many new schedules are run at a time. */
+  /** The number of new schedules per round. */
   readonly inARound: number;
   readonly runRound: () => Promise<void>;
-  /** Returns early when it is stopped, and awaits `afterRuns` after each of its runs. */
+  /** Must return early when stopped, and await `afterRuns` after each batch of runs. */
   readonly examine: (finding: Finding, stop: AbortSignal, afterRuns: (count: number) => Promise<void>) => Promise<void>;
 }
 
 /**
- * Shares the time of a campaign until it is stopped. On a release of Apache one finding can take an hour to shrink: so new schedules keep running
- * meanwhile, and a graver finding takes its place.
+ * Divides a campaign's time between new schedules and findings, until stopped. On an Apache release, shrinking one
+ * finding can take an hour, so new schedules keep running meanwhile and a more severe finding preempts it.
  */
 export async function takeTurns({ journal, stop, inARound, runRound, examine }: Work): Promise<void> {
   let sinceRound = 0;

@@ -1,12 +1,15 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
 import type { Action } from './action.ts';
 
-/** In the order of the documentation. */
+/** The upgrade order that Apache RocketMQ's documentation prescribes. */
 const stages = ['every NameServer', 'every controller', 'every slave', 'the master'];
 
 export const isUpgrade = ({ kind }: Action) => kind === 'upgrade';
 
-/** The same actions with a rolling upgrade among them. No stage comes right before a recovery, which would then refer to another server. */
+/**
+ * Interleaves a rolling upgrade with the actions. No stage is placed right before a recovery, whose "it" would then
+ * mean another server.
+ */
 export function withUpgrade(actions: readonly Action[], random: Random): Action[] {
   const gaps = [...actions.flatMap(({ kind }, i) => (kind === 'recovery' ? [] : i)), actions.length];
   const places = stages.map(() => gaps[random.int(gaps.length)]!).sort((a, b) => a - b);

@@ -17,7 +17,7 @@ for (const file of readdirSync(sample)) {
   writeFileSync(path.join(lossy, file), text.replace(/^allAckInSyncStateSet.*$/m, 'haMaxTimeSlaveNotCatchup = 9000'));
 }
 
-test('of files those settings are taken that decide what a failover costs, and the shape', () => {
+test("a variant takes the group's shape and its failover-related settings from the files", () => {
   const [own, other] = variantsOf([sample, lossy]).map(({ given }) => given);
   const settings = { allAckInSyncStateSet: 'true', flushDiskType: 'SYNC_FLUSH' };
   assert.deepEqual(own, { group: 'a group under three controllers', settings, controllers: {} });
@@ -26,7 +26,7 @@ test('of files those settings are taken that decide what a failover costs, and t
   assert.throws(() => variantsOf([path.join(projectRoot, 'configs/samples/production-4.9')]), /controller mode/);
 });
 
-test('each variant has its own masters, and its price', () => {
+test('the comparison shows the failover costs and throughput of each variant', () => {
   const variants = variantsOf([sample, lossy]);
   const entries = variants.map(({ given }, i): JournalEntry => {
     const schedule = { ...given, actions: [fault('the master', 'killed')] };
@@ -38,7 +38,7 @@ test('each variant has its own masters, and its price', () => {
   assert.match(other!, /1 lost messages \(at most 7\).* Throughput: 12,345 sends per second\.$/);
 });
 
-test('a folder that is not there is answered with a command that can be tried', () => {
+test('the error for a missing folder suggests a command with the sample files', () => {
   assert.throws(
     () => variantsOf(['nowhere']),
     /sample files: npm run campaign -- --conf configs\/samples\/production$/,

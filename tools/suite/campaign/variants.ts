@@ -7,14 +7,17 @@ import { givenBy, type OfFiles } from './own-files.ts';
 import { keepEvidence, type RunOptions, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 
-/** A user's files that a campaign runs with. */
+/** One set of the user's configuration files that a campaign runs with. */
 export interface Variant {
-  /** As the user typed it. */
+  /** The path as the user typed it. */
   readonly name: string;
   readonly given: OfFiles;
 }
 
-/** Of one or two folders of files. Throws `SetupError`, also when both say the same. */
+/**
+ * Reads one or two folders of configuration files. Throws `SetupError`, also if the two have the same relevant
+ * settings.
+ */
 export function variantsOf(typed: readonly string[]): Variant[] {
   const variants = typed.map((name) => ({ name, given: givenBy(name) }));
   const [one, other] = variants;
@@ -25,10 +28,12 @@ export function variantsOf(typed: readonly string[]): Variant[] {
   return variants;
 }
 
-/** How often each is measured: in turn, as whatever else the machine does then hits all. */
+/** How often each variant is measured. Variants alternate, so that machine load affects all of them. */
 const rounds = 2;
 
-/** Sends a second that each takes, with nothing beside. A variant that could not be measured is left out. */
+/**
+ * Measures each variant's sends per second, with nothing else running. Variants that could not be measured are omitted.
+ */
 export async function measureVariants(
   variants: readonly Variant[],
   options: RunOptions,
@@ -45,7 +50,7 @@ export async function measureVariants(
   return new Map(speeds.filter(([, speed]) => speed > 0));
 }
 
-/** What masters cost on each variant. */
+/** Formats one line per variant with its failover costs and throughput. */
 export function compareVariants(
   variants: readonly Variant[],
   entries: readonly JournalEntry[],

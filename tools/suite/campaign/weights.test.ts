@@ -10,7 +10,7 @@ const schedule = (who: string, name: FaultName) => ({
   actions: [fault(who, name)],
 });
 
-test('rare traits and those of findings weigh more; a cause counts once', () => {
+test('rare traits and traits of findings weigh more, and each cause counts once', () => {
   const weigh = weighBy([
     { schedule: schedule('the master', 'killed'), cause: { text: 'lost' } },
     { schedule: schedule('the master', 'killed'), cause: { text: 'lost' } },

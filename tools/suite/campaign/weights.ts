@@ -4,7 +4,7 @@ import { type Trait, traitsOf } from './traits.ts';
 
 interface PastSchedule {
   readonly schedule: Schedule;
-  /** Null: it did not fail. */
+  /** Null if the schedule did not fail. */
   readonly cause: { readonly text: string } | null;
 }
 
