@@ -10,7 +10,7 @@ const bare = { PATH: '/nowhere' };
 const plain = { tags: ['@CTL-CMP-07'], clients: [] };
 const reference = parseTargets('reference');
 
-test('a run says before it begins how many scenarios this machine or the release has nothing for', () =>
+test('a run announces how many scenarios the machine or the release cannot support', () =>
   withEnv(bare, async () => {
     assert.equal(await lackingText([plain], reference), null);
     const withGo = { tags: [], clients: ['go'] };

@@ -6,14 +6,14 @@ import type { Targets } from '../../lab/targets/targets.ts';
 import { counted } from '../../base/text/units.ts';
 import { toolsOf } from '../../lab/stock-clients/stock-client.ts';
 
-/** What a scenario asks for that a machine or a release may not have, as far as its feature tells. */
+/** What a scenario needs from the machine or the release, as far as its feature file shows. */
 export interface Asked {
   readonly tags: readonly string[];
-  /** Published clients, by the names that features have for them. */
+  /** Published clients, by their names in feature files. */
   readonly clients: readonly string[];
 }
 
-/** Collects it from the messages of a run that runs nothing. */
+/** Collects each scenario's prerequisites from the Cucumber messages of a dry run. */
 export class AskedOfAll {
   readonly #tags = new Map<string, readonly string[]>();
   readonly scenarios: Asked[] = [];
@@ -35,7 +35,7 @@ export class AskedOfAll {
   }
 }
 
-/** How many of these scenarios cannot run, and why, in one line; null when all can. */
+/** One line that says how many scenarios cannot run and why, or null if all can. */
 export async function lackingText(all: readonly Asked[], targets: Targets): Promise<string | null> {
   const reasons = (await Promise.all(all.map((one) => lackOf(one, targets)))).filter((reason) => reason !== null);
   if (reasons.length === 0) return null;

@@ -10,17 +10,18 @@ import { withEvidence } from '../report/evidence.ts';
 import { applyKnownIssues, issuesOf, type TargetRelease } from '../report/known-issues.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
-/** Controllers came with 5.0.0, so an older release only runs beside the one under test. */
+/** Controllers were introduced in 5.0.0, so an older release only runs alongside the one under test. */
 const runsBeside = (version: string) => !gte(version, '5.0.0');
 
-/** Releases of Apache RocketMQ that a run tests, by role. A controller in a NameServer is of the NameServer's target. */
+/** The Apache RocketMQ releases that a run tests, by role. An embedded controller has the NameServer's target. */
 export function targetReleases(targets: Targets): TargetRelease[] {
   const servers = roles.flatMap((role) => releases.map((release) => ({ role, target: targets.of(role, release) })));
   const embedded = targets.of('namesrv', 'new');
   const isApart = embedded.name !== targets.of('controller', 'new').name;
   const all = isApart ? [...servers, { role: 'controller' as const, target: embedded }] : servers;
   return all.flatMap(({ role, target }) => {
-    // Which of two controllers a scenario had is not known here: what is listed for one need not show.
+    // It is not known here which of two controller targets a scenario used, so neither's known issues are required to
+    // occur.
     const original = target.name.startsWith('apache:') && !(isApart && role === 'controller');
     const version = inheritedRelease(target);
     if (version === null) return [];
@@ -37,10 +38,10 @@ function guestReleases({ guest }: Targets): TargetRelease[] {
     : roles.map((role) => ({ role, version, original: false, isBeside: runsBeside(version) }));
 }
 
-/** The results with their evidence, which is in the folder of the run, and with what is known of its releases. */
+/** Adds the evidence from the run's folder to the results, and applies the known issues of its releases. */
 export type Assessor = (results: readonly ScenarioResult[], runFolder: string) => ScenarioResult[];
 
-/** By the known issues of the releases, which are read before anything is run. */
+/** Creates an `Assessor`. The known issues are read now, before any scenario runs. */
 export function assessorOf(targets: Targets): Assessor {
   const issues = issuesOf(knownIssues(), targetReleases(targets));
   const withGuest = issuesOf(knownIssues(), [...targetReleases(targets), ...guestReleases(targets)]);

@@ -9,7 +9,7 @@ const starved = (line: number, verdict: ScenarioResult['verdict']) => ({
   failureDetails: { kind: 'timeout', message: '', busy: 'timers were late' } as const,
 });
 
-test('whoever tests on a busy machine is told of the profile that waits longer', () => {
+test('failures on a busy machine come with a hint about the profile with longer deadlines', () => {
   const scenarios = [scenarioAt('a', 1), scenarioAt('a', 2, 'fail'), starved(3, 'inconclusive'), starved(4, 'fail')];
   assert.match(busyText({ scenarios, profile: 'compressed' })!, /busy during 2 scenarios .* --profile documented/);
   assert.doesNotMatch(busyText({ scenarios, profile: 'documented' })!, /--profile/);

@@ -3,10 +3,10 @@ import { wasOverloaded } from '../report/verdict-of-error.ts';
 import { counted } from '../../base/text/units.ts';
 import { detailsOf } from '../report/failure-details.ts';
 
-/** Its deadlines are the longest: they leave room for a machine that is slow. */
+/** The profile with the longest deadlines, which suit a slow machine. */
 const patientProfile = 'documented';
 
-/** What to do about scenarios that may have gone wrong because the machine was busy; null without any. */
+/** Advice about scenarios that may have failed because the machine was busy, or null if there are none. */
 export function busyText({ scenarios, profile }: Pick<RunReport, 'scenarios' | 'profile'>): string | null {
   const own = scenarios.filter(isStarved);
   if (own.length === 0) return null;

@@ -5,10 +5,10 @@ import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 
 const program = path.join(import.meta.dirname, `../../cli/conformance${moduleExtension}`);
-/** On GitHub the failures of such a run, which are expected, would appear as errors of the job. */
+/** Otherwise GitHub would show the child run's expected failures as errors of the job. */
 const withoutAnnotations = { GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined };
 
-/** Runs `conformance` in a process of its own, each scenario once. Throws `SetupError` if it produces no report. */
+/** Runs `conformance` in a child process, without retries. Throws `SetupError` if it produces no report. */
 export async function runInChild(
   name: string,
   args: readonly string[],

@@ -5,7 +5,7 @@ import { isUnsteady } from '../report/verdict.ts';
 import { confirmFailures } from './confirm.ts';
 import { scenarioAt as result } from './scenario.fixture.ts';
 
-/** Confirms these; each comes to what `verdictOf` says when it is run again. */
+/** Runs `confirmFailures`. Each rerun gets the verdict that `verdictOf` returns. */
 async function confirm(results: readonly ScenarioResult[], verdictOf: (result: ScenarioResult) => Verdict) {
   const played: string[] = [];
   const said: string[] = [];
@@ -16,7 +16,7 @@ async function confirm(results: readonly ScenarioResult[], verdictOf: (result: S
   return { confirmed: await confirmFailures(results, { play, say: (line) => said.push(line) }), played, said };
 }
 
-test('what fails again fails, what passes then is unsteady with both runs, the rest is not run again', async () => {
+test('only failures are rerun: a repeated failure stays a failure, and one that passes is flaky', async () => {
   const results = [result('a', 1, 'fail'), result('a', 2, 'fail'), result('a', 3, 'deviates'), result('b', 1, 'pass')];
   const { confirmed, played, said } = await confirm(results, ({ line }) => (line === 1 ? 'fail' : 'pass'));
   assert.deepEqual(played, ['a 1', 'a 2']);
@@ -34,7 +34,7 @@ test('what fails again fails, what passes then is unsteady with both runs, the r
   assert.match(confirmed[1]!.failure!, /no master/);
 });
 
-test('what came to no verdict has that of its second run', async () => {
+test('an inconclusive scenario gets the verdict of its rerun', async () => {
   for (const verdict of ['pass', 'fail', 'inconclusive'] as const) {
     const { confirmed } = await confirm([result('a', 1, 'inconclusive')], () => verdict);
     assert.deepEqual([confirmed[0]!.verdict, confirmed[0]!.runs?.length], [verdict, 2]);
@@ -44,14 +44,14 @@ test('what came to no verdict has that of its second run', async () => {
 const many = (count: number) =>
   Array.from({ length: count }, (_, i) => result(i < count - 2 ? 'a' : `other ${i}`, i, 'fail'));
 
-test('when the first few, each of another feature, all fail again, the others stay failures and that is said', async () => {
+test('if the first three failures, from different features, all repeat, the others are not rerun', async () => {
   const { confirmed, played, said } = await confirm(many(10), () => 'fail');
   assert.deepEqual(played, ['a 0', 'other 8 8', 'other 9 9']);
   assert.deepEqual(said, ['7 failures not run again: the first 3 failed again.']);
   assert.ok(confirmed.every(({ verdict }) => verdict === 'fail'));
 });
 
-test('no more than twenty are run again', async () => {
+test('at most twenty failures are rerun', async () => {
   const { played, said } = await confirm(many(30), () => 'pass');
   assert.equal(played.length, 20);
   assert.deepEqual(said, ['10 failures not run again: the limit is 20.']);

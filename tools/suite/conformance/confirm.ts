@@ -3,17 +3,17 @@ import type { ScenarioResult, ScenarioRun } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 
 /**
- * So many are run again first, of as many features as there are. When all of them fail again, the target is broken rather
- * than the machine busy, and the others would only take time.
+ * This many failures are rerun first, from different features if possible. If all fail again, the cause is the target
+ * and not machine load, so the other reruns are skipped.
  */
 const firstOnes = 3;
-/** More are not run again. */
+/** The most failures that are rerun. */
 const most = 20;
-/** The same for those that came to no verdict: each of them takes long. */
+/** The most inconclusive scenarios that are rerun. The limit is lower because each takes long. */
 const openMost = 10;
 
 interface Again {
-  /** Runs these again, one after the other, and returns their results. */
+  /** Reruns the scenarios one at a time, and returns their results. */
   readonly play: (scenarios: readonly ScenarioResult[]) => Promise<readonly ScenarioResult[]>;
   readonly say: (line: string) => void;
 }
@@ -62,7 +62,7 @@ function placeOf({ uri, line }: ScenarioResult): string {
   return `${uri}:${line}`;
 }
 
-/** The first of each feature, then the second of each, and so on. */
+/** Interleaves results by feature: the first of each feature, then the second of each, and so on. */
 function spread(results: readonly ScenarioResult[]): ScenarioResult[] {
   const features = [...Map.groupBy(results, ({ uri }) => uri).values()];
   const longest = Math.max(0, ...features.map(({ length }) => length));

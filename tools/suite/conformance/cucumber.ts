@@ -1,5 +1,5 @@
-// Cucumber requires ES modules that are imported elsewhere too, some by execa. Node 22.12 can load them for it only when they
-// have been imported before.
+// Cucumber calls `require` on ES modules that others, such as execa, also import. On Node 22.12 that works only if they
+// have already been imported.
 import '@cucumber/messages';
 import '@cucumber/gherkin';
 import 'execa';

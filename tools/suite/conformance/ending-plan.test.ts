@@ -28,7 +28,7 @@ test('a scenario that runs alone has an ending, the same as in a whole run', () 
   }
 });
 
-test('a scenario that names its ending has it with every seed, and a misspelled ending is refused', () => {
+test('an @ending tag applies with every seed, and a misspelled ending is rejected', () => {
   for (const seed of [1, 2, 3]) assert.equal(endingsById(all, seed).get('master-replaced/killed'), 'killed');
   const misspelled = { ...scenariosWithId('five-failovers')[0]!, tags: ['@ending:kiled'] };
   assert.throws(() => endingsById([misspelled]), /epochs\.feature:\d+: there is no ending "kiled"/);

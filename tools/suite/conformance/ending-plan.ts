@@ -22,8 +22,8 @@ interface Candidate {
 }
 
 /**
- * The ending of each scenario that gets one, by `placeKey`. A scenario that runs alone always has its ending.
- * @param intervals keys that the profile sets too. They change only the pace, so they are no traits.
+ * Assigns endings to scenarios, keyed by `placeKey`. A scenario that runs alone always gets one.
+ * @param intervals the keys that the profile sets too. They change only timing, so they do not count as traits.
  */
 export function planEndings(
   selected: readonly DefinedScenario[],
@@ -35,7 +35,7 @@ export function planEndings(
     .sort((a, b) => a.rank - b.rank);
   const flushed = new Set<string>();
   const assigned = (candidates.length === 1 ? candidates : cover(candidates)).map(({ scenario, ending }) => {
-    // The wait for the flush of consumer offsets takes up to 17 s.
+    // Waiting for the flush of consumer offsets takes up to 17 s, so only one scenario of each kind does.
     const trait = `${ending} ${groupKindOf(scenario)} ${faultTraits(scenario).includes('master')}`;
     const awaitsOffsetFlush = !flushed.has(trait);
     flushed.add(trait);
@@ -44,7 +44,7 @@ export function planEndings(
   return Object.fromEntries(assigned);
 }
 
-/** Greedy set cover, after the scenarios that name their ending. */
+/** Greedy set cover, starting from the scenarios with an `@ending:` tag. */
 function cover(candidates: readonly Candidate[]): Candidate[] {
   const chosen = candidates.filter(({ isPinned }) => isPinned);
   let covered = new Set(chosen.flatMap(({ traits }) => [...traits]));
@@ -64,7 +64,7 @@ function candidateOf(key: string, scenario: DefinedScenario, seed: number, inter
   const hit = faultTraits(scenario);
   const isElected = !/classic|old brokers|DLedger/.test(groupKindOf(scenario));
   const possible = endingNames.filter((name) => isElected || name !== 'succession');
-  // What the next leaders decide about masters must survive a restart too, and only `succession` tests that.
+  // After a controller fault, the new leader's elections must survive a restart too, and only `succession` tests that.
   const ending = pinned ?? (isElected && hit.includes('controller') ? 'succession' : possible[rank % possible.length]!);
   const setup = [groupKindOf(scenario), ...settingTraits(scenario, intervals)].map((trait) => `${ending} ${trait}`);
   const traits = new Set(hasOwnTraffic(scenario) ? [...setup, ...hit] : []);
@@ -79,12 +79,14 @@ function pinnedEnding({ tags, uri, line }: DefinedScenario): Ending | undefined 
   return ending;
 }
 
-/** Only a group with traffic has an ending. An upgrade has an audit of its own. */
+/** Only scenarios with traffic get an ending. Upgrade scenarios have their own audit. */
 function hasOwnTraffic({ steps }: DefinedScenario): boolean {
   return steps.some(({ text }) => /, with traffic$|^producers and consumers (work|start)/.test(text));
 }
 
-/** The words of the step that starts the cluster which decide how the group replicates, and where its controllers run. */
+/**
+ * Extracts from the step that starts the cluster the words that determine the replication mode and controller setup.
+ */
 function groupKindOf({ steps }: DefinedScenario): string {
   const start = steps.find(({ text }) => /, with traffic$|^a group|^\d+ replicas/.test(text))?.text ?? '';
   const words = /\b(old brokers|3 replicas|three|embedded|DLedger|jRaft|RocksDB|implementation)\b|classic|SYNC_MASTER/g;
@@ -99,13 +101,13 @@ function settingTraits({ steps }: DefinedScenario, intervals: ReadonlySet<string
     ...given.flatMap(({ text }) => Array.from(text.matchAll(/(\w+)=(\S*)/g), (match) => match.slice(1))),
     ...given.filter(({ text }) => text.startsWith('brokers that ')).map(({ text }) => [text]),
   ];
-  // Another number or text takes the same path through the server.
+  // Only boolean and enum values are traits: other values take the same code path in the server.
   return pairs
     .filter(([key]) => !intervals.has(key!))
     .map(([key, value = '']) => (/^(true|false|[A-Z_]+)$/.test(value) ? `${key}=${value}` : key!));
 }
 
-/** For each fault of a step: whom it hits, and that together with the fault. */
+/** Two traits for each fault in the steps: the affected role, and the role with the fault. */
 function faultTraits({ steps }: DefinedScenario): string[] {
   return steps
     .filter(({ type }) => type !== PickleStepType.OUTCOME)

@@ -5,8 +5,9 @@ import { fromUser } from '../../base/paths/user-folder.ts';
 import { pathsOf, scenariosWithId } from '../report/scenario-ids.ts';
 
 /**
- * Turns what a user typed into paths for Cucumber, relative to the project's folder. A file or folder of the user's comes first, then
- * the id of a built-in scenario, then a path in the project. Line numbers are kept: `my.feature:8`.
+ * Converts the user's arguments to Cucumber paths, relative to the project's folder. Each is tried as the user's own
+ * file or folder, then as the id of a built-in scenario, then as a path in the project. Line numbers are kept:
+ * `my.feature:8`.
  */
 export function featurePaths(typed: readonly string[]): string[] {
   return typed.map((name) => {

@@ -13,7 +13,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 
-/** Folder of a run by its name: nothing outside of `test-results` may be named. */
+/** The folder of a named run. Rejects names that could lead outside `test-results`. */
 export function runFolderOf(name: string): string {
   if (/^\w[\w.-]*(\/\w[\w.-]*)*$/.test(name)) return path.join(resultsFolder(), name);
   throw new SetupError(
@@ -22,9 +22,9 @@ export function runFolderOf(name: string): string {
 }
 
 /**
- * The folder of a run, empty, and no other run's until disposal. Throws `SetupError` when a run of that name is in progress, or the
- * folder holds anything but results.
- * @param inputs absolute paths of what the command reads
+ * Empties a run's folder and locks it until disposal. Throws `SetupError` if a run of that name is in progress, or if
+ * the folder holds anything but results.
+ * @param inputs the absolute paths that the command reads
  */
 export async function holdRunFolder(name: string, inputs: readonly string[] = []): Promise<HeldFolder> {
   await using resources = new AsyncDisposableStack();
@@ -35,8 +35,8 @@ export async function holdRunFolder(name: string, inputs: readonly string[] = []
 }
 
 /**
- * The run that a user typed: its folder or a file of it, seen from where the user stands or from the project, or its name. Throws
- * `SetupError` with the newest runs when there is none.
+ * Resolves a run given as a name, or as a folder or report file relative to the current folder or the project. If there
+ * is none, throws a `SetupError` that lists the newest runs.
  */
 export function typedRun(typed: string): string {
   const places = [fromUser(typed), path.resolve(projectRoot, typed), path.join(resultsFolder(), typed)];
@@ -55,7 +55,7 @@ export function typedRun(typed: string): string {
   );
 }
 
-/** More are no help in a message. */
+/** The most runs that the error message lists. */
 const newestMax = 5;
 
 /** Names of the runs that have a report, the newest first. */
@@ -73,8 +73,8 @@ interface Finish {
 }
 
 /**
- * Writes every report of a run, prints its summary and returns the exit code that its verdicts make.
- * @param table printed in place of the compatibility table, null for that
+ * Writes every report of a run, prints its summary and returns its exit code.
+ * @param table replaces the compatibility table in the summary, unless null
  */
 export function finish(
   report: RunReport,
@@ -94,9 +94,9 @@ export function exitCodeOf({ scenarios, left = 0 }: RunReport): number {
   if (scenarios.length === 0) return 0;
   const count = (verdict: Verdict) => scenarios.filter((scenario) => scenario.verdict === verdict).length;
   if (scenarios.some(violatedSafety)) return 1;
-  // As with any other mistake of use: what the others came to may depend on it.
+  // An invalid feature is a usage error, and may have affected the other results.
   if (scenarios.some(isWrongFeature)) return 3;
   if (count('fail') > 0) return 1;
-  // A run that tested nothing, or not all, is no success.
+  // A run that tested nothing, or is incomplete, is not a success.
   return left > 0 || count('inconclusive') > 0 || count('unsupported') === scenarios.length ? 2 : 0;
 }

@@ -60,7 +60,7 @@ const otherFailures: readonly Failure[] = [
   { type: 'Unsupported', details: { kind: 'error', message: 'too old' } },
 ];
 
-/** Where the line of `lone-master-acknowledges` is, and whether its setting applies. */
+/** Which broker logs the line of `lone-master-acknowledges` and when, and whether the issue's setting is on. */
 interface Evidence {
   readonly broker: string;
   readonly afterSeconds: number;
@@ -135,7 +135,7 @@ const injection = fc.record({
   others: fc.array(fc.tuple(place, fc.constantFrom(...otherFailures)), { maxLength: 2 }),
   load: fc.constantFrom(null, 'starved', 'overloaded'),
   evidence: unrelatedEvidence,
-  /** What the scenario's other run came to; null: it ran once. */
+  /** The verdict of the scenario's other run, or null if it ran once. */
   otherRun: fc.constantFrom<Verdict | null>(null, ...verdicts),
   isInRetry: fc.boolean(),
 });
@@ -160,7 +160,7 @@ test('a protected loss always ends with exit code 1 and a failure in junit.xml',
   await fc.assert(property, { seed: 70, numRuns: 500 });
 });
 
-test('a loss is a known issue if the same broker logged its line then, and the summary counts it', () => {
+test("a loss is a known issue if the same broker logged the issue's line at that time, and the summary counts it", () => {
   for (const isDistribution of [false, true]) {
     const evidence = { broker: 'broker-a-0', afterSeconds: 3, allAck: true, isDistribution };
     const results = run(runIds[0]!, new Map([[0, losses[1]!]]), null, evidence);

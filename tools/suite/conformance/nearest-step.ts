@@ -2,14 +2,14 @@ import { lettersOff } from '../../base/text/nearest.ts';
 import { edits as align } from '../../../reference-impl/base/edits.ts';
 import type { StepText } from './step-library.ts';
 
-/** What a feature fills in for `{…}` is one word or several. */
+/** A `{…}` parameter in a step pattern. */
 const parameter = /^\{[^}]*\}\S?$/;
-/** Any word may stand for a parameter; that it does is worth less than an equal word. */
+/** The cost of matching a word to a parameter: more than an equal word, less than a different one. */
 const parameterPrice = 0.5;
-/** Steps that differ in more than this part of their words are no help. */
+/** A step that differs in more than this fraction of its words is not suggested. */
 const differenceMax = 0.5;
 
-/** The step that is nearest to what a feature says, word by word; null when none is near. */
+/** The step that is closest to `said` by word edit distance, or null if none is close. */
 export function nearestStep(said: string, steps: readonly StepText[]): StepText | null {
   const words = wordsOf(said);
   const measured = steps.map((step) => {
@@ -24,7 +24,9 @@ function wordsOf(text: string): string[] {
   return text.toLowerCase().replaceAll(/[()]/g, '').split(/\s+/);
 }
 
-/** Words to insert, remove or replace; a replaced one counts by the letters that differ. A parameter takes any word. */
+/**
+ * Edit distance in words. A replacement costs according to the letters that differ, and a parameter matches any word.
+ */
 function distance(said: readonly string[], pattern: readonly string[]): number {
   return align(said, pattern, (word, own) => (parameter.test(own) ? parameterPrice : lettersOff(word, own)));
 }

@@ -7,24 +7,24 @@ import { didYouMean } from '../../base/text/nearest.ts';
 import { builtInScenarios } from '../report/scenario-ids.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
-/** Scenarios that a run leaves out by itself. */
+/** Scenarios that a run excludes automatically. */
 export interface LeftOut {
-  /** Tag expression that leaves them out. */
+  /** The tag expression that excludes them. */
   readonly tags: string;
-  /** What they need, as a sentence that says how to have them. */
+  /** A sentence that says what they need and how to provide it. */
   readonly needs: string;
 }
 
 interface Selection {
   readonly features: readonly string[];
-  /** Tags as the user typed them, null for none. */
+  /** The tag expression as the user typed it, or null. */
   readonly typed: string | null;
-  /** The same as Cucumber takes them. */
+  /** The tag expression as it is passed to Cucumber. */
   readonly tags: string | null;
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Throws `SetupError` that says which word selects nothing, and what was probably meant. */
+/** Throws a `SetupError` if an argument selects no scenario, naming the argument and the likely correction. */
 export async function assertSelects({ features, typed, tags, leftOut }: Selection): Promise<void> {
   for (const feature of features) assertThere(feature);
   for (const feature of features)
@@ -38,11 +38,11 @@ export async function assertSelects({ features, typed, tags, leftOut }: Selectio
   }
 }
 
-/** Every folder and file of features, by the paths that a run takes. */
+/** The paths of all built-in feature files and folders. */
 const featurePaths = () =>
   globSync(['features/**/*.feature', 'features/*/'], { cwd: projectRoot }).map((place) => place.replace(/\/$/, ''));
 
-/** Patterns and lists of files are Cucumber's own business. */
+/** Globs and `@` rerun files are left to Cucumber. */
 function assertThere(feature: string): void {
   const place = withoutLines(feature);
   if (/^@|[*?{[]/.test(place) || existsSync(path.resolve(projectRoot, place))) return;
@@ -80,7 +80,7 @@ function tagsInFeatures(): string[] {
   ];
 }
 
-/** `file:8:21` without the lines. */
+/** Strips the line numbers from `file:8:21`. */
 function withoutLines(feature: string): string {
   return feature.replace(/(:\d+)+$/, '');
 }

@@ -7,7 +7,7 @@ import { log } from './screen.ts';
 
 const assess = (result: ScenarioResult) => result;
 
-/** Runs one scenario after the other, each for its seconds, and returns what a log has then. */
+/** Simulates running the scenarios in sequence, `seconds` each, and returns the log lines. */
 function logOf(played: readonly ScenarioResult[], seconds: number, verbose: boolean): string[] {
   const lines: string[] = [];
   let nowMs = 0;
@@ -28,7 +28,7 @@ function logOf(played: readonly ScenarioResult[], seconds: number, verbose: bool
   return lines;
 }
 
-test('a log has a line for each feature that is through, failures at once, and from time to time how far it is', () => {
+test('the log shows failures at once, a line for each finished feature, and periodic progress', () => {
   assert.deepEqual(logOf([scenario('a', 1), scenario('a', 2, 'fail'), scenario('b', 3)], 70, false), [
     '1 of 3 done, about 2 min left',
     'FAIL   Feature a › A rule › scenario 2 (a:2), 1.5 s',
@@ -39,11 +39,11 @@ test('a log has a line for each feature that is through, failures at once, and f
   ]);
 });
 
-test('asked for it, each scenario has a line that can be understood alone', () => {
+test('in verbose mode each scenario gets a line with its feature and rule', () => {
   assert.deepEqual(logOf([scenario('a', 1)], 1, true), ['pass   Feature a › A rule › scenario 1 (a:1), 1.5 s']);
 });
 
-test('the time left follows the pace of the run, and is never less than the longest scenario takes', () => {
+test('the estimated time left follows the pace of the run, and covers the longest remaining scenario', () => {
   let nowMs = 0;
   const now = () => nowMs;
   const expected = [1, 2, 3, 4].map((line) => ({ uri: 'a', line, seconds: 100 }));

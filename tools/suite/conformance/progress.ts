@@ -4,7 +4,7 @@ import { counted, secondsText } from '../../base/text/units.ts';
 import type { ScenarioEvent } from './runner.ts';
 import type { Screen } from './screen.ts';
 
-/** A scenario that is to be run, and how long it is known to take. */
+/** A scenario that will be run, with its recorded duration. */
 export interface Expected {
   readonly uri: string;
   readonly line: number;
@@ -18,21 +18,21 @@ interface Running extends Expected {
 
 interface Options {
   readonly screen: Screen;
-  /** Scenarios at a time. */
+  /** The number of scenarios that run in parallel. */
   readonly places: number;
-  /** A line for each scenario. */
+  /** Prints a line for each scenario. */
   readonly verbose: boolean;
-  /** What a scenario is known to come to on this target. */
+  /** Applies the target's known issues to a result. */
   readonly assess: (result: ScenarioResult) => ScenarioResult;
   readonly now?: () => number;
 }
 
-/** The pace of a run is that of its places until it has shown its own for so long. */
+/** The pace estimate starts at the number of parallel slots, weighted like this many seconds of measurement. */
 const paceSeconds = 10;
 const tickMs = 1_000;
 const keyOf = ({ uri, line }: { readonly uri: string; readonly line: number }) => `${uri}:${line}`;
 
-/** Tells what runs, what has failed and how long it will take. Ends with its disposal. */
+/** Shows the running scenarios, the failures and the estimated time left, until it is disposed. */
 export class Progress implements Disposable {
   readonly #options: Options;
   readonly #now: () => number;
@@ -84,7 +84,7 @@ export class Progress implements Disposable {
     this.#options.screen.end();
   }
 
-  /** What lies ahead, for the first line of a run. */
+  /** The first line of a run: its size, parallelism and estimated duration. */
   plan(): string {
     const { places } = this.#options;
     return `${counted(this.#waiting.size, 'scenario')}, ${places} at a time, ${minutes(this.secondsLeft())}`;
@@ -101,19 +101,19 @@ export class Progress implements Disposable {
     );
   }
 
-  /** By the recorded durations, at the pace of this run. */
+  /** Estimates from the recorded durations, scaled by the pace of this run. */
   secondsLeft(): number {
     const nowMs = this.#now();
     const running = [...this.#running.values()].map(({ seconds, sinceMs }) => {
       const elapsed = (nowMs - sinceMs) / 1000;
-      // What is late by a minute may well take another one.
+      // Assume that a scenario that is a minute overdue takes another minute.
       return { done: Math.min(seconds, elapsed), left: Math.abs(seconds - elapsed) };
     });
     const waiting = [...this.#waiting.values()].map(({ seconds }) => seconds);
     const done = sum([...this.#through.map(({ seconds }) => seconds), ...running.map((one) => one.done)]);
     const left = [...waiting, ...running.map((one) => one.left)];
     const pace = (done + paceSeconds * this.#options.places) / ((nowMs - this.#startMs) / 1000 + paceSeconds);
-    // The last ones run beside nothing.
+    // The run cannot finish before its longest remaining scenario.
     return Math.max(sum(left) / pace, ...left);
   }
 }
@@ -124,7 +124,7 @@ function minutes(seconds: number): string {
   return seconds < 60 ? 'less than a minute' : `about ${Math.round(seconds / 60)} min`;
 }
 
-/** A title alone says little: feature and rule stand before it. */
+/** The scenario's title, prefixed with its feature and rule for context. */
 function labelOf({ feature, rule, name }: ScenarioResult): string {
   return [feature, rule, name].filter((part) => part !== '').join(' › ');
 }
@@ -138,7 +138,7 @@ function lineOf(result: ScenarioResult): string {
   return `${wordOf(verdict)} ${labelOf(result)} (${uri}:${line}), ${secondsText(durationMs)}`;
 }
 
-/** Of a feature whose scenarios have all ended. */
+/** The summary line of a feature whose scenarios have all finished. */
 function featureLine(results: readonly ScenarioResult[]): string {
   const { feature, uri } = results[0]!;
   const isFailed = results.some(({ verdict }) => verdict === 'fail');

@@ -8,7 +8,7 @@ import { pruneRuns } from './prune-runs.ts';
 import { writeMarker } from '../../lab/machine/results-marker.ts';
 import { holdResults } from '../../lab/machine/held-folder.ts';
 
-test('the newest 20 runs without a name are kept, and a long one that still goes on', async () => {
+test('pruning keeps named runs and the 20 most recently written unnamed runs', async () => {
   await using folder = await temporaryFolder();
   const add = (name: string, startedSeconds: number) => {
     const run = path.join(folder.path, name);

@@ -5,11 +5,13 @@ import { userOf } from '../../lab/machine/held-folder.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 import { isResultFolder } from '../../lab/machine/results-contents.ts';
 
-/** Runs without a name of their own that are kept in `test-results`; older ones go, so that a laptop does not fill up. */
+/** The number of unnamed runs kept in `test-results`. Older ones are deleted to bound disk use. */
 const runsKept = 20;
 const ownName = /^\d{4}-\d\d-\d\dT[\d-]+Z-/;
 
-/** Removes all but the newest of these runs from a folder. One that is in use, or holds anything but results, stays. */
+/**
+ * Deletes all but the newest unnamed runs in a folder. Runs that are in use, or hold anything but results, are kept.
+ */
 export async function pruneRuns(folder: string): Promise<void> {
   const folders = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const runs = folders.filter(({ name }) => ownName.test(name)).map(({ name }) => path.join(folder, name));
@@ -23,12 +25,12 @@ async function removeIfOurs(run: string): Promise<void> {
     if (isResultFolder(run) && whyNotOwned(run, proof) === null && (await userOf(run)) === null)
       removeOwned(run, proof);
   } catch (thrown) {
-    // Another user's run, or another process is pruning it: neither is a failure of the run that has just ended.
+    // The run belongs to another user, or another process is pruning it. Neither should fail the current run.
     if (!['EACCES', 'EPERM', 'ENOENT'].includes((thrown as NodeJS.ErrnoException).code ?? '')) throw thrown;
   }
 }
 
-/** A run in progress writes messages all the time, while its folder is as old as its start. */
+/** Uses the messages file too: a run in progress keeps writing it, while the folder's mtime does not change. */
 function lastWrittenMs(run: string): number {
   const places = [path.join(run, messagesFile), run];
   return Math.max(...places.map((place) => statSync(place, { throwIfNoEntry: false })?.mtimeMs ?? 0));

@@ -27,7 +27,7 @@ async function check(asked: Partial<Request>): Promise<void> {
   await assertSense(request, targets, tagsOf(request, targets));
 }
 
-/** What somebody asks for in which nothing is, and what the message says to do. */
+/** Invalid requests, and the expected error messages. */
 const refused: readonly (readonly [asked: Partial<Request>, said: RegExp])[] = [
   [
     { features: ['features/compatability'] },
@@ -48,7 +48,7 @@ const refused: readonly (readonly [asked: Partial<Request>, said: RegExp])[] = [
 ];
 
 for (const [asked, said] of refused)
-  test(`a run of ${JSON.stringify(asked)} is refused with what to do`, async () => {
+  test(`the request ${JSON.stringify(asked)} is rejected with advice`, async () => {
     await assert.rejects(check(asked), (thrown) => {
       assert.ok(thrown instanceof SetupError);
       assert.match(thrown.message, said);
@@ -56,7 +56,7 @@ for (const [asked, said] of refused)
     });
   });
 
-test('what selects something is not refused', async () => {
+test('requests that select at least one scenario are accepted', async () => {
   await check({});
   await check({ features: [table], tags: 'not @CTL-CMP-07', client: 'go' });
   await check({ features: ['features/mixed'], guest: 'reference:new' });

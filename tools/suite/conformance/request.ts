@@ -8,10 +8,10 @@ import type { Shard } from '../report/types.ts';
 import { assertSelects, type LeftOut } from './nothing-selected.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
-/** What a conformance run is asked for. Null: not given. */
+/** The options of a conformance run. Null means not given. */
 export interface Request {
   readonly features: readonly string[];
-  /** Target lists as a user writes them; files among them by absolute path. */
+  /** Target lists in command-line syntax, with absolute paths for files. */
   readonly target: string;
   readonly guest: string | null;
   readonly roles: RoleTexts;
@@ -19,10 +19,10 @@ export interface Request {
   readonly profile: string | null;
   readonly tags: string | null;
   readonly seed: number;
-  /** Scenarios at a time. */
+  /** The number of scenarios that run in parallel. */
   readonly parallel: number | null;
   readonly shard: Shard | null;
-  /** Name of its folder in `test-results`. */
+  /** The name of the run's folder in `test-results`. */
   readonly name: string | null;
   readonly labDefect: string | null;
   /** Run each failed scenario again, alone. */
@@ -32,7 +32,7 @@ export interface Request {
 
 const clientFeature = 'features/compatibility/table.feature';
 
-/** The tags asked for, without what this run has no processes for. */
+/** The user's tag expression, restricted to the scenarios that these targets can run. */
 export function tagsOf(request: Request, targets: Targets): string {
   const expressions = [typedTags(request), ...leftOutOf(targets).map(({ tags }) => tags)];
   return expressions.flatMap((tags) => (tags === null ? [] : `(${tags})`)).join(' and ');
@@ -42,7 +42,7 @@ function typedTags({ tags }: Request): string | null {
   return tags && withRegressionTags(tags);
 }
 
-/** What these targets have no processes for: a guest of that release, brokers known by their address. */
+/** The scenarios that these targets cannot run, such as those that need a guest or a particular release. */
 function leftOutOf(targets: Targets): LeftOut[] {
   const { guest } = targets;
   const oldGuest =
@@ -64,7 +64,7 @@ function leftOutOf(targets: Targets): LeftOut[] {
   return all.filter((one) => one !== false);
 }
 
-/** Throws `SetupError` when nothing is selected, or nothing in which a client, a guest or a defect that is asked for takes part. */
+/** Throws `SetupError` if no scenario is selected, or if none would use the requested client, guest or defect. */
 export async function assertSense(request: Request, targets: Targets, tags: string): Promise<void> {
   const { client, guest, features, labDefect, target } = request;
   await assertSelects({ features, typed: request.tags, tags: typedTags(request), leftOut: leftOutOf(targets) });

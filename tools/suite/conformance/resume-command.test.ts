@@ -28,7 +28,7 @@ const left = [
   scenarioAt('features/b/four.feature', 5),
 ];
 
-test('what is left of a run is named by folder, by file and by line, as far as each is whole', () => {
+test('the resume command names whole folders and files where it can, and otherwise lines', () => {
   const command = restCommand(report, left);
   assert.match(
     command,
@@ -36,7 +36,7 @@ test('what is left of a run is named by folder, by file and by line, as far as e
   );
 });
 
-test('a file or a shard is not made more of than was asked for', () => {
+test('the resume command selects no more than the original file or shard', () => {
   const ofFile = { ...report, selection: { features: ['features/b/three.feature'], tags: null } };
   assert.match(restCommand(ofFile, left.slice(3, 4)), / features\/b\/three\.feature$/);
   const ofShard = restCommand({ ...report, shard: { index: 1, of: 2 } }, left.slice(2, 4));
@@ -44,13 +44,13 @@ test('a file or a shard is not made more of than was asked for', () => {
   assert.doesNotMatch(ofShard, /--shard/);
 });
 
-test('the report of an interrupted run is not taken for one of everything', () => {
+test('an interrupted run is reported as incomplete and inconclusive', () => {
   const interrupted = { ...report, left: 3 };
   assert.equal(sentence(interrupted), 'Interrupted after 1 of 4 scenarios. The scenario passed.');
   assert.equal(overall(interrupted), 'inconclusive');
 });
 
-test('the rest goes into the same --output', async () => {
+test('the resume command keeps the same --output', async () => {
   await withEnv({ SWITCHLAB_OUTPUT: 'my results' }, async () => {
     assert.match(restCommand(report, left), / --output 'my results'$/);
   });

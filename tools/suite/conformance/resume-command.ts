@@ -6,7 +6,7 @@ import { pathsOf } from '../report/scenario-ids.ts';
 import { outputArguments } from '../../base/paths/user-folder.ts';
 import { quoted } from '../../base/text/own-command.ts';
 
-/** The command line that runs what an interrupted run has left. */
+/** The command line that runs the remaining scenarios of an interrupted run. */
 export function restCommand(report: RunReport, left: readonly NamedScenario[]): string {
   const { selection, scenarios, shard } = report;
   const isBegun = (place: string) => shard !== null || scenarios.some(({ uri }) => isWithin(uri, place));

@@ -8,16 +8,16 @@ import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
 interface RunOptions extends Pick<Request, 'features' | 'tags' | 'profile' | 'seed' | 'parallel' | 'confirm'> {
-  /** Name of the conformance run, below that of the whole. */
+  /** The name of the conformance run, nested under the parent run's. */
   readonly run: string;
-  /** Ends it before its time. */
+  /** Stops the run early. */
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
 
 /**
- * Runs some scenarios with a line-up, by a conformance run of their own. Stopped, it resolves with what had ended by then. Throws
- * `SetupError` when the run could not start.
+ * Runs scenarios on a line-up, in a separate conformance run. If stopped, resolves with the results so far. Throws
+ * `SetupError` if the run cannot start.
  */
 export async function runLineUp(lineUp: LineUp, options: RunOptions): Promise<readonly ScenarioResult[]> {
   const { run, stop, screen, ...asked } = options;
@@ -28,7 +28,7 @@ export async function runLineUp(lineUp: LineUp, options: RunOptions): Promise<re
     return (await runConformance(request, { stop, screen, verbose: true, held })).report.scenarios;
   } catch (thrown) {
     if (thrown instanceof SetupError || systemErrorText(thrown) !== null) throw thrown;
-    // The other line-ups can still be run.
+    // Wrap it in a `SetupError`, so that the other line-ups still run.
     throw new SetupError(`${name}: ${String(thrown)}`, { cause: thrown });
   }
 }

@@ -31,27 +31,26 @@ import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { createScratch, removeOwned } from '../../lab/machine/ownership.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-/** What a run came to. */
 interface Outcome {
   readonly report: RunReport;
-  /** Of a run that was ended before its time: what had not ended by then, and so is not in the report. */
+  /** The scenarios that had not finished when the run was stopped. They are not in the report. */
   readonly left: readonly NamedScenario[];
 }
 
 interface Surroundings {
-  /** Ends the run before its time. */
+  /** Stops the run early. */
   readonly stop: AbortSignal;
   readonly screen: Screen;
-  /** A line for each scenario. */
+  /** Prints a line for each scenario. */
   readonly verbose: boolean;
-  /** Holds the folder of the run, until the reports are in it too. */
+  /** Receives the lock on the run's folder, which the caller releases after writing the reports. */
   readonly held: AsyncDisposableStack;
 }
 
 /**
- * Tests a target with the selected features, and leaves their evidence in the folder of the run. What is temporary lies where
- * `watchedScratch` says, which the caller has started.
- * Throws `SetupError` when the run cannot be what it is asked to be.
+ * Tests a target with the selected features, and leaves their evidence in the run's folder. The caller must have
+ * started `watchedScratch`, which provides the folder for temporary files. Throws `SetupError` if the request cannot be
+ * carried out.
  */
 export async function runConformance(
   request: Request,
@@ -69,7 +68,7 @@ export async function runConformance(
   const endings = planEndings(selection, seed, intervals);
   const assess = assessorOf(targets);
   const run = request.name ?? ownName(startedMs, withTitles(target, targets.titles).join(','));
-  // A named run starts from scratch: results of the former one must not be taken for its own.
+  // A named run starts with an empty folder, so that results of the previous run are not mistaken for its own.
   const { path: runFolder } = held.use(await holdRunFolder(run, inputsOf(request)));
   await reapOrphans();
   const { parallel, computing } = placesOf(request, targets);
@@ -136,14 +135,14 @@ export async function runConformance(
     {
       using progress = new Progress(scenarios, { screen, places: parallel, verbose, assess: assessOne });
       screen.say(progress.plan());
-      // Each thread loads the steps, which takes a second or two.
+      // Start no more threads than scenarios: each takes a second or two to load the steps.
       const threads = Math.min(parallel, scenarios.length);
       await runner.play({ selected, parallel: threads, settings, messages }, (message) => progress.hear(message));
     }
-    // Threads that have ended leave the processes of scenarios that hung.
+    // A scenario that hung leaves its processes behind when its thread exits.
     await reapOrphans();
     const results = readScenarioResults(messages);
-    // Something is selected, or this run had not begun.
+    // At least one scenario was selected, so no results means that the runner crashed.
     if (results.length === 0)
       throw new Error('The feature runner crashed before its first scenario; see its output above.');
     const assessed = assess(results, runFolder);
@@ -154,7 +153,9 @@ export async function runConformance(
     });
   }
 
-  /** Alone, with the same seed; the evidence of each goes below that of its first run. */
+  /**
+   * Reruns scenarios one at a time with the same seed. Each one's evidence goes into a subfolder of its first run's.
+   */
   async function runAgain(
     runner: Runner,
     settings: RunSettings,
@@ -191,12 +192,12 @@ export async function runConformance(
     return assessed;
   }
 
-  /** For what is reported before the end: a known issue is no failure. */
+  /** Applies known issues to a single result, so that live progress does not show them as failures. */
   function assessOne(result: ScenarioResult): ScenarioResult {
     return assess([result], runFolder)[0]!;
   }
 
-  /** Of a run that was stopped, what had ended before; every other error is thrown on. */
+  /** If the run was stopped, returns the results that had finished by then. Otherwise rethrows. */
   async function endedBefore(thrown: unknown): Promise<ScenarioResult[]> {
     await reapOrphans();
     if (!stop.aborted) throw thrown;
@@ -220,14 +221,16 @@ function ownName(startedMs: number, target: string): string {
   return `${new Date(startedMs).toISOString().replaceAll(/[:.]/g, '-')}-${target.replaceAll(/[^\w.-]+/g, '_')}`;
 }
 
-/** Scenarios at a time, and those of them that may compute. */
+/** How many scenarios run in parallel, and how many of those may be CPU-bound. */
 export function placesOf(
   { parallel }: Pick<Request, 'parallel'>,
   { defaultProfile }: Targets,
 ): { parallel: number; computing: number } {
   if (parallel !== null) return { parallel, computing: parallel };
-  // The reference waits more than it computes. JVMs that boot are silent for so long that brokers are taken for dead.
+  // One scenario per core for JVMs: with more, a booting JVM can stall for so long that brokers are declared dead.
+  // Switchlab's own server mostly waits, so it gets more.
   if (defaultProfile !== 'compressed') return { parallel: availableParallelism(), computing: availableParallelism() };
-  // Polls, heartbeats and traffic continue while a scenario waits for a processor, so more of them at a time cost more in all.
+  // Polls, heartbeats and traffic continue while a scenario waits for the CPU, so still more parallelism would cost
+  // more in total.
   return { parallel: availableParallelism() + 5, computing: availableParallelism() + 3 };
 }

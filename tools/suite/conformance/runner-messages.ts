@@ -4,7 +4,7 @@ import type { Asked } from './asked.ts';
 import type { Selected } from './step-library.ts';
 import type { WrongStep } from './wrong-steps.ts';
 
-/** What the runner is told to do; it does one thing at a time. */
+/** A command to the runner process, which handles one at a time. */
 export type Order =
   | { readonly do: 'check'; readonly selected: Selected }
   | {
@@ -12,17 +12,16 @@ export type Order =
       readonly selected: Selected;
       readonly parallel: number;
       readonly settings: RunSettings;
-      /** Where the programs of Switchlab's own server are; null where it does not take part. */
+      /** The folder with the bundled programs of Switchlab's own server, or null if the run does not use it. */
       readonly programs: string | null;
-      /** File that the messages of the run go to. */
+      /** The file to which the run's Cucumber messages are appended. */
       readonly messages: string;
     };
 
-/** What it tells meanwhile, and at the end. */
+/** A message from the runner process: progress, or the result of a command. */
 export type RunnerMessage =
   | { readonly what: 'checked'; readonly wrong: readonly WrongStep[]; readonly asked: readonly Asked[] }
-  /** A scenario begins, or has ended. */
   | { readonly what: 'begins' | 'ended'; readonly scenario: ScenarioResult }
   | { readonly what: 'played' }
-  /** A full disk or a missing permission ends the runner. */
+  /** The runner is exiting because of a system error, such as a full disk or a missing permission. */
   | { readonly what: 'cannot go on'; readonly text: string };

@@ -12,8 +12,8 @@ import { environment, loadSteps, runConfigurationOf } from './step-library.ts';
 import { findWrongSteps } from './wrong-steps.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
-// Loads the steps once, then does what it is told: checks the texts of features, and runs scenarios in worker threads.
-// Retries need no other process. The parent closes the channel when the run is over.
+// The runner process. It loads the steps once, then on command checks the step texts of features or runs scenarios in
+// worker threads, including retries. The parent closes the IPC channel when the run is over.
 
 outliveReaders();
 const tell = (message: RunnerMessage) => process.send!(message);
@@ -28,14 +28,14 @@ async function play({
 }: Extract<Order, { do: 'play' }>): Promise<void> {
   const stream = new MessageStream();
   const listen = (envelope: Envelope) => {
-    // At once: a run may be ended at any line, and what it has message by then must be in the file.
+    // Write synchronously: the run can be killed at any moment, and everything reported so far must be in the file.
     appendFileSync(messages, `${JSON.stringify(envelope)}\n`);
     stream.add(envelope);
     const { testCaseStarted, testCaseFinished } = envelope;
     if (testCaseStarted) tell({ what: 'begins', scenario: stream.resultOf(testCaseStarted.id) });
     if (testCaseFinished) tell({ what: 'ended', scenario: stream.resultOf(testCaseFinished.testCaseStartedId) });
   };
-  // A thread even for one at a time: the settings of a run are read where its steps are loaded.
+  // Use a worker thread even without parallelism, because the run's settings are read when a thread loads the steps.
   const configuration = await runConfigurationOf(selected, parallel);
   const ofPrograms = programs === null ? {} : { [programsVariable]: programs };
   const env = { ...process.env, ...ofPrograms, ...settingsToEnv(settings) };
@@ -50,7 +50,7 @@ async function obey(order: Order): Promise<void> {
   tell({ what: 'checked', wrong, asked: asked.scenarios });
 }
 
-// An error ends the process, which is reported to any caller that waits for an answer.
+// An uncaught error exits the process. The parent reports the exit to any pending caller.
 process.on('uncaughtException', (thrown) => {
   const text = systemErrorText(thrown);
   if (text === null) {

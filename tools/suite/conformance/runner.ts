@@ -8,28 +8,31 @@ import type { Selected } from './step-library.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
 
-/** What is reported while scenarios are run. */
+/** The start or end of a scenario. */
 export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'ended' }>;
 
-/** Every worker thread compiles and collects for itself, and spends little time in any one function. */
+/**
+ * Less eager optimization and no GC helper threads: each worker thread compiles and collects separately, and has few
+ * hot functions.
+ */
 const v8Options = ['--invocation-count-for-turbofan=100000', '--min-semi-space-size=16', '--single-threaded-gc'];
 
-/** A process that has the steps and runs scenarios. It ends when `stop` aborts, and with its disposal. */
+/** A child process that loads the steps and runs scenarios. It exits when `stop` aborts, or on disposal. */
 export class Runner implements AsyncDisposable {
   readonly #process: ChildProcess;
   readonly #ended: Promise<unknown>;
   readonly #stop: AbortSignal;
   readonly #kill = () => this.#process.kill();
 
-  /** @param settings of the run, as far as they are known: each execution has its own */
+  /** @param settings the settings known so far; each call of `play` passes its own */
   constructor(settings: RunSettings, stop: AbortSignal) {
     this.#process = fork(path.join(import.meta.dirname, `runner-program${moduleExtension}`), {
       execArgv: ['--disable-warning=ExperimentalWarning', ...v8Options],
       env: { ...process.env, ...settingsToEnv(settings) },
-      // What steps print of their own is no part of what a command answers.
+      // Send the steps' own output to stderr, so that it does not mix with the command's output.
       stdio: ['ignore', 2, 2, 'ipc'],
     });
-    // A caller that waits for an answer is notified of its exit.
+    // Errors can be ignored here, because a pending caller is notified of the exit.
     this.#process.on('error', () => undefined);
     this.#ended = once(this.#process, 'exit');
     this.#stop = stop;
@@ -37,12 +40,12 @@ export class Runner implements AsyncDisposable {
     stop.addEventListener('abort', this.#kill, { once: true });
   }
 
-  /** Steps that no definition fits, or several; and what the scenarios ask for. */
+  /** Finds undefined and ambiguous steps, and collects the scenarios' prerequisites. */
   async check(selected: Selected): Promise<Omit<Extract<RunnerMessage, { what: 'checked' }>, 'what'>> {
     return await this.#do({ do: 'check', selected }, 'checked', () => undefined);
   }
 
-  /** Resolves when all have ended. */
+  /** Runs the selected scenarios, and resolves when all have finished. */
   async play(
     order: Omit<Extract<Order, { do: 'play' }>, 'do' | 'programs'>,
     listen: (message: ScenarioEvent) => void,
@@ -59,7 +62,7 @@ export class Runner implements AsyncDisposable {
     this.#stop.removeEventListener('abort', this.#kill);
   }
 
-  /** Tells the process what to do and waits for the answer that ends it. Throws when the process ends before. */
+  /** Sends a command and waits for its final message. Rejects if the process exits first. */
   #do<W extends RunnerMessage['what']>(
     order: Order,
     last: W,

@@ -1,6 +1,6 @@
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 
-/** A scenario at this place that came to this verdict. */
+/** A minimal scenario result with this location and verdict. */
 export function scenarioAt(uri: string, line: number, verdict: Verdict = 'pass'): ScenarioResult {
   return {
     uri,

@@ -1,20 +1,20 @@
 import { clearScreenDown, moveCursor } from 'node:readline';
 import type { WriteStream } from 'node:tty';
 
-/** Where a run tells how far it is. */
+/** The output for a run's progress. */
 export interface Screen {
-  /** A line that stays. */
+  /** Prints a permanent line. */
   say(line: string): void;
-  /** How things are now: in a word, and what runs. It takes the place of what was so before. */
+  /** Shows a summary and the running scenarios, replacing the previous status. */
   status(now: string, running: readonly string[]): void;
-  /** Nothing is so any more. */
+  /** Clears the status. */
   end(): void;
 }
 
-/** In a log nothing is replaced: there it is reported from time to time. */
+/** A log cannot replace lines, so it prints the status at most this often. */
 const logEveryMs = 30_000;
 
-/** A terminal shows what is so now below the lines that stay; whatever else takes lines. */
+/** On a terminal, shows a live status below the permanent lines. Any other stream gets plain lines. */
 export function screenOf(stream: NodeJS.WriteStream): Screen {
   if (stream.isTTY && process.env.TERM !== 'dumb' && process.env.CI === undefined) return terminal(stream);
   return log((line) => stream.write(`${line}\n`));
@@ -38,7 +38,7 @@ function terminal(stream: WriteStream): Screen {
   const replace = (lines: readonly string[], stay = '') => {
     if (shown.length > 0) moveCursor(stream, -stream.columns, -shown.length);
     clearScreenDown(stream);
-    // A line that wrapped would take two, and one above the first cannot be reached again.
+    // Clip to the terminal's size: wrapped lines, and lines that scroll off the top, could not be erased.
     shown = lines.slice(0, Math.max(1, stream.rows - 2)).map((line) => line.slice(0, stream.columns - 1));
     stream.write([stay, ...shown.map((line) => `${line}\n`)].join(''));
   };

@@ -6,13 +6,13 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
-test('tags that are no expression are refused with what is wrong with them', async () => {
+test("an invalid tag expression is rejected with the parser's message", async () => {
   const isRefused = (thrown: unknown) =>
     thrown instanceof SetupError && /"@a and".*Expected operand/.test(thrown.message);
   await assert.rejects(selectScenarios(['features/compatibility/table.feature'], '@a and'), isRefused);
 });
 
-test('a feature in UTF-16 is refused by its encoding', async () => {
+test('a feature file in UTF-16 is rejected with a message about its encoding', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'wide.feature');
   writeFileSync(file, '\ufeffFeature: wide\n', 'utf16le');

@@ -15,8 +15,8 @@ interface PlannedScenario extends DefinedScenario {
 }
 
 /**
- * The scenarios that Cucumber would run for these paths and tags. Throws `SetupError` for features that are no Gherkin, and
- * for tags that are no expression.
+ * The scenarios that Cucumber would run for these paths and tags. Throws `SetupError` for invalid Gherkin or an invalid
+ * tag expression.
  */
 export async function selectScenarios(features: readonly string[], tags: string | null): Promise<DefinedScenario[]> {
   const environment = { cwd: projectRoot };
@@ -36,7 +36,7 @@ function whyUnreadable(uri: string): string | null {
   return encodingOf(content) === 'utf-8' ? null : `${uri} is in UTF-16: save it as UTF-8.`;
 }
 
-/** What Cucumber's parser says of tags is the cause of what it throws. */
+/** Cucumber wraps a tag parser error as the `cause` of its own. Rethrows it as a `SetupError`. */
 function refuse(thrown: unknown): never {
   const cause = thrown instanceof Error ? thrown.cause : null;
   if (cause instanceof Error && cause.message.startsWith('Tag expression'))
@@ -45,8 +45,8 @@ function refuse(thrown: unknown): never {
 }
 
 /**
- * The scenarios of a run, or of one shard of it, and how many seconds each is known to take. Those that mostly wait are last, so
- * that each finds others to wait beside.
+ * Orders the scenarios of a run or shard, and adds their recorded durations. Scenarios that mostly wait come last, so
+ * that they overlap with each other.
  */
 export function planScenarios(
   selected: readonly DefinedScenario[],
@@ -59,7 +59,10 @@ export function planScenarios(
   return [...chosen.filter((scenario) => !waits(scenario)), ...longestFirst(chosen.filter(waits))];
 }
 
-/** Cucumber keeps the scenarios of a file together. A long one that starts last runs alone at the end. */
+/**
+ * Sorts files by their longest scenario, so that no long one runs alone at the end. Cucumber keeps a file's scenarios
+ * together.
+ */
 function longestFirst(scenarios: readonly PlannedScenario[]): PlannedScenario[] {
   const files = [...Map.groupBy(scenarios, ({ uri }) => uri).values()];
   const longest = (own: readonly PlannedScenario[]) => Math.max(...own.map(({ seconds }) => seconds));

@@ -4,7 +4,7 @@ import { AstBuilder, compile, GherkinClassicTokenMatcher, Parser } from '@cucumb
 import { IdGenerator } from '@cucumber/messages';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-/** Every sentence of the features that come with Switchlab once, with the values of their tables. */
+/** The distinct step texts of all built-in features, with outlines expanded. */
 export function sentencesOfFeatures(): string[] {
   const newId = IdGenerator.incrementing();
   const pickles = globSync('features/**/*.feature', { cwd: projectRoot }).flatMap((uri) => {

@@ -1,6 +1,6 @@
 import { Writable } from 'node:stream';
 
-/** Takes what Cucumber prints by itself: we tell the same from its messages. */
+/** A stream that discards Cucumber's own output. Switchlab prints the same information from Cucumber's messages. */
 export function silent(): Writable {
   return new Writable({ write: (_chunk, _encoding, done) => done() });
 }

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { type ISupportCodeLibrary, loadConfiguration, loadSupport } from './cucumber.ts';
 import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 
-/** Which scenarios, as Cucumber selects them: `file:line:line` and a tag expression. */
+/** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`, and a tag expression. */
 export interface Selected {
   readonly paths: readonly string[];
   readonly tags: string;
@@ -19,26 +19,26 @@ export async function runConfigurationOf({ paths, tags }: Selected, parallel = 0
   return runConfiguration;
 }
 
-/** A step that features can use: its text, with `{…}` for what a feature fills in, and where it is. */
+/** A step definition: its text with `{…}` parameters, and its source location. */
 export interface StepText {
   /** `Given`, `When` or `Then`. */
   readonly keyword: string;
   readonly text: string;
   readonly uri: string;
   readonly line: number;
-  /** `after: …` or `before: …`, where it is not enough that a cluster runs. */
+  /** `after: …` or `before: …`. Null if the step needs only a running cluster. */
   readonly order: string | null;
-  /** A text of a former version, which still works. */
+  /** Whether this is a step text of an earlier version, kept for compatibility. */
   readonly former: boolean;
-  /** Whether a sentence of a feature is this step. */
+  /** Whether a step in a feature file matches this definition. */
   readonly fits: (sentence: string) => boolean;
 }
 
 const loaded = new Map<string, Promise<ISupportCodeLibrary>>();
 
-/** Every step definition. The settings of a run must be in the environment when a process first asks for them. */
+/** Loads all step definitions. The run's settings must be in the environment before the first call. */
 export function loadSteps(steps = ownSteps): Promise<ISupportCodeLibrary> {
-  // Modules are read once: loaded again, they would define nothing.
+  // Cache the library: modules are evaluated only once, so a second load would define no steps.
   const library = loaded.get(steps) ?? load(steps);
   loaded.set(steps, library);
   return library;
@@ -48,16 +48,18 @@ async function load(steps: string): Promise<ISupportCodeLibrary> {
   return loadSupport(await runConfigurationOf({ paths: ['features'], tags: '' }, 0, steps), environment);
 }
 
-/** What features write in each place of a step, by its name: `who`, `fault`. */
+/** The possible values of each step parameter, by its name, such as `who` or `fault`. */
 export type Places = ReadonlyMap<string, readonly string[]>;
 
-/** Those of our own steps. The settings of a run must be in the environment, as for the steps themselves. */
+/**
+ * Loads the parameter values of the built-in steps. As for `loadSteps`, the run's settings must be in the environment.
+ */
 export async function loadPlaces(): Promise<Places> {
   const file = path.join(projectRoot, `steps/support/params${moduleExtension}`);
   return ((await import(file)) as { placeValues: Places }).placeValues;
 }
 
-/** Cucumber's own type of the library hides what it has. */
+/** The internals of the support code library, which Cucumber's public type omits. */
 interface Definitions {
   readonly stepDefinitions: readonly {
     readonly id: string;
@@ -66,12 +68,12 @@ interface Definitions {
     readonly uri: string;
     readonly line: number;
     matchesStepName(sentence: string): boolean;
-    /** What `steps/support` says of it. */
+    /** The options set by `steps/support`. */
     readonly options: { readonly wrapperOptions?: { readonly order?: string; readonly former?: boolean } };
   }[];
 }
 
-/** By the ids that Cucumber's messages name them by. */
+/** The library's step definitions, keyed by their ids in Cucumber's messages. */
 export function stepTextsOf(library: ISupportCodeLibrary): Map<string, StepText> {
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   return new Map(

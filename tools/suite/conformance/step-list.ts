@@ -5,23 +5,23 @@ import { sentencesOfFeatures } from './sentences.ts';
 import { loadPlaces, loadSteps, type Places, type StepText, stepTextsOf } from './step-library.ts';
 import { hasWords } from './step-words.ts';
 
-/** A step as a list of names has it. */
+/** One entry of `list steps`. */
 export interface ListedStep {
-  /** Its text, with the keyword that it is written with. */
+  /** The step's keyword and text. */
   readonly name: string;
-  /** Where it is. */
+  /** The definition's `file:line`. */
   readonly about: string;
-  /** What the steps of its file are about. */
+  /** The subject of the step's file, taken from its name. */
   readonly topic: string;
   readonly keyword: string;
   readonly text: string;
-  /** As features have it, with values; several where they are short. With words: those that have them. */
+  /** Example uses with values filled in, several if they are short. In a search, only those that match. */
   readonly examples: readonly string[];
-  /** `after: …` or `before: …` another step; null: it is enough that a cluster runs. */
+  /** `after: …` or `before: …`. Null if the step needs only a running cluster. */
   readonly order: string | null;
 }
 
-/** Steps load their run's settings; whoever only lists them has none. */
+/** Placeholder settings. Step modules read a run's settings when they load, and listing them involves no run. */
 const noRun = {
   target: 'reference',
   guest: null,
@@ -35,11 +35,11 @@ const noRun = {
   computing: 1,
 };
 
-/** Examples of a step: each, and all of them in a line, have so many characters at the most; a longer one stands alone. */
+/** The most characters for one example, and for a line of examples. A longer example is shown alone. */
 const exampleMost = 60;
 const examplesMost = 150;
 
-/** Every step that a feature can use, by topic; with words only those that have them all, or a value with them for one of their places. */
+/** Lists all steps by topic. With `words`, only the steps whose text or parameter values contain all of them. */
 export async function listSteps(words = ''): Promise<ListedStep[]> {
   Object.assign(process.env, settingsToEnv(noRun));
   const steps = [...stepTextsOf(await loadSteps()).values()].filter(({ former }) => !former);
@@ -60,7 +60,10 @@ export async function listSteps(words = ''): Promise<ListedStep[]> {
     .sort((a, b) => a.topic.localeCompare(b.topic));
 }
 
-/** The step with every value of its places, for words that no feature has: `the master has a slow disk`. */
+/**
+ * Fills in each value of each parameter, so that a search also finds uses that no feature has, such as `the master has
+ * a slow disk`.
+ */
 function sentencesWith({ text }: StepText, places: Places): string[] {
   const names = [...text.matchAll(/\{(\w+)\}/g)].map(([, name]) => name!);
   const valuesOf = (name: string) => places.get(name) ?? [];
@@ -78,7 +81,7 @@ function shortest(sentences: readonly string[]): string[] {
   return fitting.length > 0 ? fitting : sentences.slice(0, 1);
 }
 
-/** For people: the steps that have some words, with examples, and what must come before them. */
+/** Formats search results, with examples and each step's prerequisites. */
 export function renderSteps(steps: readonly ListedStep[]): string {
   if (steps.length === 0) return `No step contains these words. All steps: ${ownCommand('list', 'steps')}`;
   return [...Map.groupBy(steps, ({ topic }) => topic)].map(renderTopic).join('\n');

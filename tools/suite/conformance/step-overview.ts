@@ -4,14 +4,14 @@ import type { ListedStep } from './step-list.ts';
 
 const width = 140;
 const separator = ' · ';
-/** Values of a place are shown in the step itself when there is one example, or few and short ones. */
+/** A parameter's values are shown inline if there is only one, or if they fit into this many characters. */
 const inlineMost = 30;
-/** Other places with few values stand beside each other. */
+/** Other parameters share a line if their values fit into this many characters. */
 const shortMost = 60;
-/** What most features need comes first. */
+/** The most commonly needed topics come first. */
 const topics = ['clusters', 'messages', 'servers', 'network', 'masters', 'controllers', 'topics'];
 
-/** The whole language on two screens: the texts of all steps by topic, and what can stand in their places. */
+/** A compact overview of all step texts by topic, followed by the values of their parameters. */
 export function renderOverview(steps: readonly ListedStep[], places: Places): string {
   const byTopic = Map.groupBy(steps, ({ topic }) => topic);
   const ordered = [...new Set([...topics, ...byTopic.keys()])];
@@ -31,7 +31,7 @@ export function renderOverview(steps: readonly ListedStep[], places: Places): st
   return [...texts, '', 'Values of the parameters:', ...values, '', notes].join('\n');
 }
 
-/** The texts of a step for people: with the values that a place has, where they are few; what can be left out is in brackets. */
+/** A step's text for display, with short lists of values inlined and optional parts in parentheses. */
 function written(text: string, places: Places): string[] {
   const whole = /^\{(\w+)\}$|\{(shape|idRequest|recovery)\}/.exec(text);
   if (whole) return places.get(whole[1] ?? whole[2]!)!.map((value) => text.replace(/\{\w+\}/, value));
@@ -44,7 +44,7 @@ function written(text: string, places: Places): string[] {
   return [shorter];
 }
 
-/** Whole texts beside each other, each in the first line that has room for it. */
+/** Packs texts into lines, putting each into the first line that has room. */
 function rows(texts: readonly string[]): string[] {
   const lines: string[] = [];
   for (const text of texts.map((one) => one.trim()).filter((one) => one !== '')) {

@@ -1,4 +1,4 @@
-/** What people call a fault or an operation in an incident, and the words that steps have for it. */
+/** Maps common terms for faults and operations to the words that steps use. */
 const synonyms: Readonly<Record<string, readonly string[]>> = {
   partition: ['network', 'disconnected', 'cannot reach'],
   isolated: ['disconnected'],
@@ -20,7 +20,7 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   config: ['settings', 'sets', '='],
 };
 
-/** Whether a text has every one of these words, or another one for it. */
+/** Whether a text contains each of these words, or a synonym of it. */
 export function hasWords(text: string, words: string): boolean {
   const lower = text.toLowerCase();
   return words

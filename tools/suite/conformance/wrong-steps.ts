@@ -6,19 +6,19 @@ import { sentencesOfFeatures } from './sentences.ts';
 import { environment, runConfigurationOf, type Selected, type StepText, stepTextsOf } from './step-library.ts';
 import { silent } from './silent.ts';
 
-/** A step of a feature that no definition fits, or several. */
+/** A step in a feature file that matches no definition, or more than one. */
 export interface WrongStep {
   readonly uri: string;
   readonly line: number;
   readonly text: string;
-  /** Those that it could mean; of a step that nothing fits the nearest one, if one is near. */
+  /** All matching definitions if the step is ambiguous. Otherwise the closest one, if any is close. */
   readonly candidates: readonly StepText[];
   readonly ambiguous: boolean;
 }
 
 /**
- * Of the selected scenarios, each text once. Nothing is run.
- * @param also hears the same messages
+ * Finds undefined and ambiguous steps in the selected scenarios with a dry run.
+ * @param also receives the dry run's Cucumber messages too
  */
 export async function findWrongSteps(
   selected: Selected,
@@ -57,7 +57,10 @@ export async function findWrongSteps(
   return [...found.values()];
 }
 
-/** Steps that features can use now, and each with a value also as features have it: what was meant is nearest to that. */
+/**
+ * The current steps, plus their uses in the built-in features: a mistyped step is closer to a text with values than to
+ * a pattern.
+ */
 function withSentences(steps: readonly StepText[]): StepText[] {
   const present = steps.filter(({ former }) => !former);
   const sentences = sentencesOfFeatures();
@@ -67,7 +70,7 @@ function withSentences(steps: readonly StepText[]): StepText[] {
   return present.concat(asWritten);
 }
 
-/** Lines of all steps by their ids: a document nests them in rules, backgrounds and scenarios. */
+/** The line of each step in a Gherkin document, by id. Recurses into rules, backgrounds and scenarios. */
 function stepLines(node: object): (readonly [id: string, line: number])[] {
   return Object.values(node).flatMap((value: unknown) => {
     if (typeof value !== 'object' || value === null) return [];
@@ -77,7 +80,7 @@ function stepLines(node: object): (readonly [id: string, line: number])[] {
   });
 }
 
-/** What is wrong, and what to write. */
+/** Formats the error, with suggestions. */
 export function renderWrongStep({ uri, line, text, candidates, ambiguous }: WrongStep): string {
   const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);
   const head = `${uri}:${line}: `;
