@@ -8,15 +8,15 @@ import type { CellResult } from './cache.ts';
 import type { MatrixCell, MatrixLineUp, Source } from './result.ts';
 import type { PlannedLineUp } from './work.ts';
 
-/** How far a cell has come. */
+/** A cell's result so far, and where it came from. */
 export interface CellState {
   readonly source: Source;
   readonly tested: CellResult | null;
-  /** Why it could not start. */
+  /** Why the cell could not start. */
   readonly reason?: string;
 }
 
-/** By the key of the cell. */
+/** The state of each cell, by its key. */
 export type Progress = ReadonlyMap<string, CellState>;
 
 interface ReportedRun {
@@ -25,13 +25,13 @@ interface ReportedRun {
   readonly feature: string;
 }
 
-/** What a report of conformance says of everything that one line-up has run, now or before. */
+/** Builds a conformance report from all results of one line-up, including cached ones. */
 export function reportOf(planned: PlannedLineUp, progress: Progress, run: ReportedRun): RunReport {
   const scenarios = planned.work.flatMap(({ key }) => progress.get(key)?.tested?.result ?? []).sort(byPlace);
   return reportOfScenarios(planned, scenarios, run);
 }
 
-/** What a report of conformance says of these scenarios. */
+/** Builds a conformance report from these scenario results. */
 export function reportOfScenarios(
   { target, roles, client, profile, targets }: Omit<PlannedLineUp, 'work'>,
   scenarios: readonly ScenarioResult[],
@@ -55,7 +55,10 @@ export function reportOfScenarios(
   };
 }
 
-/** One line-up of the matrix. @param reference the report of the reference with the same clients, for what it did in the same cells */
+/**
+ * Builds one line-up of the matrix. @param reference the report of Switchlab's own server with the same client, for
+ * comparison
+ */
 export function lineUpOf(
   planned: PlannedLineUp,
   progress: Progress,

@@ -3,40 +3,40 @@ import path from 'node:path';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import { removeOwned } from '../../lab/machine/ownership.ts';
 
-/** Cells kept; the least recently used go first. */
+/** The most cells that are cached. The least recently used are evicted first. */
 const entriesMax = 800;
 /**
- * What another run would only repeat. A failure is run again, so that its evidence is of the run that reports it; what is
- * unsupported, because that may be for want of a program on this machine.
+ * The verdicts that are cached, because a rerun would only repeat them. Failures are rerun so that their evidence is
+ * fresh. Unsupported cells are rerun because the cause may be a program missing on this machine.
  */
 export const lasting: readonly Verdict[] = ['pass', 'deviates'];
 
-/** The result of a cell, and the folder below which its evidence lies. */
+/** The result of a cell, and the run folder that contains its evidence. */
 export interface CellResult {
   readonly result: ScenarioResult;
   readonly folder: string;
 }
 
-/** Copies the evidence of a cell below another folder, to the same place there. */
+/** Copies a cell's evidence to the same relative path in another run folder. */
 export function copyEvidence(cell: CellResult | null, to: string): void {
   if (cell === null || cell.result.evidence === null || path.resolve(cell.folder) === path.resolve(to)) return;
   const { result, folder } = cell;
   fs.cpSync(path.join(folder, result.evidence!), path.join(to, result.evidence!), { recursive: true });
 }
 
-/** Tested cells by the hash of all they depend on: `<folder>/<key>/result.json` beside the evidence. */
+/** Caches cell results by the hash of all their inputs, as `<folder>/<key>/result.json` plus the evidence. */
 export class CellCache {
   readonly #folder: string;
   readonly #kept: readonly Verdict[];
 
-  /** @param kept verdicts of cells that are kept */
+  /** @param kept the verdicts that are cached */
   constructor(folder: string, kept = lasting) {
     this.#folder = folder;
     this.#kept = kept;
     fs.mkdirSync(folder, { recursive: true });
   }
 
-  /** Null when it has none. One that is found counts as used now. */
+  /** Returns null on a miss. A hit marks the entry as recently used. */
   find(key: string): CellResult | null {
     const folder = path.join(this.#folder, key);
     try {
@@ -44,11 +44,11 @@ export class CellCache {
       fs.utimesSync(folder, new Date(), new Date());
       return { result, folder };
     } catch {
-      return null; // there is none, another run takes it away, or a loss of power has cut it short
+      return null; // missing, being evicted by another run, or truncated by a power loss
     }
   }
 
-  /** Keeps a cell, unless another run may well see something else. Complete or absent, whenever this process is killed. */
+  /** Stores a cell if its verdict is cacheable. The entry is written atomically. */
   keep(key: string, cell: CellResult): void {
     if (!this.#kept.includes(cell.result.verdict)) return;
     const scratch = fs.mkdtempSync(path.join(this.#folder, 'new-'));
@@ -59,10 +59,10 @@ export class CellCache {
     fs.renameSync(scratch, entry);
   }
 
-  /** Removes what has not been used for longest. */
+  /** Evicts the least recently used entries. */
   prune(): void {
     const entries = fs.readdirSync(this.#folder).map((name) => path.join(this.#folder, name));
-    // Another run may have taken one away meanwhile.
+    // Another run may have evicted an entry since the listing.
     const dated = entries.map((entry) => ({
       entry,
       atMs: fs.statSync(entry, { throwIfNoEntry: false })?.mtimeMs ?? 0,

@@ -7,13 +7,13 @@ import type { DocumentedCell } from '../report/compatibility.ts';
 /** One target in one role of a cell. */
 export interface Part {
   readonly role: Role | 'client';
-  /** Name of the target, or of the stock client. */
+  /** The name of the target or of the stock client. */
   readonly target: string;
 }
 
 /**
- * Who really runs in a cell when these targets are there: a cell of old processes is the same for every new target.
- * @param client stock client, null for none
+ * The targets that actually run in a cell. For example, a cell with only old servers is the same for every new target.
+ * @param client the stock client, or null
  */
 export function castOf({ nameservers, broker }: DocumentedCell, targets: Targets, client: string | null): Part[] {
   const topology = readTopology(`nameservers/${nameservers}`, `brokers/${broker}`);
@@ -21,7 +21,7 @@ export function castOf({ nameservers, broker }: DocumentedCell, targets: Targets
   return [
     ...topology.namesrvs.flatMap(({ release, controller }): Part[] => {
       const target = named('namesrv', release);
-      // A controller inside a NameServer is of the NameServer's target.
+      // An embedded controller has the NameServer's target.
       return [{ role: 'namesrv', target }, ...(controller ? [{ role: 'controller' as const, target }] : [])];
     }),
     ...topology.controllers.map((): Part => ({ role: 'controller', target: named('controller', 'new') })),

@@ -7,9 +7,8 @@ import { isPackage, moduleExtension, projectRoot } from '../../base/paths/projec
 
 const table = 'features/compatibility/table.feature';
 /**
- * Everything beside targets and features that decides what a cell of the table comes to, clients of the lab among it, stock clients not.
- * Toxiproxy or the built-in link server makes no difference: the same tests hold for both, and a cell whose fault had no effect
- * is not kept.
+ * The files that affect a cell's result, apart from targets, features and stock clients. The choice of link server is
+ * not hashed: both pass the same tests, and a cell whose fault had no effect is not cached.
  */
 const suiteFiles = [
   isPackage ? 'package.json' : 'package-lock.json',
@@ -27,18 +26,18 @@ const suiteFiles = [
   'reference-impl/{base,config,remoting,message,client,admin}/**',
 ];
 
-/** Of its sources, which are read once: they are those that this process runs on. */
+/** The cached hash of the reference server's sources. They are read once, like the code that this process runs. */
 let reference: string | null = null;
 let java: string | null = null;
 
-/** Of the feature, steps, lab and configuration that run the table, and the Node they run on. */
+/** Hashes the feature, steps, lab and configuration that run the compatibility table, and the Node version. */
 export function hashOfSuite(): string {
   return hashOf([process.version, ...contents([table, ...suiteFiles])]);
 }
 
 /**
- * The same for any feature, which may use stock clients and plans of upgrades too.
- * @param feature its file, seen from the root of the project
+ * Like `hashOfSuite` for any feature, and so includes stock clients and upgrade plans.
+ * @param feature the file's path, relative to the project's root
  */
 export function hashOfFeature(feature: string): string {
   const text = readFileSync(path.resolve(projectRoot, feature), 'utf8');
@@ -50,16 +49,18 @@ export function hashOfFeature(feature: string): string {
   ]);
 }
 
-/** Of everything of this project that runs, recomputed at each call: line-ups that start later run later sources. */
+/**
+ * Hashes all of the project's sources that take part in a run. It is not cached, so that it detects edits during a run.
+ */
 export function hashOfSources(): string {
   return hashOf(contents([table, ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']));
 }
 
 /**
- * Of what a target is made of: the sources of the reference, the version of a release, names and sizes of the files of a
- * distribution, and for these two the Java that runs them; place and text of a target file, and the text of its templates.
- * What a target file starts is not looked at.
- * @param text one target as a user writes it
+ * Hashes a target: the sources of Switchlab's own server; the version of a release, or the file names and sizes of a
+ * distribution, each with the JDK; or the path and text of a target file with its templates. The programs that a target
+ * file starts are not hashed.
+ * @param text one target in command-line syntax
  */
 export function hashOfTarget(text: string): string {
   if (text.startsWith('reference:')) return hashOf([text, (reference ??= hashOf(contents(['reference-impl/**'])))]);
@@ -68,31 +69,37 @@ export function hashOfTarget(text: string): string {
   return hashOf([text, readFileSync(text, 'utf8'), ...templatesOf(text).map((file) => readFileSync(file, 'utf8'))]);
 }
 
-/** What a Java process runs on, as far as it is seen from outside. */
+/** Identifies the JDK by its version and environment variables. */
 function javaHere(): string {
   java ??= execaSync('java', ['-version'], { reject: false, all: true }).all ?? '';
   return [java, process.env.JAVA_HOME, process.env.JAVA_OPT_EXT].join('\n');
 }
 
-/** Files that a target file names as templates of configurations. */
+/** The configuration templates that a target file refers to. */
 function templatesOf(file: string): string[] {
   const yaml = parse(readFileSync(file, 'utf8')) as { config?: { templates?: Record<string, string> } } | null;
   return Object.values(yaml?.config?.templates ?? {}).map((name) => path.resolve(path.dirname(file), name));
 }
 
-/** Of a stock client: its name, which has its version or stands for that of `go.mod`, the programs that use it, and Java. */
+/**
+ * Hashes a stock client: its name, the programs that use it, and the JDK. The version is in the name or, for Go, in
+ * `go.mod`.
+ */
 export function hashOfStockClient(name: string): string {
   return hashOf([name, name.startsWith('java:') ? javaHere() : '', ...contents(['tools/lab/stock-clients/**'])]);
 }
 
-/** The parts are told apart: two lists that read the same when joined have different hashes. */
+/** Each part is prefixed with its length, so that different lists with the same concatenation have different hashes. */
 export function hashOf(parts: readonly string[]): string {
   const hash = createHash('sha256');
   for (const part of parts) hash.update(`${Buffer.byteLength(part)}:`).update(part);
   return hash.digest('hex').slice(0, 32);
 }
 
-/** Name and text of each file, without tests. Throws when nothing is where a pattern looks: old cells would pass for new ones. */
+/**
+ * The name and text of each matching file, except tests. Throws if a pattern matches nothing, since stale cells would
+ * then look current.
+ */
 export function contents(patterns: readonly string[]): string[] {
   return [...new Set(patterns.flatMap(filesOf))]
     .sort()

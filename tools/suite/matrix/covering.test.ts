@@ -8,7 +8,7 @@ const candidate = fc.record({
   facets: fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), { minLength: 1 }),
 });
 
-test('a choice is within its budget, and whole with what is left out', () => {
+test('the chosen candidates fit the budget, and every candidate is either chosen or left out', () => {
   fc.assert(
     fc.property(fc.array(candidate, { maxLength: 20 }), fc.integer({ min: 0, max: 200 }), (candidates, budget) => {
       const { chosen, leftOut } = coverWithin(candidates, budget);
@@ -22,7 +22,7 @@ test('a choice is within its budget, and whole with what is left out', () => {
   );
 });
 
-test('what covers most for its seconds comes first', () => {
+test('the candidate with the most new coverage per second is chosen first', () => {
   const both: Candidate = { seconds: 10, facets: ['a', 'b'] };
   const one: Candidate = { seconds: 6, facets: ['a'] };
   const dear: Candidate = { seconds: 20, facets: ['c'] };
@@ -32,14 +32,14 @@ test('what covers most for its seconds comes first', () => {
   assert.deepEqual(coverWithin([one, both, cheapAgain], 7).chosen, [cheapAgain, one]);
 });
 
-test('what is shown already is worth nothing', () => {
+test('facets that are already covered add no value', () => {
   const shown: Candidate = { seconds: 1, facets: ['a'] };
   const other: Candidate = { seconds: 2, facets: ['b'] };
   assert.deepEqual(coverWithin([shown, other], 2).chosen, [shown]);
   assert.deepEqual(coverWithin([shown, other], 2, new Set(['a'])).chosen, [other]);
 });
 
-test('the same candidates make the same choice', () => {
+test('ties go to the earlier candidate', () => {
   const equal = Array.from({ length: 5 }, (_, i): Candidate & { i: number } => ({ seconds: 2, facets: ['a'], i }));
   assert.deepEqual(
     coverWithin(equal, 5).chosen.map(({ i }) => i),

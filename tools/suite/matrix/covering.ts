@@ -1,19 +1,19 @@
-/** Something to run, what it costs, and what running it would show. */
+/** Something to run, with its cost and its coverage. */
 export interface Candidate {
   readonly seconds: number;
-  /** What it covers: `CTL-CMP-07`, `apache:5.3.3 as controller` … */
+  /** The facets that it covers, such as `CTL-CMP-07` or `apache:5.3.3 as controller`. */
   readonly facets: readonly string[];
 }
 
 export interface Covering<C> {
-  /** In the order of their choice. */
+  /** In the order in which they were chosen. */
   readonly chosen: readonly C[];
   readonly leftOut: readonly C[];
 }
 
 /**
- * As much as fits into a budget: first, again and again, what covers most that is not covered yet for its seconds; then, when
- * nothing new is left to cover, the cheapest of the rest. Ties go to the earlier one. Never above the budget.
+ * Greedily fills a time budget, without exceeding it. Repeatedly picks the candidate with the most new coverage per
+ * second and, once nothing new is left, the cheapest. Ties go to the earlier candidate.
  * @param shown facets that are covered already
  */
 export function coverWithin<C extends Candidate>(

@@ -6,7 +6,7 @@ import { escape } from '../../base/text/html.ts';
 import type { Matrix, MatrixCell, MatrixLineUp } from './result.ts';
 import { allCells, countsOf, overallOf, sentenceOf, sourceWords, titleOf, untestedText } from './summary.ts';
 
-/** `matrix.html`: one file that needs nothing from elsewhere and runs no script; links lead to the evidence beside it. */
+/** Renders `matrix.html`, a self-contained page without scripts. Its links to the evidence are relative. */
 export function renderMatrixHtml(matrix: Matrix, table: CompatibilityTable): string {
   const title = `${sentenceOf(matrix)} Compatibility matrix, Switchlab`;
   return `<!doctype html>

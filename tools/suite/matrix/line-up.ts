@@ -3,39 +3,42 @@ import { parseOneTarget } from '../../lab/targets/targets.ts';
 import type { RoleTexts } from '../../lab/settings/role.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
 
-/** Who runs the table once. */
+/** One combination of targets and client that runs the compatibility table. */
 export interface LineUp {
-  /** As tables show it. */
+  /** The name shown in tables. */
   readonly name: string;
-  /** For `--target`. */
+  /** The value of `--target`. */
   readonly target: string;
-  /** For `--broker-target` and its like. */
+  /** The values of `--broker-target` and the other role options. */
   readonly roles: RoleTexts;
-  /** Stock client beside the lab's own, null for none. */
+  /** A stock client to run in addition to the lab's own, or null. */
   readonly client: string | null;
 }
 
-/** Who runs the table, and with which clients. */
+/** The old targets, new targets and clients to combine into line-ups. */
 export interface Sides {
   readonly olds: readonly string[];
   readonly news: readonly string[];
-  /** Whether brokers of one implementation stand under servers of another, too. */
+  /** Whether to also run brokers of one implementation with the NameServers and controllers of another. */
   readonly mixed: boolean;
-  /** Stock clients. */
+  /** The names of stock clients. */
   readonly clients: readonly string[];
 }
 
 type Identified = Pick<LineUp, 'target' | 'client'> & { readonly roles: object };
 
-/** Every other one stands beside this, or beside the reference with the same client. */
+/**
+ * The baseline with which other line-ups are compared. One with a stock client is compared with the reference plus that
+ * client.
+ */
 export const referenceLineUp: LineUp = { name: 'reference', target: 'reference', roles: {}, client: null };
 
 const isReference = (target: string) => target.startsWith('reference:');
 
 /**
- * The reference, then every old target with every new one, each of these again with every stock client, and between two
- * implementations the halves of each such pair: brokers of the one under NameServers and controllers of the other. Throws
- * `SetupError`.
+ * Builds the line-ups: the reference, and every old target with every new one. With `mixed`, each pair is also split
+ * both ways between brokers and the other roles, with the reference as the other half. Each unsplit line-up is repeated
+ * with every stock client. Throws `SetupError`.
  */
 export function lineUpsOf({ olds, news, mixed, clients }: Sides): LineUp[] {
   const sides = { old: olds, new: news };
@@ -56,7 +59,7 @@ export function lineUpsOf({ olds, news, mixed, clients }: Sides): LineUp[] {
   return [...whole, ...(mixed ? halves : []), ...withClients];
 }
 
-/** The line-up of the reference beside which another one stands: the same clients take part. */
+/** The reference line-up that has the same client as the given one. */
 export function referenceFor<L extends Identified>(lineUps: readonly L[], { client }: Identified): L {
   const isReference = (one: L) => one.target === referenceLineUp.target && Object.keys(one.roles).length === 0;
   return lineUps.find((one) => isReference(one) && one.client === client)!;

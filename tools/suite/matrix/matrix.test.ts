@@ -17,7 +17,7 @@ const keys = (lineUp: LineUp) => new Map(plan(lineUp).work.map(({ key, cell }) =
 const lineUps = (olds: string[], news: string[], clients: string[] = []) =>
   lineUpsOf({ olds, news, mixed: true, clients });
 
-test('every old target stands beside every new one, and between implementations by halves', () => {
+test('every old target is paired with every new one, and each pair is also mixed with the reference', () => {
   const names = lineUps(['apache:4.9.7', 'reference:old'], ['apache:5.3.3', 'reference:new']).map(({ name }) => name);
   assert.equal(names.length, 1 + 3 + 2 * 3);
   assert.equal(new Set(names).size, names.length);
@@ -30,7 +30,7 @@ test('every old target stands beside every new one, and between implementations 
   assert.throws(() => lineUps(['apache:4.9.7'], ['apache:4.9.6']), SetupError);
 });
 
-test('with each stock client the reference and every pair run again, beside the reference with that client', () => {
+test('each stock client adds a line-up for the reference and for every pair, and is compared with its own reference', () => {
   const all = lineUps(['apache:4.9.7'], ['apache:5.3.3'], ['go', 'java:5.3.3']);
   const added = all.filter(({ client }) => client !== null);
   assert.deepEqual(
@@ -53,12 +53,12 @@ test('with each stock client the reference and every pair run again, beside the 
   assert.ok(facets.includes('go as client') && facets.includes('reference:new with go as client'), facets.join('; '));
 });
 
-test('cells in which the same targets run have the same key, all others another', () => {
+test('two cells have the same key only if the same targets run in them', () => {
   const [one, other] = [keys(pair('apache:4.9.7', 'apache:5.3.3')), keys(pair('apache:4.9.7', 'apache:5.5.0'))];
   const same = [...one]
     .filter(([requirement, key]) => other.get(requirement) === key)
     .map(([requirement]) => requirement);
-  // An old broker under an old NameServer alone.
+  // This cell has only an old broker and an old NameServer.
   assert.deepEqual(same, ['CTL-CMP-01']);
   assert.equal(new Set([...one.values(), ...other.values()]).size, 23);
 });
@@ -80,7 +80,7 @@ test('a key changes with the seed, the profile, and the suite', () => {
   assert.equal(hashOfSuite(), hashOfSuite());
 });
 
-test('a feature of somebody else has another hash when its text changes', async () => {
+test("the hash of a user's feature changes with its text", async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'own [1].feature');
   writeFileSync(file, 'Feature: one\n');
@@ -90,7 +90,7 @@ test('a feature of somebody else has another hash when its text changes', async 
   assert.notEqual(hashOfFeature(path.relative(projectRoot, file)), before);
 });
 
-test('a target has another hash when what it is made of changes', async () => {
+test('the hash of a target changes with its files', async () => {
   assert.notEqual(hashOfTarget('reference:new'), hashOfTarget('reference:old'));
   assert.notEqual(hashOfTarget('apache:5.3.3'), hashOfTarget('apache:5.5.0'));
   await using folder = await temporaryFolder();
@@ -100,14 +100,14 @@ test('a target has another hash when what it is made of changes', async () => {
   writeFileSync(file, 'name: another\n');
   const after = [hashOfTarget(file), hashOfTarget(`dist:${folder.path}`)];
   assert.equal(new Set([...before, ...after]).size, 4);
-  // Its `{here}` is another program there.
+  // In another folder, `{here}` refers to a different program.
   const elsewhere = path.join(folder.path, 'elsewhere', 'target.yaml');
   mkdirSync(path.dirname(elsewhere));
   copyFileSync(file, elsewhere);
   assert.notEqual(hashOfTarget(elsewhere), hashOfTarget(file));
 });
 
-test('what passed is found again with its evidence; a failure is not kept', async () => {
+test('the cache returns a passed cell with its evidence, and does not store failures', async () => {
   await using folder = await temporaryFolder();
   const run = path.join(folder.path, 'run');
   const cache = new CellCache(path.join(folder.path, 'cache'));
@@ -128,14 +128,14 @@ test('what passed is found again with its evidence; a failure is not kept', asyn
   const next = path.join(folder.path, 'next');
   copyEvidence(found, next);
   assert.equal(readFileSync(path.join(next, passed.evidence!, 'timeline.ndjson'), 'utf8'), '{}\n');
-  // Kept again it is replaced.
+  // Storing a key again replaces the entry.
   cache.keep('a', { result: { ...passed, durationMs: 5 }, folder: run });
   assert.equal(cache.find('a')!.result.durationMs, 5);
-  // What a loss of power leaves.
+  // An empty file, as a power loss can leave.
   mkdirSync(path.join(folder.path, 'cache', 'c'));
   writeFileSync(path.join(folder.path, 'cache', 'c', 'result.json'), '');
   assert.equal(cache.find('c'), null);
-  // As an entry that another run takes away between the list and the look.
+  // A dangling symlink simulates an entry that another run evicts between the listing and the `stat`.
   symlinkSync('nowhere', path.join(folder.path, 'cache', 'gone'));
   cache.prune();
   assert.ok(existsSync(path.join(folder.path, 'cache', 'a')));
@@ -144,7 +144,7 @@ test('what passed is found again with its evidence; a failure is not kept', asyn
 const planned = () => lineUps(['apache:4.9.7'], ['apache:5.3.3', 'apache:5.5.0']).map((lineUp) => plan(lineUp));
 const nothing = () => null;
 
-test('shards run every cell once, whatever each has run before', () => {
+test('shards together run every cell once, regardless of what each has cached', () => {
   const all = planned();
   const keysOf = (index: number, find: (key: string) => CellResult | null = nothing) => {
     const { todo, progress } = startingPoint(all, find, { shard: { index, of: 3 }, budget: null });
@@ -164,14 +164,14 @@ test('shards run every cell once, whatever each has run before', () => {
     key === known ? { result: scenarioResult('CTL-CMP-01', 'pass', []), folder: '.' } : null;
   assert.deepEqual(keysOf(2, found), parts[1]);
   assert.deepEqual(keysOf(1, found), new Set([...parts[0]!].filter((key) => key !== known)));
-  // Keys have the Java of a machine in them.
+  // Keys depend on the machine's JDK, but the split into shards must not.
   const rekeyed = (one: Work) => ({ ...one, key: `${Number.parseInt(one.key, 16) % 7}-${one.key}` });
   const elsewhere = all.map((lineUp) => Object.assign({}, lineUp, { work: lineUp.work.map(rekeyed) }));
   const there = startingPoint(elsewhere, nothing, { shard: { index: 1, of: 3 }, budget: null }).todo;
   assert.deepEqual(new Set([...there].map((key) => key.slice(2))), parts[0]);
 });
 
-test('on a machine slower than expected, what is left of a budget shows every line-up that it can', () => {
+test('on a slow machine, the remaining budget is spread over several line-ups', () => {
   const all = planned();
   const { todo } = startingPoint(all, nothing, { shard: null, budget: 20 });
   const result = { result: scenarioResult('CTL-CMP-01', 'pass', []), folder: '.' };
@@ -185,7 +185,7 @@ test('on a machine slower than expected, what is left of a budget shows every li
   assert.ok(named.length > 1, 'they are not all of one line-up');
 });
 
-test('a budget leaves out cells; what was run before costs nothing; what nothing shows is named', () => {
+test('a budget leaves out cells, cached cells cost nothing, and uncovered facets are reported', () => {
   const all = planned();
   const short = startingPoint(all, nothing, { shard: null, budget: 5 });
   assert.equal(short.todo.size, 5);
@@ -200,6 +200,6 @@ test('a budget leaves out cells; what was run before costs nothing; what nothing
     assert.ok(missing.includes(facet), facet);
 });
 
-test('a pattern of sources that matches no file any more is an error', () => {
+test('a source pattern that matches no file is an error', () => {
   assert.throws(() => contents(['tools/cli/gone.ts']), /tools\/cli\/gone.ts matches no file/);
 });

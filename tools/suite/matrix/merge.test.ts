@@ -30,7 +30,7 @@ function cellOf({ requirement, broker, nameservers }: DocumentedCell, isMine: bo
   };
 }
 
-/** Shard `index` of two: each has every second cell. */
+/** Shard `index` of two. Each has every second cell. */
 function shardOf(index: number, uncovered: readonly string[] = []): Matrix {
   const cells = documented.map((cell, i) => cellOf(cell, (i % 2) + 1 === index));
   const lineUp = {
@@ -95,17 +95,17 @@ function reportOf(index: number): RunReport {
   };
 }
 
-test('each cell comes from the shard that has it, the reference beside it from wherever it was run', () => {
+test('merging takes each cell, and its reference result, from the shard that ran it', () => {
   const merged = mergeMatrices([shardOf(2, ['x', 'y']), shardOf(1, ['y', 'z'])].map(at), 'whole');
   assert.deepEqual(
     merged.lineUps[0]!.cells.map(({ verdict, source, reference }) => [verdict, source, reference]),
     documented.map(() => ['pass', 'played', 'works, no switch']),
   );
-  // What one shard shows is shown.
+  // A facet is covered if any shard covers it.
   assert.deepEqual([merged.shard, merged.durationMs, merged.budget], [null, 2000, { seconds: 20, uncovered: ['y'] }]);
 });
 
-test('a cell that no shard has, or shards of another state of the project, are not merged', () => {
+test('merging fails if a cell is in no shard or in two, or if the shards ran different sources', () => {
   const withAll = (source: 'other shard' | 'played', index: number): Matrix => {
     const shard = shardOf(index);
     const cells = shard.lineUps[0]!.cells.map((cell) => Object.assign({}, cell, { source }));
@@ -122,7 +122,7 @@ test('a cell that no shard has, or shards of another state of the project, are n
   assert.throws(() => mergeMatrices([found(shardOf(1)), found(younger)], 'x'), /project sources differ/);
 });
 
-test('what is not all shards of one matrix is not merged', () => {
+test('merging fails unless the inputs are all the shards of one matrix', () => {
   const refused = (matrices: Matrix[], why: RegExp) =>
     assert.throws(
       () => mergeMatrices(matrices.map(at), 'x'),

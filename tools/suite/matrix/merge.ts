@@ -15,10 +15,10 @@ export interface FoundMatrix {
   readonly folder: string;
 }
 
-/** What all shards of a matrix have in common. */
+/** The fields that must be equal in all shards of a matrix. */
 const shared = ['seed', 'judge', 'lineUps'] as const;
 
-/** One matrix of all its shards. Throws `SetupError` when they are not all shards of one matrix, each there once. */
+/** Merges the shards of a matrix. Throws `SetupError` unless every shard of the same matrix is given exactly once. */
 export function mergeMatrices(found: readonly FoundMatrix[], run: string): Matrix {
   const matrices = found.map(({ matrix }) => matrix);
   const [first, ...others] = matrices;
@@ -67,9 +67,7 @@ function mergeLineUp(reports: readonly RunReport[], run: string): RunReport {
   };
 }
 
-/**
- * Reports and evidence of every line-up of a merged matrix, from the folders of the shards, and the matrix itself.
- */
+/** Writes a merged matrix, with each line-up's report and the evidence copied from the shards' folders. */
 export function writeMerged(matrix: Matrix, found: readonly FoundMatrix[], folder: string): void {
   const reports = matrix.lineUps.map((lineUp) => {
     const own = path.join(folder, lineUp.folder);
@@ -106,7 +104,7 @@ function identity({ seed, judge, lineUps }: Matrix): Record<(typeof shared)[numb
   return { seed: String(seed), judge, lineUps: JSON.stringify(parts) };
 }
 
-/** What no shard shows. */
+/** Sums the budgets. A facet is uncovered only if no shard covers it. */
 function mergedBudget(matrices: readonly Matrix[]): Matrix['budget'] {
   const budgets = matrices.flatMap(({ budget }) => budget ?? []);
   if (budgets.length === 0) return null;

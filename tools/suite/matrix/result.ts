@@ -1,27 +1,30 @@
 import type { Shard, Verdict } from '../report/types.ts';
 
-/** Where the verdict of a cell is from; the last four have none. */
+/** Where a cell's verdict came from. With the last four, the cell has no verdict. */
 export const sources = ['played', 'cache', 'left out', 'other shard', 'interrupted', 'not startable'] as const;
 export type Source = (typeof sources)[number];
 
 /** One cell for one line-up. */
 export interface MatrixCell {
   readonly requirement: string;
-  /** Keys of `matrix/compatibility.yaml`. */
+  /** `broker` and `nameservers` are keys of `matrix/compatibility.yaml`. */
   readonly broker: string;
   readonly nameservers: string;
   readonly documented: string;
-  /** What the reference did; null while that is not known. */
+  /** The outcome on Switchlab's own server, or null if it is not known yet. */
   readonly reference: string | null;
   readonly observed: string | null;
   readonly verdict: Verdict | null;
   readonly source: Source;
   readonly seconds: number | null;
-  /** From the loss of the master to the first send that a stock client got acknowledged elsewhere, ms; null: no such loss. */
+  /**
+   * The time from the master's failure to a stock client's first send acknowledged by another broker. Null if there was
+   * no such failover.
+   */
   readonly recoveryMs: number | null;
-  /** Why, when it did not pass, or could not start. */
+  /** Why the cell did not pass or could not start. */
   readonly reason: string | null;
-  /** Report of the line-up, at the scenario of the cell, below the folder of the matrix; null when it was not run. */
+  /** A link to the cell's scenario in the line-up's report, relative to the matrix's folder. Null if it was not run. */
   readonly evidence: string | null;
 }
 
@@ -29,38 +32,38 @@ export interface MatrixLineUp {
   readonly name: string;
   readonly target: string;
   readonly roles: Readonly<Record<string, string>>;
-  /** Stock client beside the lab's own, null for none. */
+  /** The stock client that ran in addition to the lab's own, or null. */
   readonly client: string | null;
   /** Name and version of each target file, by its path in `target` and `roles`. */
   readonly titles?: Readonly<Record<string, string>>;
   readonly profile: string;
   readonly versions: Readonly<Record<string, string>>;
-  /** Folder of its report, below that of the matrix. */
+  /** The folder of the line-up's report, relative to the matrix's folder. */
   readonly folder: string;
   readonly cells: readonly MatrixCell[];
 }
 
-/** Of `matrix.json`. Another number: another shape. */
+/** The schema version of `matrix.json`. */
 export const matrixSchema = 2;
 
-/** `matrix.json`. Times are ms. */
+/** The contents of `matrix.json`. Times are in ms. */
 export interface Matrix {
   readonly schema: typeof matrixSchema;
   readonly run: string;
   readonly seed: number;
-  /** Hash of the suite: features, lab, known issues. Shards of one matrix have the same. */
+  /** The hash of the suite: features, lab and known issues. It is equal in all shards of a matrix. */
   readonly judge: string;
   readonly startedMs: number;
   readonly durationMs: number;
   readonly shard: Shard | null;
-  /** Null: everything was to be run. */
+  /** Null if there was no time limit. */
   readonly budget: Budget | null;
-  /** The reference first. */
+  /** The reference line-up comes first. */
   readonly lineUps: readonly MatrixLineUp[];
 }
 
 export interface Budget {
   readonly seconds: number;
-  /** What no chosen cell shows: `apache:5.5.0 as controller` … */
+  /** The facets that no tested cell covers, such as `apache:5.5.0 as controller`. */
   readonly uncovered: readonly string[];
 }

@@ -14,7 +14,7 @@ export const tableFeature = 'features/compatibility/table.feature';
 
 export interface MatrixRun {
   readonly run: string;
-  /** Its result folder, which the caller holds. */
+  /** The result folder, which the caller has locked. */
   readonly folder: string;
   readonly planned: readonly PlannedLineUp[];
   readonly startedMs: number;
@@ -23,7 +23,7 @@ export interface MatrixRun {
   readonly suiteHash: string;
   readonly sourcesHash: string;
   readonly shard: Shard | null;
-  /** Seconds. */
+  /** The time limit in seconds. */
   readonly budget: number | null;
   readonly cache: CellCache;
   readonly readsCache: boolean;
@@ -46,7 +46,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   const stop = AbortSignal.any([interrupted, timeIsUp]);
 
   const refusals = new Map<string, string>();
-  /** Seconds that each cell was expected to take, by key. */
+  /** The expected seconds of each cell that was attempted, by key. */
   const tried = new Map<string, number>();
   for (const [i, lineUp] of planned.entries()) {
     const fitting = budget === null ? start.todo : fittingNow(budget);
@@ -68,7 +68,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
     if (!isAsPlanned) warn(`${lineUp.name}: the sources changed during the run, so the result is not cached.`);
     for (const { key, cell } of todo) {
       const result = results.find((one) => one.requirements.includes(cell.requirement));
-      // Its turn may never have come.
+      // The run may have been stopped before this cell started.
       if (result === undefined || result.steps.length === 0) continue;
       const tested = { result, folder: path.join(folder, folderOf(lineUp, i)) };
       progress.set(key, { source: 'played', tested });
@@ -86,7 +86,10 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   }
   return write(planned);
 
-  /** The recorded durations are those of another machine: what is left of a budget is refilled by the pace so far. */
+  /**
+   * The cells that fit into the remaining budget. Recorded durations come from another machine, so they are scaled by
+   * the pace so far.
+   */
   function fittingNow(budgetSeconds: number): ReadonlySet<string> {
     const elapsed = (Date.now() - startedMs) / 1000;
     const expected = [...tried].reduce((sum, [key, seconds]) => (refusals.has(key) ? sum : sum + seconds), 0);
@@ -95,7 +98,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
     return stillFitting(planned, progress, { todo, seconds: (budgetSeconds - elapsed) / pace });
   }
 
-  /** The matrix as far as it is known, in its folder; with the reports and all evidence of those line-ups. */
+  /** Writes the matrix as known so far, and the reports and evidence of the `finished` line-ups. */
   function write(finished: readonly PlannedLineUp[]): Matrix {
     const reports = planned.map((lineUp, i) =>
       reportOf(lineUp, progress, { run: `${run}/${folderOf(lineUp, i)}`, seed, feature: tableFeature }),

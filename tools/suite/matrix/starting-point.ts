@@ -6,27 +6,27 @@ import { coverWithin } from './covering.ts';
 import type { PlannedLineUp, Work } from './work.ts';
 
 export interface Limits {
-  /** Null: all of it. */
+  /** Null runs the whole matrix. */
   readonly shard: Shard | null;
-  /** Seconds, null without a limit. */
+  /** The time limit in seconds, or null. */
   readonly budget: number | null;
 }
 
 export interface StartingPoint {
-  /** Cells about which all is said before anything runs: of other shards, run before, or beyond the budget. */
+  /** The cells that will not be run: those of other shards, cached ones, and those beyond the budget. */
   readonly progress: Progress;
   /** Keys of cells to run. */
   readonly todo: ReadonlySet<string>;
 }
 
-/** Decides about every cell, each once however many line-ups share it. @param find what an earlier run has run */
+/** Decides for each distinct cell whether to run it. @param find looks up a cached result */
 export function startingPoint(
   planned: readonly PlannedLineUp[],
   find: (key: string) => CellResult | null,
   { shard, budget }: Limits,
 ): StartingPoint {
   const all = distinct(planned);
-  // By durations and names alone: every machine comes to the same parts, whatever it runs on and has run before.
+  // Split by durations and names only, so that every machine gets the same shards regardless of its JDK and cache.
   const mine = new Set(shard === null ? all : itemsOfShard(all, shard));
   const tested = new Map([...mine].map((work) => [work, find(work.key)] as const));
   const open = [...mine].filter((work) => tested.get(work) === null);
@@ -41,7 +41,7 @@ export function startingPoint(
   return { progress, todo: new Set(chosen.map(({ key }) => key)) };
 }
 
-/** Keys of those cells of `todo` that still fit into so many seconds, chosen by what was run by now. */
+/** The keys in `todo` that fit into `seconds`, preferring coverage that the results so far lack. */
 export function stillFitting(
   planned: readonly PlannedLineUp[],
   progress: Progress,
@@ -52,7 +52,7 @@ export function stillFitting(
   return new Set(chosen.map(({ key }) => key));
 }
 
-/** What nothing that was run, now or before, shows. */
+/** The facets that no tested or cached cell covers. */
 export function uncoveredBy(progress: Progress, planned: readonly PlannedLineUp[]): string[] {
   const shown = shownBy(progress, planned);
   return [...new Set(distinct(planned).flatMap(({ facets }) => facets))].filter((facet) => !shown.has(facet));
@@ -63,7 +63,7 @@ function shownBy(progress: Progress, planned: readonly PlannedLineUp[]): Readonl
   return new Set(tested.flatMap(({ facets }) => facets));
 }
 
-/** By key, with the facets of every line-up that shares it. */
+/** The cells, deduplicated by key. Each has the facets of every line-up that shares it. */
 function distinct(planned: readonly PlannedLineUp[]): (Work & { readonly name: string })[] {
   const named = planned.flatMap(({ name, work }) =>
     work.map((one) => Object.assign({}, one, { name: `${name} ${one.cell.requirement}` })),

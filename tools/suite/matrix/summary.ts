@@ -8,7 +8,10 @@ export function allCells({ lineUps }: Matrix): { readonly lineUp: MatrixLineUp; 
   return lineUps.flatMap((lineUp) => lineUp.cells.map((cell) => ({ lineUp, cell })));
 }
 
-/** The worst of all. Cells that were not to be run do not count; those that were and did not come to it, do. */
+/**
+ * The worst verdict of all cells. Cells that were not planned are ignored, but planned cells that did not run make it
+ * inconclusive.
+ */
 export function overallOf(matrix: Matrix): Verdict {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const has = (verdict: Verdict) => cells.some((cell) => cell.verdict === verdict);
@@ -25,7 +28,7 @@ export function exitCodeOf(matrix: Matrix): number {
   return { pass: 0, deviates: 0, unsupported: 0, fail: 1, inconclusive: 2 }[overall];
 }
 
-/** The answer of a matrix: `2 of 24 combinations do not work as documented.` */
+/** The one-line result: `2 of 24 combinations do not work as documented.` */
 export function sentenceOf(matrix: Matrix): string {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const count = (verdict: Verdict) => cells.filter((cell) => cell.verdict === verdict).length;
@@ -46,7 +49,7 @@ export function sentenceOf(matrix: Matrix): string {
   return `${tested === 1 ? 'The combination works' : `All ${of} work`} as documented${apart}.${more}`;
 }
 
-/** What was tested together, for people: `Apache RocketMQ 5.3.3 and 4.9.7, client go`. */
+/** The display title of a line-up: `Apache RocketMQ 5.3.3 and 4.9.7, client go`. */
 export function titleOf({
   roles,
   client,
@@ -55,7 +58,7 @@ export function titleOf({
   return reportTitle({ ...tested, roles: client === null ? roles : { ...roles, client }, guest: null });
 }
 
-/** Where the result of a cell is from, or why it has none. */
+/** The display text for each source of a cell. */
 export const sourceWords: Readonly<Record<Source, string>> = {
   played: 'tested now',
   cache: 'from an earlier run',
@@ -65,7 +68,7 @@ export const sourceWords: Readonly<Record<Source, string>> = {
   'not startable': 'could not start',
 };
 
-/** `12 tested now, 24 from an earlier run, 3 skipped for lack of time`. */
+/** Counts cells by source: `12 tested now, 24 from an earlier run, 3 skipped for lack of time`. */
 export function countsOf(matrix: Matrix): string {
   const cells = allCells(matrix);
   return sources
@@ -75,7 +78,10 @@ export function countsOf(matrix: Matrix): string {
     .join(', ');
 }
 
-/** Of a run with a time limit: which targets and meetings of two no tested combination has. @param most listed by name */
+/**
+ * For a run with a time limit: the targets and pairs of targets that no tested cell covers. @param most how many to
+ * list by name
+ */
 export function untestedText({ budget }: Matrix, most = Number.POSITIVE_INFINITY): string {
   const uncovered = budget?.uncovered ?? [];
   if (uncovered.length === 0) return 'Every version was tested in each of its roles, and with every other one.';

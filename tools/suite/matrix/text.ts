@@ -24,13 +24,16 @@ const colours = {
 const notTested = '·';
 const legend =
   '✓ as documented   ≈ known issue   ✕ not as documented   ? inconclusive   – not supported   · not tested';
-/** Lines for what was left out; `matrix.json` has all of it. */
+/** The most lines about skipped cells. `matrix.json` has all of them. */
 const leftOutMax = 12;
 
-/** Numbers are those of the list at the top. */
+/** A line-up with its number in the printed list of line-ups. */
 type NumberedLineUp = MatrixLineUp & { readonly number: number };
 
-/** The matrix for a terminal or a log: the answer, what is not as documented, then the tables, a column for each pair of versions. */
+/**
+ * Renders the matrix as text: the summary, the cells that differ from the documentation, then tables with a column per
+ * line-up.
+ */
 export function renderText(matrix: Matrix, table: CompatibilityTable): string {
   const numbers = tableLines(
     matrix.lineUps.map((lineUp, i) => [String(i + 1), titleOf(lineUp)]),
@@ -79,7 +82,7 @@ function signOf({ verdict }: MatrixCell): string {
   return verdict === null ? notTested : styleText(colours[verdict], signs[verdict], { stream: process.stdout });
 }
 
-/** What the documentation says and what was seen, why, and where the logs are. */
+/** For each cell that did not pass: the documented and observed outcome, the reason, and the link to the evidence. */
 function renderDiffering(matrix: Matrix, { nameservers, brokers }: CompatibilityTable): string[] {
   const differing = allCells(matrix).filter(({ cell }) => cell.verdict !== null && cell.verdict !== 'pass');
   return differing.map(({ lineUp, cell }) => {

@@ -6,17 +6,17 @@ import { hashOf, hashOfStockClient, hashOfTarget } from './content-hash.ts';
 import type { Candidate } from './covering.ts';
 import type { LineUp } from './line-up.ts';
 
-/** What a stock client adds to a cell, on the average: two JVMs, or a route that is 30 s old. */
+/** The average time that a stock client adds to a cell, by starting two JVMs or waiting for a 30 s route refresh. */
 const stockClientSeconds = 10;
 
 /** One cell for one line-up. */
 export interface Work extends Candidate {
-  /** Hash of all that its result depends on. Cells of several line-ups in which the same targets run have the same. */
+  /** The hash of everything that the result depends on. Line-ups share a cell if the same targets run in it. */
   readonly key: string;
   readonly cell: DocumentedCell;
 }
 
-/** A line-up with its targets read, and the cells it is to fill. */
+/** A line-up with its parsed targets and its cells. */
 export interface PlannedLineUp extends LineUp {
   readonly targets: Targets;
   readonly profile: string;
@@ -25,7 +25,7 @@ export interface PlannedLineUp extends LineUp {
 
 export interface WorkOptions {
   readonly cells: readonly DocumentedCell[];
-  /** Null: what suits the targets. */
+  /** Null selects the targets' default profile. */
   readonly profile: string | null;
   /** Brokers have access control enabled. */
   readonly accessControl?: boolean;
@@ -52,10 +52,10 @@ export function planWork(lineUp: LineUp, options: WorkOptions): PlannedLineUp {
   return { ...lineUp, targets, profile, work };
 }
 
-/** By the name of each target, and of the client. */
+/** The hash of each target and of the client, by name. */
 function hashesOf({ target, roles, client }: LineUp, targets: Targets): Map<string, string> {
   const texts = [target, ...Object.values(roles)].flatMap((list) => list.split(','));
-  // A target file gives its own name.
+  // A target file defines its own name, so map that name back to the file.
   const files = new Map(texts.filter(isTargetFile).map((file) => [parseOneTarget(file).name, file]));
   return new Map([
     ...targets.all.map(({ name }) => [name, hashOfTarget(files.get(name) ?? name)] as const),
@@ -63,7 +63,10 @@ function hashesOf({ target, roles, client }: LineUp, targets: Targets): Map<stri
   ]);
 }
 
-/** What running it shows: the cell, the line-up, each target in its role, and which met which. */
+/**
+ * The facets that a cell covers: its requirement, its line-up, each target in its role, and each pairing with the
+ * broker.
+ */
 function facetsOf(lineUp: string, { requirement }: DocumentedCell, cast: readonly Part[]): string[] {
   const parts = cast.map(({ role, target }) => `${target} as ${role}`);
   const broker = cast.find(({ role }) => role === 'broker')!.target;

@@ -17,21 +17,24 @@ export function writeMatrix(matrix: Matrix, folder: string): void {
   writeFileSync(path.join(folder, 'matrix.html'), renderMatrixHtml(matrix, readCompatibilityTable()));
 }
 
-/** On a GitHub runner the matrix goes into the summary of the step. Elsewhere nothing. */
+/** On GitHub Actions, appends the matrix to the step summary. Does nothing elsewhere. */
 export function reportMatrixToGitHub(matrix: Matrix, env: Readonly<Record<string, string | undefined>>): void {
   if (!env.GITHUB_STEP_SUMMARY) return;
   const text = stripVTControlCharacters(renderText(matrix, readCompatibilityTable()));
   appendFileSync(env.GITHUB_STEP_SUMMARY, `### Compatibility matrix\n\n\`\`\`text\n${text}\n\`\`\`\n`);
 }
 
-/** Writes the reports of one line-up into a folder of its own; nothing for one that has run nothing. */
+/** Writes the reports of one line-up into its own folder, unless it has no results. */
 export function writeLineUpReport(report: RunReport, reference: RunReport, folder: string): void {
   if (report.scenarios.length === 0) return;
   mkdirSync(folder, { recursive: true });
   writeReports(report, report === reference ? [] : [reference], folder);
 }
 
-/** Null when a folder holds no matrix. Throws `SetupError` for one of another version, or that was not written whole. */
+/**
+ * Returns null if the folder has no matrix. Throws `SetupError` if the matrix has another schema version or is
+ * truncated.
+ */
 export function readMatrix(folder: string): Matrix | null {
   const found = path.join(folder, file);
   if (!existsSync(found)) return null;
