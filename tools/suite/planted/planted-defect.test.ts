@@ -8,7 +8,7 @@ import { featurePaths } from '../conformance/feature-paths.ts';
 import { builtInScenarios } from '../report/scenario-ids.ts';
 import { altered, plantedDefects } from './planted-defect.ts';
 
-test('each planted defect has its place in the sources, and scenarios that are there', async () => {
+test('each planted defect applies to the current sources and names existing scenarios', async () => {
   const names = globSync('matrix/planted/*.yaml', { cwd: projectRoot }).map((file) => path.parse(file).name);
   const defects = plantedDefects(names);
   assert.ok(defects.length > 0);
@@ -27,7 +27,7 @@ test('each planted defect has its place in the sources, and scenarios that are t
   await assertSelects({ features, typed: null, tags: null, leftOut: [] });
 });
 
-test('what a planted defect proves are requirements of the features that notice it', () => {
+test('the requirements that a planted defect proves are tags of the features that detect it', () => {
   for (const { name, noticedBy, proves } of plantedDefects()) {
     const files = featurePaths(noticedBy).map((place) => place.replace(/(:\d+)+$/, ''));
     const tags = builtInScenarios().flatMap((one) => (files.some((file) => one.uri.startsWith(file)) ? one.tags : []));
@@ -35,7 +35,7 @@ test('what a planted defect proves are requirements of the features that notice 
   }
 });
 
-test('a name that there is not is refused with the nearest one', () => {
+test('an unknown defect name is rejected with a suggestion', () => {
   const { name } = plantedDefects()[0]!;
   assert.throws(() => plantedDefects([`${name}x`]), new RegExp(`Did you mean.*${name}`));
 });

@@ -1,5 +1,5 @@
-// matrix/planted/<name>.yaml: a small mistake as a developer could make it in the server of this repository. It harms somebody, and
-// the features that it names must notice it: `npm run conformance -- --planted` tries that.
+// Each `matrix/planted/<name>.yaml` describes a small, realistic bug in Switchlab's own server, and the features that
+// must detect it. `npm run conformance -- --planted` runs these mutation tests.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
@@ -10,24 +10,24 @@ import { text } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 
 const change = z.strictObject({
-  /** Below the root of the project. */
+  /** Relative to the project's root. */
   file: text,
-  /** Stands in that file once. */
+  /** The text to replace. It must occur exactly once in the file. */
   from: text,
   to: z.string(),
 });
 
 const defectFile = z.strictObject({
-  /** Who is harmed by it, and how. */
+  /** The effect of the bug on users. */
   harm: text,
   changes: z.array(change).min(1),
   /** Scenario ids, feature files or folders, one of which must fail. */
   noticedBy: z.array(text).min(1),
-  /** Words that the first sentence of a failure has, so that it leads to the cause. */
+  /** Text that the failure's reason must contain, so that it points to the cause. */
   says: text.optional(),
-  /** Why nothing notices it yet; absent: something must. */
+  /** Why no scenario detects the defect yet. If absent, one must. */
   missed: text.optional(),
-  /** Requirements whose scenarios notice it. */
+  /** The requirements whose scenarios detect the defect. */
   proves: z.array(text).default([]),
 });
 
@@ -35,7 +35,9 @@ export type PlantedDefect = { readonly name: string } & Readonly<z.output<typeof
 
 const folder = path.join(projectRoot, 'matrix/planted');
 
-/** By name; when none is named, all that something notices. Throws `SetupError` for a name that there is not. */
+/**
+ * Loads the named defects or, without names, all that are not marked `missed`. Throws `SetupError` for an unknown name.
+ */
 export function plantedDefects(names: readonly string[] = []): readonly PlantedDefect[] {
   const all = globSync('*.yaml', { cwd: folder })
     .sort()
@@ -51,7 +53,7 @@ export function plantedDefects(names: readonly string[] = []): readonly PlantedD
     : all.filter(({ name }) => names.includes(name));
 }
 
-/** The text of a file with the defect in it. Throws when the place of a change is not there once. */
+/** Applies a defect to the source of one file. Throws unless each text to replace occurs exactly once. */
 export function altered({ name, changes }: PlantedDefect, file: string, source: string): string {
   let result = source;
   for (const { from, to } of changes.filter((one) => one.file === file)) {

@@ -7,27 +7,27 @@ import { runInChild } from '../conformance/child-run.ts';
 import { reasonOf } from '../report/verdict.ts';
 import { altered, type PlantedDefect } from './planted-defect.ts';
 
-/** Whether the features noticed a planted defect. */
+/** Whether the features detected a planted defect. */
 export interface PlantedResult {
   readonly name: string;
   readonly harm: string;
   readonly outcome: 'noticed' | 'noticed, and the reason misleads' | 'inconclusive' | 'MISSED';
-  /** Of the first scenario that failed, or of one that was inconclusive. */
+  /** The reason of the first failed scenario, or else of an inconclusive one. */
   readonly reason: string | null;
   readonly seconds: number;
 }
 
 interface RunOptions {
-  /** Instead of the features that must notice the defect. */
+  /** If not empty, replaces the defect's own `noticedBy`. */
   readonly features: readonly string[];
-  /** Only scenarios with these tags: of `features`, or else of all features. */
+  /** Selects scenarios by tag, within `features` if given and otherwise within all features. */
   readonly tags: string | null;
   readonly seed: number;
   readonly parallel: number | null;
   readonly stop: AbortSignal;
 }
 
-/** Several defects run at once, and each thread of a run costs seconds to start. */
+/** Kept low, because several defects run at once and each thread takes seconds to start. */
 const scenariosAtATime = 2;
 const requirementFailed = 1;
 const nothingProved = 2;
@@ -44,7 +44,7 @@ export async function runPlanted(defect: PlantedDefect, options: RunOptions): Pr
   const asked = selection.length > 0 ? selection : defect.noticedBy;
   const places = ['--parallel', String(options.parallel ?? scenariosAtATime)];
   let { exitCode, scenarios } = await runFeatures(defect, folder, [...asked, ...places], options);
-  // Beside others on a busy machine they came to no verdict.
+  // Rerun inconclusive scenarios one at a time, since machine load may have been the cause.
   const open = scenarios.filter(({ verdict }) => verdict === 'inconclusive').map(({ uri, line }) => `${uri}:${line}`);
   if (exitCode === nothingProved && open.length > 0)
     ({ exitCode, scenarios } = await runFeatures(defect, folder, [...open, '--parallel', '1'], options));
@@ -71,7 +71,7 @@ const outcomeLabels: Readonly<Record<PlantedResult['outcome'], string>> = {
   MISSED: 'MISSED',
 };
 
-/** A few lines for each, and how many were noticed. */
+/** Formats a few lines per defect, and the number detected. */
 export function renderPlanted(results: readonly PlantedResult[]): string {
   const rows = results.map(
     ({ name, harm, outcome, reason, seconds }) =>
