@@ -3,7 +3,7 @@ import { allCapabilities, capabilities } from '../../lab/targets/capabilities.ts
 import { counted } from '../../base/text/units.ts';
 import type { ScenarioResult } from './types.ts';
 
-/** What the final audits of a run have in common, said once: the known issues that they found and the checks that they skipped. */
+/** Summarizes the final audits of a run: the known issues that they found and the checks that they skipped. */
 export function auditRemarks(
   scenarios: readonly Pick<ScenarioResult, 'observations' | 'absentIssues' | 'knownIssues'>[],
 ): string[] {

@@ -1,6 +1,6 @@
 import type { Check } from '../../lab/check/checks.ts';
 
-/** What each check of the audit expects, and what a violation means to a user. The gravest come first. */
+/** What each check expects, and the symptom of its violation. Ordered by severity, the worst first. */
 export const brokenRules: Readonly<Record<Check, readonly [expected: string, symptom: string]>> = {
   'no-acknowledged-loss': ['no acknowledged message is lost', 'acknowledged messages are lost'],
   'acknowledged-in-sync-replicas': [

@@ -6,31 +6,34 @@ import { reasonOf } from './verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 import { verdictWords } from './verdicts.ts';
 
-/** What is different in the second of two runs. */
+/** The differences between two runs. */
 export interface Comparison {
   readonly verdicts: readonly Change<Verdict | null>[];
   readonly observed: readonly Change<string>[];
   readonly durations: readonly Change<number>[];
-  /** A verdict got worse, or a scenario is gone. */
+  /** Whether a verdict got worse or a scenario is missing from the second run. */
   readonly worse: boolean;
 }
 
-/** Null: not in that run. */
+/** One difference in one scenario. A null verdict means that the scenario is not in that run. */
 export interface Change<T> {
   readonly scenario: string;
-  /** Of an observation: what was looked at. */
+  /** What changed: `verdict`, `ms`, or the name of an observation. */
   readonly what: string;
   readonly from: T;
   readonly to: T;
-  /** Of a scenario that does not pass any more: why. */
+  /** The failure's reason, if the scenario does not pass in the second run. */
   readonly reason?: string;
 }
 
 const rank: Readonly<Record<string, number>> = { pass: 0, deviates: 1, unsupported: 2, inconclusive: 3, fail: 4 };
-/** Less than this is noise on a shared machine. */
+/** Smaller changes of duration are noise on a shared machine. */
 const durationFactor = 1.5;
 const durationLeastMs = 2_000;
-/** Measured numbers differ a little in every run; small ones count something. */
+/**
+ * Measurements vary between runs, so only a change by this factor counts. Values below `countsBelow` are counts and
+ * must be equal.
+ */
 const numberFactor = 1.5;
 const countsBelow = 10;
 
@@ -70,7 +73,7 @@ function isWorse(from: Verdict | null, to: Verdict | null): boolean {
   return to === null || rank[to]! > rank[from]!;
 }
 
-/** The answer, then a line for each change: results first, what got worse before the rest. */
+/** Formats a summary, then a line for each change, starting with the verdicts that got worse. */
 export function renderComparison({ verdicts, observed, durations }: Comparison): string {
   const worse = verdicts.filter(({ from, to }) => isWorse(from, to));
   const rest = verdicts.filter(({ from, to }) => !isWorse(from, to));
@@ -98,7 +101,7 @@ function answerOf(worse: number, changes: number): string {
   return changes === 0 ? 'The runs do not differ.' : 'Nothing got worse in the second run.';
 }
 
-/** Observations as people name them; a verdict for another reason is named by that verdict. */
+/** Display names of observations. A failure whose cause changed is labelled with its verdict. */
 const labels: Readonly<Record<string, string>> = {
   ...verdictWords,
   ledger: 'messages sent',
@@ -110,7 +113,7 @@ function labelOf(what: string): string {
   return labels[what] ?? what;
 }
 
-/** The same verdict for another reason: another step, another broken rule, or another known issue. */
+/** Detects an unchanged verdict with a different cause: another step, another violated check or another known issue. */
 function failureChange(scenario: string, a: ScenarioResult, b: ScenarioResult): Change<string>[] {
   if (a.verdict !== b.verdict) return [];
   const [at, atNow] = [stepOfFailure(a), stepOfFailure(b)];
@@ -120,7 +123,7 @@ function failureChange(scenario: string, a: ScenarioResult, b: ScenarioResult): 
   return [{ scenario, what: a.verdict, from: text(a, at), to: text(b, atNow) }];
 }
 
-/** Empty without one. */
+/** The text of the failed step, or '' if none failed. */
 function stepOfFailure(result: ScenarioResult): string {
   const failed = failedStep(result);
   return failed === null ? '' : failed.text || failed.keyword;

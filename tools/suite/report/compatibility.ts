@@ -19,7 +19,7 @@ export interface CompatibilityTable {
   readonly cells: readonly DocumentedCell[];
 }
 
-/** One cell beside what a run saw. `observed` is null when the run did not reach the observation. */
+/** A cell's documented and observed outcome. `observed` is null if the run did not get far enough to observe it. */
 export interface ObservedCell {
   readonly documented: string;
   readonly observed: string | null;
@@ -30,14 +30,14 @@ export function readCompatibilityTable(): CompatibilityTable {
   return readYaml(path.join(projectRoot, 'matrix/compatibility.yaml'), compatibilityTable);
 }
 
-/** `works, switches` | `works, no switch` | `not online`, in the words of the documented table. */
+/** Names an outcome in the terms of the documented table. */
 function inWords(online: boolean, traffic: boolean, switches: boolean): string {
   if (!online) return 'not online';
   if (!traffic) return 'online, no traffic';
   return switches ? 'works, switches' : 'works, no switch';
 }
 
-/** What the scenario of `cell` observed; null while an observation that the words need is missing. */
+/** The outcome that a cell's scenario observed, or null if a required observation is missing. */
 function observedWords(scenario: ScenarioResult): string | null {
   const last = (what: string) => scenario.observations.findLast((observation) => observation.what === what)?.value;
   const online = last('online');
@@ -47,7 +47,7 @@ function observedWords(scenario: ScenarioResult): string | null {
   return traffic === undefined || switches === undefined ? null : inWords(true, traffic === true, switches === true);
 }
 
-/** The cell of one requirement as documented and as the run saw it. */
+/** The documented and observed outcome of one cell. */
 export function observeCell(cell: DocumentedCell, report: RunReport): ObservedCell {
   const scenario = report.scenarios.find(({ requirements }) => requirements.includes(cell.requirement));
   return {
@@ -57,7 +57,7 @@ export function observeCell(cell: DocumentedCell, report: RunReport): ObservedCe
   };
 }
 
-/** Outcomes as `matrix.json` has them, in the words that people read. */
+/** Maps the outcomes stored in `matrix.json` to display text. */
 const outcomes: Readonly<Record<string, string>> = {
   'works, switches': 'works, fails over',
   'works, no switch': 'works, no failover',

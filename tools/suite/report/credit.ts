@@ -8,7 +8,7 @@ import { detailsOfStep } from './failure-details.ts';
 import { refersTo } from './scenario-ids.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
-/** The issues that explain a failed step, the one for its first part first. Null if any part is unexplained. */
+/** The issues that explain a failed step, one per part of the failure. Null if any part is unexplained. */
 export function issuesExplaining<Issue extends KnownIssue>(
   step: StepResult,
   scenario: Pick<ScenarioResult, 'id'>,
@@ -42,7 +42,7 @@ export function issuesExplaining<Issue extends KnownIssue>(
   };
 
   const parts = failureParts(detailsOfStep(step));
-  // The loss is what a reader must hear of first.
+  // List data loss first, because it matters most to the reader.
   const isLost = ({ check, id }: FailurePart) => Number(check !== undefined && isLoss({ check, id }));
   const found = parts.sort((a, b) => isLost(b) - isLost(a)).map(issueOf);
   return found.every((issue) => issue !== undefined) ? found : null;

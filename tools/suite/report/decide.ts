@@ -1,4 +1,5 @@
-// How the failures of a scenario's steps and hooks make one verdict: a violation outranks unknown, and unknown outranks passed.
+// Combines the failures of a scenario's steps and hooks into one verdict: `fail` outranks `inconclusive`, which
+// outranks `unsupported`.
 import { isLoss, isSafetyFailure, violationsIn } from '../../lab/check/checks.ts';
 import { detailsOf, detailsOfStep } from './failure-details.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
@@ -22,7 +23,7 @@ export function worstVerdict(failed: readonly StepResult[]): Verdict {
   return worstFirst.find((verdict) => failed.some((step) => (step.verdict ?? 'fail') === verdict))!;
 }
 
-/** The fields of a scenario that a step decides. */
+/** The failure fields of a scenario's result, taken from its decisive step. */
 export function failureOf({ status, message, failureDetails }: StepResult): Failed {
   const failure = failureDetails?.kind === 'invalid-scenario' ? failureDetails.message : (message ?? status);
   return { failure, ...(failureDetails && { failureDetails }) };

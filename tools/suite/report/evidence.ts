@@ -9,7 +9,10 @@ import { violationsFile } from '../../lab/run/violations.ts';
 import { withOldExit } from './old-formats.ts';
 import type { LedgerSummary, ScenarioResult } from './types.ts';
 
-/** What a scenario left in its folder, read back. Files that are not there are empty: a scenario may end before them. */
+/**
+ * The contents of a scenario's evidence folder. Missing files read as empty, because a scenario may stop before writing
+ * them.
+ */
 export interface Evidence {
   /** Absolute path. */
   readonly folder: string;
@@ -34,14 +37,17 @@ export function readEvidence(runFolder: string, { evidence }: ScenarioResult): E
   };
 }
 
-/** What the processes printed, and of a distribution, which prints little, the log of each server. */
+/** The processes' output files, plus the server logs of a distribution, which prints little to its output. */
 function logsIn(folder: string): string[] {
   const printed = readdirSync(folder).filter((file) => file.endsWith('.log'));
   const written = globSync('*-logs/**/{broker,controller,namesrv}.log', { cwd: folder });
   return [...printed, ...written].sort();
 }
 
-/** The result with what its evidence says: where it is, the ledger in numbers, broken invariants, settings, recovery. */
+/**
+ * Adds to a result what its evidence contains: the folder, ledger totals, violations, settings and client recovery
+ * times.
+ */
 export function withEvidence(result: ScenarioResult, runFolder: string): ScenarioResult {
   const evidence = evidenceFolder(result);
   const found = readEvidence(runFolder, { ...result, evidence });
@@ -79,11 +85,11 @@ function ledgerSummary(attempts: readonly Attempt[], delivered: number): LedgerS
   return { attempts: attempts.length, acknowledged, stored, refused, unknown, delivered };
 }
 
-/** A file of JSON lines; nothing where there is none. */
+/** Reads a file of JSON lines. A missing file has no rows. */
 export function readLines<T>(file: string): T[] {
   if (!existsSync(file)) return [];
   const lines = readFileSync(file, 'utf8').split('\n');
-  // A process that was killed while writing leaves half a line at the end, which says nothing.
+  // Drop the last element: it is empty, or a partial line left by a killed process.
   return lines.slice(0, -1).map((line) => JSON.parse(line) as T);
 }
 

@@ -2,15 +2,15 @@ import type { Attempt, Violation } from '../../lab/check/ledger.ts';
 import type { Evidence } from './evidence.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
-/** Where a scenario broke: what a reader wants to see first. */
+/** The step, violation and time at which a scenario failed. */
 export interface Failure {
   readonly step: StepResult | null;
   readonly violation: Violation | null;
-  /** ms since the epoch: when the first offending row was sent or seen, or the step gave up. */
+  /** Unix time in ms at which the first offending row was sent or seen, or else at which the step failed. */
   readonly momentMs: number;
-  /** Sends around that moment, in their order. */
+  /** The sends around that moment, in order. */
   readonly rows: readonly Attempt[];
-  /** Keys of the offending messages among them. */
+  /** The keys of the offending messages. */
   readonly offending: ReadonlySet<string>;
 }
 
@@ -32,7 +32,7 @@ export function failureOf(scenario: ScenarioResult, evidence: Evidence | null): 
   return { step, violation, momentMs, rows, offending };
 }
 
-/** Rows of violations name messages by `key`, or by the two that were found at one place. */
+/** A violation's row refers to messages by `key`, or by `firstKey` and `laterKey` for two messages at one offset. */
 function keysOf(row: object): string[] {
   const { key, firstKey, laterKey } = row as { key?: unknown; firstKey?: unknown; laterKey?: unknown };
   return [key, firstKey, laterKey].filter((value) => typeof value === 'string');

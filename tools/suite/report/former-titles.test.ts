@@ -7,7 +7,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { builtInScenarios } from './scenario-ids.ts';
 import { keyEach } from './scenario-names.ts';
 
-test('scenarios of an old report get their ids, also where two had the same title', () => {
+test('scenarios in an old report get their ids, even if two had the same title', () => {
   const uri = 'features/replication/acknowledgement.feature';
   const old = [60, 45].map((line) => ({ uri, line, name: 'a slave freezes' }));
   assert.deepEqual(

@@ -67,7 +67,7 @@ function assess(result: ScenarioResult, known: Partial<KnownIssue>, releases = t
 
 const inRole = (role: string, version: string, original = true) => [{ role, version, original }];
 
-test('a failure deviates in the scenario and at the step that the issue names, and only there', () => {
+test('a failure is a known issue only in the scenario, step and mode that the issue names', () => {
   const failed = scenario('CTL-DSN-01', 'fail', step('traffic', null, 'Action'), broken);
   const known = assess(failed, { shows: [shown] });
   assert.equal(known.verdict, 'deviates');
@@ -82,7 +82,7 @@ test('a failure deviates in the scenario and at the step that the issue names, a
   assert.equal(assess(exited, { shows: [shown] }).verdict, 'fail');
 });
 
-test('an issue is one of its releases, in its role', () => {
+test('an issue applies only to its affected releases and its role', () => {
   const verdictOn = (releases: readonly TargetRelease[]) =>
     assess(scenario('CTL-DSN-01', 'fail', broken), { shows: [shown] }, releases).verdict;
   assert.equal(verdictOn(inRole('broker', '5.1.4')), 'deviates');
@@ -91,7 +91,7 @@ test('an issue is one of its releases, in its role', () => {
   assert.equal(verdictOn(inRole('namesrv', '5.3.3')), 'fail');
 });
 
-test('an old release that runs beside the tested one is known for issues of DLedger groups alone', () => {
+test('an old release that runs alongside the tested one contributes only its DLedger issues', () => {
   const verdictOn = (modes: KnownIssue['hits']['modes']) => {
     const own = { shows: [shown], affected: '<=4.9.8', hits: { modes, settings: {} } };
     const beside = { role: 'broker', version: '4.9.7', original: false, isBeside: true };
@@ -101,7 +101,7 @@ test('an old release that runs beside the tested one is known for issues of DLed
   assert.equal(verdictOn(['dledger', 'controller']), 'fail');
 });
 
-test('keys that are not found after a kill are an issue of DLedger only where a broker ran as one', () => {
+test('a failed key lookup after a kill is credited to the DLedger issue only if a broker ran in DLedger mode', () => {
   const failed = scenario(
     'CTL-DSN-01',
     'fail',
@@ -118,7 +118,7 @@ test('keys that are not found after a kill are an issue of DLedger only where a 
   assert.match(toldWith(false), /issues\/8007/);
 });
 
-test('what passes although the list of known issues says that it fails, fails', () => {
+test('a scenario fails if it passes although a known issue says that it must fail', () => {
   const passed = scenario('CTL-DSN-01', 'pass', step('no queue is lost', null));
   const verdictOn = (releases: readonly TargetRelease[], sometimes = false) =>
     assess(passed, { shows: [{ ...shown, sometimes }] }, releases).verdict;
@@ -131,7 +131,7 @@ test('what passes although the list of known issues says that it fails, fails', 
   assert.equal(assess({ ...passed, observations }, { shows: [shown] }).verdict, 'pass');
 });
 
-test('an issue that may hit any scenario is known by what a server logged and how the step failed', () => {
+test("an issue without named scenarios is recognized by a log line and the failure's signature", () => {
   const failed = scenario('CTL-CMP-01', 'fail', broken);
   const verdictOf = (log: string, id: string) =>
     assess(failed, { shows: [{ log, failure: [{ ...lost, id: [id] }] }] }, tested, ['started', 'cuts its log\nwaits'])
@@ -141,7 +141,7 @@ test('an issue that may hit any scenario is known by what a server logged and ho
   assert.equal(verdictOf('waits[^]*cuts', 'queues-kept'), 'fail');
 });
 
-test('the end of a process is known by a log too, told by a step and again by the hook; beside another failure it fails', () => {
+test('a process exit reported by both a step and the hook is a known issue, unless another failure accompanies it', () => {
   const ended = step('the master starts', new ProcessExit('code 255.'));
   const again = { ...ended, kind: 'Hook' };
   const verdictOf = (...steps: readonly StepResult[]) =>
@@ -181,7 +181,7 @@ test('the tag of an issue is not enough to credit a failure to it', () => {
   assert.equal(assess(scenario('CTL-REG-01', 'fail', broken), regression).verdict, 'fail');
 });
 
-test('of several issues the one that names the step is told, then the one that a log shows', () => {
+test('an issue that names the scenario takes precedence over one that matches by log line', () => {
   const byLog = { ...issue, title: 'By log.', shows: [{ log: '', failure: [lost] }] };
   const byStep = { ...issue, title: 'By step.', shows: [shown] };
   const told = (...known: readonly KnownIssue[]) =>
@@ -191,14 +191,14 @@ test('of several issues the one that names the step is told, then the one that a
   assert.match(told(regression, byLog)!, /^By log/);
 });
 
-test('the tag stands for the scenarios of every regression', () => {
+test('the @regression tag expands to the tags of all regressions', () => {
   const each = regressions().map(({ requirement }) => `@${requirement}`);
   assert.deepEqual(each.slice(0, 2), ['@CTL-REG-01', '@CTL-REG-02']);
   assert.equal(withRegressionTags('@regression and not @slow'), `(${each.join(' or ')}) and not @slow`);
   assert.equal(withRegressionTags('@regressions'), '@regressions');
 });
 
-test('the table says what the list of known issues says, and what was seen', () => {
+test('the regression table shows the expected and the observed state of each regression', () => {
   const listed = [
     regression,
     { ...regression, requirement: 'CTL-REG-04', affected: '5.4.0', fixed: null, sometimes: true },

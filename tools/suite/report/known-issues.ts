@@ -6,32 +6,32 @@ import { failedSteps, failureOf, worstVerdict } from './decide.ts';
 import type { ScenarioResult } from './types.ts';
 import { tableLines } from '../../base/text/table.ts';
 
-/** The release of a role in one run: `5.3.3`, and whether it is the original and not a build of somebody's. */
+/** The release that runs one role. `original` is true for Apache's own release, and false for a custom build. */
 export interface TargetRelease {
   readonly role: string;
   readonly version: string;
   readonly original: boolean;
-  /** It has the DLedger groups of a run, and is not tested for anything else. */
+  /** The release runs only the DLedger groups alongside the tested one, so only its DLedger issues apply. */
   readonly isBeside?: boolean;
 }
 
-/** An issue that a release of the run has. */
+/** A known issue that affects a release of the run. */
 export type IssueHere = KnownIssue & {
-  /** A scenario that the issue always makes fail, and that passes, proves a mistake in the issue's file. */
+  /** If true, a scenario that the issue always breaks must fail. If it passes, the issue's file is wrong. */
   readonly mustShow: boolean;
-  /** The release is newer than all that were checked, or is somebody's own build, so the issue may have been fixed in it. */
+  /** The release is newer than all that were checked, or is a custom build, so the issue may have been fixed in it. */
   readonly isPresumed: boolean;
 };
 
-/** An issue with an id of its own among the requirements. */
+/** A known issue that has its own requirement id. */
 export type Regression = KnownIssue & { readonly requirement: string };
 
-/** Those of a run; a release in another role, or beside one of another kind, has its own. */
+/** The issues that affect the tested releases in their roles. */
 export function issuesOf(issues: readonly KnownIssue[], tested: readonly TargetRelease[]): IssueHere[] {
   return issues.flatMap((issue) => {
     const release = affectedRelease(issue, tested);
     if (release === undefined) return [];
-    // Of releases before the first one on which it was seen, only the source was read.
+    // For releases older than the first on which the issue was observed, the only evidence is the source code.
     const wasSeen = issue.seen.some((version) => lte(version, release.version));
     const isPresumed = !release.original || !satisfies(release.version, issue.affected);
     return [{ ...issue, mustShow: wasSeen && !isPresumed, isPresumed: isPresumed && release.isBeside !== true }];
@@ -80,9 +80,12 @@ function credited(
   return { ...result, verdict: 'deviates', deviation, knownIssue: cause.id, knownIssues: ids };
 }
 
-/** Of a scenario that passed. It fails if an issue must show in it, because the issue's file is then wrong. */
+/**
+ * Checks a passed scenario against the issues that should have failed it. It fails if one must show, because that
+ * issue's file is then wrong.
+ */
 function withAbsentIssues(result: ScenarioResult, issues: readonly IssueHere[]): ScenarioResult {
-  // Deadlines were longer on a starved machine, so what comes too late on a quiet one may have been in time.
+  // Deadlines are extended on a starved machine, so an issue that causes a timeout may not have shown.
   if (result.observations.some(({ what }) => what === 'starved')) return result;
   const absent = issues.filter(({ shows = [] }) =>
     shows.some((shown) => !shown.sometimes && namesScenario(shown, result)),
@@ -96,20 +99,20 @@ function withAbsentIssues(result: ScenarioResult, issues: readonly IssueHere[]):
   return absentIssues.length === 0 ? result : { ...result, absentIssues };
 }
 
-/** In the order of their ids. */
+/** The known issues that have a requirement id, sorted by that id. */
 export function regressions(): Regression[] {
   return knownIssues()
     .filter((issue): issue is Regression => issue.requirement !== undefined)
     .sort((a, b) => a.requirement.localeCompare(b.requirement));
 }
 
-/** The expression with `@regression` standing for the scenarios of every one. */
+/** Expands `@regression` in a tag expression to the tags of all regressions. */
 export function withRegressionTags(expression: string): string {
   const each = regressions().map(({ requirement }) => `@${requirement}`);
   return expression.replaceAll(/@regression\b/g, `(${each.join(' or ')})`);
 }
 
-/** Which of them a run saw, one line each. `text` of a requirement comes from the caller. */
+/** Formats a line per regression, with whether the run saw it. @param text looks up a requirement's text */
 export function renderRegressions(
   results: readonly ScenarioResult[],
   listed: readonly Regression[],

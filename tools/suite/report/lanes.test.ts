@@ -23,7 +23,7 @@ const scenario = {
 
 const lanes = (timeline: readonly Timed[]) => new Map(lanesOf(scenario, timeline).map((lane) => [lane.label, lane]));
 
-test('the axis ends with the last step that was run: what follows is the clean-up', () => {
+test('the time axis ends with the last executed step, before the cleanup', () => {
   assert.deepEqual(spanOf(scenario), { fromMs: 1000, toMs: 6000 });
   const steps = lanes([]).get('steps')!;
   assert.deepEqual(
@@ -35,7 +35,7 @@ test('the axis ends with the last step that was run: what follows is the clean-u
   );
 });
 
-test('a process starts, runs, freezes, is killed, and what the clean-up does to it is not shown', () => {
+test('a process lane shows starting, running, paused and killed states, but not the cleanup', () => {
   const process = 'broker-a-0';
   const seen = [
     ['started', 1100],
@@ -69,7 +69,7 @@ test('a process starts, runs, freezes, is killed, and what the clean-up does to 
   );
 });
 
-test('master, epoch and set change when the record does, and one fault over many links is one bar', () => {
+test("master and SyncStateSet bars follow the controller's records, and one fault on many links is one bar", () => {
   const record = (atMs: number, master: string, masterEpoch: number, syncStateSetEpoch: number, inSync: string[]) => {
     return {
       kind: 'record' as const,
@@ -118,7 +118,7 @@ test('master, epoch and set change when the record does, and one fault over many
   );
 });
 
-test('sends count by their end; what is answered behind the axis counts without a place', () => {
+test('sends are counted by outcome, and responses after the end of the axis count only in the totals', () => {
   const send = (outcome: string, answeredMs: number) => ({ outcome, answeredMs });
   const attempts = [
     send('SEND_OK', 0),
@@ -132,7 +132,7 @@ test('sends count by their end; what is answered behind the axis counts without 
   assert.deepEqual(columns, { acknowledged: [1, 1], warned: [1, 0], refused: [0, 1], unknown: [0, 0] });
 });
 
-test('several groups have lanes of their own', () => {
+test('each broker group has its own lanes', () => {
   const record = (group: string, master: string, atMs: number) => {
     return {
       kind: 'record' as const,

@@ -7,18 +7,18 @@ import {
 } from '../../lab/run/timeline.ts';
 import type { ScenarioResult } from './types.ts';
 
-/** From when to when a timeline is drawn, ms since the epoch. */
+/** A time range, as Unix time in ms. */
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
 export interface Bar extends Span {
-  /** What it shows, for style: `step`, `runs`, `frozen`, `cut` … */
+  /** The CSS class, such as `step`, `runs`, `frozen` or `cut`. */
   readonly kind: string;
-  /** Shown on it where there is room. */
+  /** Shown on the bar if there is room. */
   readonly label: string;
-  /** The whole sentence. */
+  /** The full description, for the tooltip. */
   readonly text: string;
 }
 
@@ -34,14 +34,14 @@ export interface Lane {
   readonly marks: readonly Mark[];
 }
 
-/** A scenario's clean-up kills everything: its timeline ends where its last step did. */
+/** A scenario's timeline ends with its last step, which hides the kills of the cleanup. */
 export function spanOf({ startedMs, durationMs, steps }: ScenarioResult): Span {
   const executed = steps.filter(({ kind, status }) => kind !== 'Hook' && status !== 'SKIPPED');
   const toMs = executed.at(-1)?.endedMs ?? startedMs + durationMs;
   return { fromMs: startedMs, toMs: Math.max(toMs, startedMs + 1) };
 }
 
-/** What happened in a scenario, on one axis: steps, who was master, the SyncStateSet, routes, processes, cuts. */
+/** Builds a scenario's timeline lanes: steps, master, SyncStateSet, routes, processes and link faults. */
 export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[]): Lane[] {
   const span = spanOf(scenario);
   const within = timeline.filter(({ atMs }) => atMs < span.toMs);
@@ -61,7 +61,7 @@ export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[]): L
   return lanes.filter(({ bars, marks }) => bars.length + marks.length > 0);
 }
 
-/** Lanes of each broker group; with several of them the labels name the group. */
+/** Builds the lanes of each broker group. With several groups, the labels include the group's name. */
 function ofGroups<E extends { readonly group: string }>(events: readonly E[], lanesOf: (own: E[]) => Lane[]): Lane[] {
   const groups = byName(events, ({ group }) => group);
   return groups.flatMap(([group, own]) =>
@@ -149,15 +149,15 @@ function processBar(name: string, kind: string, fromMs: number, toMs: number): B
   return { fromMs, toMs, kind, label, text: `${name} ${kind === 'frozen' ? 'is paused' : kind}` };
 }
 
-/** What a fault does to a link, by its name in the timeline. */
+/** Display text for each link fault, by its name in the timeline. */
 const linkWords: Readonly<Record<string, string>> = {
   blackholed: 'drop everything',
   frozen: 'stalled',
   slowed: 'slow',
 };
-/** Cuts that come within this time are one fault over many links. */
+/** Link faults that start and end within this time of each other are drawn as one. */
 const togetherMs = 700;
-/** Cuts that overlap stand below each other, up to so many. */
+/** The most lanes for overlapping link faults. */
 const cutLanesMax = 4;
 
 function cutLanes(links: readonly Timed<LinkEvent>[], span: Span): Lane[] {
@@ -204,13 +204,13 @@ function near(a: Span, b: Span): boolean {
   return Math.abs(a.fromMs - b.fromMs) <= togetherMs && Math.abs(a.toMs - b.toMs) <= togetherMs;
 }
 
-/** Joins neighbours of one state; the last lasts until the end of the span. */
+/** Merges consecutive events with the same state into periods. The last one lasts until the end of the span. */
 function stretches<E extends Timed>(events: readonly E[], stateOf: (event: E) => string, span: Span) {
   const changes = events.filter((event, i) => i === 0 || stateOf(event) !== stateOf(events[i - 1]!));
   return changes.map((first, i) => ({ first, fromMs: first.atMs, toMs: changes[i + 1]?.atMs ?? span.toMs }));
 }
 
-/** In the order in which the names appear, servers sorted by name. */
+/** Groups events by name, sorted by name. */
 function byName<E>(events: readonly E[], nameOf: (event: E) => string): [string, E[]][] {
   const groups = Map.groupBy(events, nameOf);
   return [...groups].sort(([a], [b]) => a.localeCompare(b));

@@ -13,7 +13,7 @@ async function excerpt(lines: readonly string[], momentMs: number) {
   return logExcerpt(folder.path, 'a.log', momentMs);
 }
 
-test('JSON lines are cut around the moment and read as text', async () => {
+test('a JSON log is excerpted around the failure and formatted as text', async () => {
   const lines = Array.from({ length: 100 }, (_, i) =>
     JSON.stringify({ level: 40, time: new Date(noon + i * 1000).toISOString(), pid: 1, msg: `m${i}`, i }),
   );
@@ -23,7 +23,7 @@ test('JSON lines are cut around the moment and read as text', async () => {
   assert.deepEqual([before, after, before + after + shown.length], [23, 43, 100]);
 });
 
-test('lines of a JVM by the time of day; lines without one belong to the line before', async () => {
+test('Java log lines are located by time of day, and lines without a time stay with the previous line', async () => {
   const lines = ['12:00:00.000 WARN a', '12:00:01.000 ERROR b', '  at Some.class', '12:00:09.000 INFO c'];
   const { lines: shown } = await excerpt(lines, noon + 2000);
   assert.deepEqual(shown, lines);
@@ -31,7 +31,7 @@ test('lines of a JVM by the time of day; lines without one belong to the line be
   assert.equal((await excerpt(many, noon + 2000)).after, 14);
 });
 
-test('the time of day is that next to the moment, also around midnight', async () => {
+test('a time of day resolves to the date nearest the failure, even around midnight', async () => {
   const before = Array.from({ length: 40 }, (_, i) => `23:59:${i + 10}.000 INFO m${i}`);
   const after = Array.from({ length: 20 }, (_, i) => `00:00:${i + 10}.000 INFO n${i}`);
   const midnight = noon + 12 * 3_600_000;
@@ -39,7 +39,7 @@ test('the time of day is that next to the moment, also around midnight', async (
   assert.match((await excerpt([...before, ...after], midnight - 15_500)).lines.at(-7)!, /m34$/);
 });
 
-test('lines of a distribution by date and time in China', async () => {
+test("a distribution's log lines are located by date and time in GMT+8", async () => {
   const at = (second: number) =>
     new Date(noon + second * 1000 + 8 * 3_600_000).toISOString().slice(0, 19).replace('T', ' ');
   const lines = Array.from({ length: 60 }, (_, i) => `${at(i)} INFO main - m${i}`);
@@ -47,7 +47,7 @@ test('lines of a distribution by date and time in China', async () => {
   assert.match(shown.at(-7)!, /m40$/);
 });
 
-test('a log without any time is shown by its end, half a JSON line as it is', async () => {
+test('a log without timestamps shows its end, and a truncated JSON line is shown unchanged', async () => {
   const lines = [...Array.from({ length: 90 }, (_, i) => `line ${i}`), '{"level":40,"ti'];
   const { lines: shown } = await excerpt(lines, noon);
   assert.equal(shown.at(-1), '{"level":40,"ti');

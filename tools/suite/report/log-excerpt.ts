@@ -5,20 +5,20 @@ import { endOfFile } from '../../lab/machine/file-part.ts';
 export interface LogExcerpt {
   readonly file: string;
   readonly lines: readonly string[];
-  /** Lines of the file before and after these. */
+  /** The number of lines before and after the excerpt. */
   readonly before: number;
   readonly after: number;
 }
 
-/** What was written up to the moment explains it; a few lines behind show what came of it. */
+/** The lines before the failure explain it, and a few lines after it show the effect. */
 const linesBefore = 28;
 const linesAfter = 6;
 const lineLengthMax = 260;
-/** Of a log that somebody has flooded the last part. */
+/** Only this much of the end of a huge log is read. */
 const bytesMax = 32 * 1024 * 1024;
 const dayMs = 24 * 3_600_000;
 
-/** @param momentMs ms since the epoch; the end of the log when none of its lines has a time */
+/** @param momentMs Unix time in ms. If no line has a timestamp, the excerpt is the end of the log. */
 export function logExcerpt(folder: string, file: string, momentMs: number): LogExcerpt {
   const lines = endOfFile(path.join(folder, file), bytesMax).trimEnd().split('\n');
   const later = lines.findIndex((line) => (timeOf(line, momentMs) ?? 0) > momentMs);
@@ -29,8 +29,8 @@ export function logExcerpt(folder: string, file: string, momentMs: number): LogE
 }
 
 /**
- * When a line was written: JSON lines of the reference say the instant, lines of Java the time of day, and those that the
- * logging configuration of a distribution makes date and time in China.
+ * Parses a line's timestamp: an ISO time in the JSON lines of Switchlab's own server, a time of day in Java's console
+ * output, or a date and time in GMT+8 in a distribution's log files.
  */
 function timeOf(line: string, momentMs: number): number | null {
   const instant = /"time":"([^"]+)"/.exec(line)?.[1];
@@ -43,7 +43,7 @@ function timeOf(line: string, momentMs: number): number | null {
   return sameDay + Math.round((momentMs - sameDay) / dayMs) * dayMs;
 }
 
-/** A JSON line as `12:00:01.234 warn text {"field":1}`; others as they are. */
+/** Formats a JSON line as `12:00:01.234 warn text {"field":1}`, and truncates long lines. */
 function readable(line: string): string {
   const text = line.startsWith('{"level"') ? fromJson(line) : line;
   return text.length > lineLengthMax ? `${text.slice(0, lineLengthMax)} …` : text;
@@ -66,6 +66,6 @@ function fromJson(line: string): string {
     const rest = Object.keys(fields).length > 0 ? ` ${JSON.stringify(fields)}` : '';
     return `${String(time).slice(11, 23)} ${levels[Number(level)] ?? String(level)} ${String(msg)}${rest}`;
   } catch {
-    return line; // the last line of a process that was killed may be half a line
+    return line; // a killed process can leave a partial last line
   }
 }

@@ -11,12 +11,12 @@ export interface FoundRun {
   readonly folder: string;
 }
 
-/** What all shards of a run have in common. */
+/** The fields that must be equal in all shards of a run. */
 const shared = ['schema', 'target', 'guest', 'roles', 'labDefect', 'profile', 'seed', 'selection', 'versions'] as const;
 
 /**
- * One report of all shards of a run. Throws `SetupError` when they are not all shards of one run, each there once: a report
- * that lacks one would look whole.
+ * Merges the reports of a run's shards. Throws `SetupError` unless every shard is given exactly once, because a report
+ * with a missing shard would look complete.
  */
 export function mergeReports(reports: readonly RunReport[], run: string): RunReport {
   const [first] = reports;
@@ -45,12 +45,12 @@ export function mergeReports(reports: readonly RunReport[], run: string): RunRep
   };
 }
 
-/** Each machine breaks links with what it has. */
+/** A field's value for comparison. The link server is ignored, because it may differ between machines. */
 function textOf(report: RunReport, key: (typeof shared)[number]): string | undefined {
   return JSON.stringify(key === 'versions' ? { ...report.versions, links: undefined } : report[key]);
 }
 
-/** Throws `SetupError` unless these are all shards of something, each once. */
+/** Throws `SetupError` unless the reports form a complete set of shards without duplicates. */
 export function assertAllShards(reports: readonly Pick<RunReport, 'run' | 'shard'>[]): void {
   const whole = reports.find(({ shard }) => shard === null);
   if (whole) throw new SetupError(`${whole.run} is not a shard: run it with --shard i/n, or pass only shards.`);
@@ -66,7 +66,7 @@ export function assertAllShards(reports: readonly Pick<RunReport, 'run' | 'shard
   if (indexes.length > of) throw new SetupError(`A shard was given twice: ${indexes.join(', ')} of ${of}.`);
 }
 
-/** Copies what the shards left into the folder of the merged run. */
+/** Copies the shards' evidence, messages and settings into the folder of the merged run. */
 export function joinEvidence(runs: readonly FoundRun[], runFolder: string): void {
   for (const { folder, report } of runs) {
     const evidence = path.join(folder, 'scenarios');

@@ -6,11 +6,11 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { MessageStream, readScenarioResults } from './messages.ts';
 import { observationMediaType, overloaded } from './types.ts';
 
-test('a title may have any letter, and half a line at the end says nothing', async () => {
+test('a title may contain a Unicode line separator, and a partial last line is ignored', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'messages.ndjson');
   assert.deepEqual(readScenarioResults(file), []);
-  // A separator of lines to some readers; it comes with text that is copied from a page.
+  // Some line readers split at U+2028, which can come with text copied from a web page.
   const name = 'first\u2028second';
   const pickle = { id: 'p', uri: 'a.feature', name, astNodeIds: ['s'], tags: [], steps: [] };
   const lines = [{ pickle }, { testCase: { id: 'c', pickleId: 'p', testSteps: [] } }].map((one) => JSON.stringify(one));

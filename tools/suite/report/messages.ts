@@ -14,12 +14,12 @@ import { verdictOfFailure, wasOverloaded } from './verdict-of-error.ts';
 import { describeMistake, isMistake } from './wrong-feature.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 
-/** In the folder of a run: the Cucumber messages of its scenarios, one JSON envelope a line. */
+/** The file in a run's folder that holds its Cucumber messages, one JSON envelope per line. */
 export const messagesFile = 'messages.ndjson';
-/** Likewise, of those that failed and were run again. */
+/** The Cucumber messages of the reruns. */
 export const messagesAgainFile = 'messages-again.ndjson';
 
-// The parts of the Cucumber message stream that a verdict is made of (protocol 32, one JSON envelope a line).
+// The parts of Cucumber's message protocol (version 32) that verdicts need.
 interface Timestamp {
   readonly seconds: number;
   readonly nanos: number;
@@ -104,7 +104,7 @@ export class MessageStream {
   readonly #observations = new Map<string, Observation[]>();
   /** By `stepKey`. */
   readonly #failures = new Map<string, FailureDetails>();
-  /** What ended the runner before its time. */
+  /** The error that stopped the runner early, if any. */
   #exception: string | null = null;
 
   add(envelope: MessageEnvelope): void {
@@ -126,7 +126,7 @@ export class MessageStream {
       this.#failures.set(stepKey(attachment), JSON.parse(attachment.body) as FailureDetails);
   }
 
-  /** What one start of a scenario came to by now. */
+  /** The result so far of one started scenario. */
   resultOf(testCaseStartedId: string): ScenarioResult {
     return this.#result(this.#started.get(testCaseStartedId)!);
   }
@@ -166,7 +166,7 @@ export class MessageStream {
     return { ...result, verdict: 'pass', failure: null };
   }
 
-  /** Of a scenario whose turn never came; what was run adds what it came to. */
+  /** The result of a scenario that never started. `#result` builds on it for those that did. */
   #notRun({ pickleId }: NonNullable<MessageEnvelope['testCase']>): ScenarioResult {
     const pickle = this.#pickles.get(pickleId)!;
     const place = this.#places.get(pickle.astNodeIds[0]!) ?? { feature: pickle.uri, rule: '' };
@@ -223,7 +223,7 @@ export class MessageStream {
     };
   }
 
-  /** Nothing for a step that passed, and for messages of earlier versions, which have no such attachment. */
+  /** The failure details that a step attached. Empty for a passed step, and for messages of earlier versions. */
   #detailsOf(step: StepFinished): { readonly failureDetails?: FailureDetails } {
     const { exception } = step.testStepResult;
     if (exception !== undefined && isMistake(exception))

@@ -6,7 +6,7 @@ import { plainFailure } from './plain-failure.ts';
 // The texts are as released versions wrote them. Do not adapt them to today's messages.
 const stack = '\n    at until (until.ts:1:1)';
 
-test('an old timeout has its wait, the load, the failover before it and its phase', () => {
+test('an old timeout message is parsed into its wait, machine load, preceding failover and audit phase', () => {
   const failure = oldFailure(
     'ConditionFailure: a master is elected: not within 15 s, stretched to 21 s because the machine was busy: timers were 1.2 s late. ' +
       'Last seen: {"master":null}\nThat was after the last step, when all servers restart.\n' +
@@ -32,7 +32,7 @@ test('an old timeout has its wait, the load, the failover before it and its phas
   );
 });
 
-test('other old failures have their kinds', () => {
+test('other old failure messages are classified by kind', () => {
   const kinds = {
     'ConditionFailure: nobody takes over: no longer. Seen: broker-a-1': 'lapse',
     'ConditionFailure: There was a master switch that no step asked for: b took over from a for epoch 2.': 'failover',
@@ -52,7 +52,7 @@ test('an old violation is split into its summary and its rows', () => {
   });
 });
 
-test('an old violation with a count of one has its singular', () => {
+test('an old violation with a count of one gets a singular form', () => {
   const texts = [
     '1 times a master sent a group back',
     '1 messages are lost: {"key":"1"}',

@@ -60,7 +60,10 @@ export function withOldExit(event: Timed): Timed {
   return event.kind === 'process' && event.what.startsWith('ended') ? { ...event, isExit: true } : event;
 }
 
-/** @param deviation in version 0.1.0, `CTL-REG-01, >=5.3.2 <=5.3.3, fixed in 5.3.4 (#9403)`. Null for any other. */
+/**
+ * Parses a deviation of version 0.1.0, such as `CTL-REG-01, >=5.3.2 <=5.3.3, fixed in 5.3.4 (#9403)`. Null for other
+ * formats.
+ */
 export function oldDeviation(deviation: string): { requirement: string; releases: string } | null {
   const [, requirement, rest] = /^(CTL-REG-\d+), ([^]*)$/.exec(deviation) ?? [];
   if (requirement === undefined) return null;
@@ -95,7 +98,9 @@ const faultsByText: Readonly<Record<string, FaultName>> = {
 };
 const faultStep = new RegExp(`^(.+?) (${Object.keys(faultsByText).join('|')})(?: together)?(?: for (\\d+) ms)?$`);
 
-/** @param step of a campaign's action without `kind`. One that is not recognized is run as it is written. */
+/**
+ * Parses the step text of a campaign action without `kind`. An unrecognized step becomes a command and is run verbatim.
+ */
 export function oldAction(step: string) {
   const [, who, text, ms] = faultStep.exec(step) ?? [];
   if (who !== undefined) {

@@ -2,7 +2,7 @@ import { type FailedWait, type FailureDetails, failoverText } from '../../base/f
 import { waitedText } from '../../base/waiting/fair-deadline.ts';
 import { readableJson, readableMessage, shortened, withoutData } from './readable-json.ts';
 
-/** What a failed step said, for people. The whole text stays in `report.json`. */
+/** A step's failure in readable form. `report.json` keeps the full text. */
 export interface PlainFailure {
   /** What should have been true, as a clause; null if neither the message nor the context says it. */
   readonly expected: string | null;
@@ -10,21 +10,21 @@ export interface PlainFailure {
   readonly seen: string;
   /** `Expected that …, but ….`, and any further sentences. */
   readonly text: string;
-  /** What was received or logged, as it was; null when there is nothing more. */
+  /** The raw response or log text, or null if there is none. */
   readonly data: string | null;
 }
 
-/** What the scenario adds to the message. */
+/** Context from the scenario that completes a failure's message. */
 export interface FailureContext {
   /** For a message that does not state an expectation itself. */
   readonly expected?: string;
-  /** ` when the master is killed`. */
+  /** The circumstance, such as ` when the master is killed`. */
   readonly when?: string;
   /** Precedes a message that may not be a clause: `the check failed: `. */
   readonly lead?: string;
 }
 
-/** Cucumber's word for a step that never ran. */
+/** Messages for the Cucumber statuses of steps that could not run. */
 const stepStates: Readonly<Record<string, string>> = {
   UNDEFINED: 'No such step exists.',
   AMBIGUOUS: 'Several steps match this text.',
@@ -43,7 +43,9 @@ export function plainFailure(failure: FailureDetails, context: FailureContext = 
   return { expected, seen, text: [first, ...circumstances(failure)].join(' '), data };
 }
 
-/** Without a wait or a preceding failover, the message itself says that the machine was busy. */
+/**
+ * Sentences about a preceding failover or a busy machine. Other failures mention a busy machine in their own message.
+ */
 function circumstances({ kind, wait, busy, failover }: FailureDetails): string[] {
   if (failover !== undefined && kind !== 'failover')
     return [`This was preceded by ${failoverText(failover)}${busy === undefined ? '' : `, while ${busy}`}.`];
@@ -73,7 +75,7 @@ function ofLastPoll({ last, lastIsJson }: FailedWait): string {
   return `the last poll reported: ${shortened(readableMessage(line), errorLengthMax)}`;
 }
 
-/** Names such as `broker-a-0` and `electMaster` stay as they are. */
+/** Capitalizes the first word, unless it is a name such as `broker-a-0` or `electMaster`. */
 export function capital(text: string): string {
   return /^[a-z]+(?=[ ,:]|$)/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }

@@ -3,11 +3,11 @@
 /** Where JSON begins in a message. */
 const jsonStart = /:? (?=\{"|\[[[{"\d])/;
 const token = /"((?:[^"\\]|\\.)*)"(:?)|\[\]|\{\}|\bnull\b|,(?! )|[{}]/g;
-/** Instants, in ms since 1970, mean nothing to a reader. */
+/** Matches Unix timestamps, which are removed because they mean nothing to a reader. */
 const instant = /"\w+Ms":\d{13},|,"\w+Ms":\d{13}/g;
 const plainTokens: Readonly<Record<string, string>> = { ',': ', ', '{': '(', '}': ')' };
 
-/** A message and the rows in JSON that it ends with: `2 messages are lost: {"key":"1"}; {"key":"2"}`. */
+/** Splits a message from its trailing JSON rows, as in `2 messages are lost: {"key":"1"}; {"key":"2"}`. */
 export function withoutData(message: string): readonly [text: string, data: string | null] {
   const at = jsonStart.exec(message);
   return at === null ? [message, null] : [message.slice(0, at.index), message.slice(at.index + at[0].length)];
@@ -21,13 +21,13 @@ export function readableJson(json: string): string {
   );
 }
 
-/** The same for JSON in the middle or at the end of a sentence. */
+/** Applies `readableJson` to the JSON in a message. */
 export function readableMessage(message: string): string {
   const [, data] = withoutData(message);
   return data === null ? message : message.slice(0, -data.length) + shortened(readableJson(data));
 }
 
-/** A longer value is left to the data of a report. */
+/** Longer values are truncated in sentences. The report's raw data has them in full. */
 export const valueLengthMax = 160;
 
 export function shortened(text: string, lengthMax = valueLengthMax): string {

@@ -28,7 +28,7 @@ const step = (kind: string, text: string, failure?: FailureDetails): StepResult 
 
 const assertion = (message: string) => new ConditionFailure(message).details;
 
-/** One that fails in this way at a `Then` after the kill of a master. */
+/** A scenario that fails with these details at a `Then` step, after the master is killed. */
 function failing(promise: string, failure: FailureDetails, violations: readonly Violation[] = []): ScenarioResult {
   const steps = [step('Context', 'a group'), step('Action', 'the master is killed'), step('Outcome', promise, failure)];
   const place = { uri: 'f.feature', line: 1, feature: 'f', rule: 'r', name: 'n', requirements: [], tags: [] };
@@ -46,12 +46,12 @@ function failing(promise: string, failure: FailureDetails, violations: readonly 
   };
 }
 
-/** The same failure in the final audit, or in another kind of step. */
+/** Moves the failure to the final audit, or to another kind of step. */
 function inStep(kind: string, scenario: ScenarioResult): ScenarioResult {
   return { ...scenario, steps: [...scenario.steps.slice(0, -1), { ...scenario.steps.at(-1)!, kind }] };
 }
 
-test('a wait says what it expected and what it saw, and keeps the raw value apart', async () => {
+test("a timeout's reason states what was expected and seen, and keeps the raw value separate", async () => {
   const refusal = { outcome: 'refused', code: 2, remark: 'in-sync replicas not enough' } as Attempt;
   const failure = await neverTrue('sends end with SEND_OK', [refusal, refusal], describeSends);
   const scenario = failing('sends are acknowledged', failure);
@@ -62,7 +62,7 @@ test('a wait says what it expected and what it saw, and keeps the raw value apar
   assert.equal(reasonFor(scenario)!.data, `Last seen: ${JSON.stringify([refusal, refusal])}`);
 });
 
-test('a condition that had to stay true is not negated', async () => {
+test('the reason for a condition that had to stay true quotes it without negation', async () => {
   const promise = 'no other replica becomes master';
   const scenario = failing(promise, await noLongerTrue(promise, 'broker-a-1', (name) => `${name} did`));
   assert.equal(reasonOf(scenario), `Expected that ${promise} when the master is killed, but broker-a-1 did.`);
@@ -91,7 +91,7 @@ test('a description that throws does not hide the failure', async () => {
   assert.equal(plainFailure(failure).text, 'Expected that it is so, but the last poll returned 3.');
 });
 
-test('a wait can word its condition for reports, and a busy machine comes second', async () => {
+test("a wait can override its condition's wording, and machine load is mentioned last", async () => {
   const machine = { stretch: () => 2, since: () => null };
   const deadline = { ...briefly, machine, expected: 'the set contains a' };
   const failure = await failureOf(
@@ -109,7 +109,7 @@ test('a wait can word its condition for reports, and a busy machine comes second
   );
 });
 
-test('a message is not cut at a value, and logs are no part of it', () => {
+test('a reason keeps values in the middle of a message, and leaves out log lines', () => {
   const epochs = assertion('The epoch list should begin with [[1,0],[2,9]], and is [[1,0]].');
   assert.equal(
     reasonOf(failing('it keeps its epochs', epochs)),
@@ -128,7 +128,7 @@ test('a message is not cut at a value, and logs are no part of it', () => {
   assert.equal(plainFailure(failureDetails('UNDEFINED')).text, 'No such step exists.');
 });
 
-test('an unexpected failover is the failure, or is named after it', () => {
+test('an unexpected failover is reported as the failure, or as having preceded it', () => {
   const failover = { from: 'a', to: 'b', masterEpoch: 2, atMs: 0 } as MasterSwitch;
   assert.equal(
     plainFailure(failoverFailure(failover, new ConditionFailure('Nothing is served.')).details).text,
@@ -140,7 +140,7 @@ test('an unexpected failover is the failure, or is named after it', () => {
   );
 });
 
-test('the answer of a run names the gravest failure, and when it happens', () => {
+test("a run's summary names the most severe failure and the action that led to it", () => {
   const one = failing('no other replica becomes master', assertion('it did'));
   const broken = violationsOf('no-acknowledged-loss', [{ key: 'a' }, { key: 'b' }], 'messages are not readable');
   const lost = failing('no message is lost', assertion('unused'), broken);
@@ -155,7 +155,7 @@ test('the answer of a run names the gravest failure, and when it happens', () =>
   assert.equal(reasonFor(lost)!.data, broken[0]!.text);
 });
 
-test('what breaks after the last step is told with its own moment', async () => {
+test("a failure in the final audit names the audit's phase", async () => {
   const inAudit = async (act: () => Promise<unknown>, broken?: readonly Violation[]) =>
     reasonOf(inStep('Hook', failing('', await failureOf(afterwards('all servers restart', act)), broken)));
   assert.equal(
@@ -188,7 +188,7 @@ test('what breaks after the last step is told with its own moment', async () => 
   );
 });
 
-test('a regression that its release is known for is told by what is promised', () => {
+test("a deviation in the format of version 0.1.0 is explained with its requirement's text", () => {
   const known = { ...failing('x', assertion('y')), verdict: 'deviates' as const };
   const deviation = 'CTL-REG-01, >=5.3.2 <=5.3.3, fixed in 5.3.4 (#9403)';
   assert.match(
@@ -197,7 +197,7 @@ test('a regression that its release is known for is told by what is promised', (
   );
 });
 
-test('a run in which nothing but known issues came out does not count what passed', () => {
+test('a run with only known issues does not report a count of passed scenarios', () => {
   const known = { ...failing('x', assertion('y')), verdict: 'deviates' as const };
   const passed = { ...known, verdict: 'pass' as const };
   assert.equal(sentence({ scenarios: [known] }), 'The scenario fails with a known issue.');

@@ -9,7 +9,7 @@ import { readableJson, valueLengthMax } from './readable-json.ts';
 import { readRequirements } from './requirements.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
-/** Why a scenario did not pass, for people. */
+/** A readable explanation of why a scenario did not pass. */
 export interface Reason extends PlainFailure {
   /**
    * What goes wrong, and when, without the details of one run: `acknowledged messages are lost when the master is killed`. Null where
@@ -39,7 +39,7 @@ export function failedStep({ steps, failure }: ScenarioResult): StepResult | nul
   return failed.find(({ message }) => message === failure) ?? failed[0] ?? null;
 }
 
-/** How grave a failure is: the lower, the graver. */
+/** Ranks a failure by its worst violation. Lower is more severe. */
 export function gravity({ broken }: { readonly broken: readonly { readonly check: string }[] }): number {
   const ranks = broken.map(({ check }) => Object.keys(brokenRules).indexOf(check)).filter((rank) => rank >= 0);
   return Math.min(Object.keys(brokenRules).length, ...ranks);
@@ -84,7 +84,10 @@ function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when:
   return { ...plain, text: plain.text + place, symptom: `the step “${step}” fails${context.when ?? ''}` };
 }
 
-/** The last action before the failure. A `When` reads on as it stands: it is a sentence in the present tense. */
+/**
+ * The clause ` when …` for the last action or audit phase before the failure. `When` steps are in the present tense, so
+ * they fit unchanged.
+ */
 function whenOf(scenario: ScenarioResult): string {
   const { steps } = scenario;
   const failed = failedStep(scenario);

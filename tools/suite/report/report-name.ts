@@ -2,7 +2,7 @@ import type { RunReport } from './types.ts';
 
 type Tested = Pick<RunReport, 'target' | 'roles' | 'guest' | 'labDefect' | 'titles'>;
 
-/** What a run tested, in words that no other kind of run shares: `apache:5.3.3, broker reference, beside apache:4.9.7`. */
+/** A unique name for the combination that a run tested: `apache:5.3.3, broker reference, beside apache:4.9.7`. */
 export function reportName({ target, roles, guest, labDefect, titles }: Tested): string {
   const named = (list: string) => withTitles(list, titles).join(',');
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => `${role} ${named(list)}`);
@@ -11,7 +11,7 @@ export function reportName({ target, roles, guest, labDefect, titles }: Tested):
   return [named(target), ...ofRoles, ...beside, ...broken].join(', ');
 }
 
-/** The same for people: `Apache RocketMQ 5.3.3 and 4.9.7`. */
+/** The display title of what a run tested: `Apache RocketMQ 5.3.3 and 4.9.7`. */
 export function reportTitle({ target, roles, guest, labDefect, titles }: Tested): string {
   const named = (list: string) => listTitle(withTitles(list, titles));
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => `${roleTitles[role] ?? role} ${named(list)}`);
@@ -32,7 +32,7 @@ const ownServers: Readonly<Record<string, string>> = {
   'reference:old': 'Switchlab’s own server in 4.9.7 mode',
 };
 
-/** Targets of a list as `--target` takes it. Files are called by what they say. */
+/** Splits a `--target` list, replacing the path of each target file with its title. */
 export function withTitles(list: string, titles: Tested['titles'] = {}): string[] {
   return list.split(',').map((item) => titles[item.trim()] ?? item);
 }

@@ -76,20 +76,20 @@ test('a table of examples without a row tests nothing', () => {
   assert.match(renderCoverage(coverage), /CTL-DEP-03 {3}three\n +MISSING/);
 });
 
-test('scenarios and reasons for all are whole', () => {
+test('coverage is complete when every requirement has a scenario or a reason', () => {
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin));
   assert.equal(isWhole(coverage), true);
   assert.match(renderCoverage(coverage), /3 of 4 have a scenario \(75 %\), .*1 untested with a reason, 0 are MISSING/);
 });
 
-test('an unknown tag is named with its file', () => {
+test('an unknown requirement tag is reported with its file', () => {
   const planted = gherkin.replace('@slow', '@CTL-DEP-99');
   const coverage = coverageOf(families, taggedScenarios('f.feature', planted));
   assert.equal(isWhole(coverage), false);
   assert.match(renderCoverage(coverage), /UNKNOWN TAG @CTL-DEP-99 in f\.feature/);
 });
 
-test('a requirement names the planted defects that its scenarios notice, or is unproved', () => {
+test('a requirement lists the planted defects that its scenarios detect, or is unproved', () => {
   const proofs = [{ name: 'forgets-all', proves: ['CTL-DEP-01'] }];
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin), proofs);
   const text = renderCoverage(coverage);
@@ -99,19 +99,19 @@ test('a requirement names the planted defects that its scenarios notice, or is u
   assert.match(text, /1 is proved/);
 });
 
-test('a requirement without scenario and reason is missing', () => {
+test('a requirement with neither a scenario nor a reason is reported as missing', () => {
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin.replace('@CTL-DEP-03', '')));
   assert.equal(isWhole(coverage), false);
   assert.match(renderCoverage(coverage), /CTL-DEP-03 {3}three\n +MISSING/);
 });
 
-test('a reason beside a scenario is stale', () => {
+test('a reason for having no scenario is stale once the requirement has one', () => {
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin.replace('@slow', '@CTL-DEP-04')));
   assert.equal(isWhole(coverage), false);
   assert.match(renderCoverage(coverage), /STALE REASON, it has a scenario: cannot be seen/);
 });
 
-test('an id must stand once, in its family, with the known keys', () => {
+test('a duplicate id, an id in the wrong family and unknown keys are rejected', () => {
   const entry = (family: string, ids: readonly string[]) =>
     `- family: ${family}\n  about: x\n  requirements: [${ids.map((id) => `{ id: ${id}, page: p, text: t }`).join(', ')}]\n`;
   assert.throws(() => parseRequirements(entry('CTL-DEP', ['CTL-DEP-01', 'CTL-DEP-01'])), /twice/);
@@ -119,14 +119,14 @@ test('an id must stand once, in its family, with the known keys', () => {
   assert.throws(() => parseRequirements(entry('CTL-DEP', ['CTL-DEP-01, more'])), /:3 .*unknown keys: more/);
 });
 
-test('the data of the project has every family', () => {
+test('requirements.yaml has the expected number of requirements in each family', () => {
   const file = path.join(projectRoot, 'matrix/requirements.yaml');
   const counts = parseRequirements(readFileSync(file, 'utf8')).map(
     ({ family, requirements }) => `${family.slice(4)} ${requirements.length}`,
   );
-  // A report asks for them with each failure.
+  // The result must be cached, because a report reads the requirements for each failure.
   assert.equal(readRequirements(), readRequirements());
   const expected = 'DEP 10, CFG 18, BRK 21, PAR 14, CMP 20, UPG 15, DSN 23, ID 14, OPS 10, PND 4, ACC 3, RIP 5';
-  // Regressions are compared with the known issues in a test of those.
+  // A test of the known issues covers the regressions.
   assert.equal(counts.filter((count) => !count.startsWith('REG')).join(', '), expected);
 });

@@ -10,9 +10,9 @@ import { tableLines } from '../../base/text/table.ts';
 export interface Requirement {
   readonly id: string;
   readonly text: string;
-  /** Page of the documentation, or issue. */
+  /** The source: a page of Apache RocketMQ's documentation, or an issue. */
   readonly page: string;
-  /** Why it has no scenario; absent when it must have one. */
+  /** Why the requirement has no scenario. If absent, it must have one. */
   readonly none?: string;
 }
 
@@ -22,26 +22,26 @@ export interface Family {
   readonly requirements: readonly Requirement[];
 }
 
-/** A scenario, or one table of examples, and the requirements that its tags and those around it name. */
+/** A scenario or one table of examples, with the requirements named by its own and inherited tags. */
 export interface TaggedScenario {
   readonly uri: string;
-  /** Of the scenario or outline; for a table with tags of its own, of its first row. */
+  /** The line of the scenario or outline or, for a table with its own tags, of its first row. */
   readonly line: number;
   readonly name: string;
   readonly requirements: readonly string[];
-  /** All of them, without @. */
+  /** All tags, without the `@`. */
   readonly tags: readonly string[];
 }
 
-/** A requirement beside what stands for it. `stale`: it has a scenario and a reason for none. */
+/** A requirement with its scenarios. `stale`: it has both a scenario and a reason for having none. */
 export interface Covered extends Requirement {
   readonly scenarios: readonly TaggedScenario[];
   readonly state: 'scenario' | 'reason' | 'MISSING' | 'stale';
-  /** Planted defects that its scenarios notice: they can fail. */
+  /** The planted defects that its scenarios detect, which proves that they can fail. */
   readonly provedBy: readonly string[];
 }
 
-/** A planted defect, and the ids of the requirements whose scenarios notice it. */
+/** A planted defect, and the ids of the requirements whose scenarios detect it. */
 export interface Proof {
   readonly name: string;
   readonly proves: readonly string[];
@@ -53,13 +53,13 @@ export interface Coverage {
     readonly about: string;
     readonly covered: readonly Covered[];
   }[];
-  /** Tags in features that no requirement has, with where they are. */
+  /** Requirement tags in features that match no requirement. */
   readonly unknownTags: readonly { readonly tag: string; readonly uri: string }[];
 }
 
 const requirementTag = /^CTL-/;
 
-/** Reads `matrix/requirements.yaml`. Throws when an id is there twice, outside its family or with other keys. */
+/** Parses `matrix/requirements.yaml`. Throws for a duplicate id, an id in the wrong family, or unknown keys. */
 export function parseRequirements(text: string): Family[] {
   const families = parseYaml(text, requirementsTable, 'matrix/requirements.yaml');
   const seen = new Set<string>();
@@ -75,12 +75,12 @@ export function parseRequirements(text: string): Family[] {
 
 let read: readonly Family[] | null = null;
 
-/** The documented statements of the project. */
+/** Reads `matrix/requirements.yaml`, once per process. */
 export function readRequirements(): readonly Family[] {
   return (read ??= parseRequirements(readFileSync(path.join(projectRoot, 'matrix/requirements.yaml'), 'utf8')));
 }
 
-/** Every scenario of one feature file with the requirements it inherits. Throws on text that is no Gherkin. */
+/** The scenarios of one feature file, with their inherited requirements. Throws for invalid Gherkin. */
 export function taggedScenarios(uri: string, gherkin: string): TaggedScenario[] {
   const parser = new Parser(new AstBuilder(IdGenerator.incrementing()), new GherkinClassicTokenMatcher());
   const { feature } = parser.parse(gherkin);
@@ -100,7 +100,7 @@ function scenariosIn(
     const { name, location, examples } = scenario;
     const plain = { tags: [], tableBody: [{ location }] };
     return (examples.length === 0 ? [plain] : examples).flatMap(({ tags, tableBody: [first] }) => {
-      // Nothing is run of a table without rows.
+      // A table without rows runs nothing.
       if (first === undefined) return [];
       const all = [...own, ...tags].map((tag) => tag.name.slice(1));
       const { line } = tags.length > 0 ? first.location : location;
@@ -138,13 +138,13 @@ function stateOf(hasScenario: boolean, hasReason: boolean): Covered['state'] {
   return hasReason ? 'reason' : 'MISSING';
 }
 
-/** Every requirement has a scenario or a reason, not both, and every tag a requirement. */
+/** Whether every requirement has either a scenario or a reason, and every tag names a requirement. */
 export function isWhole({ families, unknownTags }: Coverage): boolean {
   const states = families.flatMap(({ covered }) => covered.map(({ state }) => state));
   return unknownTags.length === 0 && !states.includes('MISSING') && !states.includes('stale');
 }
 
-/** The coverage as a table of families over a line per requirement. */
+/** Formats the coverage: a heading per family and an entry per requirement. */
 export function renderCoverage(coverage: Coverage): string {
   const lines = coverage.families.flatMap(({ family, about, covered }) => [
     `${family}  ${about}: ${share(covered)}`,

@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { featurePaths } from '../conformance/feature-paths.ts';
 import { builtInScenarios, scenariosOfFile, scenariosWithId } from './scenario-ids.ts';
 
-test('every built-in scenario has an id of its own, and every row names its id', () => {
+test('every built-in scenario and outline row has a unique, well-formed id', () => {
   const ids = builtInScenarios().map(({ id, uri, line }) => id ?? `${uri}:${line} has no @id: tag`);
   assert.deepEqual(
     ids.filter((id, i) => !/^[\w.-]+(\/[\w.-]+)?$/.test(id) || ids.indexOf(id) !== i),
@@ -25,7 +25,7 @@ test('an id selects its scenario, a row, or all rows of an outline', () => {
   ]);
 });
 
-test('a row without an id column has its number, and a scenario without the tag has no id', async () => {
+test('a row without an id column is identified by its number, and an untagged scenario has no id', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'my.feature');
   const outline =

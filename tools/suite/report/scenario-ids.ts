@@ -15,7 +15,7 @@ export interface DefinedScenario extends NamedScenario {
   readonly steps: Pickle['steps'];
 }
 
-/** Undefined for a scenario without the tag. Without an `id` column, a row has its number. */
+/** Returns undefined for a scenario without the tag. Without an `id` column, a row is identified by its number. */
 export function scenarioId(
   { feature }: GherkinDocument,
   { astNodeIds: [scenarioNode, rowNode] }: Pick<Pickle, 'astNodeIds'>,

@@ -1,6 +1,6 @@
 import { idOfTitle } from './former-titles.ts';
 
-/** What names a scenario of a feature file; an outline row has a line of its own. */
+/** Identifies a scenario in a feature file. Each outline row has its own line. */
 export interface NamedScenario {
   /** Absent if the scenario has no `@id:` tag, and in reports of earlier versions. */
   readonly id?: string;
@@ -9,7 +9,7 @@ export interface NamedScenario {
   readonly name: string;
 }
 
-/** Order of scenarios in reports: by feature file and line, whatever the order in which they ran. */
+/** Sorts scenarios by feature file and line, as reports list them. */
 export function byPlace(a: NamedScenario, b: NamedScenario): number {
   if (a.uri !== b.uri) return a.uri < b.uri ? -1 : 1;
   return a.line - b.line;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { reportSchema, verdicts } from './verdicts.ts';
 import { failureKinds } from '../../base/failure.ts';
 
-// The shape of `report.json`: types.ts has the types that follow from it, docs/report.schema.json the same for other programs.
+// The schema of `report.json`. The types in `types.ts` and `docs/report.schema.json` are derived from it.
 
 const verdict = z.enum(verdicts).meta({
   id: 'verdict',

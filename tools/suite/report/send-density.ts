@@ -1,11 +1,11 @@
 import type { Attempt } from '../../lab/check/ledger.ts';
 import type { Span } from './lanes.ts';
 
-/** How the sends of a stretch of time ended. */
+/** The categories of send outcomes that a timeline shows. */
 export const sendEnds = ['acknowledged', 'warned', 'refused', 'unknown'] as const;
 export type SendEnd = (typeof sendEnds)[number];
 
-/** Sends by the instant of their answer: so many per column, equal stretches of the span. */
+/** A histogram of sends by response time, with columns of equal duration. */
 export interface SendDensity {
   readonly columns: Readonly<Record<SendEnd, readonly number[]>>;
   readonly totals: Readonly<Record<SendEnd, number>>;
@@ -13,7 +13,7 @@ export interface SendDensity {
 
 const endOf: Readonly<Record<Attempt['outcome'], SendEnd>> = {
   SEND_OK: 'acknowledged',
-  // Stored, yet not as safely as asked for.
+  // Stored, but not as durably as requested.
   FLUSH_DISK_TIMEOUT: 'warned',
   FLUSH_SLAVE_TIMEOUT: 'warned',
   SLAVE_NOT_AVAILABLE: 'warned',
@@ -29,7 +29,7 @@ export function sendDensity(attempts: readonly Attempt[], { fromMs, toMs }: Span
     const end = endOf[outcome];
     totals[end]++;
     const column = Math.floor(((answeredMs - fromMs) / (toMs - fromMs)) * columnCount);
-    // What is answered while the scenario is cleaned up counts, but has no place on the axis.
+    // Responses during the cleanup count in the totals, but fall outside the axis.
     if (column >= 0 && column < columnCount) columns[end][column]!++;
   }
   return { columns, totals };

@@ -8,7 +8,7 @@ import { byPlace, keyEach, type NamedScenario } from './scenario-names.ts';
 import type { RunReport, Shard } from './types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-/** Seconds by scenario id, as a run took them. */
+/** Recorded durations in seconds, by scenario id. */
 export type Durations = Readonly<Record<string, number>>;
 export type DurationsByProfile = Readonly<Record<string, Durations>>;
 
@@ -18,13 +18,13 @@ const header = `# How long each scenario takes with the timings of a profile, in
 # from the average of the others.
 `;
 
-/** Something that takes time, by a name that orders what takes equally long. */
+/** An item to distribute. The name breaks ties between equal durations. */
 interface Timed {
   readonly name: string;
   readonly seconds: number;
 }
 
-/** The items of one shard: the longest first, each to the shard with the least so far. The same at every call. */
+/** The items of one shard. Items are assigned longest first, each to the least loaded shard, deterministically. */
 export function itemsOfShard<T extends Timed>(items: readonly T[], { index, of }: Shard): T[] {
   const longestFirst = [...items].sort((a, b) => b.seconds - a.seconds || (a.name < b.name ? -1 : 1));
   const loads = Array.from<number>({ length: of }).fill(0);
@@ -35,7 +35,7 @@ export function itemsOfShard<T extends Timed>(items: readonly T[], { index, of }
   });
 }
 
-/** How long each scenario takes: what is not known counts as long as the known ones on average. */
+/** Adds each scenario's duration. One without a recording gets the mean of the others. */
 export function timeEach<P extends NamedScenario>(
   planned: readonly P[],
   durations: Durations,
@@ -57,14 +57,14 @@ export function scenariosOfShard<P extends NamedScenario>(
     .sort(byPlace);
 }
 
-/** Those of a profile. */
+/** The recorded or estimated durations for a profile. */
 export function readDurations(profile: string): Durations {
   return durationsOf(timingsOf(profile), readAll());
 }
 
 /**
- * Those of a profile; a scenario that it never run takes as long as with other timings, by how much slower the profile is
- * where both are known. A profile that was never recorded takes those of the slowest, so that a budget holds.
+ * The durations for a profile. A scenario never run with it is estimated from another profile, scaled by their ratio on
+ * shared scenarios. An unrecorded profile uses the slowest one, so that budgets hold.
  */
 export function durationsOf(profile: string, all: DurationsByProfile): Durations {
   const slowestFirst = Object.values(all).sort((a, b) => meanOf(b) - meanOf(a));
@@ -86,7 +86,10 @@ function sumOf(durations: Durations, names: readonly string[]): number {
   return names.reduce((sum, name) => sum + durations[name]!, 0);
 }
 
-/** Takes over what a run took; scenarios that are in none of its features, or were not tested in it, stay. */
+/**
+ * Stores a run's durations in `matrix/durations.yaml`, keeping the entries of scenarios that it did not complete.
+ * Returns how many were stored.
+ */
 export function recordDurations({ scenarios, profile }: RunReport): number {
   const seconds = (ms: number) => Math.max(0.1, Math.round(ms / 100) / 10);
   const ended = keyEach(scenarios).filter(([, { verdict }]) => ['pass', 'deviates', 'fail'].includes(verdict));

@@ -11,12 +11,12 @@ const families = `- family: CTL-BRK
       text: a promise
 `;
 
-test('numbers in quotes are numbers, and tables without an entry are empty', () => {
+test('quoted numbers are parsed as numbers, and a file without entries is an empty table', () => {
   assert.deepEqual(parseYaml("tuned: { a: '1.5', b: 2 }", durationsTable, 'x'), { tuned: { a: 1.5, b: 2 } });
   assert.deepEqual(parseYaml('# nothing\n', durationsTable, 'x'), {});
 });
 
-test('a mistake in a table is named with its line', () => {
+test('an error in a table is reported with its line', () => {
   const refused = (read: () => unknown, message: RegExp) =>
     assert.throws(read, (thrown) => {
       assert.match((thrown as Error).message, message);

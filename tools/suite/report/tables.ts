@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { number, optional, requirement, text } from '../../base/input/settings-file.ts';
 
-/** What the tables of `matrix` hold that reports are made with, by file. */
+/** The schema of `matrix/compatibility.yaml`. */
 
 export const compatibilityTable = z.strictObject({
   nameservers: z.record(z.string(), text),
@@ -19,5 +19,5 @@ export const requirementsTable = z.array(
   }),
 );
 
-/** Seconds by scenario, by profile. */
+/** The schema of `matrix/durations.yaml`: seconds by profile and scenario id. */
 export const durationsTable = optional(z.record(z.string(), optional(z.record(z.string(), number), {})), {});

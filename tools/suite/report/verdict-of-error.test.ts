@@ -15,7 +15,7 @@ import {
 } from '../../base/errors.ts';
 import { verdictOfError } from './verdict-of-error.ts';
 
-/** As Cucumber tells it. */
+/** Converts an error to the form in which Cucumber reports it. */
 const told = (thrown: Error) => ({ type: thrown.constructor.name, message: thrown.message });
 
 async function errorOf(work: () => unknown): Promise<Error> {
@@ -27,7 +27,7 @@ async function errorOf(work: () => unknown): Promise<Error> {
   throw new Error('nothing was thrown');
 }
 
-test('a file or port that the lab cannot use is inconclusive, a connection that a target refuses fails', async () => {
+test('a local file or port error is inconclusive, but a connection refused by the target is a failure', async () => {
   const missing = await errorOf(() => readdirSync('/nowhere/commitlog'));
   assert.equal(verdictOfError(told(missing)), 'inconclusive');
   const server = createServer().listen(0, '127.0.0.1');
@@ -40,7 +40,7 @@ test('a file or port that the lab cannot use is inconclusive, a connection that 
   assert.equal(verdictOfError(told(refused)), 'fail');
 });
 
-test('only what the target did or answered is a verdict about it', () => {
+test('only errors caused by the target count as failures', () => {
   const verdict = (error: Error) => verdictOfError(told(error));
   const answer = { code: 1, remark: 'no', extFields: null, body: null } as unknown as ConstructorParameters<
     typeof RefusedError

@@ -3,27 +3,27 @@ import { isSafetyFailure } from '../../lab/check/checks.ts';
 import { overloaded, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
 
 /**
- * What ends a scenario, by its class: the one list of what is a verdict about the target. Anything else, a `TypeError`, a full
- * disk, a tool that is missing or a step that nobody wrote, is the lab's own trouble, and `inconclusive`.
+ * The error classes that give a verdict about the target. Any other error, such as a `TypeError`, a full disk, a
+ * missing tool or an undefined step, is a problem of the lab and is `inconclusive`.
  */
 const verdictsByClass: Readonly<Record<string, Verdict>> = {
-  /** A promise was not kept: in time, for as long as it should, or by the ledger. */
+  /** A wait timed out, a condition stopped holding, or an invariant was violated. */
   ConditionFailure: 'fail',
   BrokenPromise: 'fail',
-  /** A process of the target ended by itself. */
+  /** A process of the target exited unexpectedly. */
   ProcessExit: 'fail',
-  /** The target gave no answer that the step could continue with. */
+  /** The target gave no response that the step could continue with. */
   NotYet: 'fail',
-  /** The same, of the lab's clients: a refusal, a broken frame or body, a connection that closed, no answer in time. */
+  /** Errors of the lab's clients: a refusal, a malformed frame or body, a closed connection or a timeout. */
   RefusedError: 'fail',
   SwitchlabError: 'fail',
   Unsupported: 'unsupported',
 };
 
-/** So Node tells of a connection that a target refuses or breaks: `connect ECONNREFUSED 127.0.0.1:9876`. */
+/** Matches Node's messages for a refused or reset connection, such as `connect ECONNREFUSED 127.0.0.1:9876`. */
 const ofConnection = /^(connect|read|write) E[A-Z]+/;
 
-/** What the first error of a scenario makes of it. @param error undefined: Cucumber found no step to run */
+/** The verdict that an error implies. @param error undefined if Cucumber found no step definition to run */
 export function verdictOfError(error: ThrownError | undefined): Verdict {
   if (error === undefined) return 'inconclusive';
   const { type, message = '' } = error;
@@ -41,7 +41,7 @@ export function verdictOfFailure(
   return verdict === 'fail' && isOverloaded ? 'inconclusive' : verdict;
 }
 
-/** On an overloaded machine clients retry and leaders change by themselves. */
+/** Whether the machine was overloaded, which can cause client retries and leader changes without any fault. */
 export function wasOverloaded({ observations }: Pick<ScenarioResult, 'observations'>): boolean {
   return observations.some(({ what }) => what === overloaded);
 }

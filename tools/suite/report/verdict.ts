@@ -9,7 +9,7 @@ import { verdictWords } from './verdicts.ts';
 
 type Results = Pick<RunReport, 'scenarios' | 'left'>;
 
-/** The worst of all, as the exit code says it. */
+/** The verdict of a whole run, consistent with its exit code. */
 export function overall({ scenarios, left = 0 }: Results): Verdict {
   const has = (verdict: Verdict) => scenarios.some((scenario) => scenario.verdict === verdict);
   if (has('fail')) return 'fail';
@@ -17,7 +17,7 @@ export function overall({ scenarios, left = 0 }: Results): Verdict {
   return has('inconclusive') || !isTested || left > 0 ? 'inconclusive' : 'pass';
 }
 
-/** The answer of a run: `2 of 226 scenarios failed: acknowledged messages are lost when the master is killed.` */
+/** The one-line result: `2 of 226 scenarios failed: acknowledged messages are lost when the master is killed.` */
 export function sentence({ scenarios, left = 0 }: Results): string {
   const answer = [answerOf(scenarios), ...lossesOf(scenarios)].join(' ');
   if (left === 0) return answer;
@@ -40,7 +40,7 @@ function answerOf(scenarios: readonly ScenarioResult[]): string {
   return ran === 1 ? 'The scenario passed.' : `All ${of} passed.`;
 }
 
-/** The lost messages that fail no scenario. */
+/** Sentences about lost messages that did not fail any scenario. */
 function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
   const isNoted = ({ observations }: ScenarioResult) => observations.some(({ what }) => what === auditNotes.knownLoss);
   const known = scenarios.filter((one) => isNoted(one) || (one.verdict === 'deviates' && missedMessages(one))).length;
@@ -51,7 +51,7 @@ function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
   ];
 }
 
-/** Of several failures the gravest; of equally grave ones the first. */
+/** The symptom of the most severe failure, or of the first among equals. */
 function worstSymptom(scenarios: readonly ScenarioResult[]): string {
   const failed = scenarios.filter(({ verdict }) => verdict === 'fail').sort((a, b) => gravity(a) - gravity(b));
   const symptoms = new Set(failed.map((scenario) => reasonFor(scenario)?.symptom));
@@ -60,7 +60,7 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
   return `${symptoms.size === 1 ? ': ' : ', the most serious one because '}${first}`;
 }
 
-/** What else is to be known of it; empty when that is nothing. */
+/** Notes on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
 export function remarks({ scenarios }: Results): string {
   const flaky = scenarios.filter(isUnsteady).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
@@ -78,7 +78,7 @@ function counter(scenarios: readonly ScenarioResult[]): (verdict: string) => num
   return (verdict) => scenarios.filter((scenario) => scenario.verdict === verdict).length;
 }
 
-/** How many there are, and of each verdict: `12 scenarios: 11 passed, 1 failed`. */
+/** Counts scenarios by verdict: `12 scenarios: 11 passed, 1 failed`. */
 export function countVerdicts(scenarios: readonly ScenarioResult[]): string {
   const count = counter(scenarios);
   const each = verdicts.filter((verdict) => count(verdict) > 0).map((verdict) => countOf(verdict, count(verdict)));
@@ -89,7 +89,7 @@ function countOf(verdict: Verdict, count: number): string {
   return verdict === 'deviates' ? counted(count, 'known issue') : `${count} ${verdictWords[verdict]}`;
 }
 
-/** Whether it failed, and did not when it was run again. */
+/** Whether the scenario failed, but not when it was rerun. */
 export function isUnsteady({ verdict, runs }: ScenarioResult): boolean {
   return verdict === 'inconclusive' && runs?.[0]?.verdict === 'fail';
 }
@@ -101,14 +101,14 @@ function frequencyOf(scenario: ScenarioResult): string {
   return ` This occurred in ${runs.filter(violatedSafety).length} of ${runs.length} runs.`;
 }
 
-/** The verdict as people read it. */
+/** The display text of a scenario's verdict. */
 export function wordOf(scenario: ScenarioResult): string {
   return isUnsteady(scenario) ? 'flaky' : verdictWords[scenario.verdict];
 }
 
 const reasonLengthMax = 600;
 
-/** Why it did not pass, in a few sentences: the first says what was expected and what was seen instead. Empty when it passed. */
+/** Why a scenario did not pass, starting with what was expected and what was seen. Empty if it passed. */
 export function reasonOf(scenario: ScenarioResult): string {
   const found = reasonFor(scenario)?.text ?? '';
   const all = isUnsteady(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;

@@ -1,10 +1,10 @@
-/** What a scenario can come to; `schema.ts` says what each means. */
+/** The possible verdicts of a scenario. `schema.ts` documents each. */
 export const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported'] as const;
 
-/** Of `report.json`. Another number: another shape. */
+/** The schema version of `report.json`. */
 export const reportSchema = 2;
 
-/** The same as people read them. */
+/** The display text of each verdict. */
 export const verdictWords: Readonly<Record<(typeof verdicts)[number], string>> = {
   pass: 'passed',
   deviates: 'known issue',

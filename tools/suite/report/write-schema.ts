@@ -2,6 +2,6 @@ import { writeFileSync } from 'node:fs';
 import { execaSync } from 'execa';
 import { jsonSchema, schemaFile } from './json-schema.ts';
 
-// Run it when schema.ts has changed.
+// Regenerates `docs/report.schema.json`. Run this after changing `schema.ts`.
 writeFileSync(schemaFile, JSON.stringify(jsonSchema()));
 execaSync('biome', ['format', '--write', schemaFile], { preferLocal: true });

@@ -6,12 +6,12 @@ export function isMistake({ type }: ThrownError): boolean {
   return type === 'ScenarioError';
 }
 
-/** What a report says of such an error. */
+/** The report's message for a `ScenarioError`. */
 export function describeMistake({ message = '' }: ThrownError): string {
   return `The feature is wrong: ${message}`;
 }
 
-/** Whether a scenario ended with such an error: the run ends with exit code 3. */
+/** Whether a scenario failed with a `ScenarioError`, which makes the run exit with code 3. */
 export function isWrongFeature(result: Pick<ScenarioResult, 'verdict' | 'failure' | 'failureDetails'>): boolean {
   return result.verdict === 'inconclusive' && detailsOf(result).kind === 'invalid-scenario';
 }

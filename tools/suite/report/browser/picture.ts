@@ -8,7 +8,7 @@ import { findChromium, howToGetChromium } from './chromium.ts';
  */
 const [page = '', file = '', last = 'main table', first] = process.argv.slice(2);
 const widthPx = 900;
-/** Sharp on dense screens too, and small enough for a README. */
+/** Sharp on high-DPI screens, and small enough for a README. */
 const deviceScaleFactor = 1.5;
 const marginPx = 16;
 
@@ -17,7 +17,7 @@ if (!page.endsWith('.html') || !file.endsWith('.png') || executablePath === null
   console.error(executablePath === null ? howToGetChromium : 'Specify an HTML page and the .png file to write.');
   process.exit(3);
 }
-// Root has no sandbox to put it in; the page is our own.
+// Chromium's sandbox is unavailable to root, and the page is trusted.
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
 const view = await browser.newPage({ viewport: { width: widthPx, height: 1200 }, deviceScaleFactor });
 await view.goto(`file://${path.resolve(page)}`);

@@ -5,7 +5,10 @@ import { counted } from '../../../base/text/units.ts';
 import { anchor, badge, command } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/** Each failure with its reason and what to do next; then what is open, and what was expected. Empty when all passed. */
+/**
+ * Renders failures and inconclusive scenarios with their reason and replay command, then known issues and unsupported
+ * scenarios. Empty if all passed.
+ */
 export function renderAttention(report: RunReport): string {
   const of = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict);
   const [failed, open, known, lacking] = [of('fail'), of('inconclusive'), of('deviates'), of('unsupported')];

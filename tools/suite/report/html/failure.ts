@@ -10,12 +10,15 @@ import { reasonOf } from '../verdict.ts';
 import { fileLink } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/** How many characters of logs the page may still take: a run in which everything failed must stay readable. */
+/**
+ * The characters of log excerpts that the page still has room for. It keeps the page small even if every scenario
+ * failed.
+ */
 export interface ExcerptBudget {
   left: number;
 }
 
-/** The sends around a failure, the settings that may be responsible, and the logs side by side. */
+/** Renders the sends around a failure, the relevant settings, and the log excerpts. */
 export function renderSurroundings(
   scenario: ScenarioResult,
   failure: Failure,
@@ -26,7 +29,7 @@ export function renderSurroundings(
   return renderRows(failure, scenario.startedMs) + renderSettings(scenario, failure) + logs;
 }
 
-/** Why a scenario did not pass, and at which step; what was received or logged then is behind a click. */
+/** Renders why and at which step a scenario did not pass. The raw data is collapsed. */
 export function renderCause(scenario: ScenarioResult, { step }: Failure): string {
   const data = reasonFor(scenario)?.data ?? null;
   const at = step === null || step.text === '' ? '' : `<p>At the step: ${escape(`${step.keyword} ${step.text}`)}</p>`;
@@ -37,7 +40,7 @@ export function renderCause(scenario: ScenarioResult, { step }: Failure): string
   return `<section class="why"><h4>Why</h4><p><b>${escape(reasonOf(scenario))}</b></p>${at}${more}</section>`;
 }
 
-/** `report.json` has the rest. */
+/** Longer data is truncated. `report.json` has all of it. */
 const dataMax = 4000;
 
 function renderRows({ rows, offending }: Failure, startedMs: number): string {
@@ -63,7 +66,7 @@ function renderRows({ rows, offending }: Failure, startedMs: number): string {
     .join('')}</tr></thead><tbody>${lines.join('')}</tbody></table></div>`;
 }
 
-/** The settings of the scenario, those first that the broken promise is about. */
+/** Renders the scenario's settings, starting with those that the failed requirement mentions. */
 function renderSettings(scenario: ScenarioResult, failure: Failure): string {
   const { asked } = scenario;
   const named = keysNamedBy(scenario, failure);
@@ -79,7 +82,7 @@ function renderSettings(scenario: ScenarioResult, failure: Failure): string {
   return `${rest}<h4>Settings that differ from the defaults</h4><div class="scroll" tabindex="0"><table><thead><tr><th scope="col">applies to</th><th scope="col">key</th><th scope="col">value</th><th scope="col">default</th></tr></thead><tbody>${lines.join('')}</tbody></table></div>`;
 }
 
-/** Keys of configurations, as requirement, rule and step name them. */
+/** The configuration keys mentioned in the requirement, rule, title and failed step, recognized by their camel case. */
 function keysNamedBy({ requirements, rule, name }: ScenarioResult, { step }: Failure): Set<string> {
   const statements = readRequirements()
     .flatMap((family) => family.requirements)

@@ -10,7 +10,10 @@ import type { RunReport } from '../types.ts';
 import { anchor, badge } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/** Each combination that this run has tested: what is documented, what it saw, and what earlier runs of other targets saw. */
+/**
+ * Renders each tested combination with its documented outcome, this run's outcome, and the outcomes of earlier runs of
+ * other targets.
+ */
 export function renderMatrix(report: RunReport, others: readonly RunReport[]): string {
   const table = readCompatibilityTable();
   const tested = testedRows(table, report);

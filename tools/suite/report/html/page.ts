@@ -17,17 +17,17 @@ import { escape } from '../../../base/text/html.ts';
 import { timelineKey } from './timeline.ts';
 import { renderVerdict } from './verdict.ts';
 
-/** Characters of log excerpts on a page: with them a full run stays below 3 MiB whatever fails. */
+/** The total size of log excerpts. It keeps the page of a full run below 3 MiB, however many scenarios fail. */
 const excerptCharacters = 768 * 1024;
 
 /**
- * `report.html`: one file that needs nothing from elsewhere; links lead to the evidence beside it.
- * @param others earlier runs of other targets, shown beside this one in the compatibility table
- * @param runFolder where the evidence of the scenarios lies
+ * Renders `report.html`, a self-contained page with relative links to the evidence.
+ * @param others earlier runs of other targets, for comparison in the compatibility table
+ * @param runFolder the folder with the scenarios' evidence
  */
 export function renderHtml(report: RunReport, others: readonly RunReport[], runFolder: string): string {
   const hash = createHash('sha256').update(script).digest('base64');
-  // Nothing may be loaded, and no script may run but the one that was written here.
+  // The content security policy allows no external resources, and no script except the page's own.
   const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${hash}'`;
   const recoveries = renderRecoveries(report.scenarios);
   const title = `${sentence(report)} ${reportTitle(report)}, Switchlab`;
@@ -52,7 +52,7 @@ function renderFind({ scenarios }: RunReport): string {
   return `<form class="find" hidden><label>Find <input type="search" id="find" placeholder="name, CTL-… or file; press /"></label><fieldset><legend>Results shown</legend>${boxes.join('')}</fieldset><button type="button" id="open">Open shown</button><button type="button" id="close">Close all</button><small id="shown" role="status"></small></form>`;
 }
 
-/** By feature and rule, in the order of their files. */
+/** Groups the scenarios by feature and rule, in file order. */
 function renderScenarios(report: RunReport, runFolder: string): string {
   const budget: ExcerptBudget = { left: excerptCharacters };
   const features = Map.groupBy(report.scenarios, ({ uri }) => uri);

@@ -3,10 +3,10 @@ import type { ScenarioResult, Verdict } from '../types.ts';
 import { anchor, badge, packed } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/** Of several scenarios the worst speaks for the requirement. */
+/** A requirement gets the worst verdict of its scenarios. */
 const worstFirst: readonly string[] = ['fail', 'inconclusive', 'deviates', 'unsupported', 'pass'];
 
-/** Every documented statement that something was tested of, with the result, by family. On paper they are open. */
+/** Renders the requirements and their verdicts for each family that has a tested one. */
 export function renderRequirements(families: readonly Family[], scenarios: readonly ScenarioResult[]): string {
   const tested = new Set(scenarios.flatMap(({ requirements }) => requirements));
   return families

@@ -1,6 +1,6 @@
 /**
- * What the page does beyond showing: theme, find, open and close, links into closed parts, copy, print. It unpacks what closed
- * parts hold, see `packed`; where it does not run there is nothing to unpack.
+ * The report page's script: theme, search, expanding and collapsing, deep links, copying and printing. It also unpacks
+ * the collapsed sections (see `packed`). Without scripts, the browser renders those directly.
  */
 export const script = `
 const $ = (selector, root = document) => [...root.querySelectorAll(selector)];

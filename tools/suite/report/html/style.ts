@@ -1,4 +1,4 @@
-/** Style of the page: dark and light by the system or by the button, one column on a phone, plain on paper. */
+/** The report's CSS: light and dark themes, a single column on phones, and a print layout. */
 export const style = `
 :root{color-scheme:light dark;
 --bg:light-dark(#fff,#14181d);--fg:light-dark(#1b1f24,#e3e7ec);--soft:light-dark(#57606a,#a3adb9);--card:light-dark(#f6f8fa,#1b2027);

@@ -2,7 +2,7 @@ import { escape } from '../../../base/text/html.ts';
 import type { Verdict } from '../types.ts';
 import { verdictWords } from '../verdicts.ts';
 
-/** A verdict is told by sign and word, never by colour alone. */
+/** For accessibility, a verdict is shown by a symbol and a word, never by colour alone. */
 const signs: Readonly<Record<string, string>> = { pass: '✓', deviates: '≈', fail: '✕', inconclusive: '?' };
 
 export function badge(verdict: Verdict | null, word = verdict === null ? 'not tested' : verdictWords[verdict]): string {
@@ -10,19 +10,19 @@ export function badge(verdict: Verdict | null, word = verdict === null ? 'not te
 }
 
 /**
- * What a closed part of the page holds. A browser that runs scripts takes it for one text, and so opens a long report at once;
- * the page's script unpacks it. To a browser that runs none it is markup like any other.
+ * Wraps the contents of a collapsed section in `<noscript>`. With scripts on, the browser treats it as plain text, so a
+ * long report opens quickly, and the page's script parses it on demand. Without scripts it is ordinary markup.
  */
 export function packed(html: string): string {
   return `<noscript>${html}</noscript>`;
 }
 
-/** Address of a scenario inside the page. */
+/** The fragment id of a scenario in the page. */
 export function anchor({ uri, line }: { readonly uri: string; readonly line: number }): string {
   return `s-${uri.replaceAll(/[^\p{L}\p{N}_]+/gu, '-')}-${line}`;
 }
 
-/** A link to something beside the page, by its path below the run folder. */
+/** A link to a file, by its path relative to the run folder. */
 export function fileLink(path: string, text: string): string {
   return `<a href="${escape(encodeURI(path))}">${escape(text)}</a>`;
 }
@@ -32,7 +32,7 @@ export function command(line: string): string {
   return `<code>${escape(line)}</code> <button type="button" class="copy">Copy</button>`;
 }
 
-/** Names and values side by side. */
+/** Renders name-value pairs as a definition list. */
 export function factsList(facts: readonly (readonly [name: string, value: string])[]): string {
   const items = facts.map(([name, value]) => `<div><dt>${escape(name)}</dt><dd>${escape(value)}</dd></div>`);
   return `<dl class="facts">${items.join('')}</dl>`;

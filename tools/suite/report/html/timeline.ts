@@ -14,7 +14,7 @@ const sendWords: Readonly<Record<SendEnd, string>> = {
   unknown: 'timed out',
 };
 
-/** How to read what follows; for the page to show once. */
+/** The legend of the timelines, which the page shows once. */
 export const timelineKey = `<details class="key"><summary>How to read the timelines</summary><ul>
 <li>✕ killed (SIGKILL), ■ stopped (SIGTERM), ❚❚ paused (SIGSTOP), ▶ resumed, ▼ what the scenario failed on</li>
 <li>SyncStateSet: the numbers of the in-sync replicas, such as “0, 1” for broker-a-0 and broker-a-1</li>
@@ -22,11 +22,13 @@ export const timelineKey = `<details class="key"><summary>How to read the timeli
 
 const columns = 120;
 const stripHeight = 16;
-/** Ticks at round seconds, at most so many. */
+/** The most ticks on the time axis. */
 const ticksMax = 8;
 const roundSeconds = [0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600];
 
-/** One scenario on one axis: lanes of bars and marks, and how its sends ended as strips. Empty without any event. */
+/**
+ * Renders a scenario's timeline: lanes of bars and marks, and a histogram for each send outcome. Empty without events.
+ */
 export function renderTimeline(
   scenario: ScenarioResult,
   timeline: readonly Timed[],
@@ -78,7 +80,7 @@ function renderLane({ label, bars, marks }: Lane, span: Span): string {
   return `<div class="ln"><span>${escape(label)}</span><div class="tr">${parts.join('')}</div></div>`;
 }
 
-/** A bar narrower than this has no room for a letter. */
+/** The minimum width, in percent, of a bar that shows its label. */
 const labelledFrom = 4;
 
 function renderBar({ fromMs, toMs, kind, label, text }: Bar, span: Span): string {
@@ -103,7 +105,7 @@ function renderMark({ atMs, kind, text }: Mark, span: Span): string {
   return `<u class="${kind}" style="left:${share(atMs, span)}%" title="${what}">${markSigns[kind] ?? '•'}</u>`;
 }
 
-/** Heights grow with the root: a single refusal among thousands of acknowledgements is still seen. */
+/** Heights follow the square root of the count, so that small counts stay visible next to large ones. */
 function renderStrip(end: SendEnd, counts: readonly number[], total: number): string {
   const most = Math.max(1, ...counts);
   const height = (count: number) => (count === 0 ? 0 : Math.max(2, Math.round(Math.sqrt(count / most) * stripHeight)));
@@ -113,7 +115,7 @@ function renderStrip(end: SendEnd, counts: readonly number[], total: number): st
   return `<div class="ln"><span>${label}</span><div class="tr"><svg class="${end}" viewBox="0 0 ${columns} ${stripHeight}" preserveAspectRatio="none" aria-hidden="true"><path d="${path}"/></svg></div></div>`;
 }
 
-/** Place on the axis in percent. */
+/** The position of a time on the axis, in percent. */
 function share(atMs: number, { fromMs, toMs }: Span): number {
   return round(Math.min(100, Math.max(0, ((atMs - fromMs) / (toMs - fromMs)) * 100)));
 }

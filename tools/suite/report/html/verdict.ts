@@ -6,7 +6,7 @@ import { badge, command, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/** The top of the page: the answer, and what it is about. */
+/** Renders the page header: the overall result and what was tested. */
 export function renderVerdict(report: RunReport): string {
   const { profile, startedMs } = report;
   const count = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
@@ -17,7 +17,7 @@ export function renderVerdict(report: RunReport): string {
   return `<header class="top ${overall(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(sentence(report))}</p>${rest === '' ? '' : `<p class="rest">${escape(rest)}</p>`}<ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${renderRun(report)}</header>`;
 }
 
-/** What exactly ran, and how to run it again. */
+/** Renders the run's details and its replay command. */
 function renderRun(report: RunReport): string {
   const { guest, roles, labDefect, profile, seed, shard, startedMs, durationMs, versions, run } = report;
   const named = (list: string) => withTitles(list, report.titles).join(', ');

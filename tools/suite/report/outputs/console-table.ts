@@ -10,7 +10,7 @@ import type { RunReport } from '../types.ts';
 import { verdictWords } from '../verdicts.ts';
 import { tableLines } from '../../../base/text/table.ts';
 
-/** Runs of other targets are shown as far as they fit; the page has all of them. */
+/** Columns for other targets are shown only while they fit this width. The HTML report has all of them. */
 const widthMax = 120;
 const gap = 2;
 
@@ -20,8 +20,7 @@ interface Column {
 }
 
 /**
- * What the documentation says of each combination, beside what the runs saw: a line for each that the first run has tested. Empty
- * without any.
+ * Formats the documented and observed outcomes of each combination that the first run tested. Empty if it tested none.
  */
 export function renderCompatibilityTable(reports: readonly [RunReport, ...RunReport[]]): string {
   const table = readCompatibilityTable();

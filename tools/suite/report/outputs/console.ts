@@ -5,19 +5,19 @@ import { countVerdicts, reasonOf, remarks, sentence, wordOf } from '../verdict.t
 import { counted, secondsText } from '../../../base/text/units.ts';
 import { renderCompatibilityTable } from './console-table.ts';
 
-/** Scenarios that are listed one by one; the page has all of them. */
+/** The most scenarios listed per verdict. The HTML report has all of them. */
 const listedMax = 30;
 
 /**
- * What a run came to: the answer, then each failure with its reason and the command that repeats it, then tables and figures.
- * @param table in place of the compatibility table, null for that
+ * Formats a run's result: the summary, each failure with its reason and replay command, then tables and totals.
+ * @param table replaces the compatibility table, unless null
  */
 export function renderRun(report: RunReport, others: readonly RunReport[], table: string | null = null): string {
   const figures = table ?? renderCompatibilityTable([report, ...others]);
   return [renderSummary(report), ...(figures === '' ? [] : [figures]), renderFigures(report)].join('\n\n');
 }
 
-/** The answer, and what needs attention. */
+/** Formats the overall result and the scenarios that did not pass. */
 export function renderSummary(report: RunReport): string {
   const rest = remarks(report);
   return [
@@ -29,7 +29,7 @@ export function renderSummary(report: RunReport): string {
   ].join('\n\n');
 }
 
-/** `18 scenarios: 16 passed, 2 failed; apache:5.3.3, profile tuned, seed 1, 62.1 s`. */
+/** Formats the totals: `18 scenarios: 16 passed, 2 failed; apache:5.3.3, profile tuned, seed 1, 62.1 s`. */
 function renderFigures(report: RunReport): string {
   const { scenarios, profile, seed, durationMs } = report;
   return `${countVerdicts(scenarios)}; ${reportTitle(report)}, profile ${profile}, seed ${seed}, ${secondsText(durationMs)}`;
@@ -54,7 +54,7 @@ function titleOf({ name, requirements, uri, line }: ScenarioResult): string {
   return `${name} (${[...requirements, `${uri}:${line}`].join(', ')})`;
 }
 
-/** By reason: many scenarios lack the same thing. */
+/** Groups unsupported scenarios by reason, since many lack the same thing. */
 function unsupported({ scenarios }: RunReport): string[] {
   const own = scenarios.filter(({ verdict }) => verdict === 'unsupported');
   const lines = [...Map.groupBy(own, reasonOf)].map(

@@ -5,10 +5,10 @@ import { countVerdicts, reasonOf, remarks, sentence, wordOf } from '../verdict.t
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { markdownTable } from '../../../base/text/table.ts';
 
-/** Rows of the summary: GitHub cuts a step's summary at 1 MiB. */
+/** The most table rows, because GitHub limits a step summary to 1 MiB. */
 const rowsMax = 200;
 
-/** GitHub Markdown for `GITHUB_STEP_SUMMARY`: the answer, what needs attention, and how to repeat the run. */
+/** Markdown for `GITHUB_STEP_SUMMARY`: the overall result, the scenarios that did not pass, and the replay command. */
 export function renderStepSummary(report: RunReport): string {
   const { scenarios, shard, profile, seed } = report;
   const part = shard === null ? '' : `Shard ${shard.index} of ${shard.of}. `;

@@ -12,7 +12,7 @@ import { renderJUnit } from './junit.ts';
 import { renderSarif } from './sarif.ts';
 import { readOtherReports, readReport } from './write.ts';
 
-/** Of a feature in a folder that only its user would name so. */
+/** A failed scenario whose path has characters that need escaping. */
 const failed: ScenarioResult = {
   uri: 'my features/a|b #1.feature',
   line: 3,
@@ -35,7 +35,7 @@ const failed: ScenarioResult = {
 };
 const report = { ...fixtureReport([failed]), profile: 'my `timings`.yaml' };
 
-test('paths of a user stay paths in a table, in a command and in SARIF', () => {
+test('a path with special characters is escaped in tables, commands and SARIF', () => {
   const [row] = renderStepSummary(report).match(/^\| failed .*$/m)!;
   assert.match(
     row,
@@ -45,16 +45,16 @@ test('paths of a user stay paths in a table, in a command and in SARIF', () => {
   assert.ok(renderSarif(report, []).includes('"uri": "my%20features/a%7Cb%20%231.feature"'));
 });
 
-test('features with names in any script have places of their own on the page', () => {
+test('features with non-Latin names get distinct anchors', () => {
   const places = ['features/订单.feature', 'features/库存.feature'].map((uri) => anchor({ uri, line: 3 }));
   assert.notEqual(places[0], places[1]);
 });
 
-test('JUnit has no letter that XML cannot hold', () => {
+test('the JUnit report drops characters that XML cannot represent', () => {
   assert.match(renderJUnit(report), />half a letter <\/failure>/);
 });
 
-test('a report is read wherever it lies, and whatever has saved it', async () => {
+test('a report is read from any path and in UTF-16, and a folder without one gets a clear error', async () => {
   await using folder = await temporaryFolder();
   assert.deepEqual(readOtherReports(path.join(folder.path, 'no results yet'), report), []);
   const file = path.join(folder.path, 'saved.json');
@@ -64,7 +64,7 @@ test('a report is read wherever it lies, and whatever has saved it', async () =>
   assert.throws(() => readReport(path.join(folder.path, 'matrix')), /matrix has no report\.json\. For a matrix/);
 });
 
-test('when a page has no room for more logs, none are read', () => {
+test("no logs are read once the page's excerpt budget is used up", () => {
   const failure = { step: null, violation: null, momentMs: 0, rows: [], offending: new Set<string>() };
   const evidence = { folder: '/nowhere', timeline: [], attempts: [], violations: [], logs: ['broker-a-0.log'] };
   assert.match(renderSurroundings(failed, failure, evidence, { left: -1 }), /too large for this page/);

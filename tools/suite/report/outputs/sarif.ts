@@ -4,7 +4,7 @@ import type { Family } from '../requirements.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { reasonOf } from '../verdict.ts';
 
-/** Rule of a scenario that belongs to no requirement. */
+/** The SARIF rule for scenarios that belong to no requirement. */
 const withoutRequirement = { id: 'SCENARIO', shortDescription: { text: 'A scenario that belongs to no requirement' } };
 
 /** SARIF 2.1.0, for code scanning: a rule per requirement, a result per requirement that a scenario did not meet. */
@@ -38,7 +38,7 @@ function resultsOf(scenario: ScenarioResult): Result[] {
   const file = uri.split('/').map(encodeURIComponent).join('/');
   return ruleIds.map((ruleId) => ({
     ruleId,
-    // What is inconclusive says nothing of the target; a listed deviation is known and accepted.
+    // An inconclusive result is `open`, not a failure. A known issue is a suppressed failure.
     kind: broke ? 'fail' : 'open',
     level: verdict === 'fail' ? 'error' : broke ? 'note' : 'none',
     message: { text },

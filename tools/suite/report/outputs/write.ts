@@ -20,7 +20,7 @@ export function writeReports(report: RunReport, others: readonly RunReport[], ru
   write('report.sarif', renderSarif(report, readRequirements()));
 }
 
-/** On a GitHub runner: the summary of the step and annotations at the lines of the features. Elsewhere nothing. */
+/** On GitHub Actions, writes the step summary and annotates the feature files. Does nothing elsewhere. */
 export function reportToGitHub(
   report: RunReport,
   env: Readonly<Record<string, string | undefined>>,
@@ -51,13 +51,13 @@ function parseReport(file: string): RunReport | null {
     const report = JSON.parse(decoded(readFileSync(file))) as Partial<RunReport> | null;
     return Array.isArray(report?.scenarios) ? (report as RunReport) : null;
   } catch {
-    return null; // whatever it is, it is not a report
+    return null; // unreadable, or not JSON
   }
 }
 
 /**
- * Of everything else that was tested by the compatibility table the run with most of it, the newest of those, so that they
- * can stand side by side. Shards and runs of a broken reference are none.
+ * Finds earlier runs to compare with: for each other target, the run that tested the most cells of the compatibility
+ * table, preferring the newest. Shards and runs with an injected defect are skipped.
  */
 export function readOtherReports(folder: string, report: RunReport): RunReport[] {
   const best = new Map<string, { readonly other: RunReport; readonly cells: number }>();
