@@ -8,18 +8,21 @@ import type { Shard } from '../report/types.ts';
 
 export type ProvableIssue = KnownIssue & Required<Pick<KnownIssue, 'proof'>>;
 
-/** One run to make. */
+/** One known issue's scenario on one release. */
 export interface PlannedRun {
   readonly issue: ProvableIssue;
   readonly release: string;
 }
 
-/** Whether a release can be run: whole, or only in this role. */
+/** Whether a release can be run in the given role or, with null, in all roles. */
 export type IsAvailable = (release: string, role: KnownIssue['role'] | null) => Promise<boolean>;
 
 const hasProof = (issue: KnownIssue): issue is ProvableIssue => issue.proof !== undefined;
 
-/** Those with a scenario and no recorded result. A shard has the same issues whatever has been recorded. */
+/**
+ * The issues that have a proof scenario but no recorded run. Shards are split before that filter, so recordings do not
+ * move issues between shards.
+ */
 export function unrecordedIssues(shard: Shard | null): ProvableIssue[] {
   return knownIssues()
     .filter(hasProof)
@@ -27,7 +30,9 @@ export function unrecordedIssues(shard: Shard | null): ProvableIssue[] {
     .filter(({ id }) => recordedRuns(id).length === 0);
 }
 
-/** @param asked `<id>` for both releases, or `<id>@<release>` for one. Throws `SetupError`. */
+/**
+ * @param asked `<id>` for an affected and a fixed release, or `<id>@<release>` for one release. Throws `SetupError`.
+ */
 export async function plannedRuns(asked: string, isAvailable: IsAvailable): Promise<PlannedRun[]> {
   const [id, release] = asked.split('@') as [string, string?];
   const issue = knownIssues().find((one) => one.id === id);
@@ -41,7 +46,7 @@ export async function plannedRuns(asked: string, isAvailable: IsAvailable): Prom
   return releases.map((one) => ({ issue, release: one }));
 }
 
-/** The newest affected release, and the first fixed one, of those that are available. */
+/** The newest affected release and the first fixed one, among those available. */
 async function pairOf(
   { id, affected, fixed, proof, role }: ProvableIssue,
   isAvailable: IsAvailable,

@@ -15,7 +15,7 @@ import { outcomeOf } from './run.ts';
 const releasesOf = async (asked: string, ...missing: readonly string[]) =>
   (await plannedRuns(asked, async (release) => !missing.includes(release))).map(({ release }) => release);
 
-test('an issue runs on its newest affected release and its first fixed one, of those that are available', async () => {
+test('an issue runs on the newest affected and the first fixed release that are available', async () => {
   assert.deepEqual(await releasesOf('messages-share-queue-offset'), ['5.1.4', '5.2.0']);
   assert.deepEqual(await releasesOf('messages-share-queue-offset', '5.1.4', '5.2.0'), ['5.1.3', '5.3.0']);
   assert.deepEqual(await releasesOf('messages-share-queue-offset@5.1.1'), ['5.1.1']);
@@ -23,7 +23,7 @@ test('an issue runs on its newest affected release and its first fixed one, of t
   await assert.rejects(releasesOf('messages-share-queue-offset@5.9'), /not a release/);
 });
 
-test('no scenario of an issue is barred from the release that must show it', async () => {
+test("each issue's proof scenario is supported on the release that must reproduce it", async () => {
   for (const { id, proof } of knownIssues().filter(({ upstream }) => upstream !== undefined)) {
     if (proof === undefined) continue;
     const { tags } = scenariosWithId(proof.scenario)[0]!;
@@ -45,7 +45,7 @@ test('only a failure that was credited to the issue reproduces it', () => {
   assert.equal(outcome({ verdict: 'deviates', knownIssue: 'other', deviation: 'Other.' }), 'failed');
 });
 
-test('recorded runs accumulate, and decide the evidence of an issue', async (t) => {
+test("recorded runs accumulate and determine an issue's evidence level", async (t) => {
   const folder = await dir({ unsafeCleanup: true });
   t.after(() => folder.cleanup());
   const text = (...seen: string[]) => evidenceText(evidenceOf({ id: 'one', seen }, recordedRuns('one', folder.path)));
