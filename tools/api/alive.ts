@@ -1,4 +1,7 @@
-/** Connections and channels of this package let a process end, so that a forgotten one does not hold it. Work under way does. */
+/**
+ * Keeps the process running until `work` settles. This package unrefs its sockets and channels, so that a forgotten one
+ * does not block exit.
+ */
 export async function alive<T>(work: Promise<T>): Promise<T> {
   const holding = setInterval(() => undefined, 60_000);
   try {

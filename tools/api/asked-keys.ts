@@ -6,7 +6,7 @@ import { type Settings } from '../base/input/settings-file.ts';
 import type { StartRequest } from './operations.ts';
 import { serversNamed } from './places.ts';
 
-/** Throws `SetupError` for settings that no server of the plan gets as they were asked for. */
+/** Throws `SetupError` if a requested setting reaches no server of the plan with the requested value. */
 export function assertTaken({ servers, processes }: ClusterPlan, { config, configOf }: StartRequest): void {
   const configured = (name: string) => processes.find((process) => process.name === name)!.config;
   for (const [role, settings] of Object.entries(config) as [Role, Settings][]) {

@@ -13,7 +13,7 @@ function record(body: Uint8Array, sysFlag: number, properties: Record<string, st
   return { ...stored, body, sysFlag, properties: encodeProperties(Object.entries(properties), 'new') } as StoredMessage;
 }
 
-test('a body is given as it was sent, whoever compressed it', () => {
+test('a compressed body is decompressed, and an unsupported compression type is an error', () => {
   const body = Buffer.from('grüße');
   for (const sysFlag of [0x1, 0x301])
     assert.equal(receivedMessage(record(deflateSync(body), sysFlag), 'a').text, 'grüße');
@@ -21,12 +21,12 @@ test('a body is given as it was sent, whoever compressed it', () => {
   assert.throws(() => receivedMessage(record(body, 0x101), 'a'), /queue 1 of Orders.*ZLIB/);
 });
 
-test('a message has the id of its sender, and without one that of its place', () => {
+test("msgId is the producer's unique key, or else the offset message id", () => {
   assert.equal(receivedMessage(record(Buffer.alloc(0), 0, { UNIQ_KEY: 'ID' }), 'a').msgId, 'ID');
   assert.equal(receivedMessage(record(Buffer.alloc(0), 0), 'a').msgId, '7F00000100002A9F0000000000000003');
 });
 
-test('a client refuses what it cannot use, before it connects', async () => {
+test('a client rejects invalid arguments before it connects', async () => {
   assert.throws(() => createClient({ namesrvAddr: '' }), /namesrvAddr must be like "127.0.0.1:9876"/);
   assert.throws(() => createClient({ namesrvAddr: 'localhost' }), /"localhost" is not an address/);
   await using client = createClient({ namesrvAddr: '127.0.0.1:1' });
@@ -35,7 +35,7 @@ test('a client refuses what it cannot use, before it connects', async () => {
   await assert.rejects(client.send('Orders', { order: 1 } as never), /must be a string or bytes/);
 });
 
-test('a send that nobody can take ends in time, and says what was tried last', async () => {
+test('a send to an unreachable cluster times out and reports its last attempt', async () => {
   await using client = createClient({ namesrvAddr: '127.0.0.1:1', sendTimeoutMs: 1 });
   await assert.rejects(
     client.send('Orders', 'x'),

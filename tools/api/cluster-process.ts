@@ -8,15 +8,15 @@ import { errorText } from '../../reference-impl/base/errors.ts';
 import { alive } from './alive.ts';
 import type { Operations, Reply, Request } from './operations.ts';
 
-/** The program stands beside this module, with its extension: .ts in a checkout, .js in the package. */
+/** The child's entry point. It has this module's extension: .ts in a checkout, .js in the package. */
 const program = fileURLToPath(new URL(`./cluster-program${/\.\w+$/.exec(import.meta.url)![0]}`, import.meta.url));
-/** Meant for the process of the user; the cluster would put up with them at best. */
+/** Environment variables that are meant for the user's process, and could disturb the child. */
 const notPassedOn = ['NODE_OPTIONS', 'NODE_V8_COVERAGE', 'NODE_TEST_CONTEXT'];
 const lastErrorsMax = 4_000;
 
 type Waiting = PromiseWithResolvers<unknown>;
 
-/** A process that runs a cluster, and ends with this one. It lets this one end as if it were not there. */
+/** The child process that runs a cluster. It exits with this process, and does not keep this process alive. */
 export class ClusterProcess {
   readonly #child: ChildProcess;
   readonly #waiting = new Map<number, Waiting>();
@@ -25,18 +25,18 @@ export class ClusterProcess {
   #lastErrors = '';
   #requests = 0;
 
-  /** @param say told what happens in the cluster, line by line */
+  /** @param say receives a line for each event in the cluster */
   constructor(say: (line: string) => unknown) {
     this.#say = say;
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !notPassedOn.includes(name)));
     this.#child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program], {
-      // A session of its own: Ctrl-C reaches this process alone, whose end is what the other one goes by.
+      // In its own session, the child does not receive Ctrl-C. It exits when this process does.
       detached: true,
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
       env: {
-        // Where Node itself keeps it: the next start compiles nothing.
+        // Node's default location for the compile cache, which makes later starts faster.
         NODE_COMPILE_CACHE: path.join(tmpdir(), 'node-compile-cache'),
-        // A cluster for tests waits for no download.
+        // Use the built-in link server, so that a test never waits for a download.
         SWITCHLAB_LINKS: 'builtin',
         ...env,
         // Paths in messages and options are relative to the caller.
@@ -54,7 +54,7 @@ export class ClusterProcess {
       resolve();
     };
     this.#child.once('error', ({ message }) => end(`could not be started: ${message}`));
-    // Its own `close` never comes when it is this side that closed the channel.
+    // Wait for stderr to close, because the child's `close` event never fires if this side disconnected the channel.
     const errors = once(this.#child.stderr!, 'close');
     this.#child.once('exit', (code, signal) => {
       void errors.then(() => end(`has exited (${signal ?? `exit code ${code}`})`));
@@ -64,7 +64,7 @@ export class ClusterProcess {
     (this.#child.stderr as Socket).unref();
   }
 
-  /** Throws what went wrong there, as an error of this process. */
+  /** Runs an operation in the child process, and rethrows its error here. */
   async request<O extends keyof Operations>(
     operation: O,
     ...args: Parameters<Operations[O]>
@@ -74,17 +74,17 @@ export class ClusterProcess {
     this.#child.send(request, (failed) => {
       if (failed) waiting.reject(new Error('The cluster has stopped.'));
     });
-    // Only now: what cannot be sent has thrown, and nobody waits.
+    // Register only after `send`, which throws for a message that cannot be serialized.
     this.#waiting.set(request.id, waiting);
     try {
       return (await alive(waiting.promise)) as Awaited<ReturnType<Operations[O]>>;
     } catch (thrown) {
-      // Made here, it tells where the call came from.
+      // A new error gets the caller's stack trace.
       throw new Error((thrown as Error).message, { cause: thrown });
     }
   }
 
-  /** Resolves when it has ended, with all that it started. */
+  /** Resolves when the child and all its servers have exited. */
   async end(): Promise<void> {
     if (this.#child.connected) this.#child.disconnect();
     await alive(this.#ended);
@@ -95,7 +95,10 @@ export class ClusterProcess {
     this.#waiting.clear();
   }
 
-  /** Nobody could catch what `log` throws here: the call that made the line throws it. */
+  /**
+   * Passes a line to the user's `log`. If that throws, pending requests reject, since nothing else could catch the
+   * error.
+   */
   async #tell(line: string): Promise<void> {
     try {
       await this.#say(line);

@@ -1,11 +1,12 @@
-// The process that runs the cluster of one `startCluster`. It ends with everything that it started when its parent does.
+// The child process that runs the cluster of one `startCluster` call. It exits, with all its servers, when its parent
+// does.
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { HostedCluster } from './hosted-cluster.ts';
 import type { Reply, Request } from './operations.ts';
 
-// What was started ends with this process: its own children at once, whatever is left by the watcher.
+// Exiting kills the direct children at once. The watcher process kills any that remain.
 process.once('disconnect', () => process.exit());
-// It may have ended while this one was loading.
+// The parent may have exited while this process was loading.
 if (!process.connected) process.exit();
 const scratch = await watchedScratch();
 let hosted: HostedCluster | null = null;
@@ -31,7 +32,7 @@ async function answer(request: Request): Promise<void> {
 }
 
 function reply(message: Reply): void {
-  // Without a channel the parent is gone, and so is this process in a moment.
+  // Send errors are ignored: without a channel the parent is gone, and this process is about to exit.
   process.send?.(message, undefined, undefined, () => undefined);
 }
 

@@ -4,20 +4,20 @@ import { brokerLab } from '../../reference-impl/broker/lab.ts';
 import { namesrvLab } from '../../reference-impl/namesrv/lab.ts';
 import { createClient } from './client.ts';
 
-test('a loop that waits for nothing still gets all that is there', async () => {
+test('a consume loop with idleMs 0 still receives all stored messages', async () => {
   await using namesrv = await namesrvLab('new');
   await using _broker = await brokerLab('new', { namesrvAddr: namesrv.address });
   await using client = createClient({ namesrvAddr: namesrv.address });
-  // More than one answer of a broker has.
+  // More messages than fit into one pull response.
   const sent = Array.from({ length: 40 }, (_, i) => `order ${i}`);
   for (const body of sent) await client.send('Orders', { body, queueId: 0 });
   const read: string[] = [];
   for await (const { text } of client.consume('Orders', { group: 'billing', idleMs: 0 })) read.push(text);
-  // A busy machine may store one twice.
+  // On a busy machine, a retried send may store a duplicate.
   assert.deepEqual([...new Set(read)], sent);
 });
 
-test('a message that cannot be read is told again to the next loop of its group', async () => {
+test("an unreadable message is not skipped, and also fails the group's next loop", async () => {
   await using namesrv = await namesrvLab('new');
   await using broker = await brokerLab('new', { namesrvAddr: namesrv.address });
   await using client = createClient({ namesrvAddr: namesrv.address });

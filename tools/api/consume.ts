@@ -12,18 +12,18 @@ export interface Consumption extends ConsumeOptions, ProgressOptions {
   readonly client: ClientOptions;
   /** How long a queue may be unreadable before the loop gives up, ms. */
   readonly timeoutMs: number;
-  /** The client is being closed: the loop ends. */
+  /** Aborted when the client closes, which ends the loop. */
   readonly closing: AbortSignal;
 }
 
-/** Between two rounds that brought nothing. */
+/** The pause after a round of polls that returned no message. */
 const pauseMs = 50;
-/** A new master is found within that time, and knows of the group. */
+/** Also the heartbeat interval, so that within this time a new master is found and learns of the consumer group. */
 const pollNameServerInterval = 1_000;
 
 type Round = readonly (readonly [MessageQueue, Polled])[];
 
-/** Every message of a topic until the loop is left; what it has seen is committed after each batch and when it is left. */
+/** Yields every message of a topic until the loop exits. Offsets are committed after each batch and on exit. */
 export async function* consumeTopic(options: Consumption): AsyncGenerator<ReceivedMessage, undefined, undefined> {
   const { topic, group, client, closing, signal, idleMs = Number.POSITIVE_INFINITY, timeoutMs } = options;
   const intervals = { pollNameServerInterval, heartbeatBrokerInterval: pollNameServerInterval };
@@ -49,7 +49,7 @@ export async function* consumeTopic(options: Consumption): AsyncGenerator<Receiv
         await alive(progress.commit());
       }
       const nowMs = performance.now();
-      // While a queue cannot be read nobody knows whether it has more: that time is not idle.
+      // Time in which a queue is unreadable does not count as idle, because the queue may have more messages.
       if (failure === null) lastWholeMs = nowMs;
       else lastMessageMs = nowMs;
       if (nowMs - lastWholeMs > timeoutMs)
@@ -64,7 +64,7 @@ export async function* consumeTopic(options: Consumption): AsyncGenerator<Receiv
   }
 }
 
-/** Asks every queue once. @returns why some could not be read, null when all were */
+/** Polls every queue once. `failure` says why a queue could not be read, and is null if all could. */
 async function poll(
   consumer: Consumer,
   topic: string,

@@ -20,17 +20,19 @@ import { groupNamed, serversNamed } from './places.ts';
 interface Parts {
   readonly cluster: Cluster;
   readonly profile: Profile;
-  /** Why nothing can be cut, null when it can. */
+  /** Why links cannot be cut, or null if they can. */
   readonly uncut: string | null;
   readonly logFolder: string;
   readonly resources: AsyncDisposableStack;
 }
 
-/** The cluster of one `startCluster`, in the process that runs it. */
+/** The cluster of one `startCluster` call, inside the child process that runs it. */
 export class HostedCluster implements Omit<Operations, 'start'> {
   readonly #parts: Parts;
   readonly #say: (line: string) => void;
-  /** The last one that was killed or frozen as `master`: by now another one is. */
+  /**
+   * The server that last got a fault as `master`. Clearing the fault of `master` refers to it, not to its successor.
+   */
   #lostMaster: string | null = null;
 
   private constructor(parts: Parts, say: (line: string) => void) {
@@ -38,7 +40,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     this.#say = say;
   }
 
-  /** Resolves when every server serves and every group is complete. */
+  /** Resolves when every server is ready and every broker has joined its group. */
   static async start(request: StartRequest, say: (line: string) => void): Promise<HostedCluster> {
     const topology = readTopology(...request.topology);
     const guest = request.guest === null ? null : await settleTargets(request.guest);
@@ -201,7 +203,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     if (link.fault !== 'none') return;
     const isRunning = this.#parts.cluster.process(link.to).state === 'running';
     await link.blackhole().catch((thrown: unknown) => {
-      // Nobody can prove that a link to a dead server is cut; it is, all the same.
+      // The cut of a link to a stopped server cannot be verified, but it is in effect.
       if (isRunning) throw thrown;
     });
   }
@@ -216,7 +218,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
 
 const isLiving = ({ state }: LabProcess) => state === 'running' || state === 'paused';
 
-/** A NameServer and the controller in it end together. */
+/** Keeps one server per process, since a NameServer and its embedded controller share one. */
 function onePerProcess(servers: readonly PlannedServer[]): PlannedServer[] {
   return [...new Map(servers.map((server) => [server.process, server])).values()];
 }

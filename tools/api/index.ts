@@ -1,4 +1,4 @@
-// What `import … from 'rocketmq-switchlab'` gives: clusters for tests, and a client for them.
+// The public API of `rocketmq-switchlab`: test clusters, and a client for them.
 export { createClient } from './client.ts';
 export { startCluster } from './start-cluster.ts';
 export type {

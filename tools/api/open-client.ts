@@ -23,7 +23,7 @@ const sendTimeoutMsDefault = 30_000;
 
 const consumeOptions: Checks<ConsumeOptions> = { group: text, idleMs: milliseconds, signal: abortSignal };
 const any = () => undefined;
-/** A received message can be sent on as it is. */
+/** The fields of a received message are accepted too, so that it can be forwarded unchanged. */
 const messageFields: Checks<Message & ReceivedMessage> = {
   body: any,
   tags: plain,
@@ -38,10 +38,13 @@ const messageFields: Checks<Message & ReceivedMessage> = {
   storeTimestamp: any,
 };
 
-/** What went wrong is in the errors that calls throw. */
+/** The client logs nothing. Problems are reported by the errors that calls throw. */
 const silent: Log = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
-/** Connects when it is first used. @param addressBook where the servers listen that are announced by names of the lab */
+/**
+ * Creates a client that connects on first use. @param addressBook resolves the lab's announced addresses to listening
+ * ones
+ */
 export function openClient({ namesrvAddr, sendTimeoutMs, account }: ClientOptions, addressBook: AddressBook): Client {
   const timeoutMs = sendTimeoutMs ?? sendTimeoutMsDefault;
   const client = {
@@ -94,7 +97,7 @@ function addressesIn(namesrvAddr: string): string[] {
   return addresses;
 }
 
-/** Throws `TypeError` when there is nothing that can be sent. */
+/** Normalizes the argument of `send`. Throws `TypeError` unless the body is a string or bytes. */
 function messageOf(given: string | Uint8Array | Message): Message {
   const message = typeof given === 'object' && given !== null && 'body' in given ? given : { body: given };
   assertOptions('send', message, messageFields);

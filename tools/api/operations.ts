@@ -1,9 +1,9 @@
-// What the process of the user asks the one that runs the cluster, over the IPC channel between them:
-//   to it    { id, operation, args }
-//   from it  { id, value } | { id, failure } | { line }
+// The IPC protocol between the user's process and the child that runs the cluster:
+//   request  { id, operation, args }
+//   reply    { id, value } | { id, failure } | { line }
 import type { Account, Server, Settings, StartClusterOptions } from './types.ts';
 
-/** `StartClusterOptions` as far as they can be sent, with its defaults. */
+/** The serializable part of `StartClusterOptions`, with defaults applied. */
 export interface StartRequest {
   readonly topology: readonly string[];
   readonly target: string;
@@ -14,7 +14,7 @@ export interface StartRequest {
   readonly config: NonNullable<StartClusterOptions['config']>;
   readonly configOf: Readonly<Record<string, Settings>>;
   readonly links: boolean | null;
-  /** Absolute. */
+  /** An absolute path. */
   readonly logFolder: string | null;
 }
 
@@ -24,7 +24,7 @@ export interface Started {
   /** Maps announced addresses to the addresses to connect to, where they differ. */
   readonly dials: Readonly<Record<string, string>>;
   readonly account: Account | null;
-  /** After that time a fault has shown. */
+  /** The time after which any fault has taken effect. */
   readonly quietMs: number;
 }
 
@@ -33,9 +33,9 @@ export interface Operations {
   online(): Promise<void>;
   master(brokerName: string | null): Promise<string>;
   syncStateSet(brokerName: string | null): Promise<string[]>;
-  /** Resolves with the names of those that were hit, as `mend` takes them. */
+  /** Injects a fault. Resolves with the affected servers' names, in the form that `mend` takes. */
   hit(server: string, fault: string, brokerName: string | null): Promise<string>;
-  /** @param server null: all */
+  /** @param server null for all servers */
   mend(server: string | null): Promise<void>;
   resume(server: string): Promise<void>;
   cut(one: string, other: string): Promise<void>;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createClient, startCluster } from './index.ts';
 
-test('a cluster is not started with an option that it does not know, and the nearest one is named', async () => {
+test('startCluster rejects unknown or mistyped options and suggests the closest name', async () => {
   const wrong = [
     [{ acessControl: true }, 'startCluster has no option "acessControl". Did you mean accessControl?'],
     [{ config: { brokers: {} } }, 'config has no option "brokers". Did you mean broker?'],
@@ -17,7 +17,7 @@ test('a cluster is not started with an option that it does not know, and the nea
     await assert.rejects(startCluster(options as never), { name: 'TypeError', message });
 });
 
-test('a client refuses unknown options and fields, too', async () => {
+test('a client rejects unknown options and message fields', async () => {
   const wrong = { namesrvAddr: '127.0.0.1:1', account: { accesKey: 'a' } };
   assert.throws(() => createClient(wrong as never), /account has no option "accesKey"\. Did you mean accessKey\?/);
   await using client = createClient({ namesrvAddr: '127.0.0.1:1', sendTimeoutMs: 1 });

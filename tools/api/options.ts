@@ -1,9 +1,9 @@
 import { didYouMean } from '../base/text/nearest.ts';
 
-/** Throws `TypeError` when a value cannot be used. @param place its name, with those that it is in: `config.broker` */
+/** Throws `TypeError` for an invalid value. @param place the option's full name, such as `config.broker` */
 export type Check = (place: string, value: unknown) => void;
 
-/** One check for each name that there is. */
+/** One check for each option of `T`. */
 export type Checks<T> = { readonly [name in keyof T]-?: Check };
 
 export const text = being('a text', (value) => typeof value === 'string');
@@ -13,7 +13,7 @@ export const texts = being('a string or an array of strings', (value) =>
 export const trueOrFalse = being('true or false', (value) => typeof value === 'boolean');
 export const milliseconds = being('a time in ms', (value) => typeof value === 'number' && value >= 0);
 export const count = being('a whole number', (value) => Number.isInteger(value) && Number(value) >= 0);
-/** Of any kind: test environments have an `AbortSignal` of their own. */
+/** Checks by duck typing, because test environments can have their own `AbortSignal` class. */
 export const abortSignal = being(
   'an AbortSignal, such as t.signal',
   (value) => typeof (value as Partial<AbortSignal>).throwIfAborted === 'function',
@@ -35,19 +35,19 @@ function being(words: string, fits: (value: unknown) => boolean): Check {
   };
 }
 
-/** A mapping with these names. */
+/** Checks an object that may have only these options. */
 export function options<T>(checks: Checks<T>): Check {
   return (place, value) => assertNames(place, `${place}.`, value, checks);
 }
 
-/** A mapping with any names. */
+/** Checks an object with arbitrary keys, whose values must pass `check`. */
 export function mapping(check: Check): Check {
   return (place, value) => {
     for (const [name, one] of entriesOf(place, value)) check(`${place}.${name}`, one);
   };
 }
 
-/** Throws `TypeError` for a name that is not there, which would be ignored otherwise, and for a value that cannot be used. */
+/** Throws `TypeError` for an invalid value, and for an unknown option, which would otherwise be silently ignored. */
 export function assertOptions<T>(call: string, given: unknown, checks: Checks<T>): void {
   assertNames(call, '', given, checks);
 }
@@ -63,7 +63,7 @@ function assertNames<T>(place: string, prefix: string, given: unknown, checks: C
   }
 }
 
-/** Without those that are null or undefined: they are not given. */
+/** The entries of an options object. Null and undefined values count as not given. */
 function entriesOf(place: string, given: unknown): [string, unknown][] {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
     throw new TypeError(`${place} takes options like { name: value }, not ${shown(given)}.`);

@@ -3,8 +3,8 @@ import type { Operator } from '../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../reference-impl/client/queues.ts';
 
 /**
- * Where the loops of one client are, by group, topic and queue. A master that is lost may take the offsets of the last seconds
- * with it: a client that continues does not get again what it has had, as stock clients do not either.
+ * A client's consume offsets, by group, topic and queue. A failover can lose the most recent commits, so the client
+ * keeps its own offsets to avoid redeliveries, as the stock clients do.
  */
 export type Positions = Map<string, number>;
 
@@ -21,7 +21,7 @@ interface Untold {
   readonly offset: number;
 }
 
-/** How far one loop is, and what of that the brokers have not been told. */
+/** Tracks the offsets of one consume loop, and which of them are not committed yet. */
 export class Progress {
   readonly #options: ProgressOptions;
   readonly #begun = new Set<string>();
@@ -31,7 +31,10 @@ export class Progress {
     this.#options = options;
   }
 
-  /** To be called before a queue is polled: the first time it may begin behind what the broker knows. */
+  /**
+   * Call this before polling a queue. The first time, it seeks to the client's own offset, which may be ahead of the
+   * broker's.
+   */
   begin(consumer: Consumer, queue: MessageQueue): void {
     const name = this.#nameOf(queue);
     const offset = this.#options.positions.get(name);
@@ -39,7 +42,7 @@ export class Progress {
     this.#begun.add(name);
   }
 
-  /** Everything before `offset` is consumed. @param address the master that gave it */
+  /** Marks everything before `offset` as consumed. @param address the master that delivered the messages */
   passed(queue: MessageQueue, address: string, offset: number): void {
     const name = this.#nameOf(queue);
     this.#options.positions.set(name, offset);
@@ -52,7 +55,7 @@ export class Progress {
       await operator.commitOffset(address, { topic, consumerGroup, queueId, offset });
       this.#untold.delete(name);
     });
-    // A master that is gone is not told; the next batch of the queue makes up for it.
+    // A failed commit is ignored. The queue's next batch commits again.
     await Promise.allSettled(told);
   }
 

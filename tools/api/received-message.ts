@@ -6,14 +6,14 @@ import type { ReceivedMessage } from './types.ts';
 
 /** Bits of sysFlag in which 5.x names how a body is compressed; 4.9 leaves them 0 and means zlib. */
 const compressionBits = 0x700;
-/** Node 22 before 22.15 has no Zstandard, and none has LZ4. */
+/** Zstandard needs Node 22.15 or later. No version of Node has LZ4. */
 const decompressors: Readonly<Record<number, ((body: Uint8Array) => Buffer) | undefined>> = {
   0: zlib.inflateSync,
   0x200: zlib.zstdDecompressSync,
   0x300: zlib.inflateSync,
 };
 
-/** A stored record as an application wants it: the body as it was sent, properties by name. */
+/** Converts a stored record to the public message type, decompressing the body and decoding the properties. */
 export function receivedMessage(record: StoredMessage, brokerName: string): ReceivedMessage {
   const properties = Object.fromEntries(decodeProperties(record.properties));
   const body = bodyOf(record);

@@ -7,17 +7,17 @@ import { MASTER_ID } from '../../reference-impl/remoting/bodies/broker-data.ts';
 import { ResponseCode } from '../../reference-impl/remoting/codes.ts';
 import type { Message, SendResult } from './types.ts';
 
-/** A queue that takes messages, with the master that has it. */
+/** A writable queue, with its master's address. */
 type Place = MessageQueue & { readonly address: string };
 
 const producerGroup = 'switchlab-client';
-/** Brokers with autoCreateTopicEnable have it; a topic that is made by a send gets four of its queues. */
+/** The template topic of brokers with `autoCreateTopicEnable`. A topic that a send creates gets four of its queues. */
 const defaultTopic = 'TBW102';
 const defaultTopicQueueNums = 4;
 const readAndWrite = 6;
 const againMs = 50;
 
-/** Refusals after which the stock client tries another broker: a retry can succeed. */
+/** The retryable response codes, after which Apache's client tries another broker. */
 const passing: ReadonlySet<number | null> = new Set([
   ResponseCode.SYSTEM_ERROR,
   ResponseCode.SYSTEM_BUSY,
@@ -34,7 +34,7 @@ export class Sender {
   readonly #operator: Operator;
   readonly #timeoutMs: number;
   readonly #closing: AbortSignal;
-  /** Forgotten after every attempt that failed. */
+  /** The cached queues of each topic. A failed attempt evicts the topic's entry. */
   readonly #places = new Map<string, Promise<readonly Place[]>>();
   #turn = 0;
 
@@ -47,12 +47,12 @@ export class Sender {
   async send(topic: string, { body, queueId, tags, keys, ...rest }: Message): Promise<SendResult> {
     const message = {
       ...rest,
-      // A received message has null.
+      // A forwarded `ReceivedMessage` has null for a missing tag or key.
       tags: tags ?? undefined,
       keys: keys ?? undefined,
       body: typeof body === 'string' ? Buffer.from(body) : body,
     };
-    /** Who gets the message twice shall know it. */
+    /** Retries keep the first attempt's id, so that consumers can detect duplicates. */
     let msgId: string | undefined;
     return await this.#retry(
       `No master acknowledged the message to ${topic}`,
@@ -79,7 +79,7 @@ export class Sender {
     );
   }
 
-  /** Resolves when producers can use every queue of it. */
+  /** Creates a topic on every master, and resolves when its route has all the queues. */
   async createTopic(topicName: string, queues: number): Promise<void> {
     const config = { topicName, readQueueNums: queues, writeQueueNums: queues, perm: readAndWrite };
     await this.#retry(`Topic ${topicName} was not created`, async () => {
@@ -99,7 +99,7 @@ export class Sender {
     return places;
   }
 
-  /** Where the topic is, or where a send can make it. */
+  /** The topic's queues or, if it does not exist, the queues on which a send can create it. */
   async #find(topic: string): Promise<readonly Place[]> {
     try {
       return await this.#routeOf(topic, topic);
@@ -127,7 +127,7 @@ export class Sender {
     return fitting[this.#turn++ % fitting.length]!;
   }
 
-  /** @param failed called after each attempt that failed */
+  /** @param failed called after each failed attempt */
   async #retry<T>(what: string, attempt: () => Promise<T>, failed?: () => void): Promise<T> {
     const endMs = performance.now() + this.#timeoutMs;
     for (;;) {

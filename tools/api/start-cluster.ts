@@ -88,7 +88,7 @@ function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account
 
   async function end(): Promise<void> {
     await client.close();
-    // Whatever it died of before: it has ended.
+    // Ignore the error if the child has already exited.
     await running.request('stop').catch(() => undefined);
     await running.end();
   }

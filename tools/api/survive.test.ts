@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { survive } from './survive.ts';
 import type { Messaging, ReceivedMessage, Work } from './types.ts';
 
-/** For work that does not go on. */
+/** A short limit, for work that is expected to fail. */
 const soon = 500;
 
-/** A topic that keeps what is sent to it. */
+/** A fake topic that yields the texts pushed to it. */
 class Topic implements Pick<Messaging, 'consume'> {
   texts: string[] = [];
 
@@ -19,7 +19,7 @@ async function survives(topic: Topic, fault: () => unknown, work: Work, withinMs
   return await survive(topic, 50, fault, { topic: 'Orders', withinMs }, work);
 }
 
-test('work survives a fault that it overcomes in time, and the longest pause is told', async () => {
+test('survives resolves with the longest pause if the work recovers in time', async () => {
   const topic = new Topic();
   let untilMs = 0;
   const downMs = await survives(
@@ -33,7 +33,7 @@ test('work survives a fault that it overcomes in time, and the longest pause is 
   assert.ok(downMs >= 100 && downMs < 10_000, `${downMs} ms`);
 });
 
-test('work that fails for too long, or hangs, does not survive', async () => {
+test('survives rejects if the work fails for too long or hangs', async () => {
   const ways: Readonly<Record<string, () => unknown>> = {
     'no master': () => Promise.reject(new Error('no master')),
     'status 503': () => ({ ok: false, status: 503 }),
@@ -49,7 +49,7 @@ test('work that fails for too long, or hangs, does not survive', async () => {
   }
 });
 
-test('work of which only a part goes on does not survive', async () => {
+test('survives rejects if some calls keep failing after the fault', async () => {
   const topic = new Topic();
   let calls = 0;
   let isLost = false;
@@ -63,7 +63,7 @@ test('work of which only a part goes on does not survive', async () => {
   );
 });
 
-test('a message that was acknowledged and is gone is named', async () => {
+test('survives names an acknowledged message that is lost', async () => {
   const topic = new Topic();
   const lose = () => topic.texts.splice(2, 1);
   await assert.rejects(
@@ -78,7 +78,7 @@ test('a message that was acknowledged and is gone is named', async () => {
   await assert.rejects(silent, /No message in Orders contains an id/);
 });
 
-test('a topic that cannot be read to its end says nothing about lost messages', async (t) => {
+test('a topic too long to read is reported as such, not as data loss', async (t) => {
   const topic = new Topic();
   const now = performance.now.bind(performance);
   let isLate = false;
@@ -98,7 +98,7 @@ test('a topic that cannot be read to its end says nothing about lost messages', 
   );
 });
 
-test('work that never succeeded is no fault of the cluster, and a fault that fails is told as it is', async () => {
+test('no fault is injected if the work never succeeded, and an error of the fault is passed on', async () => {
   let isStruck = false;
   const strike = () => (isStruck = true);
   const fail = () => Promise.reject(new Error('no such address'));
@@ -110,7 +110,7 @@ test('work that never succeeded is no fault of the cluster, and a fault that fai
   );
 });
 
-test('the assertion refuses what it cannot use', async () => {
+test('survives rejects invalid arguments', async () => {
   const given = [
     ['master lost', {}, /The fault must be a function/],
     [() => true, { topic: 'Orders', within: 1 }, /no option "within"\. Did you mean withinMs\?/],

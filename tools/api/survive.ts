@@ -6,7 +6,10 @@ import { assertOptions, callbackLike, type Checks, milliseconds, text } from './
 import type { Messaging, SurvivalOptions, Work } from './types.ts';
 
 const survivalOptions: Checks<SurvivalOptions> = { topic: text, withinMs: milliseconds };
-/** Calls that succeed in a row. Producers take each queue in turn, and one of several groups may have no master. */
+/**
+ * The consecutive successful calls that count as recovery. One is not enough: producers rotate over queues, and one of
+ * several groups may still lack a master.
+ */
 const steadyCalls = 10;
 const pauseMs = 20;
 const readingMs = 60_000;
@@ -15,9 +18,9 @@ const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g;
 const unended = 'a call has not returned';
 
 /**
- * Throws unless the work continues through a fault, and every message that it has sent is there afterwards.
- * @param quietMs after that time every fault has shown
- * @returns the longest time without a success, ms
+ * Throws unless the work continues through a fault and every message that it sent can be read afterwards.
+ * @param quietMs the time after which any fault has taken effect
+ * @returns the longest time without a successful call, in ms
  */
 export async function survive(
   client: Pick<Messaging, 'consume'>,
@@ -46,11 +49,11 @@ export async function survive(
   return Math.round(calls.longestMs);
 }
 
-/** Calls of the work, one after the other, until they are ended. */
+/** Calls the work function repeatedly, one call at a time, until `end`. */
 class Calls {
-  /** What the calls were given that succeeded. */
+  /** The ids passed to the successful calls. */
   readonly done: string[] = [];
-  /** Without a success. */
+  /** The longest time without a successful call. */
   longestMs = 0;
   readonly #work: Work;
   readonly #withinMs: number;
@@ -65,7 +68,7 @@ class Calls {
     void this.#run();
   }
 
-  /** Resolves when so many calls have succeeded from now on; throws when they do not succeed in time. */
+  /** Resolves after `steadyCalls` consecutive successes from now on. Throws if they do not come in time. */
   async steady(when: string): Promise<void> {
     const endMs = performance.now() + this.#withinMs;
     this.#inARow = 0;
@@ -102,13 +105,13 @@ class Calls {
     }
   }
 
-  /** Work may throw at once. */
+  /** Converts a synchronous throw into a rejection. */
   async #begin(id: string): Promise<unknown> {
     return await this.#work(id);
   }
 }
 
-/** `fetch` does not throw when a service answers that it has failed. */
+/** `fetch` does not throw on an HTTP error status, so check `ok`. */
 function assertOk(answer: unknown): void {
   const { ok, status } = Object(answer) as { readonly ok?: unknown; readonly status?: unknown };
   if (ok === false) throw new Error(`the response has status ${String(status)}`);
@@ -126,7 +129,7 @@ async function assertKept(
     const whole = [message.text, ...Object.values(message.properties)].join('\n');
     for (const [id] of whole.matchAll(uuid)) missing.delete(id);
     if (missing.size === 0) return;
-    // Others may send for ever.
+    // Bound the reading, because other producers may keep sending.
     if (performance.now() > endMs)
       throw new Error(`${topic} has more messages than can be read in ${readingMs / 1000} s. Use a dedicated topic.`);
   }
