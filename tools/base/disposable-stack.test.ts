@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { AsyncDisposableStack, forOlderNode } from './disposable-stack.ts';
 
 for (const Stack of new Set([AsyncDisposableStack, forOlderNode])) {
-  test(`${Stack.name} disposes from the last to the first, whatever one of them throws`, async () => {
+  test(`${Stack.name} disposes in reverse order, even if a disposal throws`, async () => {
     const order: string[] = [];
     const stack = new Stack();
     stack.defer(() => void order.push('first'));
@@ -21,7 +21,7 @@ for (const Stack of new Set([AsyncDisposableStack, forOlderNode])) {
     assert.equal(order.length, 3);
   });
 
-  test(`${Stack.name} leaves to another one what was moved there`, async () => {
+  test(`${Stack.name} does not dispose of resources that were moved to another stack`, async () => {
     const order: string[] = [];
     let moved: AsyncDisposableStack;
     {

@@ -1,4 +1,4 @@
-/** Node has this class from 24 on; the package works with 22 too, where it is this one. */
+/** A polyfill for Node 22. Node has `AsyncDisposableStack` from version 24 on. */
 class OwnAsyncDisposableStack implements globalThis.AsyncDisposableStack {
   readonly [Symbol.toStringTag] = 'AsyncDisposableStack';
   #disposals: (() => unknown)[] = [];
@@ -34,7 +34,7 @@ class OwnAsyncDisposableStack implements globalThis.AsyncDisposableStack {
     return moved;
   }
 
-  /** From the last to the first, all of them; then throws the first error. */
+  /** Disposes of everything in reverse order, then throws the first error. */
   async disposeAsync(): Promise<void> {
     this.#disposed = true;
     const errors: unknown[] = [];
@@ -63,5 +63,5 @@ export type AsyncDisposableStack = globalThis.AsyncDisposableStack;
 export const AsyncDisposableStack: new () => globalThis.AsyncDisposableStack =
   globalThis.AsyncDisposableStack ?? OwnAsyncDisposableStack;
 
-/** For the tests, which run where Node has its own. */
+/** Exported so that tests can cover the polyfill on a Node that has the built-in class. */
 export const forOlderNode: typeof AsyncDisposableStack = OwnAsyncDisposableStack;

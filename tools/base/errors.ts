@@ -22,15 +22,15 @@ abstract class LabError extends Error {
   }
 }
 
-/** The details of anything that was thrown. An error of another origin has only its message. */
+/** The details of any thrown value. An error that is not a `LabError` has only its message. */
 export function failureDetails(thrown: unknown): FailureDetails {
   if (thrown instanceof LabError) return thrown.details;
   return { kind: 'error', message: thrown instanceof Error ? thrown.message : String(thrown) };
 }
 
 /**
- * Whether an exception comes from a mistake in the lab's own code, which says nothing about the target. Node gives a `code` to the
- * errors of the system, and `fetch` reports them as the cause of a `TypeError`.
+ * Whether an exception comes from a bug in the lab's own code, which says nothing about the target. System errors are
+ * not bugs: they have a `code`, and `fetch` reports them as the cause of a `TypeError`.
  */
 export function isLabDefect(thrown: unknown): boolean {
   if (thrown instanceof AssertionFailure || !(thrown instanceof Error)) return true;
@@ -38,7 +38,7 @@ export function isLabDefect(thrown: unknown): boolean {
   return isBuiltIn && !(thrown.cause instanceof Error && 'code' in thrown.cause);
 }
 
-/** For `catch` where a failed request is expected. */
+/** A `catch` handler for requests that may fail: returns null, but rethrows bugs of the lab. */
 export function ignoreUnlessLabDefect(thrown: unknown): null {
   if (isLabDefect(thrown)) throw thrown;
   return null;
@@ -70,7 +70,9 @@ export class ProcessExit extends LabError {
   }
 }
 
-/** The target's answer lacks what was asked for: no master is listed, or a group is unknown. A wait polls again; elsewhere it fails. */
+/**
+ * The target's response lacks something, such as a master or a group. A wait polls again; anywhere else the step fails.
+ */
 export class NotYet extends FailedAssertion {
   override name = 'NotYet';
 }

@@ -1,11 +1,12 @@
-// A failure as values. Errors carry these, reports store them, and known issues match them. Nothing reads an error's message back.
+// The structured form of a failure. Errors carry it, reports store it and known issues match it, so no code parses
+// error messages.
 
 export const failureKinds = [
   /** A condition did not become true by its deadline. */
   'timeout',
   /** A condition that had to stay true became false. */
   'lapse',
-  /** A single check failed, or the target's answer did not allow it. */
+  /** A single check failed, or the target's response made it impossible. */
   'assertion',
   /** A checker found violated invariants in the history. */
   'violation',
@@ -23,9 +24,9 @@ export type Fields = Readonly<Record<string, string>>;
 
 export interface FailedWait {
   readonly condition: string;
-  /** The deadline on an idle machine; of a lapse, how long the condition had to hold. */
+  /** The deadline on an idle machine or, for a lapse, how long the condition had to hold. */
   readonly deadlineMs: number;
-  /** Old reports do not have it. */
+  /** Absent in old reports. */
   readonly waitedMs?: number;
   /** What the last poll returned or threw, possibly truncated. */
   readonly last: string;
@@ -58,7 +59,7 @@ export interface Failover {
 
 export interface SingleFailure {
   readonly kind: (typeof failureKinds)[number];
-  /** Without the error's class and stack, and without the phase and a preceding failover. */
+  /** The error's message, without its class, stack, audit phase or preceding failover. */
   readonly message: string;
   /** Stable name of the wait or assertion. Required where a known issue refers to it. */
   readonly id?: string;

@@ -1,6 +1,6 @@
 /**
- * Whether nothing may be fetched from anywhere: `--offline` of any command, which its processes are told by the environment.
- * What is there already (a cache, an installed program) serves.
+ * Whether downloads are forbidden by `--offline`, which child processes inherit as `SWITCHLAB_OFFLINE`. Caches and
+ * installed programs are still used.
  */
 export function isOffline(): boolean {
   return !['', '0', 'false'].includes((process.env.SWITCHLAB_OFFLINE ?? '').toLowerCase());

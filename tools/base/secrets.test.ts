@@ -28,7 +28,7 @@ test('a value is masked by its key, whatever its syntax, in a file and in JSON',
     }
 });
 
-test('every form of a line of a properties file is masked, and the next line stays', () => {
+test('a secret is masked in every properties syntax, and the next line is kept', () => {
   const lines = [
     `  ${key} = hidden`,
     `${key} hidden`,
@@ -52,7 +52,7 @@ test('patterns catch secrets that have no key of their own', () => {
   for (const line of lines) assert.doesNotMatch(blanked(line), /hidden/, line);
 });
 
-test('a log line is cut where a secret without a clear end begins, and other lines stay', () => {
+test('a log line is cut where a secret without a clear end begins, and harmless lines are unchanged', () => {
   const lines = [
     'Authorization: Bearer hidden',
     'header Bearer hidden',

@@ -2,7 +2,7 @@
 //   objectStoreSecretKey=***    initAuthenticationUser={"username":"operator","password":"***"}
 // Patterns catch what has no key of its own: fields in log lines, damaged lines, passwords in URLs.
 
-/** Stands for a secret in whatever is kept or shown. */
+/** Replaces a secret in stored or displayed configuration. */
 export const blank = '***';
 
 const secretKey =
@@ -19,18 +19,18 @@ const secretWord = new RegExp(
   'i',
 );
 
-/** Whether a text speaks of a secret anywhere. It errs towards yes, so use it to leave a text out, not to mask one. */
+/** Whether a text mentions a secret anywhere. It has false positives, so use it to omit a text, not to mask one. */
 export function mentionsSecret(text: string): boolean {
   return secretWord.test(text);
 }
 
-/** The value of one setting as it may be kept and shown. */
+/** The value of one setting, with secrets masked. */
 export function blankedValue(key: string, value: string): string {
   if (!isSecret(key)) return blanked(value);
   return value.trim() === '' ? value : (blankedObject(value) ?? blank);
 }
 
-/** A properties file, a JSON document or free text as it may be kept and shown. JSON stays valid. */
+/** Masks the secrets in a properties file, a JSON document or free text. JSON stays valid. */
 export function blanked(text: string): string {
   if (isJson(text)) return text.replaceAll(jsonMember, blankedMember);
   const byKey = text.replaceAll(
@@ -58,7 +58,10 @@ const scalar = String.raw`${string}|'(?:[^'\\]|\\.)*'|[\w.+-]+`;
 const member = String.raw`("\w+"|'\w+'|\w+)(\s*:\s*)(${scalar})`;
 const flatObject = new RegExp(String.raw`^\s*\{\s*${member}(?:\s*,\s*${member})*\s*\}\s*$`);
 
-/** An object as fastjson reads it keeps its shape and its user name, so that it can be filled in again; null for any other value. */
+/**
+ * Masks the values of a flat object in fastjson's syntax, keeping its keys and user name so that it can be filled in
+ * again. Null for any other value.
+ */
 function blankedObject(value: string): string | null {
   if (!flatObject.test(value)) return null;
   return value.replaceAll(new RegExp(member, 'g'), (whole, name: string, colon: string, field: string) => {
@@ -82,18 +85,18 @@ function isJson(text: string): boolean {
     JSON.parse(text);
     return true;
   } catch {
-    return false; // it is masked as free text
+    return false; // not JSON, so it is masked as free text
   }
 }
 
 const fieldName = String.raw`(?:password|passwd|pwd|secret\w*|accesskey|token|privatekey|exporterHeader)["'“”/\\\s]*[:=＝]\s*`;
-/** The closing quote is missing where a line was cut. */
+/** A quoted value. The closing quote is optional, because the line may be truncated. */
 const quotedValue = String.raw`(?<escape>[/\\]*)(?<quote>["'“”])(?<inner>.*?)(?=(?<!\\)\k<escape>(?:\k<quote>|[“”])|$)`;
 const field = new RegExp(String.raw`(?<name>${fieldName})(?:${quotedValue}|(?<bare>[^\s,;}]+))`, 'gim');
 /** `http://user:password@host` */
 const passwordInUrl = /(:\/\/[^\s/:@]*:)[^\s/]+(?=@)/g;
 
-/** Free text with the values of secret fields masked, however their line is damaged: `"password":"***"`. */
+/** Masks the values of secret fields in free text, even in a damaged line: `"password":"***"`. */
 export function blankedFields(text: string, mask = blank): string {
   return text.replaceAll(passwordInUrl, `$1${mask}`).replaceAll(field, (whole: string, ...rest: unknown[]) => {
     const { name, escape = '', quote = '', inner, bare } = rest.at(-1) as Record<string, string | undefined>;
@@ -105,12 +108,14 @@ export function blankedFields(text: string, mask = blank): string {
 /** What findings and messages show in place of a secret. */
 export const mask = '****';
 
-/** A sentence without passwords and secret keys, however their line is damaged: `"password":"****"`. */
+/** Masks passwords and secret keys in a message, even in a damaged line: `"password":"****"`. */
 export function withoutSecrets(sentence: string): string {
   return blankedFields(sentence, mask);
 }
 
-/** What introduces a secret whose end nothing marks: a field that is not masked between quotes, a header, an option, or the arguments of a command. */
+/**
+ * Matches the start of a secret whose end is unknown: an unquoted field, a header, an option, or a command's argument.
+ */
 const openSecret = new RegExp(
   [
     String.raw`(?:pass(?:word|wd|phrase)?|pwd|secret\w*|(?:api|access|private)[_-]?key|(?<![a-z])sk|token|credentials?|authorization|authentication|cookie)["'\\]*\s*[:=：＝](?!\s*[/\\]*["'“”]\*{4})`,
@@ -122,7 +127,7 @@ const openSecret = new RegExp(
   'i',
 );
 
-/** A line of a log as it may be quoted. It is cut where a secret without a clear end begins. */
+/** Makes a log line safe to quote. It is cut where a secret without a clear end begins. */
 export function quotableLine(line: string): string {
   const masked = withoutSecrets(line);
   const found = openSecret.exec(masked);

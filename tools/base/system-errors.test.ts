@@ -7,7 +7,7 @@ import { resultsFolder } from './paths/user-folder.ts';
 
 const failed = (code: string, file?: string) => Object.assign(new Error(code), { code, syscall: 'open', path: file });
 
-test('a system error is one sentence with its place, and the way to move that place', () => {
+test('a system error becomes one sentence with the path and how to choose another folder', () => {
   const [result, state] = [path.join(resultsFolder(), 'run'), path.join(stateRoot(), 'cluster')];
   assert.equal(
     systemErrorText(failed('ENOSPC', result)),
@@ -24,7 +24,7 @@ test('a failed write without a path names the folder with the least space', () =
   assert.match(systemErrorText(failed('ENOSPC'))!, /(?:disk of|that holds) \/.*: free some space, or /);
 });
 
-test('it is found behind a failed disposal, and other errors are left alone', () => {
+test('a system error is found inside a SuppressedError, and other errors yield null', () => {
   const hidden = new SuppressedError(new Error('disposal'), new Error('write', { cause: failed('EDQUOT', '/srv/x') }));
   assert.match(systemErrorText(hidden)!, /^The disk quota for \/srv\/x/);
   for (const other of [failed('ENOENT', '/srv/x'), new TypeError('ours'), null])

@@ -4,13 +4,13 @@ import path from 'node:path';
 import { cacheRoot, stateRoot } from './paths/own-folders.ts';
 import { resultsFolder } from './paths/user-folder.ts';
 
-/** A folder that Switchlab writes to, and how the user moves it. */
+/** A folder that Switchlab writes to, and how the user can relocate it. */
 interface Place {
   readonly folder: string;
   readonly move: string;
 }
 
-/** What the system error says of a path, and what helps wherever that is. */
+/** The problem and general remedy for each error code. */
 const problems: Readonly<Record<string, (place: string) => readonly [problem: string, remedy: string]>> = {
   ENOSPC: (place) => [`The disk of ${place} is full`, 'free some space'],
   EDQUOT: (place) => [`The disk quota for ${place} is used up`, 'free some space'],
@@ -25,9 +25,9 @@ const problems: Readonly<Record<string, (place: string) => readonly [problem: st
 const notOfFiles = /^(spawn|listen|bind|connect|kill)/;
 
 /**
- * One sentence with place and remedy for an error that the environment caused: a full disk, missing permissions, a read-only
- * file system. Null for any other error. Such an error is a matter of set-up: exit code 3.
- * @param place what was being written, for errors that carry no path
+ * Describes an error caused by the environment, such as a full disk, missing permissions or a read-only file system,
+ * with its remedy. Returns null for other errors. Callers treat these as setup errors, with exit code 3.
+ * @param place the path being written, for errors that carry none
  */
 export function systemErrorText(thrown: unknown, place?: string): string | null {
   const error = systemErrorIn(thrown);
@@ -43,8 +43,8 @@ export function systemErrorText(thrown: unknown, place?: string): string | null 
 }
 
 /**
- * The same for an error that does not name its cause, such as the end of a child process, if one of our folders has no space
- * left. Null when all have some.
+ * Describes a full disk under one of Switchlab's folders, or returns null. Use it for errors that name no cause, such
+ * as a child process exiting.
  */
 export function fullDiskText(): string | null {
   const fullest = fullestPlace();
@@ -71,10 +71,10 @@ function places(): Place[] {
   ];
 }
 
-/** As the user has it: a run points TMPDIR to a folder of its own. */
+/** Captured at load time, because a run later points `TMPDIR` to its own folder. */
 const temporaryRoot = tmpdir();
 
-/** Less than a run writes in a moment; what failed to be written has often been freed again. */
+/** A disk with less free space counts as full. It is not 0, because the failed write has often been freed again. */
 const fullBelowBytes = 256 * 1024;
 
 function fullestPlace(): (Place & { readonly freeBytes: number }) | undefined {
@@ -82,7 +82,7 @@ function fullestPlace(): (Place & { readonly freeBytes: number }) | undefined {
   return measured.filter(({ freeBytes }) => freeBytes < Infinity).sort((a, b) => a.freeBytes - b.freeBytes)[0];
 }
 
-/** 0 also when no inodes are left. */
+/** Returns 0 also if no inodes are left. */
 function freeBytesOf(folder: string): number {
   try {
     // A read-only file system has no free space either.
@@ -97,7 +97,7 @@ function freeBytesOf(folder: string): number {
 
 type SystemError = NodeJS.ErrnoException & { readonly code: string; readonly dest?: string };
 
-/** The error itself, or the one that it wraps: a failed disposal hides the error before it, and libraries add their own. */
+/** Finds a system error in the thrown value or the errors that it wraps, such as a `cause` or a suppressed error. */
 function systemErrorIn(thrown: unknown, depth = 0): SystemError | null {
   if (typeof thrown !== 'object' || thrown === null || depth > 8) return null;
   const { code, suppressed, error, cause, errors } = thrown as Record<string, unknown>;

@@ -1,4 +1,4 @@
-/** Runs `work` with some environment variables replaced; those that are undefined are not there. */
+/** Runs `work` with some environment variables replaced. A value of undefined unsets the variable. */
 export async function withEnv(values: NodeJS.ProcessEnv, work: () => Promise<void>): Promise<void> {
   const saved = { ...process.env };
   for (const [name, value] of Object.entries(values)) {
