@@ -3,9 +3,9 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import { encodingOf } from './decoded.ts';
 import { limitText } from './input-limits.ts';
 
-/** A file that was not read. */
+/** Why a file was not read. */
 export interface Unread {
-  /** `failed`: the system refused. `refused`: the content is over a limit, or is not text. */
+  /** `failed`: a system error. `refused`: the content is over the limit, or is not text. */
   readonly kind: 'failed' | 'refused';
   readonly why: string;
 }
@@ -37,7 +37,9 @@ export function readErrorText(thrown: unknown): string {
   return readErrors[(thrown as NodeJS.ErrnoException).code ?? ''] ?? errorText(thrown);
 }
 
-/** Null when there is more. Pipes and devices report no size, so the bytes are counted too. */
+/**
+ * Returns null if the file is larger than `bytesMax`. Pipes and devices report no size, so the bytes are counted too.
+ */
 function readAtMost(file: string, bytesMax: number): Buffer | null {
   const descriptor = openSync(file, 'r');
   try {

@@ -9,7 +9,7 @@ export const inputLimits = {
   settings: 2000,
   /** A manifest, Compose file, script or other file that describes a deployment. */
   deploymentBytes: 16 * MiB,
-  /** Levels of folders below a named one, of YAML collections, and of `${A:-${B}}`. */
+  /** The nesting depth of folders, of YAML collections, and of variables such as `${A:-${B}}`. */
   nesting: 64,
   /** Values that aliases and merges add to a YAML file. */
   yamlValues: 200_000,

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { nearest } from '../../../reference-impl/config/nearest.ts';
 
-/** For tools that may not import the reference. */
+/** Re-exported for code that may not import from `reference-impl`. */
 export { nearest };
 
 type Issue = z.core.$ZodRawIssue;
@@ -16,7 +16,7 @@ const typesInWords: Readonly<Record<string, string>> = {
   array: 'a list',
 };
 
-/** What is wrong with a value of a settings file, for schemas that do not say it themselves. The place goes in front. */
+/** The default error messages for schemas of settings files. The caller prefixes the location. */
 export const inWords: z.core.$ZodErrorMap = (issue) => {
   if (issue.code === 'invalid_type') return must(typesInWords[issue.expected] ?? issue.expected)(issue);
   if (issue.code === 'invalid_value') return must(`one of ${issue.values.join(', ')}`, issue.values.map(String))(issue);
@@ -26,7 +26,7 @@ export const inWords: z.core.$ZodErrorMap = (issue) => {
   return undefined;
 };
 
-/** `must be …, not …`, with the nearest of the words that it can be. */
+/** Builds the message `must be …, not …`, with a suggestion from `words`. */
 export function must(be: string, words: readonly string[] = []): (issue: Issue) => string {
   return ({ input }) => {
     if (input === undefined) return `must be ${be}, but is missing`;
@@ -35,7 +35,7 @@ export function must(be: string, words: readonly string[] = []): (issue: Issue) 
   };
 }
 
-/** `"x" is no …`. */
+/** Builds the message `"x" is not a valid …`. */
 export function isNo(what: string): (issue: Issue) => string {
   return ({ input }) => `${shown(input)} is not a valid ${what}`;
 }

@@ -4,17 +4,17 @@ import { isNo, must } from './mistakes.ts';
 /** Configuration keys and values as they go into a properties file. */
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 
-/** As Java reads a switch: in any case; a blank beside it makes it false. */
+/** Parses a boolean as Java does: case-insensitively, and false if there are surrounding spaces. */
 export function isOn(value: Settings[string] | undefined): boolean {
   return String(value).toLowerCase() === 'true';
 }
 
-/** What may be left out, or be a key with nothing behind it. */
+/** Makes a schema optional. A missing key, or a key without a value, yields `absent`. */
 export function optional<S extends z.ZodType>(schema: S, absent: NoInfer<z.output<S>>) {
   return schema.nullish().transform((value) => value ?? absent);
 }
 
-/** A mapping with these keys and no others; one that is left out is empty. */
+/** A mapping with only these keys. A missing mapping counts as empty. */
 export function mapping<S extends z.ZodRawShape>(shape: S) {
   return z.preprocess((value) => value ?? {}, z.strictObject(shape));
 }
@@ -24,12 +24,12 @@ export const settings = optional(z.record(z.string(), z.union([z.string(), z.num
 
 export const flag = optional(z.boolean(), false);
 
-/** A text; numbers need no quotes. */
+/** A non-empty string. An unquoted number is accepted and converted. */
 export const text = z
   .union([z.string().min(1), z.number()], { error: must('a text') })
   .transform((value) => String(value));
 
-/** Quotes around it do no harm. */
+/** A number, quoted or not. */
 export const number = z
   .union([z.number(), z.string().regex(/^\d+(\.\d+)?$/)], { error: must('a number') })
   .transform((value) => Number(value));
@@ -40,7 +40,7 @@ export const versionRange = z
   .string()
   .regex(/^((>=|<=|>|<)?\d+\.\d+\.\d+ ?)+$/, { error: isNo('version range, such as >=5.0.0 <5.1.1') });
 
-/** Written as `30 s`, in ms. */
+/** Parses a duration such as `30 s` into ms. */
 export const durationMs = z
   .string({ error: must('a duration such as "30 s"') })
   .regex(/^\d+(\.\d+)? s$/, { error: must('a duration such as "30 s"') })

@@ -15,7 +15,7 @@ import {
 import { inputLimits } from './input-limits.ts';
 
 export interface YamlDocuments {
-  /** At least one; that of an empty text has no value. */
+  /** There is at least one. An empty text has one document without a value. */
   readonly documents: readonly Document.Parsed[];
   /** The node that each alias refers to. The library would search the whole document for every alias. */
   readonly targets: ReadonlyMap<Alias, unknown>;
@@ -69,17 +69,17 @@ function* tokens(text: string, lines: LineCounter): Generator<CST.Token> {
   lines.addNewLine(0);
   for (const lexeme of new Lexer().lex(text)) {
     yield* parser.next(lexeme);
-    // Beside the collections, the stack holds the document and the current scalar.
+    // Besides the collections, the stack holds the document and the current scalar.
     if (parser.stack.length > inputLimits.nesting + 2) throw new Refusal(parser.offset, tooDeep);
   }
   yield* parser.end();
 }
 
-/** The extent of a node with its aliases expanded. */
+/** The size and depth of a node with its aliases expanded. */
 interface Extent {
   readonly values: number;
   readonly depth: number;
-  /** Of a map, with the keys that it merges; of a list, by index. */
+  /** A map's members by key, including merged ones, or a list's by index. */
   readonly members: ReadonlyMap<unknown, Extent>;
 }
 

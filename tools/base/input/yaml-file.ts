@@ -15,14 +15,14 @@ import { didYouMean, nearestFirst } from '../text/nearest.ts';
 import { parseWithinLimits } from './yaml-documents.ts';
 
 /**
- * Reads a YAML file by its schema. Throws `SetupError` that names every mistake with file, line and key.
- * @param where how messages name the file: by default from the root of the project on
+ * Reads and validates a YAML file. Throws a `SetupError` that lists every error with its file, line and key.
+ * @param where the file's name in messages; by default relative to the project's root
  */
 export function readYaml<S extends z.ZodType>(file: string, schema: S, where = nameOf(file)): z.output<S> {
   return parseYaml(textOf(file, where), schema, where);
 }
 
-/** The same from text. */
+/** Like `readYaml`, for text that has already been read. */
 export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: string): z.output<S> {
   const lines = new LineCounter();
   const parsed = parseWithinLimits(text, lines, { uniqueKeys: true });
@@ -40,22 +40,22 @@ export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: s
   throw new SetupError(inOrder.join('\n'));
 }
 
-/** Files that people name without folder and ending, by what they call them. */
+/** The folders of built-in files that users refer to by bare name. */
 const folders = { plan: 'matrix/plans', profile: 'configs/profiles', topology: 'configs/topologies' } as const;
 type Kind = keyof typeof folders;
 
-/** More names are no help in a message. */
+/** The most names that an error message lists. */
 const namesMax = 12;
 
 /**
- * Reads the plan, profile or topology of that name, or a file of the user's by its path, which ends with `.yaml`. When there is none,
- * the error lists the names, the nearest first.
+ * Reads a built-in plan, profile or topology by name, or the user's own file by a path that ends in `.yaml`. For an
+ * unknown name, the error lists the available ones, the closest first.
  */
 export function readNamedYaml<S extends z.ZodType>(kind: Kind, name: string, schema: S): z.output<S> {
   if (/\.ya?ml$/i.test(name)) return readYaml(fromUser(name), schema, name);
   const where = `${folders[kind]}/${name}.yaml`;
   const file = path.join(projectRoot, where);
-  // Parts of a cluster come after whole ones.
+  // List complete topologies before partial ones, which are in subfolders.
   const names = namesOf(kind).sort((a, b) => Number(a.includes('/')) - Number(b.includes('/')));
   if (names.includes(name)) return readYaml(file, schema, where);
   const [initial, ...rest] = path.basename(folders[kind]);
@@ -66,7 +66,7 @@ export function readNamedYaml<S extends z.ZodType>(kind: Kind, name: string, sch
   );
 }
 
-/** What there is of a kind, sorted. */
+/** The names of the built-in files of a kind, sorted. */
 export function namesOf(kind: Kind): string[] {
   const files = globSync('**/*.yaml', { cwd: path.join(projectRoot, folders[kind]) });
   return files.map((file) => file.slice(0, -'.yaml'.length).replaceAll(path.sep, '/')).sort();
@@ -87,7 +87,7 @@ function textOf(file: string, where: string): string {
   throw new SetupError(`${where}:${line} is not valid UTF-8: save the file as UTF-8.`);
 }
 
-/** A mapping that is one of several kinds is wrong where the kind that it is most like says so. */
+/** For a union, returns the errors of the closest alternative. */
 function inside(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
   if (issue.code !== 'invalid_union') return [issue];
   const isOther = (within: z.core.$ZodIssue) => within.code === 'invalid_type' && within.path.length === 0;
@@ -95,7 +95,7 @@ function inside(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
   return nearest?.map((within) => Object.assign(within, { path: [...issue.path, ...within.path] })) ?? [issue];
 }
 
-/** What the document says. An alias can still be wrong when its syntax is right. */
+/** Converts the document to a value. This can still fail, for a syntactically valid alias without an anchor. */
 function valueOf(document: Document, where: string): unknown {
   try {
     return document.toJS();
@@ -115,7 +115,7 @@ function lineOf(document: Document, where: readonly PropertyKey[], lines: LineCo
   return 1;
 }
 
-/** `brokers[0].replicas must be …`; what is no predicate stands behind a colon. */
+/** Prefixes a message with the path of its key, such as `brokers[0].replicas: must be …`. */
 function sentence(where: readonly PropertyKey[], message: string): string {
   const parts = where.map((part) => (typeof part === 'number' ? `[${part}]` : `.${String(part)}`));
   const subject = parts.join('').replace(/^\./, '');
