@@ -3,8 +3,8 @@ import path from 'node:path';
 /** The folder that has `tools`, `features`, `matrix` and `configs`: the root of a checkout, `dist` in an installed package. */
 export const projectRoot = path.resolve(import.meta.dirname, '../../..');
 
-/** Whether this is the built package, and no checkout. */
+/** Whether this code runs from the built package, not from a checkout. */
 export const isPackage = import.meta.filename.endsWith('.js');
 
-/** Of a module of ours: what is started as a program of its own is named with it. */
+/** `.ts` in a checkout and `.js` in the package. Paths of modules that run as child processes need it. */
 export const moduleExtension = path.extname(import.meta.filename);

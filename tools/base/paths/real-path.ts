@@ -7,12 +7,14 @@ export function realPath(file: string): string {
   try {
     return realpathSync(absolute);
   } catch {
-    // Missing or inaccessible: whoever uses the path gets that error.
+    // The path is missing or inaccessible. The code that uses it will get that error.
     return absolute === path.dirname(absolute) ? absolute : realPathOfEntry(absolute);
   }
 }
 
-/** The same, but a symbolic link in the last component is not followed: the directory entry that a delete removes. */
+/**
+ * Like `realPath`, but does not follow a link in the last component. This is the directory entry that a delete removes.
+ */
 export function realPathOfEntry(file: string): string {
   const absolute = path.resolve(file);
   return path.join(realPath(path.dirname(absolute)), path.basename(absolute));

@@ -1,38 +1,43 @@
 import path from 'node:path';
 import { isPackage, projectRoot } from './project-root.ts';
 
-/** Where the user stands: npm scripts of the checkout run in its folder, and are told where they were called. */
+/**
+ * The user's working folder. npm runs a checkout's scripts in its root, and passes the original folder as `INIT_CWD`.
+ */
 export function userFolder(): string {
   return (isPackage ? undefined : process.env.INIT_CWD) ?? process.cwd();
 }
 
-/** A path that the user typed, as an absolute one. */
+/** Resolves a path that the user typed against the user's working folder. */
 export function fromUser(typed: string): string {
   return path.resolve(userFolder(), typed);
 }
 
-/** A path for a message: relative when it lies below where the user stands, otherwise absolute. */
+/** A path for a message: relative if it is inside the user's working folder, otherwise absolute. */
 export function shownPath(place: string): string {
   const relative = path.relative(userFolder(), place);
   return relative.split(path.sep)[0] === '..' ? path.resolve(place) : relative || '.';
 }
 
 /**
- * The folder that has the runs: `--output` of any command, which its processes are told by the environment, or `test-results` in
- * the checkout, or in the folder where the user of the package stands.
+ * The folder for results: `--output`, which child processes inherit as `SWITCHLAB_OUTPUT`, or else `test-results` in
+ * the checkout or, for the package, in the working folder.
  */
 export function resultsFolder(): string {
   const { SWITCHLAB_OUTPUT: asked } = process.env;
   return asked ? fromUser(asked) : path.join(isPackage ? process.cwd() : projectRoot, 'test-results');
 }
 
-/** `--output` as it was given, for a printed command that continues this one: the dispatcher takes it out of the arguments. */
+/**
+ * The `--output` arguments, for printing a follow-up command. The dispatcher removes them from the command's own
+ * arguments.
+ */
 export function outputArguments(): string[] {
   const { SWITCHLAB_OUTPUT: asked } = process.env;
   return asked ? ['--output', asked] : [];
 }
 
-/** A folder of our sample configurations, as the user can type it. */
+/** The path of a sample configuration, relative to the user's working folder. */
 export function shownSample(name: string): string {
   return path.relative(userFolder(), path.join(projectRoot, 'configs/samples', name));
 }
