@@ -6,7 +6,7 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Text or attribute value of a page. Everything that comes from data goes through here. */
+/** Escapes HTML text or an attribute value. All data must pass through this. */
 export function escape(text: string): string {
   return text.replaceAll(/[&<>"']/g, (character) => entities[character]!);
 }

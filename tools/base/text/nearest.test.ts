@@ -4,7 +4,7 @@ import { didYouMean, meantBy, nearestFirst } from './nearest.ts';
 
 const plans = ['controllers-one-to-three', 'master-slave-aligned', 'master-slave-slave-first', 'rolling-restart'];
 
-test('who mistypes a name, or types a part of it, is told which one was meant', () => {
+test('a mistyped or partial name resolves to the intended one', () => {
   assert.equal(meantBy('pear', ['nameservers/old', 'pair', 'production']), 'pair');
   assert.equal(meantBy('master-slave', plans), 'master-slave-aligned');
   assert.equal(meantBy('restart', plans), 'rolling-restart');
@@ -14,7 +14,7 @@ test('who mistypes a name, or types a part of it, is told which one was meant', 
   assert.equal(didYouMean('x', []), '');
 });
 
-test('a list begins with what is nearest and leaves nothing out', () => {
+test('nearestFirst puts the closest name first and keeps all names', () => {
   assert.deepEqual(nearestFirst('slave-first', plans), [
     'master-slave-slave-first',
     ...nearestFirst('slave-first', plans).slice(1),

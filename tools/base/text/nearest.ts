@@ -1,13 +1,13 @@
 import { mistypedLetters } from '../../../reference-impl/base/edits.ts';
 
-/** A name is near when at most this part of it is different. */
+/** A name is close if it differs by at most this fraction. */
 const differenceMax = 1 / 2;
-/** Who types a part of a name has left out the rest, and mistyped nothing. */
+/** The weight of omitted characters when the input is a substring, which is less than that of typos. */
 const partPrice = 0.3;
-/** Shorter texts are part of nearly everything. */
+/** The minimum length for a substring match. Shorter texts occur in nearly every name. */
 const partLeast = 3;
 
-/** All names: first those that are near to what somebody typed, the nearest at the head, then the others in their order. */
+/** Sorts names that are close to `typed` first, by closeness. The others keep their order. */
 export function nearestFirst(typed: string, names: readonly string[]): string[] {
   const farOff = (name: string) => {
     const difference = differenceOf(typed, name);
@@ -16,19 +16,19 @@ export function nearestFirst(typed: string, names: readonly string[]): string[] 
   return [...names].sort((a, b) => farOff(a) - farOff(b));
 }
 
-/** The name that somebody meant who typed this; null when none is near. */
+/** The name closest to `typed`, or null if none is close. */
 export function meantBy(typed: string, names: readonly string[]): string | null {
   const [best] = nearestFirst(typed, names);
   return best !== undefined && differenceOf(typed, best) <= differenceMax ? best : null;
 }
 
-/** The same as a question that can end an error message: ` Did you mean pair?`, or nothing. */
+/** A suggestion to append to an error message, such as ` Did you mean pair?`, or ''. */
 export function didYouMean(typed: string, names: readonly string[]): string {
   const meant = meantBy(typed, names);
   return meant === null ? '' : ` Did you mean ${meant}?`;
 }
 
-/** 0 for the same name, 1 for one that shares nothing. A path is also known by its last part. */
+/** The difference from 0 (equal) to 1 (nothing in common). A path also matches by its last component. */
 function differenceOf(typed: string, name: string): number {
   const [own, whole] = [typed.toLowerCase(), name.toLowerCase()];
   const last = whole.slice(whole.lastIndexOf('/') + 1);
@@ -41,7 +41,7 @@ function partOff(a: string, b: string): number {
   return partPrice * (1 - short.length / long.length);
 }
 
-/** Letters that are different, as a part of the longer word. */
+/** The edit distance, as a fraction of the longer word's length. */
 export function lettersOff(a: string, b: string): number {
   return a === b ? 0 : mistypedLetters(a, b) / Math.max(a.length, b.length);
 }

@@ -10,18 +10,18 @@ import { withEnv } from '../with-env.fixture.ts';
 
 const none = { INIT_CWD: undefined, SWITCHLAB_BIN: undefined, npm_command: undefined };
 
-test('in the checkout it is an npm script', () =>
+test('inside the checkout, a command is an npm script', () =>
   withEnv({ ...none, INIT_CWD: projectRoot }, async () => {
     assert.equal(ownCommand('cluster', 'down'), 'npm run cluster -- down');
     assert.equal(ownCommand('conformance'), 'npm run conformance');
   }));
 
-test('from elsewhere it names the checkout', () =>
+test("outside the checkout, a command has --prefix with the checkout's path", () =>
   withEnv({ ...none, INIT_CWD: '/' }, async () => {
     assert.equal(ownCommand('doctor', 'conf/'), `npm --prefix ${projectRoot} run doctor -- conf/`);
   }));
 
-test('a checkout with a quote in its path is one word', async () => {
+test('a checkout path that contains a quote is escaped as one shell word', async () => {
   await using folder = await temporaryFolder();
   const checkout = path.join(folder.path, "a b/it's");
   for (const file of ['package.json', 'tools/base'])
@@ -34,7 +34,7 @@ test('a checkout with a quote in its path is one word', async () => {
   });
 });
 
-test('by its own name where the user called it so', async () => {
+test('a command uses the name switchlab if the user called it that way', async () => {
   await withEnv({ ...none, SWITCHLAB_BIN: '1' }, async () => {
     assert.equal(ownCommand('cluster', 'down'), 'switchlab cluster down');
   });

@@ -3,9 +3,9 @@ import { unprintable } from './printable.ts';
 import { isPackage, projectRoot } from '../paths/project-root.ts';
 
 /**
- * A command of Switchlab as the user can type it where they stand, such as `npm run cluster -- down` in the checkout and
- * `npx --no-install switchlab cluster down` beside the installed package.
- * @param args as on a command line, quoted where that is needed
+ * A Switchlab command line that works in the user's working folder, such as `npm run cluster -- down` in the checkout
+ * or `npx --no-install switchlab cluster down` with the installed package.
+ * @param args the arguments, already quoted for a shell
  */
 export function ownCommand(command: string, args = ''): string {
   const program = ownProgramArguments(command);
@@ -13,7 +13,7 @@ export function ownCommand(command: string, args = ''): string {
   return [...needed.map(quoted), args].join(' ').trimEnd();
 }
 
-/** The beginning of such a command as an argument list, to which its own arguments are appended. */
+/** The start of a Switchlab command as an argument list, to which the command's arguments can be appended. */
 export function ownProgramArguments(command: string): string[] {
   const { INIT_CWD: calledFrom, SWITCHLAB_BIN: byBin, SWITCHLAB_LAUNCHER: launcher, npm_command: npm } = process.env;
   // The script of the standalone archive, as the user called it.
@@ -28,7 +28,7 @@ export function quoted(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : inQuotes(text);
 }
 
-/** The same, with quotes even where none are needed. */
+/** Like `quoted`, but always adds quotes. */
 export function inQuotes(text: string): string {
   // RocketMQ reads files as ISO-8859-1, so a name in UTF-8 or GBK becomes a run of such characters, which does not survive copying.
   if (text.search(unprintable) === -1 && !/[\x80-\xff]{2}/.test(text)) return inSingleQuotes(text);
@@ -36,11 +36,12 @@ export function inQuotes(text: string): string {
   const format = body.replaceAll(/^-|[^ -~]|[%'\\`]/gu, (character) =>
     [...Buffer.from(character)].map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join(''),
   );
-  // Command substitution drops final newlines. The third character of the default IFS is one.
+  // Command substitution drops trailing newlines, so append them from the default `IFS`, whose third character is a
+  // newline.
   return `"$(printf '${format}')"${'"${IFS#??}"'.repeat(text.length - body.length)}`;
 }
 
-/** A path likewise: a shell knows `~` only outside of quotes. */
+/** Like `quoted`, but leaves a leading `~/` unquoted so that the shell expands it. */
 export function quotedPath(path: string): string {
   return path.startsWith('~/') ? `~/${quoted(path.slice(2))}` : quoted(path);
 }

@@ -1,6 +1,6 @@
 const signs: Readonly<Record<string, string>> = { '\n': '⏎', '\t': '⇥' };
 
-/** Characters that cannot be seen, or that a terminal obeys. */
+/** Invisible characters, and control characters that a terminal interprets. */
 export const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?! )\p{Zs}/gu;
 
 /** The text on one line, with a sign or an escape for each unprintable character. */

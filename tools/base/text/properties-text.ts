@@ -1,6 +1,8 @@
 import type { Settings } from '../input/settings-file.ts';
 
-/** Text in the syntax of java.util.Properties, which drops blanks at the begin of a value and keeps those at its end. */
+/**
+ * Formats settings for `java.util.Properties`. A leading space in a value is escaped, because the parser would drop it.
+ */
 export function propertiesText(config: Settings): string {
   const escape = (value: string) =>
     value

@@ -6,7 +6,7 @@ interface TableOptions {
   /** Whether a column is aligned to the right, as numbers are. */
   readonly isRight?: (column: number) => boolean;
   readonly indent?: string;
-  /** By column. Rows that are printed one at a time align by these. */
+  /** Minimum widths by column, which keep rows aligned if they are printed one at a time. */
   readonly minWidths?: readonly number[];
 }
 

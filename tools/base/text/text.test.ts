@@ -4,12 +4,12 @@ import { markdownTable, tableLines } from './table.ts';
 import { bytesText, counted, durationText } from './units.ts';
 import { wrapLines } from './wrap.ts';
 
-test('a duration is shown in the unit that suits it, and rounding carries over', () => {
+test('a duration is shown in a suitable unit, and rounding carries over', () => {
   const shown = [250, 12_340, 119_700, 7_800_000].map(durationText);
   assert.deepEqual(shown, ['250 ms', '12.3 s', '2 min 00 s', '2 h 10 min']);
 });
 
-test('sizes and counts', () => {
+test('sizes use binary units, and counts have separators and plurals', () => {
   assert.deepEqual([357, 1536, 3 * 2 ** 30].map(bytesText), ['357 bytes', '1.5 KiB', '3.0 GiB']);
   assert.deepEqual([counted(1, 'copy', 'copies'), counted(1200, 'message')], ['1 copy', '1,200 messages']);
 });
@@ -23,7 +23,7 @@ test('a terminal table aligns its columns and has no trailing spaces', () => {
   assert.deepEqual(markdownTable(['', 'b'], [['1', '2']]), ['| | b |', '|---|---|', '| 1 | 2 |']);
 });
 
-test('a column has its least width, and colours take no room in it', () => {
+test('a column keeps its minimum width, and colour codes do not count towards it', () => {
   const red = '\u001B[31mx\u001B[39m';
   assert.deepEqual(tableLines([[red, 'b']], { minWidths: [3] }), [`${red}    b`]);
 });

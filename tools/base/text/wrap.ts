@@ -9,7 +9,7 @@ export function wrapLines(text: string, width: number): string[] {
   return lines;
 }
 
-/** The same as one string, with `indent` before each line after the first. */
+/** Like `wrapLines`, but returns one string with `indent` before each line after the first. */
 export function wrap(text: string, width: number, indent: string): string {
   return wrapLines(text, width).join(`\n${indent}`);
 }
