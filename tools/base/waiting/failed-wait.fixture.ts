@@ -10,7 +10,7 @@ export async function failureOf(failing: Promise<unknown>): Promise<FailureDetai
   return await failing.then(() => assert.fail('It did not fail.'), failureDetails);
 }
 
-/** The failure of an `until` that sees nothing but this value. */
+/** The failure of an `until` whose poll always returns `seen`. */
 export async function neverTrue<T>(
   what: string,
   seen: T,
@@ -28,7 +28,7 @@ export async function neverTrue<T>(
   );
 }
 
-/** The same of a `throughout`. */
+/** The failure of a `throughout` whose poll always returns `seen`. */
 export async function noLongerTrue<T>(what: string, seen: T, describe?: Describe<T>): Promise<FailureDetails> {
   return await failureOf(
     throughout(

@@ -2,26 +2,26 @@ import { ConditionFailure, type FailureOptions, Inconclusive } from '../errors.t
 import { type Starved, starvation } from './starvation.ts';
 import { secondsText } from '../text/units.ts';
 
-/** Where a deadline learns how busy the machine is; tests have one of their own. */
+/** The source of load measurements. Tests substitute a fake. */
 export interface Machine {
   stretch(): number;
   since(fromMs: number): Starved | null;
 }
 
-/** A wait never takes longer than that many times its deadline. */
+/** A wait never takes longer than this multiple of its deadline. */
 const stretchMax = 6;
-/** From here on a wait says nothing of the target. */
+/** A wait that was stretched by this factor or more is inconclusive. */
 export const severeStretch = 3;
-/** Less needs no explanation. */
+/** A smaller stretch is not mentioned in messages. */
 const reportedStretch = 1.1;
 
 /**
- * A deadline in the time that the machine gave. The rule for every wait of the lab:
+ * A deadline that is extended in proportion to machine load. Every wait of the lab uses it.
  *
- * - While everything takes twice as long, two seconds count as one. When the deadline is used up in this way, the condition has
- *   had its chance, and the target fails: beside a few busy loops a broken one is still found.
- * - Where that took three times the deadline or more, the wait is inconclusive. Servers then miss heartbeats and elections for
- *   want of a processor, again and again, and a longer wait would not help.
+ * - While everything takes twice as long, two seconds count as one. A condition that misses the
+ *   extended deadline is a failure, so a broken target is still detected under moderate load.
+ * - If the wait took three times the deadline or more, it is inconclusive. Servers then keep missing
+ *   heartbeats and elections for lack of CPU time, and a longer wait would not help.
  */
 export class FairDeadline {
   readonly #machine: Machine;
@@ -36,7 +36,7 @@ export class FairDeadline {
     this.#machine = machine;
   }
 
-  /** Time on the clock until it is reached, as busy as the machine is now; 0 or less afterwards. */
+  /** The wall-clock time left at the current load. It is 0 or less once the deadline has passed. */
   leftMs(): number {
     const nowMs = performance.now();
     const stretch = this.#machine.stretch();
@@ -50,7 +50,7 @@ export class FairDeadline {
     this.#deadlineMs = deadlineMs;
   }
 
-  /** What to throw when the condition did not hold. */
+  /** The error for a missed deadline: `Inconclusive` under severe load, otherwise `ConditionFailure`. */
   failure(text: string, details: FailureOptions = {}): ConditionFailure | Inconclusive {
     const Failure = this.#stretched < severeStretch ? ConditionFailure : Inconclusive;
     return new Failure(text, { ...details, busy: this.busy });
@@ -66,13 +66,16 @@ export class FairDeadline {
     return this.#machine.since(this.#fromMs)?.text ?? 'the machine was busy';
   }
 
-  /** For a message that names the deadline: `, stretched to 55 s because the machine was busy: …`; empty on a quiet machine. */
+  /**
+   * A clause to follow the deadline in a message: `, stretched to 55 s because the machine was busy: …`. Empty on an
+   * idle machine.
+   */
   get stretchText(): string {
     const { busy } = this;
     return busy === undefined ? '' : `, stretched to ${waitedText(this.waitedMs)} because ${busy}`;
   }
 
-  /** For a message about something that happened too early for the deadline: `, while the machine was busy: …`, or empty. */
+  /** A clause for an event before the deadline: `, while the machine was busy: …`. Empty on an idle machine. */
   get whileText(): string {
     const { busy } = this;
     return busy === undefined ? '' : `, while ${busy}`;

@@ -11,7 +11,7 @@ const fourLoops = span({ lateMs: 4, crowd: 3.9, cpuStalled: 1 });
 const sixteenLoops = span({ lateMs: 25, crowd: 12, cpuStalled: 1 });
 const fortyLoops = span({ lateMs: 90, crowd: 28, cpuStalled: 1, startDelayMs: 1150 });
 
-test('deadlines stay as they are on a quiet machine, and nearly so beside four busy loops', () => {
+test('deadlines are not stretched on an idle machine, and only slightly with four busy loops', () => {
   assert.equal(stretchOf([]), 1);
   assert.ok(stretchOf(span({})) < 1.05);
   assert.ok(stretchOf(fourLoops) < 1.2);
@@ -19,18 +19,18 @@ test('deadlines stay as they are on a quiet machine, and nearly so beside four b
   assert.equal(starvedIn(fourLoops), null);
 });
 
-test('they grow with the number of threads that want a processor, up to a bound', () => {
+test('the stretch grows with the number of runnable threads, up to a limit', () => {
   assert.equal(stretchOf(sixteenLoops), 3);
   assert.equal(stretchOf(fortyLoops), 7);
   assert.equal(stretchOf(span({ lateMs: 60_000 })), stretchMax);
   assert.equal(stretchOf(span({ ioStalled: 1 })), stretchMax);
 });
 
-test('a crowd on processors for which nobody waits is that of other machines', () => {
+test('runnable threads without CPU pressure are ignored, because they belong to other containers', () => {
   assert.ok(stretchOf(span({ crowd: 30, cpuStalled: 0 })) < 1.05);
 });
 
-test('the lateness of timers is enough where the system tells no more', () => {
+test('timer lateness alone measures load where the system reports nothing else', () => {
   const blind = { crowd: null, cpuStalled: null, ioStalled: null };
   assert.ok(stretchOf(span(blind)) < 1.05);
   assert.equal(stretchOf(span({ ...blind, lateMs: 75 })), 4);
@@ -40,7 +40,7 @@ test('the lateness of timers is enough where the system tells no more', () => {
   });
 });
 
-test('one long delay is starvation, and so is a slow start or a crowd that stays', () => {
+test('one long delay, a slow process start or a sustained run queue counts as starvation', () => {
   const once = [...span({}), { ...quiet, lateMs: 1200, cpuStalled: 0.5 }, ...span({})];
   assert.equal(starvedIn(once)?.delayMs, 1200);
   const crowdOnce = [...span({}), { ...quiet, crowd: 20, cpuStalled: 1 }, ...span({})];
@@ -54,7 +54,7 @@ test('one long delay is starvation, and so is a slow start or a crowd that stays
   assert.equal(starvedIn(sixteenLoops)?.delayMs, 25);
 });
 
-test('a delay counts for a span as far as it lies in it', () => {
+test('a delay counts only as far as it overlaps the time range', () => {
   const long = { ...quiet, fromMs: 1000, atMs: 11_000, lateMs: 9_750 };
   const lateIn = (fromMs: number, toMs: number) => samplesIn([long], fromMs, toMs).map(({ lateMs }) => lateMs);
   assert.deepEqual(lateIn(0, 20_000), [9_750]);

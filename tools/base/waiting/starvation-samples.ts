@@ -1,44 +1,44 @@
-/** What the lab saw of its machine from one moment to the next, in ms since the epoch. Null: this system does not tell. */
+/** One measurement of machine load. Times are Unix time in ms. A field is null if the system does not report it. */
 export interface Sample {
   readonly fromMs: number;
   readonly atMs: number;
-  /** How late a timer of the lab was, less what its own thread computed meanwhile. */
+  /** How late the sampling timer fired, minus the CPU time that its own thread used meanwhile. */
   readonly lateMs: number;
-  /** Threads that ran or waited for a processor, for each processor. */
+  /** The number of runnable threads per CPU. */
   readonly crowd: number | null;
-  /** Share of the time since the last sample in which somebody waited for a processor. */
+  /** The fraction of time since the last sample in which some thread waited for a CPU. */
   readonly cpuStalled: number | null;
-  /** The same for a disk. */
+  /** The fraction of time since the last sample in which some thread waited for I/O. */
   readonly ioStalled: number | null;
-  /** How much longer than usual the slowest process since the last sample took to get its pid. */
+  /** How much longer than usual the slowest process spawn since the last sample took. */
   readonly startDelayMs: number;
 }
 
-/** Of a machine that was too busy for the lab to judge by time. */
+/** Describes a period in which the machine was too busy for timings to be reliable. */
 export interface Starved {
-  /** The longest that something of the lab was kept waiting. */
+  /** The longest delay of a timer or a process spawn. */
   readonly delayMs: number;
-  /** A sentence for people, without its full stop: `the machine was busy: …`. */
+  /** A sentence without a full stop: `the machine was busy: …`. */
   readonly text: string;
 }
 
 export const stretchMax = 10;
-/** Samples that make one judgement: a single one says little about a machine that changes by the second. */
+/** The number of samples that are averaged, because load changes from second to second. */
 export const windowSize = 12;
-/** Of a span that is shorter. */
+/** The minimum number of samples for a time range that is shorter than `windowSize`. */
 const windowLeast = 4;
-/** A timer that is late by this much on average makes everything take twice as long. */
+/** If timers are this late on average, everything is assumed to take twice as long. */
 const lateOnceMs = 25;
-/** Deadlines leave room for that many threads on each processor: a group under test has several busy ones of its own. */
+/** Deadlines allow for this many runnable threads per CPU, since a group under test has several busy ones itself. */
 const crowdAllowed = 4;
-/** From here on a span counts as starved. Four busy loops on two processors stay below. */
+/** The stretch from which a period counts as starved. Four busy loops on two CPUs stay below it. */
 const starvedStretch = 1.5;
-/** Half of the second after which the shortest profile takes a silent broker for dead. */
+/** A single delay this long counts as starvation. It is half the broker heartbeat timeout of the fastest profile. */
 const starvedDelayMs = 500;
 
 /**
- * How much longer than on a quiet machine things take, 1 to `stretchMax`. `cpuStalled` alone cannot tell: it is whole from the
- * first thread that has to wait, however many follow. So it only weighs the crowd, which a container may see of other machines.
+ * The factor by which load slows things down, from 1 to `stretchMax`. `cpuStalled` saturates as soon as one thread
+ * waits, so it only weights `crowd`, which in a container can include the host's other threads.
  */
 export function stretchOf(samples: readonly Sample[]): number {
   if (samples.length === 0) return 1;
@@ -48,7 +48,7 @@ export function stretchOf(samples: readonly Sample[]): number {
   return Math.min(stretchMax, Math.max(1, late, crowd, disk));
 }
 
-/** Samples of a span, each with no more delay than it has time in common with that. */
+/** The samples that overlap a time range, with their delays capped at the overlap. */
 export function samplesIn(samples: readonly Sample[], fromMs: number, toMs: number): Sample[] {
   return samples.flatMap((sample) => {
     const commonMs = Math.min(sample.atMs, toMs) - Math.max(sample.fromMs, fromMs);
@@ -58,7 +58,7 @@ export function samplesIn(samples: readonly Sample[], fromMs: number, toMs: numb
   });
 }
 
-/** Null: no starvation worth the name. */
+/** Returns null unless the samples show significant starvation. */
 export function starvedIn(samples: readonly Sample[]): Starved | null {
   const most = (of: (sample: Sample) => number) => samples.reduce((max, sample) => Math.max(max, of(sample)), 0);
   const lateMs = most(({ lateMs }) => lateMs);

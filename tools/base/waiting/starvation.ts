@@ -5,14 +5,14 @@ import { type Sample, samplesIn, type Starved, starvedIn, stretchOf, windowSize 
 export type { Starved };
 
 const periodMs = 250;
-/** An hour: no scenario lasts longer. */
+/** One hour of samples, which is longer than any scenario. */
 const samplesMax = 14_400;
 const startsMax = 50;
 
-/** Measures how much of this machine the lab gets, from the import of this file to the end of its thread. */
+/** Samples machine load, from the import of this module until its thread exits. */
 class Starvation {
   readonly #samples: Sample[] = [];
-  /** How long the last processes took to get their pid. */
+  /** How long the most recent process spawns took. */
   readonly #starts: number[] = [];
   #startDelayMs = 0;
   #lastMs = performance.now();
@@ -21,7 +21,7 @@ class Starvation {
   readonly #processors = cpus().length || 1;
 
   constructor() {
-    // Keeps no process alive, and is set anew each time: an interval would make up for ticks that it missed.
+    // Use a fresh timeout for each tick, because an interval would catch up on missed ticks and hide the delay.
     const tick = () => {
       this.#sample();
       setTimeout(tick, periodMs).unref();
@@ -29,22 +29,22 @@ class Starvation {
     setTimeout(tick, periodMs).unref();
   }
 
-  /** How much longer than on a quiet machine things take at the moment: 1 to 10. Deadlines are multiplied by it. */
+  /** The factor by which load currently slows things down, from 1 to 10. Deadlines are multiplied by it. */
   stretch(): number {
     const overdueMs = performance.now() - this.#lastMs - periodMs;
-    // The thread has stood still, and whoever asks is the first to run again.
+    // The thread was stalled and the caller runs before the timer, so take the overdue sample now.
     if (overdueMs > periodMs) this.#sample();
     return stretchOf(this.#samples.slice(-windowSize));
   }
 
-  /** The same on average in a span of the past hour, ms since the epoch. */
+  /** The average stretch in a time range within the past hour. Arguments are Unix time in ms. */
   stretchIn(fromMs: number, toMs: number): number {
     return stretchOf(samplesIn(this.#samples, fromMs, toMs));
   }
 
   /**
-   * What kept the lab waiting in a span of the past hour; null when nothing worth the name did.
-   * @param fromMs ms since the epoch @param toMs likewise, default: now
+   * Describes the starvation in a time range within the past hour, or returns null if there was none. Arguments are
+   * Unix time in ms.
    */
   since(fromMs: number, toMs = Date.now()): Starved | null {
     this.stretch();
@@ -52,8 +52,9 @@ class Starvation {
   }
 
   /**
-   * To be told of every process that the lab starts. @param tookMs until it had its pid: of that the machine alone decides,
-   * while the time until it serves is the target's, whose slowness must not excuse itself
+   * Call this for every process that the lab spawns.
+   * @param tookMs the time until it had a pid. Only the machine affects that; the time until it is ready would let a
+   * slow target excuse itself.
    */
   started(tookMs: number): void {
     this.#starts.push(tookMs);
@@ -86,13 +87,16 @@ class Starvation {
   }
 }
 
-/** Processor time of this thread; of the whole process before Node 23.9, which knows no other. */
+/** The CPU time of this thread or, before Node 23.9, of the whole process. */
 function computedMs(): number {
   const usage = 'threadCpuUsage' in process ? process.threadCpuUsage() : (process as NodeJS.Process).cpuUsage();
   return (usage.user + usage.system) / 1000;
 }
 
-/** Since boot, how long at least one thread has waited for it: Linux counts that, unless it was built without. */
+/**
+ * The total time since boot in which some thread waited for the resource, from Linux's pressure stall information. Null
+ * if unavailable.
+ */
 function stalledMs(of: 'cpu' | 'io'): number | null {
   // some avg10=0.15 avg60=0.13 avg300=0.78 total=20636422
   const total = /^some .*total=(\d+)/.exec(textOf(`/proc/pressure/${of}`))?.[1];
@@ -100,7 +104,7 @@ function stalledMs(of: 'cpu' | 'io'): number | null {
 }
 
 function perProcessor(processors: number): number | null {
-  // 2.01 3.71 2.68 3/146 13605: the fourth field has the threads that run or could
+  // In `2.01 3.71 2.68 3/146 13605`, the fourth field starts with the number of runnable threads.
   const running = / (\d+)\//.exec(textOf('/proc/loadavg'))?.[1];
   return running === undefined ? null : Number(running) / processors;
 }
@@ -109,7 +113,7 @@ function textOf(file: string): string {
   try {
     return readFileSync(file, 'latin1');
   } catch {
-    return ''; // ENOENT: another system than Linux, or one that does not count it
+    return ''; // not Linux, or a kernel without this file
   }
 }
 

@@ -2,8 +2,8 @@ import { ConditionFailure, Inconclusive } from '../errors.ts';
 import { starvation } from './starvation.ts';
 
 /**
- * For something that came before its time. What a busy machine held back before a fault, a heartbeat or a report, makes the silence
- * after it seem longer to who counts: a delay of at least `byMs` since `sinceMs` explains it.
+ * The error for a timeout that fired too early. It is inconclusive if the machine caused a delay of at least `byMs`
+ * since `sinceMs`: a heartbeat that was delayed before a fault makes the silence seem longer to its receiver.
  */
 export function tooEarly(text: string, byMs: number, sinceMs: number): ConditionFailure | Inconclusive {
   const starved = starvation.since(sinceMs);

@@ -9,7 +9,7 @@ const machine = (stretch: number) => ({
   since: () => ({ delayMs: 900, text: 'the machine was busy: a lot' }),
 });
 
-test('a question without an answer fails, but on a starved machine it is inconclusive', () => {
+test('a request timeout is a failure, but is inconclusive on a starved machine', () => {
   const late = new SwitchlabError('REMOTING_TIMEOUT', 'broker-a-0:1 did not answer request 28 in 5000 ms.');
   assert.equal(unanswered(late, machine(2)), late);
   const excused = unanswered(late, machine(6));

@@ -4,7 +4,10 @@ import { Inconclusive } from '../errors.ts';
 import { type Machine, severeStretch } from './fair-deadline.ts';
 import { starvation } from './starvation.ts';
 
-/** What a step threw. A single question has a fixed deadline: that a server missed it on a starved machine says nothing of the target. */
+/**
+ * Converts a request timeout to `Inconclusive` on a starved machine, because a single request's timeout is not extended
+ * for load. Returns other errors unchanged.
+ */
 export function unanswered(thrown: unknown, machine: Machine = starvation): unknown {
   const isLate = thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT';
   if (!isLate || machine.stretch() < severeStretch) return thrown;

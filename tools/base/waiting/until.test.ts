@@ -11,7 +11,7 @@ const machine = (stretch: number): Machine => ({
 });
 const quiet = machine(1);
 
-test('returns what was accepted, and polls again after an error', async () => {
+test('until returns the accepted value, and polls again after an error', async () => {
   let polls = 0;
   const poll = () => {
     if (++polls === 1) throw new Error('not yet');
@@ -23,7 +23,7 @@ test('returns what was accepted, and polls again after an error', async () => {
   );
 });
 
-test('says at the deadline what was seen last', async () => {
+test("a timeout's message includes the last value or error", async () => {
   const deadline = { deadlineMs: 50, pollMs: 5, machine: quiet };
   await assert.rejects(
     until(
@@ -45,7 +45,7 @@ test('says at the deadline what was seen last', async () => {
   );
 });
 
-test('shows what a command printed as a whole, and of data the beginning', async () => {
+test("a timeout's message shows command output in full, and truncates structured data", async () => {
   const refused = (seen: unknown) =>
     until(
       'all well',
@@ -58,7 +58,7 @@ test('shows what a command printed as a whole, and of data the beginning', async
   await assert.rejects(refused([printed]), / …$/);
 });
 
-test('a last poll that was cut off does not hide what was seen before it', async () => {
+test('an unfinished last poll does not hide the previous value', async () => {
   let polls = 0;
   const poll = () => (++polls === 1 ? 'in sync: none' : new Promise<string>(() => undefined));
   await assert.rejects(
@@ -67,7 +67,7 @@ test('a last poll that was cut off does not hide what was seen before it', async
   );
 });
 
-test('a poll that never ends does not outlive the deadline', async () => {
+test('a hanging poll does not delay the timeout', async () => {
   const hanging = until(
     'an end',
     () => new Promise(() => undefined),
@@ -80,7 +80,7 @@ test('a poll that never ends does not outlive the deadline', async () => {
   );
 });
 
-test('a wait that has seen nothing by its deadline goes on, one that saw something does not', async () => {
+test('unseenDeadlineMs extends a wait only if no poll has returned', async () => {
   const deadline = { deadlineMs: 50, unseenDeadlineMs: 5000, pollMs: 5, machine: quiet };
   const hangsOnce = () => (++polls === 1 ? new Promise<string>(() => undefined) : 'aligned');
   let polls = 0;
@@ -106,7 +106,7 @@ test('a fatal error ends the wait at once', async () => {
   assert.equal(polls, 1);
 });
 
-test('throughout ends at the first poll that does not hold', async () => {
+test('throughout fails at the first poll whose value is not accepted', async () => {
   let polls = 0;
   await throughout(
     'fine',
@@ -124,7 +124,7 @@ test('throughout ends at the first poll that does not hold', async () => {
   await assert.rejects(broken, /fine: no longer\. Seen: \d+/);
 });
 
-test('throughout proves nothing when no poll succeeds', async () => {
+test('throughout is inconclusive if no poll succeeds near the end', async () => {
   const blind = throughout(
     'dark',
     () => Promise.reject(new Error('refused')),
@@ -145,14 +145,14 @@ test('throughout proves nothing when no poll succeeds', async () => {
   await assert.rejects(soonBlind, /could not poll for 0\.2 s.*refused/);
 });
 
-test('a deadline waits as much longer as the machine is busy', async () => {
+test('a deadline is extended in proportion to machine load', async () => {
   const startMs = performance.now();
   const after = (ms: number) => () => performance.now() - startMs >= ms;
   const deadline = { deadlineMs: 200, pollMs: 5, machine: machine(2) };
   assert.equal(await until('well in the end', after(300), (well) => well, deadline), true);
 });
 
-test('a condition that had its chance on a busy machine fails, and the message says what it was given', async () => {
+test('a condition that misses the extended deadline fails, and the message states the extension', async () => {
   const never = until(
     'well',
     () => 'ill',
@@ -168,7 +168,7 @@ test('a condition that had its chance on a busy machine fails, and the message s
   });
 });
 
-test('a machine that is far too busy excuses what did not come, and what did not last', async () => {
+test('severe load makes a timeout inconclusive, and a lapse too if it depends on heartbeats', async () => {
   const startMs = performance.now();
   const deadline = { deadlineMs: 50, pollMs: 5, machine: machine(1000) };
   await assert.rejects(
@@ -191,15 +191,15 @@ test('a machine that is far too busy excuses what did not come, and what did not
     );
   const text = /^well: no longer, while the machine was busy: .*late\. Seen: ill$/;
   await assert.rejects(lasts(true), (thrown) => thrown instanceof Inconclusive && text.test(thrown.message));
-  // No want of processors brings forth what must never be.
+  // Lack of CPU time cannot excuse a condition that does not depend on heartbeats.
   await assert.rejects(lasts(false), (thrown) => thrown instanceof ConditionFailure && text.test(thrown.message));
 });
 
-test('a runner that stood still past the deadline polls once more', async () => {
+test('a wait polls once more if its thread was stalled past the deadline', async () => {
   let polls = 0;
   const poll = async () => {
     if (++polls > 1) return await delay(50, 'well');
-    // The first poll ends in time, and then nothing of this thread runs for longer than the deadline.
+    // The first poll returns in time, and then the thread blocks for longer than the deadline.
     setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300));
     return 'ill';
   };

@@ -16,15 +16,15 @@ import { FairDeadline, type Machine } from './fair-deadline.ts';
 import { Late, within } from './within.ts';
 
 export interface Deadline {
-  /** On a quiet machine; `fair-deadline.ts` says what a busy one makes of it. */
+  /** The deadline on an idle machine. `FairDeadline` extends it under load. */
   readonly deadlineMs: number;
-  /** Of a wait that has seen nothing by its deadline, because no poll ended. Default: the same. */
+  /** A longer deadline that applies if no poll has returned by `deadlineMs`. Default: `deadlineMs`. */
   readonly unseenDeadlineMs?: number;
   /** Default: 50, and up to 150 as the wait goes on. */
   readonly pollMs?: number;
-  /** Default: this one, as it is measured. */
+  /** Default: the measured load of this machine. */
   readonly machine?: Machine;
-  /** The condition as a clause for reports, where `what` is not one or has addresses in it. */
+  /** The condition as a clause for reports, if `what` is not a clause or contains addresses. */
   readonly expected?: string;
   /** Stable name by which known issues refer to this wait. */
   readonly id?: string;
@@ -46,7 +46,9 @@ function isFinal(thrown: unknown): boolean {
   return isLabDefect(thrown) || final.some((kind) => thrown instanceof kind);
 }
 
-/** A predicate only looks at a value, so its exception is the lab's, unless it reports a verdict or an incomplete answer. */
+/**
+ * Runs a predicate. It only inspects a value, so an exception is the lab's fault, unless it is a verdict or `NotYet`.
+ */
 function evaluate<T>(what: string, accept: (seen: T) => boolean, seen: T): boolean {
   try {
     return accept(seen);
@@ -58,7 +60,7 @@ function evaluate<T>(what: string, accept: (seen: T) => boolean, seen: T): boole
   }
 }
 
-/** What a poll gets at least, also when the runner stood still until the deadline had passed. */
+/** The minimum time allowed for a poll, even if the thread was stalled past the deadline. */
 const pollMinMs = 200;
 
 /**
@@ -110,15 +112,17 @@ export async function until<T>(
 const unended = 'the last poll did not finish';
 
 export interface Span extends Deadline {
-  /** Servers that are silent for want of a processor are taken for dead, and that alone can break the promise. */
+  /** The condition can break merely because CPU-starved servers miss heartbeats and are declared dead. */
   readonly needsHeartbeats?: boolean;
 }
 
 /**
- * Polls again and again for `deadlineMs`, which nothing stretches, and throws `ConditionFailure` as soon as `accept` does not
- * hold; `Inconclusive` where that needs heartbeats and the machine was too busy for them. For promises that something does not happen; a poll that throws is
- * passed over, but one of the last quarter must succeed: what was seen at the beginning, when it could not have happened yet,
- * proves nothing. Throws `Inconclusive` without one.
+ * Checks that something does not happen: polls for `deadlineMs`, which load does not extend, and throws
+ * `ConditionFailure` as soon as `accept` is false. With `needsHeartbeats` under severe load, it throws `Inconclusive`
+ * instead.
+ *
+ * A poll that throws is ignored, but one in the last quarter must succeed, because early polls prove nothing. Otherwise
+ * it throws `Inconclusive`.
  */
 export async function throughout<T>(
   what: string,
@@ -155,7 +159,7 @@ export async function throughout<T>(
   throw new Inconclusive(`${blind}. Last error: ${last}`, { id, busy: window.busy });
 }
 
-/** A poll may throw at once. */
+/** Converts a synchronous throw into a rejection. */
 async function begun<T>(poll: () => T | Promise<T>): Promise<T> {
   return await poll();
 }
@@ -165,12 +169,12 @@ function described<T>(seen: T, describe?: Describe<T>): Description {
     const description = describe?.(seen) ?? {};
     return typeof description === 'string' ? { seen: description } : description;
   } catch {
-    // A mistake in a description must not hide the failure. Reports then show the raw value.
+    // A bug in a description must not hide the failure. Reports then show the raw value.
     return {};
   }
 }
 
-/** Texts, such as what a command printed, are for people already, and may be longer. */
+/** Formats a polled value. Strings, such as command output, are already readable and get a higher length limit. */
 function rawText(seen: unknown): string {
   if (typeof seen === 'string') return shorten(seen, 5_000);
   if (seen instanceof Map) return rawText(Object.fromEntries(seen));

@@ -4,7 +4,7 @@ import { Late, within } from './within.ts';
 
 const never = new Promise<never>(() => undefined);
 
-test('work ends as it does, or late, or when it is called off', async () => {
+test('within settles like its work, or rejects on timeout or abort', async () => {
   assert.equal(await within(Promise.resolve('done'), Number.POSITIVE_INFINITY), 'done');
   await assert.rejects(within(Promise.reject(new Error('broken')), 5000), /broken/);
   await assert.rejects(within(never, 10), Late);

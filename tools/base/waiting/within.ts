@@ -1,14 +1,14 @@
-/** Work that was not done in time. */
+/** The error that `within` throws on a timeout. */
 export class Late extends Error {
   override name = 'Late';
 }
 
-/** The longest that a timer of Node waits; a longer one would fire at once. */
+/** The longest delay of a Node timer. A longer one would fire at once. */
 const timerMaxMs = 2 ** 31 - 1;
 
 /**
- * What `work` comes to. Throws `Late` after `ms`, or the reason of `signal` as an error when that is aborted first; what the work comes to
- * later is nobody's then.
+ * Awaits `work` with a timeout. Throws `Late` after `ms`, or the abort reason if `signal` aborts first. The work is not
+ * cancelled, and its later result is discarded.
  */
 export async function within<T>(work: PromiseLike<T>, ms: number, signal?: AbortSignal): Promise<T> {
   const { promise: cut, reject } = Promise.withResolvers<never>();
