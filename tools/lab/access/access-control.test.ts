@@ -13,7 +13,7 @@ import { blanked } from '../../base/secrets.ts';
 const broker = (version: string, config: Settings = {}) =>
   ({ role: 'broker', target: apacheTarget(version), config }) as const;
 
-test('brokers get the access control of their release, with one account for all, and others get none', () => {
+test("brokers get their release's kind of access control with one shared account, and NameServers get none", () => {
   const namesrv = { ...broker('5.3.3'), role: 'namesrv' } as const;
   const { processes, account } = withAccessControl([broker('4.9.7'), broker('5.3.3'), namesrv], true, []);
   const [old, young, apart] = processes;
@@ -25,7 +25,7 @@ test('brokers get the access control of their release, with one account for all,
   assert.deepEqual([young!.homeFiles, apart!.homeFiles, apart!.config], [{}, {}, {}]);
 });
 
-test('without being asked for, it is where a configuration switches it on; a given user is the one that signs', () => {
+test('by default only brokers that enable access control get it, and clients sign as the configured user', () => {
   assert.equal(withAccessControl([broker('5.3.3')], false, []).account, null);
   const initAuthenticationUser = '{"username":"operator","password":"of his own"}';
   const { processes, account } = withAccessControl(
@@ -39,13 +39,13 @@ test('without being asked for, it is where a configuration switches it on; a giv
   assert.deepEqual(processes[1]!.config, {});
 });
 
-test('what is upgraded later has the access control of both releases', () => {
+test('a broker that will be upgraded gets the access control of both releases', () => {
   const { processes } = withAccessControl([broker('5.3.3')], true, [apacheTarget('4.9.7')]);
   const { aclEnable, authenticationEnabled } = processes[0]!.config;
   assert.deepEqual([aclEnable, authenticationEnabled], [true, true]);
 });
 
-test('clients sign with the account of a target file, whose server needs nothing else', async () => {
+test("clients sign with a target file's account, and its brokers get no extra settings", async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'target.yaml');
   writeFileSync(file, 'name: mine\nrelease: new\naccount: tools.yml\ncommands: { broker: [run] }\n');
@@ -54,7 +54,7 @@ test('clients sign with the account of a target file, whose server needs nothing
   assert.deepEqual([account, processes[0]!.config], [{ accessKey: 'operator', secretKey: 'of his own' }, {}]);
 });
 
-test('a user that cannot be read, or differs between brokers, is refused without showing it', () => {
+test('a malformed or inconsistent initAuthenticationUser is rejected without revealing it', () => {
   const secured = (initAuthenticationUser: string) =>
     broker('5.3.3', { authenticationEnabled: true, initAuthenticationUser });
   const users = ['{"username":"a","password":"geheim1"}', '{"username":"a","password":"geheim2"}'];
@@ -66,7 +66,7 @@ test('a user that cannot be read, or differs between brokers, is refused without
     );
 });
 
-test('secrets are blank in files and in JSON, however deep, and nothing else is', () => {
+test('secrets are masked in properties files and nested JSON, and other values are kept', () => {
   const settings = {
     initAuthenticationUser: '{"username":"a","password":"geh\\"eim"}',
     innerClientAuthenticationCredentials: '{"accessKey":"b", "secretKey" : 12345678}',

@@ -6,13 +6,15 @@ import type { Target } from '../targets/target.ts';
 import { initialUser, newAccount } from './account.ts';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 
-/** Text by the path of a file below `ROCKETMQ_HOME`. */
+/** File contents by path, relative to `ROCKETMQ_HOME`. */
 export type HomeFiles = Readonly<Record<string, string>>;
 
-/** First release with users in the broker's own database; those before have accounts in a file. */
+/** The first release that keeps users in the broker's database. Earlier ones read accounts from a file. */
 const usersSince = '5.3.0';
 const packageName = 'org.apache.rocketmq.auth';
-/** Controllers do not sign when they tell a broker its role. */
+/**
+ * The request code of `NOTIFY_BROKER_ROLE_CHANGED`. It is put on the allow list, because controllers do not sign it.
+ */
 const roleChange = 1008;
 
 interface Planned {
@@ -21,17 +23,20 @@ interface Planned {
   readonly config: Settings;
 }
 
-/** Processes as they run, and as whom clients sign; null where no broker checks that. */
+/**
+ * The processes with their final settings, and the account that clients sign with. The account is null if no broker
+ * checks signatures.
+ */
 interface Secured<P> {
   readonly processes: readonly (P & { readonly homeFiles: HomeFiles })[];
   readonly account: Account | null;
 }
 
 /**
- * Completes the access control of brokers that have it: with an account for the lab, one by which they sign themselves, and what
- * makes them start at all. Keys that are given stay. Throws `SetupError`.
- * @param everywhere every broker gets it, not only those whose configuration asks for it
- * @param later what brokers may run later, beside their own targets
+ * Completes the access control settings of brokers: an account for the lab, the brokers' own credentials, and the
+ * providers that they need to start. Explicit settings take precedence. Throws `SetupError`.
+ * @param everywhere enables access control on every broker, not only where its configuration does
+ * @param later other targets that the brokers may run later
  */
 export function withAccessControl<P extends Planned>(
   planned: readonly P[],
@@ -64,7 +69,7 @@ export function withAccessControl<P extends Planned>(
   return { processes, account };
 }
 
-/** Whether a broker has access control enabled, as far as its release reads these keys. */
+/** Whether these settings enable either kind of access control. */
 export function asksForIt({ aclEnable, authenticationEnabled, authorizationEnabled }: Settings): boolean {
   return [aclEnable, authenticationEnabled, authorizationEnabled].some(isOn);
 }
@@ -73,7 +78,7 @@ function hasUsers({ rocketmq, release }: Target): boolean {
   return rocketmq === null ? release === 'new' : gte(rocketmq, usersSince);
 }
 
-/** The user that the brokers make by their configuration, that of their target, or one of the lab's own. */
+/** The account from the brokers' configuration or their target, or else a new one. */
 function accountOf(brokers: readonly Planned[]): Account {
   const given = brokers.flatMap(({ config, target }) => initialUser(config) ?? target.account ?? []);
   const [first = newAccount()] = given;
@@ -101,12 +106,12 @@ function userKeys({ accessKey, secretKey }: Account): Settings {
   };
 }
 
-/** Brokers of these releases do not sign: they know each other by their address. */
+/** Brokers of these releases do not sign their requests, so they admit each other by address. */
 function accountsText(account: Account): string {
   return `globalWhiteRemoteAddresses:\n- 127.0.0.1\n${accountText(account)}`;
 }
 
-/** An account that may do everything, in the form of plain_acl.yml. */
+/** An administrator account in the format of `plain_acl.yml`. */
 export function accountText({ accessKey, secretKey }: Account): string {
   return `accounts:\n- accessKey: ${JSON.stringify(accessKey)}\n  secretKey: ${JSON.stringify(secretKey)}\n  admin: true\n`;
 }

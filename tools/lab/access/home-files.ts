@@ -3,14 +3,14 @@ import path from 'node:path';
 import { safeMessage } from '../targets/apache-installation.ts';
 import type { HomeFiles } from './access-control.ts';
 
-/** Others on this machine must not read what brokers and clients sign with. */
+/** Write options for files with credentials, which other users must not read. */
 export const secretFile = { mode: 0o600 } as const;
 
 /**
- * A ROCKETMQ_HOME for one process: that of its release, with files of its own in `conf`. Those stay when it is called again, for
- * another release too: a broker writes its accounts there.
- * @param folder of the process
- * @param shared the home that others have too; null: the release needs none
+ * Creates a private `ROCKETMQ_HOME` for one process: links to the release's home, plus the process's own files in
+ * `conf`. Those files survive later calls, even for another release, because a broker writes its accounts there.
+ * @param folder the process's folder
+ * @param shared the release's shared home, or null if it needs none
  */
 export function ownHome(files: HomeFiles, folder: string, shared: string | null): string {
   if (shared === folder) {
@@ -36,10 +36,13 @@ function writeMissing(files: HomeFiles, home: string): void {
   }
 }
 
-/** Samples of a distribution, which would let in whoever has read them. */
+/** A distribution's sample accounts. They are not linked, because their credentials are public. */
 const accounts = ['plain_acl.yml', 'acl', 'tools.yml'];
 
-/** Links for everything in `from` that `to` has not itself, but for accounts; links to another release go. */
+/**
+ * Links every entry of `from` that `to` lacks, except the sample accounts. Links to a previous release are removed
+ * first.
+ */
 function linkAll(from: string, to: string): void {
   for (const entry of readdirSync(to, { withFileTypes: true }))
     if (entry.isSymbolicLink()) rmSync(path.join(to, entry.name));
@@ -54,7 +57,7 @@ function linkAll(from: string, to: string): void {
 
 const isLogging = (name: string) => /logback.*\.xml$/.test(name);
 
-/** A configuration of logback that writes messages without secrets. */
+/** Rewrites a logback configuration so that it masks secrets in messages. */
 function withoutSecrets(logback: string): string {
   return logback.replaceAll(/%(msg|message|m)(?=%n)/g, () => safeMessage);
 }

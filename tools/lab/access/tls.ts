@@ -10,20 +10,20 @@ import type { Settings } from '../../base/input/settings-file.ts';
 import { certificateFaults } from '../../model/deployment/auxiliary-files/certificates.ts';
 import { secretFile } from './home-files.ts';
 
-/** How some processes speak TLS, and the lab with them. */
+/** The TLS settings of a set of processes, and of the lab's clients. */
 export interface TlsOfProcesses<P> {
-  /** Null: the lab speaks no TLS. */
+  /** Null if the lab's clients do not use TLS. */
   readonly client: ClientTls | null;
-  /** `-D` options of a process; none where it was given none. */
+  /** The `-D` options of a process. Empty if it has no TLS settings. */
   readonly optionsOf: (process: P) => readonly string[];
-  /** Why their own certificates cannot be used here; null: they are. */
+  /** Why the user's certificates cannot be used on this machine, or null if they are used. */
   readonly unusable: string | null;
 }
 
 /**
- * Settles the TLS of processes by the `tls.` options that each is given. Where a certificate is not on this machine, or TLS would
- * fail with it, all are regenerated, with an authority of their own. Throws CONFIG_FILE_UNREADABLE.
- * @param folder takes certificates and settings
+ * Prepares TLS for processes from their `tls.` options. If any certificate is missing or unusable, all are replaced by
+ * generated ones with a new CA. Throws `CONFIG_FILE_UNREADABLE`.
+ * @param folder receives the certificates and settings files
  */
 export function settleTls<P>(given: ReadonlyMap<P, JavaProperties>, folder: string): TlsOfProcesses<P> {
   const settings = new Map([...given].map(([process, options]) => [process, readTlsSettings(options, 'new')]));
@@ -42,7 +42,7 @@ export function settleTls<P>(given: ReadonlyMap<P, JavaProperties>, folder: stri
   return { client: asks ? clientTls(ofClients) : null, optionsOf: (process) => options.get(process) ?? [], unusable };
 }
 
-/** What is wrong with the files of a process. */
+/** The problems with a process's keys and certificates. */
 function faultsOf(settings: TlsSettings): string[] {
   if (settings.testMode) return [];
   const files = [settings.server, settings.client].flatMap((side) => [side.keyPath, side.certPath, side.trustCertPath]);
@@ -55,7 +55,7 @@ function faultsOf(settings: TlsSettings): string[] {
 }
 
 type Side = 'server' | 'client';
-/** Path of the key, the certificate and the authority of each side. */
+/** The paths of each side's key, certificate and CA certificate. */
 type Certificates = Readonly<Record<Side, Settings>>;
 
 function ownCertificates(folder: string): Certificates {
@@ -73,7 +73,7 @@ function ownCertificates(folder: string): Certificates {
   return { server: sideOf('server'), client: sideOf('client') };
 }
 
-/** The settings as a file has them. Of own certificates, only those that the user's file has, too. */
+/** Converts TLS settings to properties. Generated files replace only the paths that the user's settings have. */
 function propertiesOf({ testMode, server, client }: TlsSettings, own: Certificates | null): Settings {
   const side = (name: Side, { keyPath, keyPassword, certPath, trustCertPath }: TlsSettings[Side]) => {
     const given = { keyPath, certPath, trustCertPath, ...(own === null ? { keyPassword } : {}) };

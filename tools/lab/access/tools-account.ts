@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { secretFile } from './home-files.ts';
 
-/** Has the account with which mqadmin signs that has this ROCKETMQ_HOME. */
+/** The file from which `mqadmin` reads its account, under the given `ROCKETMQ_HOME`. */
 export function toolsFile(home: string): string {
   return path.join(home, 'conf', 'tools.yml');
 }
@@ -15,7 +15,7 @@ export function writeToolsAccount({ accessKey, secretKey }: Account, home: strin
   writeFileSync(file, `accessKey: ${JSON.stringify(accessKey)}\nsecretKey: ${JSON.stringify(secretKey)}\n`, secretFile);
 }
 
-/** What was written there; null: nothing. */
+/** Reads the account that `writeToolsAccount` stored, or returns null. */
 export function readToolsAccount(home: string): Account | null {
   const file = toolsFile(home);
   return existsSync(file) ? (parse(readFileSync(file, 'utf8')) as Account) : null;
