@@ -17,7 +17,10 @@ import { didYouMean } from '../../base/text/nearest.ts';
 import type { Trial } from '../trial/trial.ts';
 import { followingControllers, leadingController } from '../trial/who.ts';
 
-/** Who asks for a smaller SyncStateSet, all else as it should be, and what the leading controller must answer. */
+/**
+ * The possible senders of an otherwise valid request to shrink the SyncStateSet, and the response code that the leader
+ * must give each.
+ */
 export const senders = {
   'the master': ResponseCode.SUCCESS,
   'a slave': ResponseCode.CONTROLLER_INVALID_MASTER,
@@ -26,18 +29,20 @@ export const senders = {
 } as const;
 export type Sender = keyof typeof senders;
 
-/** How a broker id can be requested, as steps say it. */
+/** The step phrases for ways to request a broker id. */
 export const idRequests = [
   'is requested twice with the same check code',
   'that is already assigned is requested with another check code',
 ] as const;
 export type IdRequest = (typeof idRequests)[number];
 
-/** `ip:port;ms`, as a broker makes it up; nobody listens there. */
+/** A check code in the broker's format, `ip:port;ms`, with an unused address. */
 const checkCode = (ms: number) => `127.0.0.1:1;${ms}`;
 const firstId = 1;
 
-/** Requests to the controllers of a trial, as brokers and operators send them and as they should not, and the last answer. */
+/**
+ * Sends valid and invalid broker and admin requests to the controllers, and keeps the last response for later steps.
+ */
 export class ControllerRequests {
   readonly #trial: Trial;
   #answer: { readonly what: string; readonly code: number; readonly due: number } | null = null;
@@ -47,7 +52,7 @@ export class ControllerRequests {
     this.#trial = trial;
   }
 
-  /** Asks this controller to take all slaves but the sender out of the SyncStateSet (1001). */
+  /** Sends `CONTROLLER_ALTER_SYNC_STATE_SET` (1001), asking that only the sender stay in the SyncStateSet. */
   async shrinkSet(sender: Sender, controller: PlannedServer): Promise<void> {
     const isLeader = controller === (await leadingController(this.#trial));
     const record = this.#trial.with(ControllerRecord);
@@ -57,7 +62,9 @@ export class ControllerRequests {
     this.#note(`${sender} requested a smaller SyncStateSet of ${controller.name}`, code, due);
   }
 
-  /** Requests an id as a broker does that died between the grant and its own record of it, or as one that lost a race. */
+  /**
+   * Requests a broker id like a broker that crashed before storing its granted id, or like one that lost a race for it.
+   */
   async apply(request: IdRequest): Promise<void> {
     const isNew = request === 'is requested twice with the same check code';
     const next = await nextId(this.#trial);
@@ -77,7 +84,7 @@ export class ControllerRequests {
     const request = await this.#applyRequest(await nextId(trial), checkCode(Date.now()));
     await Promise.all(followers.map((server) => hit(trial, server, 'killed')));
     const { length } = raftLogOf(trial, leader);
-    // Without a majority it gets no response, or a refusal.
+    // Without a majority, the request times out or is refused.
     const asked = trial.ask(leader, request).catch(ignoreUnlessLabDefect);
     const hasLogged = () => raftLogOf(trial, leader).length > length;
     const isLogged = await until('the leader logs the request', hasLogged, Boolean, trial.within('quiet')).catch(
@@ -88,7 +95,7 @@ export class ControllerRequests {
     if (isLogged === null) throw new Inconclusive(`${leader.name} stepped down before it had logged the request.`);
   }
 
-  /** An operator makes the controllers forget an id of a replica (cleanBrokerMetadata): its oldest, or the one it has now. */
+  /** Removes a replica's oldest or current id from the controllers, with `cleanBrokerMetadata`. */
   async removeId(server: PlannedServer, which: 'old' | 'present'): Promise<void> {
     const ids = await idsOf(this.#trial, server);
     this.#nextIdBefore = await nextId(this.#trial);
@@ -108,7 +115,7 @@ export class ControllerRequests {
     this.#note(`cleanBrokerMetadata of id ${brokerId}`, code, due);
   }
 
-  /** The last request got the response code of this name; null: the one that the documentation has for it. */
+  /** Asserts that the last request got the named response code or, with null, the documented one. */
   isAnswered(name: string | null): void {
     if (this.#answer === null)
       throw new ScenarioError(
@@ -119,7 +126,7 @@ export class ControllerRequests {
     if (code !== wanted) throw new ConditionFailure(`${what}: the response should be ${wanted}, but was ${code}.`);
   }
 
-  /** The next new broker will get an id that is higher by so much than before the request. */
+  /** Asserts that the next broker id has advanced by `by` since before the request. */
   async movesNextId(by: number): Promise<void> {
     const next = await nextId(this.#trial);
     if (next !== this.#nextIdBefore + by)

@@ -18,7 +18,7 @@ export interface CrashDrillOptions extends ClusterOptions {
   readonly release: Release;
   /** How often the broker is killed. */
   readonly moments: number;
-  /** Hears of each kill and its verdict. */
+  /** Called with a line of text after each kill has been checked. */
   readonly onMoment: (text: string) => void;
 }
 
@@ -29,13 +29,13 @@ export interface CrashDrillResult {
 
 const topic = 'CrashDrill';
 const bodyBytes = 1024;
-/** Acknowledgements between two kills: at least the first, at most both together. */
+/** The number of acknowledgements between two kills is `least`, plus a random number below `random`. */
 const acknowledgedBetween = { least: 200, random: 3_000 };
 
 /**
- * Kills a broker with SIGKILL at seeded moments under load and starts it again each time. After each start every message
- * acknowledged before the kill must be readable, once, in its place, in order. Transactions, timer messages and POP consumers are at work
- * beside, as far as the release knows them, and in the end nothing of theirs may wait any more.
+ * Repeatedly kills a broker under load with SIGKILL, at seeded random moments, and restarts it. After each restart,
+ * every acknowledged message must be readable once, at its offset and in order. Transactions, timer messages and POP
+ * consumers run too if the release supports them, and must all complete in the end.
  */
 export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrillResult> {
   const { release, moments, seed, profile, evidenceFolder, onMoment } = options;
@@ -109,7 +109,7 @@ export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrill
   };
 }
 
-/** Reads every queue of one broker onwards from where it stopped: what was readable once stays so over a kill. */
+/** Reads each queue of one broker incrementally. A message that was readable once is assumed to survive later kills. */
 class TailReader {
   readonly #operator: Operator;
   readonly #address: string;
@@ -120,7 +120,7 @@ class TailReader {
     this.#address = address;
   }
 
-  /** What came since the last time. */
+  /** Returns the messages stored since the last call. */
   async readOn(): Promise<readonly Delivery[]> {
     const rows: Delivery[] = [];
     for (const { queue, minOffset, maxOffset } of await this.#operator.topicStats(this.#address, topic)) {

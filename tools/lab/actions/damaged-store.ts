@@ -1,4 +1,4 @@
-// Leaves files in the store of a broker that is not running, as a crash of its machine or a long life can.
+// Damages the store of a stopped broker in ways that a machine crash or long operation can.
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '../../base/errors.ts';
@@ -9,14 +9,14 @@ import { topic, type Trial } from '../trial/trial.ts';
 const segmentName = (offset: number) => String(offset).padStart(20, '0');
 const storeOf = ({ cluster }: Trial, server: PlannedServer) => String(cluster.configOf(server).storePathRootDir);
 
-/** A file is created first and sized afterwards. */
+/** Simulates a crash between creating a commit log file and setting its size. */
 export function addEmptyLogFile(trial: Trial, server: PlannedServer): void {
   const folder = logFolder(trial, server);
   const last = readdirSync(folder).sort().at(-1)!;
   writeFileSync(path.join(folder, segmentName(Number(last) + statSync(path.join(folder, last)).size)), '');
 }
 
-/** A queue whose first file has expired, and whose second had not been flushed. */
+/** Simulates a consume queue whose first file has expired and whose second was never flushed. */
 export function addUnwrittenQueueFile(trial: Trial, server: PlannedServer): void {
   const size = Number(trial.cluster.configOf(server).mappedFileSizeConsumeQueue ?? 6_000_000);
   const file = path.join(storeOf(trial, server), 'consumequeue', topic, '99', segmentName(size));

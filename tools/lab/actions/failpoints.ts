@@ -7,8 +7,8 @@ import type { Trial } from '../trial/trial.ts';
 import { hit } from './faults.ts';
 
 /**
- * Starts servers that do not run, and resolves when they have reached the failpoint. That can be before they serve.
- * @param durationMs after which the fault ends; null: a later step ends it
+ * Starts stopped servers with a failpoint armed, and resolves when they reach it, which can be before they are ready.
+ * @param durationMs how long the fault lasts, or null if a later step clears it
  */
 export async function startIntoFailpoint(
   trial: Trial,
@@ -19,7 +19,8 @@ export async function startIntoFailpoint(
   await trial.with(ControllerRecord).note();
   const start = async (server: PlannedServer) => {
     trial.cluster.arm(server, fault);
-    // A server that is held or killed while it starts never serves. If it exits by itself, the next step reports that.
+    // A server that is held or killed during startup never becomes ready. If it exits unexpectedly, the next step
+    // reports that.
     trial.cluster.mend(server).catch(() => undefined);
     await hit(trial, server, fault, false);
     if (durationMs === null) return;

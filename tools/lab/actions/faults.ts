@@ -7,14 +7,17 @@ import { ScenarioError } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
 import { isPresentMaster, serversOf } from '../trial/who.ts';
 
-/** Does something of the table of faults to one server, and tells the report. */
+/** Injects a fault into one server, and records an observation. */
 export async function hit(trial: Trial, server: PlannedServer, fault: FaultName, wasMaster?: boolean): Promise<void> {
   await trial.cluster.hit(server, fault, wasMaster);
   const after = trial.hasTraffic ? `, after ${trial.traffic.acknowledged} acknowledgements` : '';
   trial.observe(fault, server.name, `${server.name} ${faults[fault].what}${after}`);
 }
 
-/** Does it to all whom these words mean, at once; several words are found first. What the controllers had on record before is kept. */
+/**
+ * Injects a fault simultaneously into all running servers that the phrases refer to. The controllers' record is saved
+ * first, and all phrases are resolved before any fault.
+ */
 export async function hitAll(
   trial: Trial,
   words: readonly string[],
@@ -24,7 +27,7 @@ export async function hitAll(
   const found = await Promise.all(
     words.map(async (who) => {
       const living = (await serversOf(trial, who)).filter((server) => isAlive(trial, server));
-      // A DLedger log has no topics: a replica can take over once it has copied them.
+      // Topics are not in the DLedger log, so a replica can take over only after it has copied them.
       if (isPresentMaster(who) && trial.options.topology.brokers[0]!.roles === 'dledger') await knowTheTopic(trial);
       return living.map((server) => ({ server, wasMaster: isPresentMaster(who) || undefined }));
     }),
@@ -36,7 +39,7 @@ export async function hitAll(
   return all.map(({ server }) => server);
 }
 
-/** The same for a while. */
+/** Like `hitAll`, but clears the fault after `durationMs`. */
 export async function hitFor(
   trial: Trial,
   words: readonly string[],
@@ -44,12 +47,12 @@ export async function hitFor(
   durationMs: number,
 ): Promise<void> {
   const servers = await hitAll(trial, words, fault);
-  // The length is the fault itself, not a wait for its effect.
+  // This sleep is the fault's duration, not a wait for its effect.
   await delay(durationMs);
   await Promise.all(servers.map((server) => trial.cluster.mend(server)));
 }
 
-/** Its process has not ended. */
+/** Whether the server's process is running or paused. */
 export function isAlive({ cluster }: Trial, { name }: PlannedServer): boolean {
   return ['running', 'paused'].includes(cluster.process(name).state);
 }

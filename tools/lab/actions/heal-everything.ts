@@ -2,11 +2,11 @@ import { isOnline } from '../assertions/group.ts';
 import type { Trial } from '../trial/trial.ts';
 import { Partition } from './partition.ts';
 
-/** Ends every fault that lasts. Then all servers run, every replica is in sync, and messages are taken. */
+/** Clears all faults, and waits until every server runs, every replica is in sync and sends are acknowledged. */
 export async function healEverything(trial: Trial): Promise<void> {
   const { cluster, faults } = trial;
   await trial.with(Partition).heal();
-  // Two servers can be one process.
+  // Clear faults sequentially within a process, because two servers can share one.
   const hit = [...Map.groupBy(faults.open, ({ process }) => process).values()];
   await Promise.all(
     hit.map(async (servers) => {
@@ -14,6 +14,6 @@ export async function healEverything(trial: Trial): Promise<void> {
     }),
   );
   await isOnline(trial);
-  // What was lost before is never delivered, and for the next step to check.
+  // Wait for acknowledgements, not deliveries: lost messages are never delivered, and the next step checks for them.
   await trial.traffic.acknowledges();
 }

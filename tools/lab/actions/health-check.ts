@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { parseAddress } from '../../../reference-impl/base/address.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Opens and closes so many connections to the HA port of the master, as a health check does. */
+/** Opens and closes connections to the master's HA port, as a TCP health check does. */
 export async function knock(trial: Trial, times: number): Promise<void> {
   const master = await trial.master();
   const { host, port } = parseAddress(master.ports[1]!.listens);

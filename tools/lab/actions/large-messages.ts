@@ -3,10 +3,12 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
 const bodyBytes = 4096;
-/** What is sent when a step has started it. */
+/** `start` resolves once this many bytes are acknowledged. */
 const firstBytes = 1024 * 1024;
 
-/** Large messages as fast as the master takes them, beside the traffic of a trial and in its ledger. */
+/**
+ * An extra producer that sends large messages as fast as the master accepts them. Its sends go into the trial's ledger.
+ */
 export class LargeMessages implements AsyncDisposable {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
@@ -23,7 +25,7 @@ export class LargeMessages implements AsyncDisposable {
     await until(`${firstBytes} bytes are acknowledged`, look, enough, this.#trial.within('online'));
   }
 
-  /** Sends nothing new and waits for what is in flight. */
+  /** Stops sending and waits for the sends in flight. */
   async stop(): Promise<void> {
     const producer = this.#producer;
     this.#producer = null;

@@ -7,7 +7,7 @@ import { tearEnd } from '../traffic/commit-log.ts';
 import type { Trial } from '../trial/trial.ts';
 import { hit } from './faults.ts';
 
-/** What a master writes while nobody follows it, and what becomes of that under the next one. */
+/** Tracks messages that only the master has, and their truncation after a failover. */
 export class LonelyWrites {
   readonly #trial: Trial;
   #end = 0;
@@ -17,7 +17,7 @@ export class LonelyWrites {
     this.#trial = trial;
   }
 
-  /** The log of the master grows by so many bytes. */
+  /** Waits until the master's log has grown by `bytes`. */
   async grow(bytes: number): Promise<void> {
     const master = await this.#trial.master();
     const look = async () => (await historiesOf(this.#trial, [master]))[0]!;
@@ -26,7 +26,7 @@ export class LonelyWrites {
     this.#note(await until(`the log of ${master.name} grows`, look, hasGrown, this.#trial.within('online')));
   }
 
-  /** The master, of two replicas, comes to have something that its slave lacks. */
+  /** Waits until the master of a pair has messages that its slave lacks. */
   async areAhead(): Promise<void> {
     const servers = [await this.#trial.master(), ...(await this.#trial.slaves())];
     const isAhead = ([master, slave]: readonly ReplicaHistory[]) => master!.maxOffset > slave!.maxOffset;
@@ -36,14 +36,16 @@ export class LonelyWrites {
     this.#note(master!);
   }
 
-  /** The epoch that followed starts before what the old master had alone: it had to cut its log. */
+  /** Asserts that the next epoch starts before the old master's log end, so that it had to truncate its log. */
   async areCut(): Promise<void> {
     const { startOffset } = await this.#nextEpoch();
     const text = `the old master truncated its log from ${this.#end} to ${startOffset}`;
     this.#trial.observe('cut', this.#end - startOffset, text);
   }
 
-  /** Kills the old master as soon as it follows in the epoch that began while it was away: it has just cut its log. */
+  /**
+   * Kills the old master as soon as its epoch list has the new epoch, which means that it has just truncated its log.
+   */
   async killWhenCut(server: PlannedServer): Promise<void> {
     const next = await this.#nextEpoch();
     const follows = ([history]: readonly ReplicaHistory[]) =>
@@ -62,7 +64,9 @@ export class LonelyWrites {
     this.#trial.observe('alone', maxOffset, `${server.name} has the log up to ${maxOffset}, epoch ${this.#epoch}`);
   }
 
-  /** The epoch after that in which a master had something alone; others may have followed. Throws `Inconclusive`. */
+  /**
+   * The first epoch after the one with the unreplicated writes. Throws `Inconclusive` if there was nothing to truncate.
+   */
   async #nextEpoch(): Promise<EpochEntry> {
     const [{ epochList }] = (await historiesOf(this.#trial, [await this.#trial.master()])) as [ReplicaHistory];
     const next = epochList.find(({ epoch }) => epoch > this.#epoch);
@@ -74,7 +78,7 @@ export class LonelyWrites {
   }
 }
 
-/** Half a message stands at the end of the log of a replica that was killed. Throws `Inconclusive` without room for it. */
+/** Appends half a message to the log of a killed replica. Throws `Inconclusive` if the file has no room for it. */
 export function tearLog(trial: Trial, server: PlannedServer): void {
   const bytes = tearEnd(logFolder(trial, server));
   if (bytes === 0) throw new Inconclusive(`The last file of ${server.name} has no room for half a message.`);

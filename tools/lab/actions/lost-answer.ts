@@ -5,18 +5,27 @@ import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** A master that hears nothing gives up its connection after 3 s, and the controllers then count it as dead. */
+/**
+ * Must stay below 3 s, after which a master without responses closes its connection and the controllers count it as
+ * dead.
+ */
 const unheardMs = 2_500;
-/** A slave of Apache RocketMQ that finds no master reconnects after that long, one of others perhaps sooner. */
+/**
+ * The interval at which an Apache RocketMQ slave retries connecting to its master. Other implementations may retry
+ * sooner.
+ */
 const dialMs = 5_000;
-/** The first try is at once. In the second the master is cut off that much before the slave is expected, then ever earlier. */
+/**
+ * The first attempt starts at once. Each later one cuts off the master this much earlier before the slave's expected
+ * reconnect.
+ */
 const earlierMs = 700;
 const triesMax = 8;
 
 /**
- * The SyncStateSet grows while its master hears no controller: it asked for that, and no answer came. Starts the slave, which is out of
- * the set, apart from its master; then cuts the master off from what controllers say and lets the slave reach it. Throws `Inconclusive`
- * when the slave never came in time.
+ * Makes the SyncStateSet grow while the master gets no response to its request for that. Starts the out-of-sync slave
+ * disconnected from its master, blocks the controllers' responses to the master, then lets the slave connect. Throws
+ * `Inconclusive` if the slave never joins in time.
  */
 export async function joinUnheard(trial: Trial, slave: PlannedServer): Promise<void> {
   const { cluster } = trial;
@@ -46,7 +55,7 @@ async function joins(trial: Trial, slave: PlannedServer): Promise<boolean> {
     await until(`${slave.name} joins the SyncStateSet`, () => inSync(trial), isIn, deadline);
     return true;
   } catch (thrown) {
-    // On a busy machine too the next try is what tells.
+    // Retry after a timeout, including an inconclusive one on a busy machine.
     if (thrown instanceof ConditionFailure || thrown instanceof Inconclusive) return false;
     throw thrown;
   }

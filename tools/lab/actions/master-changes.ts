@@ -8,7 +8,7 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { hit } from './faults.ts';
 
-/** One switch: where the log of the elected replica ended just before, and what the controller answered. */
+/** One master change: the epoch that the controller assigned, and the elected replica's log end before and after. */
 interface MasterChange {
   readonly server: PlannedServer;
   readonly masterEpoch: number;
@@ -16,7 +16,7 @@ interface MasterChange {
   readonly endAfter: number;
 }
 
-/** Switches of a trial's group that an operator asks for, one after the other, each complete before the next. */
+/** Master changes requested by an operator, each completed before the next. */
 export class MasterChanges {
   readonly #trial: Trial;
   readonly #changes: MasterChange[] = [];
@@ -25,7 +25,7 @@ export class MasterChanges {
     this.#trial = trial;
   }
 
-  /** Asks the controller for another master (electMaster) again and again, with messages acknowledged by each one. */
+  /** Elects another master `times` times with `electMaster`. Each master acknowledges some messages. */
   async electUnderTraffic(times: number): Promise<void> {
     for (let i = 0; i < times; i++) {
       await this.#trial.traffic.acknowledges();
@@ -34,7 +34,7 @@ export class MasterChanges {
     await this.#trial.traffic.acknowledges();
   }
 
-  /** Likewise, with nothing but the switch between one master and the next. */
+  /** Elects another master `times` times, without waiting for messages in between. */
   async electIdle(times: number): Promise<void> {
     for (let i = 0; i < times; i++) {
       const [next] = (await this.#trial.slaves()) as [PlannedServer];
@@ -45,7 +45,7 @@ export class MasterChanges {
     }
   }
 
-  /** Every change brought a larger epoch, which the list of the last master places at the log end of its own master. */
+  /** Asserts that each change increased the epoch, and that the epoch starts at the log end of its elected master. */
   async haveGrown(): Promise<void> {
     const { epochList } = await this.#epochsOf(await this.#trial.master());
     let before = -1;
@@ -72,14 +72,14 @@ export class MasterChanges {
 
 /** Has the controllers elect a member of the SyncStateSet; resolves with its epoch when NameServers list it as master. */
 export async function elect(trial: Trial, next: PlannedServer): Promise<number> {
-  // Right after the loss of a controller there may be no leader to ask.
+  // Retry, because there may be no leader right after a controller has failed.
   const ask = () => electMaster(trial, next);
   const { masterEpoch } = await until(`${next.name} is elected`, ask, () => true, trial.within('switch'));
   await isMaster(trial, next);
   return masterEpoch;
 }
 
-/** Kills so many masters, each when the one before it is a slave in sync again. Without traffic, too. */
+/** Kills the master `times` times, each time waiting until it is back in sync as a slave. Works without traffic too. */
 export async function killInTurn(trial: Trial, times: number): Promise<void> {
   for (let i = 0; i < times; i++) {
     const master = await trial.master();

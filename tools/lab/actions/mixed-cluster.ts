@@ -14,7 +14,7 @@ const partyNames: Readonly<Record<Party, string>> = {
   guest: 'second implementation',
 };
 
-/** The first replica is master; then the others, which have not run yet, start and follow it. */
+/** Waits until the first replica is master, then starts the others as its slaves. */
 export async function followTheFirst(trial: Trial): Promise<void> {
   const [first, ...others] = trial.replicas as [PlannedServer, ...PlannedServer[]];
   await isMaster(trial, first);
@@ -23,8 +23,8 @@ export async function followTheFirst(trial: Trial): Promise<void> {
 }
 
 /**
- * Makes a controller of this party the leader: as long as another one leads, only the wanted one reaches the others to
- * win their votes. Throws `Inconclusive` without a Toxiproxy server.
+ * Makes a controller of this implementation the leader, by blocking the other controllers' outgoing connections until
+ * it has won an election. Throws `Inconclusive` without a link server.
  */
 export async function letLead(trial: Trial, party: Party): Promise<void> {
   const { cluster, controllers, observe } = trial;

@@ -24,7 +24,7 @@ const listing = (atMs: number, namesrv: string, master: string | null): Timed =>
   slaves: [],
 });
 
-test('a moment is a change since then, by the word of the same server', () => {
+test('an event is a change since the given time between two reports of the same server', () => {
   const history = [record(1, 'a-0', 'a-0', 'a-1'), record(5, 'a-0', 'a-0'), record(9, 'a-1', 'a-1', 'a-0')];
   assert.ok(hasCome(history, group, 'a replica leaves the SyncStateSet', 5));
   assert.ok(!hasCome(history, group, 'a replica leaves the SyncStateSet', 6));
@@ -37,7 +37,7 @@ test('a moment is a change since then, by the word of the same server', () => {
   assert.ok(hasCome([...two, listing(4, 'namesrv-0', 'a-1')], group, 'NameServers list another master', 4));
 });
 
-test('an election begins when nobody of the SyncStateSet leads and lives; what never comes is told, and no failure', async () => {
+test('an election begins when the master is not alive, and a missed event is noted instead of failing', async () => {
   const notes: string[] = [];
   const trialWith = (alive: boolean) =>
     ({

@@ -4,7 +4,7 @@ import type { RecordEvent, RouteEvent, Timed } from '../run/timeline.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Whether something has happened to a group between two things that the same server said of it. */
+/** Whether an event occurred between two consecutive reports of the same server. */
 type Between<E> = (before: E, after: E) => boolean;
 
 const ofRecords: Readonly<Record<string, Between<RecordEvent>>> = {
@@ -20,26 +20,28 @@ const ofRoutes: Readonly<Record<string, Between<RouteEvent>>> = {
 
 interface Eve {
   readonly isNow: (trial: Trial) => Promise<boolean>;
-  /** What it leads to. Where that comes so soon that nobody saw it, it has been. */
+  /** The event that follows this state. If that has occurred, the state passed too quickly to be polled. */
   readonly before: string;
 }
 
-/** What is about to happen, by what servers say now. */
+/** Transient states that precede an event, detected by polling the servers. */
 const eves: Readonly<Record<string, Eve>> = {
   'an election begins': { isNow: hasNoLivingMaster, before: 'another replica is elected' },
   'a slave is nearly in sync': { isNow: isNearlyInSync, before: 'a replica joins the SyncStateSet' },
 };
 
-/** What a step can wait for, so that the next one follows at once. */
+/** The values of `{event}` in the step "as soon as {event}". */
 export const events: readonly string[] = [...Object.keys(eves), ...Object.keys(ofRecords), ...Object.keys(ofRoutes)];
 
-/** Waits until it has happened since then. If it does not in time, the report says so, and the next step follows. */
+/**
+ * Waits until an event has occurred since `sinceMs`. On a timeout it records an observation and lets the next step run.
+ */
 export async function comes(trial: Trial, what: string, sinceMs: number): Promise<void> {
   const { observer } = trial.cluster;
   const eve = eves[what];
   let isNow = false;
   const look = () => {
-    // A frozen server does not respond: the others are heard meanwhile.
+    // Do not await these polls, so that a paused server does not delay the responses of the others.
     void observer.pollAll();
     void eve?.isNow(trial).then(
       (is) => (isNow ||= is),
@@ -55,13 +57,13 @@ export async function comes(trial: Trial, what: string, sinceMs: number): Promis
   }
 }
 
-/** By the record of the controllers; brokers send heartbeats to each of them. */
+/** Whether the controllers' record has no live master. */
 async function hasNoLivingMaster(trial: Trial): Promise<boolean> {
   const { masterAddress, inSyncReplicas } = await trial.record();
   return !inSyncReplicas.some(({ brokerAddress, alive }) => alive && brokerAddress === masterAddress);
 }
 
-/** What a slave may lack that is about to join, bytes. */
+/** A slave within this many bytes of the master's log end is nearly in sync. */
 const nearBytes = 16 * 1024;
 
 async function isNearlyInSync(trial: Trial): Promise<boolean> {
@@ -77,14 +79,14 @@ async function isNearlyInSync(trial: Trial): Promise<boolean> {
   return ends.some((own) => own > 0 && end - own <= nearBytes);
 }
 
-/** Waits for so many acknowledgements, and sends faster meanwhile. */
+/** Waits for `count` more acknowledgements, sending in bursts meanwhile. */
 export async function acknowledges(trial: Trial, count: number): Promise<void> {
   const before = trial.traffic.acknowledged;
   const poll = () => trial.traffic.burst().then(() => trial.traffic.acknowledged - before);
   await until(`${count} more messages are acknowledged`, poll, (more) => more >= count, trial.within('switch'));
 }
 
-/** @param history what happened to a cluster, in order */
+/** @param history the cluster's events, in order */
 export function hasCome(history: readonly Timed[], group: string, what: string, sinceMs: number): boolean {
   const records = history.filter(
     (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group,

@@ -18,7 +18,7 @@ const updateConfig: Readonly<Record<Role, number>> = {
   broker: RequestCode.UPDATE_BROKER_CONFIG,
 };
 
-/** Changes keys of running servers (`updateBrokerConfig` and its like). */
+/** Changes settings of running servers, with `updateBrokerConfig` or its equivalent for the role. */
 export async function setOn(trial: Trial, servers: readonly PlannedServer[], settings: Settings): Promise<void> {
   for (const { role } of servers) assertKnownKeys(role, settings);
   for (const [given, value] of Object.entries(settings)) {
@@ -32,17 +32,17 @@ export async function setOn(trial: Trial, servers: readonly PlannedServer[], set
   }
 }
 
-/** Sets who may use the topic of the traffic: 4 who reads, 6 also who writes (`updateTopicPerm`). */
+/** Sets the permission of the traffic's topic, like `updateTopicPerm`: 4 is read-only, and 6 is read-write. */
 export async function setTopicPermission(trial: Trial, perm: number): Promise<void> {
   await trial.operator.createTopic(addressOf(await trial.master()), { ...trafficTopic, perm });
 }
 
-/** Takes the group out of service for producers, at every NameServer (`wipeWritePerm`). */
+/** Removes the group's write permission on every NameServer, like `wipeWritePerm`. */
 export async function wipeWrites({ cluster, operator, group }: Trial): Promise<void> {
   for (const address of cluster.addresses('namesrv')) await operator.wipeWritePerm(address, group);
 }
 
-/** Has a broker delete what is old; resolves when its log, which began with its first message, has lost its first files. */
+/** Makes a broker delete expired commit log files, and resolves when its log no longer starts at offset 0. */
 export async function deleteOldMessages(trial: Trial, server: PlannedServer): Promise<void> {
   const { code, remark } = await trial.ask(server, { code: RequestCode.DELETE_EXPIRED_COMMITLOG });
   if (code !== 0) throw new ConditionFailure(`${server.name} refused to delete messages: ${code} ${remark}`);
@@ -51,15 +51,15 @@ export async function deleteOldMessages(trial: Trial, server: PlannedServer): Pr
   await until(`${server.name} deletes old messages`, look, (minOffset) => minOffset > 0, { deadlineMs, pollMs: 500 });
 }
 
-/** Without controller mode a new slave copies topics once a minute: it serves the traffic's topic from now on. */
+/** Creates the traffic's topic on the slaves. Without controller mode they would copy it only once a minute. */
 export async function giveTopicToSlaves(trial: Trial): Promise<void> {
   const slaves = await trial.slaves();
   await Promise.all(slaves.map((slave) => trial.operator.createTopic(addressOf(slave), trafficTopic)));
 }
 
-/** This replica registers with every NameServer again, as the master that it takes itself for: none lists it as that. */
+/** Makes a replaced master register again as master, and asserts that no NameServer lists it as the master. */
 export async function registerAgain(trial: Trial, server: PlannedServer): Promise<void> {
-  // A broker registers with each new topic.
+  // Creating a topic makes a broker register.
   const newTopic = { topicName: `${topic}-of-the-old-master`, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
   await trial.operator.createTopic(addressOf(server), newTopic);
   const isOther = (views: readonly GroupView[]) => views.every(({ master }) => master !== addressOf(server));

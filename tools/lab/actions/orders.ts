@@ -2,7 +2,7 @@ import { GroupSetBack } from '../assertions/group-set-back.ts';
 import type { Trial } from '../trial/trial.ts';
 import { setTopicPermission, wipeWrites } from './operator.ts';
 
-/** What an operator can do to a running group without a word for a server, as steps say it. */
+/** The operator commands that name no server, by their phrase in the step "an operator {order}". */
 export const orders: Readonly<Record<string, (trial: Trial) => Promise<void>>> = {
   'sets a consumer group back': (trial) => trial.with(GroupSetBack).setBack(),
   'wipes the write permission of the group': wipeWrites,

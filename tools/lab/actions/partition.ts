@@ -12,13 +12,14 @@ type Servers = readonly PlannedServer[];
 interface Cut {
   readonly link: Link;
   readonly streams: Set<Stream>;
-  /** How many of the streams are cut already. */
+  /** How many of `streams` are already cut. */
   made: number;
 }
 
 /**
- * Cuts between processes of a trial: what is sent over them, closes included, vanishes; when they heal, the connections of
- * before are closed. Black holes, because Toxiproxy cannot thaw a connection that one side gave up while it was frozen.
+ * Network partitions between the processes of a trial. Everything sent over a cut link is dropped, including closes,
+ * and healing closes the old connections. Links are blackholed, not frozen, because Toxiproxy cannot resume a frozen
+ * connection that one side has abandoned.
  */
 export class Partition {
   readonly #trial: Trial;
@@ -29,8 +30,8 @@ export class Partition {
   }
 
   /**
-   * What some send, requests and answers alike, does not arrive at the others; the reverse direction is open. Whoever misses the controllers
-   * notices it late: such a cut stays for as long as the profile looks before the next step.
+   * Drops everything that `from` sends to `to`, both requests and responses. The reverse direction stays open. A cut
+   * from the controllers is noticed late, so the step then waits for the profile's quiet period.
    */
   async cut(from: string, to: string): Promise<void> {
     await this.#trial.with(ControllerRecord).note();
@@ -44,7 +45,7 @@ export class Partition {
     await this.#inject();
   }
 
-  /** Controllers and brokers reach each other in this shape only, for longer than detection and election take. */
+  /** Partitions controllers and brokers in this shape, and waits longer than failure detection and an election take. */
   async form(shape: PartitionShape): Promise<void> {
     const { servers, areJoined } = shapes[shape](this.#trial);
     for (const [i, one] of servers.entries())
@@ -87,7 +88,7 @@ export class Partition {
   }
 }
 
-/** A link has one fault at a time: a cut that grows is recreated. */
+/** A link has one fault at a time, so adding a direction heals the link and cuts it again. */
 async function make(cut: Cut): Promise<void> {
   if (cut.made === cut.streams.size) return;
   if (cut.made > 0) await cut.link.heal();
@@ -95,7 +96,7 @@ async function make(cut: Cut): Promise<void> {
   await cut.link.blackhole([...cut.streams]);
 }
 
-/** Servers in a line, and which of them, the earlier first, still reach each other. */
+/** A list of servers, and which pairs of indexes `i < j` can still reach each other. */
 interface Shape {
   readonly servers: Servers;
   readonly areJoined: (i: number, j: number) => boolean;
@@ -116,7 +117,7 @@ export const shapes = {
 } satisfies Record<string, (trial: Trial) => Shape>;
 export type PartitionShape = keyof typeof shapes;
 
-/** Holds what the brokers send to all servers of a role for a moment, proved by a probe. */
+/** Briefly freezes the links from the brokers to all servers of a role. A probe verifies each freeze. */
 export async function cutShortly({ cluster, replicas, observe }: Trial, role: 'namesrv' | 'controller'): Promise<void> {
   const peers = cluster.plan.servers.filter((server) => server.role === role);
   const links = replicas.flatMap((broker) => peers.map((peer) => cluster.link(broker.name, peer.name)));

@@ -12,22 +12,22 @@ import type { PendingTraffic } from '../traffic/pending-traffic.ts';
 export interface PendingDrillOptions {
   readonly client: ClientOptions;
   readonly operator: Operator;
-  /** The broker, without a topic. */
+  /** The broker to read messages from. */
   readonly from: Omit<DrainedBroker, 'topic'>;
   readonly release: Release;
   readonly seed: number;
   readonly evidenceFolder: string;
 }
 
-/** Few messages: what matters is that some wait for a producer, a timer or a consumer at each kill. */
+/** A low rate is enough: all that matters is that some messages are pending at each kill. */
 const perSecond = 20;
-/** What a POP consumer has not acknowledged comes again so late, at most. */
+/** The longest time until an unacknowledged POP message is redelivered. */
 const comesAgainMs = 20_000;
 
-/** Everything that brokers of a release hold back, at work while one of them is killed again and again. */
+/** Runs every kind of pending traffic that a release supports, while a broker is killed repeatedly. */
 export class PendingDrill implements AsyncDisposable {
   readonly #options: PendingDrillOptions;
-  /** By topic. */
+  /** Keyed by topic. */
   readonly #traffic: ReadonlyMap<string, PendingTraffic>;
 
   private constructor(options: PendingDrillOptions, traffic: ReadonlyMap<string, PendingTraffic>) {
@@ -47,7 +47,7 @@ export class PendingDrill implements AsyncDisposable {
     return new PendingDrill(options, traffic);
   }
 
-  /** Sends no more, waits until nothing is held back, and says what is wrong. */
+  /** Stops sending, waits until no message is pending, and returns the violations. */
   async settle(deadlineMs: number): Promise<Violation[]> {
     const settling = [...this.#traffic].map(async ([topic, traffic]) => {
       await traffic.stopSending();
@@ -69,7 +69,7 @@ export class PendingDrill implements AsyncDisposable {
 
 const duplicates: ReadonlySet<string> = new Set(['committed-once', 'timer-once', 'pop-invisible', 'pop-acknowledged']);
 
-/** Whether a check is about messages that come more than once. */
+/** Whether a check is about duplicate deliveries. */
 export function comesTwice(check: string): boolean {
   return duplicates.has(check);
 }

@@ -22,37 +22,42 @@ import type { Trial } from '../trial/trial.ts';
 import { repeatToNewMaster } from './repeated-requests.ts';
 import { startDelayed, startForgetful } from './single-messages.ts';
 
-/** Traffic of one kind, and how far it has come. */
+/** Running traffic of one kind. */
 interface Begun {
   readonly traffic: PendingTraffic;
-  /** How many have come to their end, and how many a broker holds back; another number may not be 0. */
+  /** The numbers of completed and pending messages. `begin` also waits until `recalled` is not 0. */
   readonly count: () => { readonly ended: number; readonly waiting: number; readonly recalled?: number | null };
   readonly summary: () => string;
 }
 
 interface Kind {
-  /** As steps say that such messages are there, and what must become of them. */
+  /** The texts of the `Given` step that starts this traffic, and of the `Then` step that checks it. */
   readonly begins: string;
   readonly ends: string;
   readonly topic: string;
-  /** Another topic that its messages come into. */
+  /** The topic through which its messages are retried. */
   readonly comesAgainIn?: (topic: string) => string;
-  /** What only brokers since 5.0 have, in words. */
+  /** The feature's name, if it needs release 5.0 or later. */
   readonly since5?: string;
-  /** How many have come to their end, and how many wait, before the scenario continues. Default: `enough` of both. */
+  /** How many messages must be completed and pending before the scenario continues. Default: `enough` of both. */
   readonly least?: { readonly ended: number; readonly waiting: number };
   readonly start: (options: PendingOptions, trial: Trial) => Begun | Promise<Begun>;
-  /** What was sent last comes to its end so much later, at most, and what comes twice comes so late, ms. */
+  /**
+   * `waitMs`: the longest time until the last message completes. `quietMs`: how long to watch for duplicates
+   * afterwards.
+   */
   readonly waits: (trial: Trial) => { readonly waitMs: number; readonly quietMs: number };
 }
 
-/** Few messages: what matters is that some wait at any time. */
+/** A low rate is enough: all that matters is that some messages are pending at any time. */
 const perSecond = 20;
 const enough = 5;
-/** A master that has truncated timer messages shows a mistake only with those that are still waiting when it is elected again. */
+/**
+ * A bug in truncating timer messages shows only for those that are still pending when the old master is elected again.
+ */
 const twoFailoversMs = 8_000;
 
-/** A message comes again up to 7 s after its invisibility ended. */
+/** A message is redelivered up to 7 s after its invisible time ends. */
 const popWaits = { waitMs: 20_000, quietMs: 2_000 };
 
 const numberOf = (steps: readonly { readonly what: string }[]) => (kind: string) =>
@@ -85,7 +90,7 @@ const kinds: readonly Kind[] = [
       return { traffic, count, summary };
     },
     waits(trial) {
-      // Whoever forgot that a transaction had ended asks in the next round.
+      // A broker that forgot that a transaction ended checks it again in the next round.
       const roundMs = intervalMs(trial, 'transactionCheckInterval') + intervalMs(trial, 'transactionTimeOut');
       return { waitMs: 2 * roundMs, quietMs: roundMs + 500 };
     },
@@ -113,7 +118,7 @@ const kinds: readonly Kind[] = [
         `${wantedTimers(traffic.steps).length} timer messages were delivered once, ${done('recalled').length} were recalled`;
       return { traffic, count, summary };
     },
-    // A timer delivers a second's messages together: what it delivers twice comes within the next ones.
+    // The timer delivers each second's messages together, so duplicates arrive within the next few seconds.
     waits: () => ({ waitMs: 5_000, quietMs: 2_000 }),
   },
   {
@@ -181,7 +186,7 @@ const kinds: readonly Kind[] = [
   },
 ];
 
-/** A kind of which one message waits. */
+/** A kind of traffic with a single pending message. */
 function single(
   start: (options: PendingOptions, trial: Trial) => Promise<PendingTraffic>,
   summary: string,
@@ -197,14 +202,17 @@ function single(
   };
 }
 
-/** Kinds that continue through any fault, as steps say that they are there: what must become of each. */
+/**
+ * The kinds of traffic that can continue through any fault: the text of each `Given` step, mapped to that of its `Then`
+ * step.
+ */
 export const steadyPending: Readonly<Record<string, string>> = Object.fromEntries(
   kinds.filter(({ least }) => least === undefined).map(({ begins, ends }) => [begins, ends]),
 );
 export const pendingBeginnings = kinds.map(({ begins }) => begins);
 export const pendingEnds = [...new Set(kinds.map(({ ends }) => ends))];
 
-/** Messages that the brokers of a trial hold back, each kind on a topic of its own. */
+/** Traffic of messages that brokers hold back, such as transactions and timers. Each kind has its own topic. */
 export class PendingMessages implements AsyncDisposable {
   readonly #trial: Trial;
   readonly #begun = new Map<Kind, Begun>();
@@ -213,7 +221,7 @@ export class PendingMessages implements AsyncDisposable {
     this.#trial = trial;
   }
 
-  /** Resolves when some have come to their end, and others wait. */
+  /** Starts a kind of traffic, and resolves when some messages have completed and others are pending. */
   async begin(text: string): Promise<void> {
     const kind = kinds.find(({ begins }) => begins === text)!;
     const begun = await kind.start(await this.#prepare(kind), this.#trial);
@@ -225,15 +233,15 @@ export class PendingMessages implements AsyncDisposable {
     await this.#trial.with(RevocableAnswers).settle();
   }
 
-  /** Sends the requests that have succeeded so far to the new master, of every kind. */
+  /** Repeats all requests that have succeeded so far against the new master. */
   async repeatRequests(): Promise<void> {
     const requests = [...this.#begun.values()].flatMap(({ traffic }) => traffic.succeeded ?? []);
     await repeatToNewMaster(this.#trial, requests);
   }
 
   /**
-   * Sends no more and resolves when all have come to their end, and stay so for a while. Throws `ConditionFailure` for broken
-   * promises, and leaves their rows in the evidence folder.
+   * Stops sending, and resolves when every message has completed and no violation has appeared for a while. Throws
+   * `ConditionFailure` for violations, and writes their rows to the evidence folder.
    */
   async end(text: string): Promise<void> {
     const isMeant = ({ ends }: Kind) => ends === text;
@@ -265,8 +273,8 @@ export class PendingMessages implements AsyncDisposable {
   }
 
   /**
-   * Makes the topic, under controllers on every replica: slaves copy topics every few seconds only, and one may be master soon. Throws
-   * `Unsupported` for brokers that lack what it is for.
+   * Creates the topic. In controller mode it is created on every replica, because a slave may become master before it
+   * has copied the topic. Throws `Unsupported` if the brokers lack the feature.
    */
   async #prepare({ topic, since5, comesAgainIn }: Kind): Promise<PendingOptions> {
     const { cluster, options, operator, isElected } = this.#trial;
@@ -291,7 +299,7 @@ export class PendingMessages implements AsyncDisposable {
     };
   }
 
-  /** Everything that the master in the route gives out. */
+  /** Reads all messages of a topic from the master in its route. */
   async #read(topic: string): Promise<BornDelivery[]> {
     const [view] = await this.#trial.routes(topic);
     if (!view?.master) throw new NotYet('The NameServer lists no master to read from.');

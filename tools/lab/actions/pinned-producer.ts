@@ -14,8 +14,8 @@ import { until } from '../../base/waiting/until.ts';
 const name = 'pinned';
 
 /**
- * A producer that sends to one replica whatever NameServers say, as one does that has not heard of a switch. Its sends are
- * in the ledger of the trial like all others.
+ * A producer that sends to one replica regardless of the routes, like one that has missed a failover. Its sends go into
+ * the trial's ledger.
  */
 export class PinnedProducer implements AsyncDisposable {
   readonly #trial: Trial;
@@ -26,11 +26,11 @@ export class PinnedProducer implements AsyncDisposable {
     this.#trial = trial;
   }
 
-  /** Resolves when the replica has acknowledged some. */
+  /** Starts sending to this replica, and resolves when it has acknowledged some messages. */
   async follow(server: PlannedServer): Promise<void> {
     const { cluster, traffic, group } = this.#trial;
     this.#server = server;
-    // Whichever replica a route names, this client connects to the same one.
+    // Map every replica's address to the same server.
     const onlyOne = cluster.replicas(group).map((replica) => [addressOf(replica), server.ports[0].listens] as const);
     const client = {
       ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'),
@@ -48,7 +48,10 @@ export class PinnedProducer implements AsyncDisposable {
     );
   }
 
-  /** The replica stores or refuses what it is sent from then on, but neither acknowledges it nor gives it out. */
+  /**
+   * Asserts that the replica neither acknowledges nor delivers messages sent after `sinceMs`. It may store or refuse
+   * them.
+   */
   async getsNothingConfirmed(sinceMs: number): Promise<void> {
     const answered = () => this.#since(sinceMs).filter(({ outcome }) => outcome !== 'SEND_OK');
     const enough = (rows: readonly Attempt[]) => rows.length >= proofAnswers;
@@ -58,7 +61,7 @@ export class PinnedProducer implements AsyncDisposable {
     const { operator, traffic, group } = this.#trial;
     const from = { topic: traffic.topic, brokerName: group, address: addressOf(this.#server!), consumer: name };
     const drained = drainBroker(operator, from).catch((thrown: unknown) => {
-      // One that has fenced itself gives out nothing at all.
+      // A broker that has fenced itself refuses pulls too.
       if (thrown instanceof RefusedError) return [];
       throw thrown;
     });
@@ -70,7 +73,7 @@ export class PinnedProducer implements AsyncDisposable {
       );
   }
 
-  /** In the end the replica refuses all that it is sent. */
+  /** Asserts that the replica eventually refuses every send. */
   async isRefused(sinceMs: number): Promise<void> {
     const look = () => this.#since(sinceMs).slice(-proofAnswers);
     const all = (rows: readonly Attempt[]) => endAlike(rows, 'refused');
@@ -91,7 +94,7 @@ export class PinnedProducer implements AsyncDisposable {
     await this.stop();
   }
 
-  /** Sends nothing more and waits for what is in flight. */
+  /** Stops sending and waits for the sends in flight. */
   async stop(): Promise<void> {
     await this.#producer?.stop();
     this.#producer = null;

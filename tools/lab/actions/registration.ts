@@ -6,7 +6,7 @@ import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Moments of a registration, in their order. */
+/** The stages of a broker's registration, in order. */
 export const registrationMoments = [
   'it reaches a controller',
   'its id is assigned',
@@ -16,11 +16,11 @@ export const registrationMoments = [
 ] as const;
 export type RegistrationMoment = (typeof registrationMoments)[number];
 
-/** Each way of a request of the broker takes so long, which sets the steps of a registration apart. */
+/** The latency added in each direction between broker and controller, which separates the stages in time. */
 const latencyMs = 250;
 const pollMs = 5;
 
-/** Starts a replica that has not run yet, slowly, and kills it between that moment and the one before. */
+/** Starts a new replica on a slow link, and kills it between the given stage and the previous one. */
 export async function killBefore(trial: Trial, server: PlannedServer, moment: RegistrationMoment): Promise<void> {
   const { cluster, observe } = trial;
   const links = linksToControllers(trial, server);
@@ -42,7 +42,7 @@ export async function killBefore(trial: Trial, server: PlannedServer, moment: Re
   observe('died', moment, text);
 }
 
-/** Starts replicas that have not run yet at once. Whether they applied for the same id is an observation. */
+/** Starts new replicas simultaneously, and records whether they raced for the same broker id. */
 export async function startTogether(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   const links = servers.flatMap((server) => linksToControllers(trial, server));
   const files = servers.map((server) => new IdentityFile(trial, server));
@@ -60,7 +60,7 @@ export async function startTogether(trial: Trial, servers: readonly PlannedServe
   trial.observe('raced', raced, `the new brokers ${raced ? 'requested' : 'did not request'} the same id at once`);
 }
 
-/** What can be seen when the moment is near. */
+/** Returns a predicate that becomes true just before the stage. */
 async function signOf(
   trial: Trial,
   moment: RegistrationMoment,

@@ -10,8 +10,9 @@ import { serversOf } from '../trial/who.ts';
 const notMaster: readonly number[] = [ResponseCode.SLAVE_NOT_AVAILABLE, ResponseCode.SERVICE_NOT_AVAILABLE];
 
 /**
- * Sends each request to the new master as soon as there is one, as a client does that did not get the first answer. The master may
- * refuse a request; the checks of the messages decide whether it did harm. Throws `Inconclusive` when there is nothing to repeat.
+ * Sends each request to the new master as soon as there is one, like a client that missed the first response. The
+ * master may refuse a request; the message checks decide whether it did harm. Throws `Inconclusive` if there is nothing
+ * to repeat.
  */
 export async function repeatToNewMaster(trial: Trial, requests: readonly Repeatable[]): Promise<void> {
   if (requests.length === 0) throw new Inconclusive('No request has succeeded so far, so none can be repeated.');

@@ -18,7 +18,7 @@ import type { Trial } from '../trial/trial.ts';
 const clusterName = 'DefaultCluster';
 const brokerName = 'broker-reported';
 const gib = 1024 ** 3;
-/** Ends of the logs by broker id. The slaves are more than 2^31 bytes apart, and less than 2^32. */
+/** The log ends by broker id. The slaves are between 2^31 and 2^32 bytes apart, which overflows a 32-bit comparison. */
 const maxOffsets: ReadonlyMap<number, number> = new Map([
   [1, 5 * gib],
   [2, 1 * gib],
@@ -29,7 +29,10 @@ const longestSlaveId = 3;
 const heartbeatMs = 1_000;
 const heartbeatTimeoutMills = 60_000;
 
-/** A broker group of the lab's own that only registers and reports how long its logs are, which no disk here could hold. */
+/**
+ * A fake broker group that only registers and sends heartbeats, so that it can report logs of several GiB without
+ * storing them.
+ */
 export class ReportedLogs implements AsyncDisposable {
   readonly #trial: Trial;
   readonly #clients = new Map<number, RemotingClient>();
@@ -43,7 +46,7 @@ export class ReportedLogs implements AsyncDisposable {
   /** Registers all replicas, the first as master. Throws `Unsupported` for controllers that know brokers by address. */
   async begin(): Promise<void> {
     assertBrokerIds(this.#trial.options.targets, 'This group');
-    // Controllers tell brokers who is master: they are heard, and not answered.
+    // Accept the controllers' role change notifications, without responding.
     this.#listener = createServer((socket) => socket.on('error', () => undefined).resume());
     await once(this.#listener.listen(0, '127.0.0.1'), 'listening');
     const brokerAddress = `127.0.0.1:${(this.#listener.address() as AddressInfo).port}`;
@@ -69,14 +72,14 @@ export class ReportedLogs implements AsyncDisposable {
     }, heartbeatMs);
   }
 
-  /** Closes the connection of the master, by which controllers notice its end. */
+  /** Closes the master's connection, which the controllers take as its failure. */
   async loseMaster(): Promise<void> {
     const client = this.#clients.get(masterId);
     this.#clients.delete(masterId);
     await client?.close();
   }
 
-  /** The slave with the longest log is recorded as master. */
+  /** Asserts that the slave with the longest log is elected. */
   async electsLongest(): Promise<void> {
     const { observe, operator } = this.#trial;
     const look = async () => (await operator.syncStateSet(this.#controller, [brokerName])).get(brokerName);

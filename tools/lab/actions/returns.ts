@@ -20,16 +20,19 @@ import { removeOwnedAsync } from '../machine/ownership.ts';
 
 type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promise<void> | void;
 
-/** What is otherwise with a server that comes back: done to it while it does not run, or waited for when it serves. */
+/**
+ * A variation of a server's recovery. `change` is applied while the server is stopped, and `outcome` is awaited once it
+ * is ready.
+ */
 export interface Way {
   readonly change?: OfServer;
   readonly outcome?: OfServer;
 }
 
-/** As it was. */
+/** A recovery without any change. */
 export const plain: Way = {};
 
-/** How a server can come back or restart, as steps say it. */
+/** The variations of "comes back" and "restarts", by their phrase in the step. */
 export const ways: Readonly<Record<string, Way>> = {
   '': plain,
   ' as a slave': { outcome: followsAnother },
@@ -53,20 +56,21 @@ export const ways: Readonly<Record<string, Way>> = {
   ' with a version counter of 3000000000 in its topic table': { change: raiseTopicVersion },
 };
 
-/** Ends what was done to them. A server that is not running starts with the data that it has; all serve when it resolves. */
+/** Clears the servers' faults and restarts stopped ones with their data. Resolves when all are ready. */
 export async function comeBack(trial: Trial, who: string, way: Way): Promise<void> {
   const servers = await serversOf(trial, who);
   if (way.change !== undefined) await end(trial, servers);
-  // The registration of a restarted broker would hide an entry that its end should have removed.
+  // Check first, because the restarted broker's registration would hide a stale entry.
   if (!trial.hurries && servers.some((server) => server.role === 'broker' && !isAlive(trial, server)))
     await assertNoStaleRoutes(trial);
   await mendAll(trial, servers, way);
-  // Whoever loses the next master after that needs an heir, unless it shall come too soon.
+  // Wait until the old master can be elected again, in case the next step takes down the new one. Campaigns skip the
+  // wait on purpose.
   if (who === 'the old master' && way === plain && trial.isElected && !trial.hurries)
     await areInSync(trial, trial.replicas);
 }
 
-/** They are killed, unless they were before, and come back. */
+/** Kills the servers if they are running, and starts them again. */
 export async function restart(trial: Trial, who: string, way: Way): Promise<void> {
   const servers = await serversOf(trial, who);
   await end(trial, servers);
@@ -85,7 +89,7 @@ async function mendAll(trial: Trial, servers: readonly PlannedServer[], { change
   for (const server of servers) await outcome?.(trial, server, sinceMs);
 }
 
-/** It is a slave of another master, and under controllers in the SyncStateSet with all the others. */
+/** Asserts that the server is a slave and, in controller mode, that all replicas are in the SyncStateSet. */
 async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
   await (trial.isElected ? areInSync : areListed)(trial, trial.replicas);
   if ((await trial.master()) === server)
@@ -98,13 +102,13 @@ async function move({ cluster, observe }: Trial, { name }: PlannedServer): Promi
   const prepared = cluster.prepared(name);
   const port = await reserveBrokerPort();
   const address = `127.0.0.1:${port}`;
-  // No proxy of the lab has the new port: the name of the old address would lead others there.
+  // Announce 127.0.0.1, because the lab's host name would lead others to a proxy for the old port.
   const config = { ...prepared.config, listenPort: port, brokerIP1: '127.0.0.1' };
   prepared.reconfigure({ config, serves: [{ role: 'broker', listens: address }] });
   observe('moved', address, `${name} listens at ${address}`);
 }
 
-/** A broker loses its store with its identity, a controller its log. A NameServer keeps nothing that it needs. */
+/** Deletes a broker's store and identity, or a controller's log. A NameServer stores nothing essential. */
 async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
   if (server.role === 'broker') return await loseStore(trial, server);
   const { cluster } = trial;
@@ -132,7 +136,7 @@ async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {
   prepared.reconfigure({ config: { ...prepared.config, controllerDLegerPeers: fewer.join(';') } });
 }
 
-/** The file of every broker has this key further up already. */
+/** Appends a key that already occurs earlier in every broker's file. */
 function addLine({ cluster }: Trial, { process }: PlannedServer): void {
   appendFileSync(cluster.prepared(process).configFile, '\n# since today\ndiskMaxUsedSpaceRatio = 90\n');
 }

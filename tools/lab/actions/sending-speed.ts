@@ -5,12 +5,12 @@ import { until } from '../../base/waiting/until.ts';
 import { measureSends } from '../traffic/measured-sends.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Apart from the traffic, whose messages are counted. */
+/** A separate topic, so that these sends do not affect the checks of the traffic. */
 const topicName = 'SwitchlabSpeed';
 const load = { bodyBytes: 1024, inFlight: 32, warmUpMs: 2_000, measureMs: 5_000 };
 export const speedObservation = 'sends a second';
 
-/** Sends as fast as the group acknowledges, and tells how fast that is. */
+/** Sends as fast as the group acknowledges, and records the throughput. */
 export async function measureSpeed(trial: Trial): Promise<void> {
   const { cluster, operator, observe } = trial;
   const master = addressOf(await trial.master());

@@ -15,7 +15,7 @@ import type { PendingTraffic } from '../traffic/pending-traffic.ts';
 import { steadily } from '../traffic/steady.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** No other traffic uses it: the broker has delivered nothing of this level yet. */
+/** A delay level that no other traffic uses, so the broker has no offset for it yet. */
 const level = { number: 2, delayMs: 5_000 };
 
 /** Sends one message with a delay level, the first of that level. */
@@ -34,12 +34,12 @@ export async function startDelayed(options: PendingOptions): Promise<PendingTraf
 }
 
 const reviveGroup = 'CID_RMQ_SYS_REVIVE_GROUP';
-/** A message that was given out stays invisible for so long, ms. */
+/** The invisible time of a popped message, in ms. */
 const invisibleTime = 2_000;
 
 /**
- * A POP consumer takes a message and acknowledges it. Once slaves know that the broker is done with it, the consumer takes another one, and
- * acknowledges that only when it is given out again.
+ * A POP consumer pops and acknowledges one message. Once the slaves have copied that progress, it pops a second one,
+ * and acknowledges it only when it is redelivered.
  */
 export async function startForgetful(options: PendingOptions, trial: Trial): Promise<PendingTraffic> {
   const { client, topic, run } = options;
@@ -75,7 +75,7 @@ export async function startForgetful(options: PendingOptions, trial: Trial): Pro
 
   const has = (what: PopStep['what'], key: string) => () =>
     steps.some((step) => step.what === what && step.key === key);
-  // Without a master there is nothing to take.
+  // Ignore errors, since there may be no master.
   const taking = steadily(10, () => take().catch(() => undefined));
   resources.defer(() => taking.stop());
   await sent(`${run}-0`);
@@ -98,7 +98,7 @@ export async function startForgetful(options: PendingOptions, trial: Trial): Pro
   };
 }
 
-/** To any queue. Throws `ConditionFailure` when it is not acknowledged. */
+/** Sends one message to the first queue. Throws `ConditionFailure` unless it is acknowledged. */
 async function send(
   producer: Producer,
   topic: string,

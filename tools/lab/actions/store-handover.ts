@@ -4,7 +4,7 @@ import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** A broker that stops, and another one that takes over its store. */
+/** Hands the store of a stopped broker to another broker. */
 export class StoreHandover {
   readonly #trial: Trial;
   #written: readonly string[] = [];
@@ -13,7 +13,7 @@ export class StoreHandover {
     this.#trial = trial;
   }
 
-  /** Stops the first broker of the cluster cleanly; the other one, which has not run yet, starts with its store. */
+  /** Stops the first broker cleanly, and starts the second one on its store. */
   async happens(): Promise<void> {
     const { cluster, options, replicas, traffic } = this.#trial;
     const [writer] = replicas as [PlannedServer];
@@ -24,7 +24,7 @@ export class StoreHandover {
     await cluster.mend(this.#reader);
   }
 
-  /** The second broker returns what the first one did. */
+  /** Asserts that the second broker returns the same messages as the first. */
   async keepsEverything(): Promise<void> {
     const same = (places: readonly string[]) => JSON.stringify(places) === JSON.stringify(this.#written);
     const look = () => messagePlaces(this.#trial, this.#reader);

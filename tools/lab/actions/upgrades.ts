@@ -5,9 +5,9 @@ import { serversOf } from '../trial/who.ts';
 import { hit } from './faults.ts';
 
 /**
- * Takes servers to the release under test, one after the other: each is terminated and starts again. Before the next one stops, a broker is
- * in sync, and NameServers list the group. A server that has a fault keeps it, and runs that release from its next start on. Nothing for one that has
- * it already.
+ * Upgrades servers to the release under test by a rolling restart. Before the next one stops, a broker must be back in
+ * sync, or the NameServers must list the group. A server with an active fault keeps it, and gets the release at its
+ * next start. Servers that are already upgraded are skipped.
  */
 export async function upgrade(trial: Trial, who: string): Promise<void> {
   const { cluster, faults, options, observe } = trial;

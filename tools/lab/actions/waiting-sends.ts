@@ -7,10 +7,10 @@ import { LonelyWrites } from './lonely-writes.ts';
 import { elect, MasterChanges } from './master-changes.ts';
 import { Partition } from './partition.ts';
 
-/** Longer than it takes to have another master, and the former one again. */
+/** Longer than two failovers take. */
 const sendMsgTimeout = 30_000;
 
-/** Sends that wait for a slave while their master is replaced, of a producer with patience beside the traffic of a trial. */
+/** Sends that wait for a slave while their master is replaced. They come from an extra producer with a long timeout. */
 export class WaitingSends implements AsyncDisposable {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
@@ -20,7 +20,7 @@ export class WaitingSends implements AsyncDisposable {
     this.#trial = trial;
   }
 
-  /** From now on nothing that the master writes reaches its slave: the master alone has what producers wait for. */
+  /** Cuts replication from master to slave, so that only the master has the messages that producers are waiting for. */
   async begin(): Promise<void> {
     const trial = this.#trial;
     this.#producer = await trial.traffic.beside({ name: 'patient', sendMsgTimeout });
@@ -31,8 +31,8 @@ export class WaitingSends implements AsyncDisposable {
   }
 
   /**
-   * The slave becomes master; the old one follows, without what it had alone; and then it is made master again. Throws
-   * `Inconclusive` when the sends have timed out by then.
+   * Elects the slave, lets the old master rejoin and truncate its log, then elects the old master again. Throws
+   * `Inconclusive` if the sends have timed out by then.
    */
   async switchThereAndBack(): Promise<void> {
     const trial = this.#trial;
@@ -48,7 +48,7 @@ export class WaitingSends implements AsyncDisposable {
     await this.#stop();
   }
 
-  /** Sends nothing new and waits for what is in flight. */
+  /** Stops sending and waits for the sends in flight. */
   async #stop(): Promise<void> {
     const producer = this.#producer;
     this.#producer = null;

@@ -1,8 +1,9 @@
-// What a replica and its master say to each other under a controller, as the design page has it; big-endian.
+// The HA protocol of controller mode, from Apache RocketMQ's design page. All integers are big-endian.
 //   replica, handshake: state=1 i32 | syncFromLastFile i16 | asyncLearner i16 | brokerId i64
 //   replica, report:    state=2 i32 | maxOffset i64
-//   master, handshake:  state=1 i32 | bodySize i32 | maxOffset i64 | epoch i32 | body: (epoch i32 | startOffset i64) each
-//   master, transfer:   state=2 i32 | bodySize i32 | offset i64 | epoch i32 | epochStartOffset i64 | confirmOffset i64 | log
+//   master, handshake:  state=1 i32 | bodySize i32 | maxOffset i64 | epoch i32 | body: (epoch i32 | startOffset i64)*
+//   master, transfer:   state=2 i32 | bodySize i32 | offset i64 | epoch i32 | epochStartOffset i64 |
+//                       confirmOffset i64 | log
 import { createHash } from 'node:crypto';
 import { connect, type Socket } from 'node:net';
 import { once } from 'node:events';
@@ -40,10 +41,10 @@ const transferState = 2;
 const handshakeHeaderBytes = 20;
 const transferHeaderBytes = 36;
 const epochBytes = 12;
-/** No replica has it: a learner is never proposed for the set, so nobody asks who that is. */
+/** An unassigned id. That is safe, because a learner is never proposed for the SyncStateSet. */
 const brokerId = 99;
 
-/** A learner of the lab's own that follows a trial's master and knows the documented frames and nothing else. */
+/** A minimal learner that replicates from a trial's master, using only the documented frames. */
 export class WireLearner implements AsyncDisposable {
   readonly #trial: Trial;
   #master: PlannedServer | null = null;
@@ -52,7 +53,7 @@ export class WireLearner implements AsyncDisposable {
   #received: Buffer = Buffer.alloc(0);
   #introduction: Introduction | null = null;
   readonly #frames: Frame[] = [];
-  /** What each frame confirmed, those without a byte of the log among them. */
+  /** The confirm offset of each frame, including frames without log data. */
   readonly #confirmed: number[] = [];
   readonly #log: Buffer[] = [];
   #failure: Error | null = null;
@@ -62,8 +63,8 @@ export class WireLearner implements AsyncDisposable {
   }
 
   /**
-   * Connects to the HA port of the master and says who it is; resolves with the master's answer. Throws `Unsupported` for
-   * releases up to 5.1.0, whose replicas say their address in place of an id.
+   * Connects to the master's HA port and completes the handshake. Throws `Unsupported` for releases up to 5.1.0, whose
+   * handshake has an address in place of an id.
    */
   async introduce(): Promise<void> {
     assertBrokerIds(this.#trial.options.targets, 'This learner');
@@ -83,7 +84,7 @@ export class WireLearner implements AsyncDisposable {
     await this.#until('the master answers the learner', () => this.#introduction !== null);
   }
 
-  /** The master told the end of its log, its epoch, and every epoch with a byte of the log, as it lists them itself. */
+  /** Asserts that the handshake had the master's log end, its epoch and all its non-empty epochs. */
   async wasTold(): Promise<void> {
     const { maxOffset, epoch, epochs } = this.#introduction!;
     const listed = await this.#trial.operator.brokerEpoch(addressOf(this.#master!));
@@ -95,7 +96,7 @@ export class WireLearner implements AsyncDisposable {
       throw new ConditionFailure(`${text}; the master lists ${JSON.stringify(starts)} up to ${listed.maxOffset}.`);
   }
 
-  /** Asks for the whole log and takes everything up to its end, without a report between; while more comes, at first. */
+  /** Replicates the whole log from offset 0 without further reports. Producers keep sending at first. */
   async copy(): Promise<void> {
     const { traffic, operator } = this.#trial;
     this.#report(0);
@@ -106,7 +107,7 @@ export class WireLearner implements AsyncDisposable {
     await this.#until(`the learner has ${maxOffset} bytes, all of them confirmed`, isAll);
   }
 
-  /** Frames follow each other without a gap, and together they are the log of the master. */
+  /** Asserts that the frames are contiguous and equal the master's log. */
   isTheLogOfTheMaster(): void {
     const gap = this.#frames.find((frame, i) => i > 0 && frame.offset !== endOf(this.#frames[i - 1]!));
     if (gap !== undefined)
@@ -120,7 +121,10 @@ export class WireLearner implements AsyncDisposable {
     if (digest !== wanted) throw new BrokenPromise(`${text}: they differ from the master's log.`);
   }
 
-  /** Every frame lies within one epoch of the master and names an epoch with its start as the master lists it. */
+  /**
+   * Asserts that no frame crosses an epoch boundary, and that each names an epoch and start offset that the master
+   * lists.
+   */
   staysWithinEpochs(): void {
     const { epochs } = this.#introduction!;
     const starts = epochs.map(({ startOffset }) => startOffset);
@@ -137,7 +141,7 @@ export class WireLearner implements AsyncDisposable {
       throw new ConditionFailure('The copied log has only one epoch, so no frame could cross into another.');
   }
 
-  /** No frame confirms more than there was, nor less than the one before it. */
+  /** Asserts that no confirm offset is beyond the log end, or lower than the previous one. */
   confirmsNothingUnwritten(): void {
     const beyond = this.#confirmed.find((confirmOffset) => confirmOffset < 0 || confirmOffset > this.#end);
     if (beyond !== undefined)
@@ -148,14 +152,14 @@ export class WireLearner implements AsyncDisposable {
     assertNone(confirmOffsetMonotone(samples), this.#trial.options.evidenceFolder);
   }
 
-  /** The last frame confirms everything: every replica has it. */
+  /** Asserts that the last frame's confirm offset is the end of the log. */
   confirmsTheEnd(): void {
     const last = this.#confirmed.at(-1);
     if (last !== this.#end)
       throw new ConditionFailure(`The last frame has confirm offset ${last}, but the log ends at ${this.#end}.`);
   }
 
-  /** Reports its end; the master counts this connection with it. */
+  /** Reports the learner's log end, and asserts that the master lists this connection with that offset. */
   async acknowledges(): Promise<void> {
     const end = this.#end;
     this.#report(end);
@@ -208,7 +212,7 @@ export class WireLearner implements AsyncDisposable {
     }
   }
 
-  /** Null while too little of it is there. */
+  /** The size of the next frame, or null if its first 8 bytes have not arrived. */
   #frameSize(): number | null {
     if (this.#received.length < 8) return null;
     const state = this.#received.readInt32BE(0);
@@ -231,7 +235,7 @@ export class WireLearner implements AsyncDisposable {
     }
     const size = bytes.length - transferHeaderBytes;
     this.#confirmed.push(Number(bytes.readBigInt64BE(28)));
-    // A header alone only shows that the master lives.
+    // A frame without a body is a heartbeat.
     if (size === 0) return;
     this.#frames.push({
       offset,
@@ -251,7 +255,7 @@ export class WireLearner implements AsyncDisposable {
   }
 }
 
-/** Without the epochs in which nothing was written: the next one starts where they do. */
+/** Drops empty epochs, which start at the same offset as the next one. */
 function withBytes(epochs: readonly EpochStart[]): EpochStart[] {
   return epochs
     .filter(({ startOffset }, i) => startOffset !== epochs[i + 1]?.startOffset)
