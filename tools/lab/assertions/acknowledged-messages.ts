@@ -7,8 +7,9 @@ import { unprotectedTimes } from './loss-windows.ts';
 import { reportLostMasters } from './lost-masters.ts';
 
 /**
- * Every acknowledged message was delivered and is on every replica in sync, once, in its place and in order.
- * @param mayLose when the settings left messages without protection: those may be gone
+ * Asserts that every acknowledged message was delivered and is on every in-sync replica, once, at its offset and in
+ * order.
+ * @param mayLose the periods in which the settings allow messages to be lost
  */
 export async function areKept(trial: Trial, mayLose: readonly LossWindow[] = []): Promise<void> {
   const { traffic } = trial;
@@ -20,17 +21,17 @@ export async function areKept(trial: Trial, mayLose: readonly LossWindow[] = [])
   const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(mayLose);
   trial.observe('ledger', traffic.acknowledged, text);
   reportLostMasters(trial, lost);
-  // What is lost is not delivered either, and that it is lost is the worse news.
+  // Report a loss first: a lost message is also undelivered, and the loss is the cause.
   assertNone(violations, trial.options.evidenceFolder, overload);
   if (undelivered !== undefined) throw undelivered;
 }
 
-/** The same, as far as the settings of the group promise it. */
+/** Like `areKept`, but allows the losses that the group's settings permit. */
 export async function areKeptAsSet(trial: Trial): Promise<void> {
   await areKept(trial, unprotectedTimes(trial));
 }
 
-/** Counts what is lost; anything acknowledged earlier than just before the kill, or after it, must be readable. */
+/** Counts the lost messages, and asserts that all were acknowledged just before the kill. */
 export async function areLostAtTheTailOnly(trial: Trial): Promise<void> {
   const { doneMs } = trial.faults.lostMaster;
   if (trial.traffic.firstAcknowledgedMs > doneMs - replicationLagMs)
@@ -39,8 +40,8 @@ export async function areLostAtTheTailOnly(trial: Trial): Promise<void> {
 }
 
 /**
- * Counts what is lost, for an operator allowed it: only those may be missing from the present master that were acknowledged while it was
- * away, under its fault, and before the master of that time was killed.
+ * Counts the messages lost in an unclean election. Asserts that some were, and that all were acknowledged between the
+ * new master's fault and the old master's kill.
  */
 export async function areLostWhileAway(trial: Trial): Promise<void> {
   const { hitSlave, lostMaster } = trial.faults;

@@ -11,10 +11,10 @@ import type { Trial } from '../trial/trial.ts';
 import { removalMs } from './intervals.ts';
 import { inSync } from './sync-state-set.ts';
 
-/** Two processes count whole milliseconds, each by its own clock. */
+/** Tolerance for rounding: client and broker each measure in whole ms, with separate clocks. */
 const roundingMs = 5;
 
-/** Attempts that were sent after `sinceMs`, by default after the last fault of a broker, in the order of their answers. */
+/** The attempts sent after `sinceMs`, by default after the last broker fault, in the order of their responses. */
 function since({ traffic, faults }: Trial, sinceMs = faults.lastMs): Attempt[] {
   return sentSince(traffic.ledger.attempts, sinceMs);
 }
@@ -26,7 +26,7 @@ function lastSends(trial: Trial, sinceMs?: number): () => string {
 
 const describeSend = (row: Attempt | null) => describeSends(row === null ? [] : [row]);
 
-/** Sends come to end like this: so many in a row do. Returns them. */
+/** Waits until `proofAnswers` consecutive sends have this outcome, and returns them. */
 export async function become(trial: Trial, outcome: OutcomeKind): Promise<readonly Attempt[]> {
   const poll = () => since(trial).slice(-proofAnswers);
   const all = (rows: readonly Attempt[]) => endAlike(rows, outcome);
@@ -46,7 +46,7 @@ export async function become(trial: Trial, outcome: OutcomeKind): Promise<readon
   );
 }
 
-/** No send ends with another outcome, for the profile's quiet period; at least one ends. */
+/** Asserts that every send has this outcome during the profile's quiet period, and that at least one completes. */
 export async function stay(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const sinceMs = Date.now();
   const strange = () => since(trial, sinceMs).find((row) => row.outcome !== outcome) ?? null;
@@ -55,7 +55,10 @@ export async function stay(trial: Trial, outcome: OutcomeKind): Promise<void> {
   if (since(trial, sinceMs).length === 0) throw new ConditionFailure('No send was answered at all.');
 }
 
-/** No send since the last fault is acknowledged, for the profile's quiet period; at least one ends. */
+/**
+ * Asserts that no send since the last fault is acknowledged during the profile's quiet period, and that at least one
+ * completes.
+ */
 export async function acknowledgeNothing(trial: Trial): Promise<void> {
   const acknowledged = () => since(trial).find((row) => row.outcome === 'SEND_OK') ?? null;
   await throughout('no send is acknowledged', acknowledged, (row) => row === null, trial.within('quiet'), describeSend);
@@ -69,7 +72,7 @@ export async function acknowledgeNothing(trial: Trial): Promise<void> {
   );
 }
 
-/** Sends are refused with this code and text. */
+/** Waits until sends are refused, and asserts that they have this code and text. */
 export async function areRefused(trial: Trial, code: number, text: string): Promise<void> {
   const rows = await become(trial, 'refused');
   const other = rows.find((row) => row.code !== code || !row.remark?.includes(text));
@@ -82,7 +85,7 @@ export async function areRefused(trial: Trial, code: number, text: string): Prom
   trial.observe('refuses', afterMs, `the first send was refused after ${afterMs} ms: ${first.remark}`);
 }
 
-/** What ended so is not in the master's log. */
+/** Asserts that no message with this outcome is in the master's log. */
 export async function areNotStored(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const { operator, traffic, group } = trial;
   const [view] = await trial.routes();
@@ -94,7 +97,7 @@ export async function areNotStored(trial: Trial, outcome: OutcomeKind): Promise<
   if (stored.length > 0) throw new ConditionFailure(`${stored.length} messages were ${outcome}, but are stored.`);
 }
 
-/** This replica gives out everything that was acknowledged so far, soon. */
+/** Waits until this replica serves every message acknowledged so far. */
 export async function areReadableFrom(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group } = trial;
   const acknowledged = traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key);
@@ -113,7 +116,7 @@ export async function areReadableFrom(trial: Trial, server: PlannedServer): Prom
   );
 }
 
-/** Nothing is acknowledged after the last fault before the replica may be out of the set, and sends are soon after that. */
+/** Asserts that sends stall until the faulty replica can be removed from the SyncStateSet, and resume soon after. */
 export async function stallAsConfigured(trial: Trial): Promise<void> {
   const { server, atMs } = lastFault(trial);
   const [leastMs, mostMs] = removalMs(trial);
@@ -132,7 +135,7 @@ export async function stallAsConfigured(trial: Trial): Promise<void> {
   if (stallMs < leastMs) throw tooEarly(`${text}: shorter than ${leastMs} ms`, leastMs - stallMs, atMs - leastMs);
 }
 
-/** Sends that left after its fault are acknowledged before a member of the set could be taken out of it. */
+/** Asserts that sends after a server's fault are acknowledged sooner than it could be removed from the SyncStateSet. */
 export async function doNotWaitFor(trial: Trial, server: PlannedServer): Promise<void> {
   const { atMs } = trial.faults.of(server);
   const acknowledged = () => since(trial, atMs).filter(({ outcome }) => outcome === 'SEND_OK').length;
@@ -147,7 +150,7 @@ export async function doNotWaitFor(trial: Trial, server: PlannedServer): Promise
   );
 }
 
-/** Sends that left since this broker has a slow disk are acknowledged, and none of them sooner than a flush of it ends. */
+/** Asserts that, with a slow disk on this broker, no send is acknowledged sooner than one flush takes. */
 export async function comeAfterAFlush(trial: Trial, server: PlannedServer): Promise<void> {
   const enough = (times: readonly number[]) => times.length >= proofAnswers;
   const times = await until(
@@ -163,10 +166,10 @@ export async function comeAfterAFlush(trial: Trial, server: PlannedServer): Prom
   if (soonestMs < slowFlushMs - roundingMs) throw new ConditionFailure(`${text}: it did not wait for the disk.`);
 }
 
-/** Sends that left since the fault wait for packets of the network: none is acknowledged at once, and some take longer than others. */
+/** Asserts that network jitter delays acknowledgements: none is immediate, and their latencies vary. */
 export async function comeUnevenly(trial: Trial, server: PlannedServer): Promise<void> {
   const spread = (times: readonly number[]) => Math.max(...times) - Math.min(...times);
-  // Chance may make the first ones alike.
+  // Keep polling, because the first latencies may be similar by chance.
   const uneven = (times: readonly number[]) => times.length >= proofAnswers && spread(times) >= jitterMs.least;
   const times = await until(
     `send latency varies while packets between ${server.name} and its slaves are delayed`,
@@ -181,19 +184,19 @@ export async function comeUnevenly(trial: Trial, server: PlannedServer): Promise
   const soonestMs = Math.min(...times);
   const text = `sends were acknowledged after ${soonestMs} to ${Math.max(...times)} ms`;
   trial.observe('uneven', spread(times), text);
-  // A message goes to a slave, and its answer comes back.
+  // An acknowledgement needs a round trip to a slave, so it is delayed twice.
   if (soonestMs < 2 * jitterMs.least - roundingMs)
     throw new ConditionFailure(`${text}: packets between ${server.name} and its slaves were not delayed.`);
 }
 
-/** How long sends took to be acknowledged that left since the last fault of a server, ms. */
+/** The latencies, in ms, of the acknowledged sends since a server's last fault. */
 function answerTimes(trial: Trial, server: PlannedServer): number[] {
   const { doneMs } = trial.faults.of(server);
   const acknowledged = since(trial, doneMs).filter(({ outcome }) => outcome === 'SEND_OK');
   return acknowledged.map(({ sentMs, answeredMs }) => answeredMs - sentMs);
 }
 
-/** While the replica with the fault is in the set, consumers are not given what was sent since. */
+/** Asserts that consumers get no message sent since a replica's fault while that replica is in the SyncStateSet. */
 export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): Promise<void> {
   const { atMs } = trial.faults.of(server);
   const stored = () => since(trial, atMs).filter(({ outcome }) => outcome === 'FLUSH_SLAVE_TIMEOUT');
@@ -211,7 +214,9 @@ export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): 
     });
 }
 
-/** This replica gives consumers nothing of what was sent since the others were lost: the next master may lack it. */
+/**
+ * Asserts that this replica delivers no message sent since its slaves went down, because the next master may lack it.
+ */
 export async function areKeptBack(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group, faults } = trial;
   const alone = faults.hitSlave;
@@ -224,7 +229,7 @@ export async function areKeptBack(trial: Trial, server: PlannedServer): Promise<
   await throughout(what, poll, (given) => given.length === 0, trial.within('quiet'), describeKeys('it returned'));
 }
 
-/** Everything that ended so since the last fault is given to consumers. */
+/** Waits until every message with this outcome since the last fault has been delivered. */
 export async function areDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const wanted = since(trial).filter((row) => row.outcome === outcome);
   if (wanted.length === 0) throw new ConditionFailure(`No send ended with ${outcome}.`);

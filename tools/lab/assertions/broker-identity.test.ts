@@ -8,7 +8,7 @@ import type { Trial } from '../trial/trial.ts';
 import { Unsupported } from '../../base/errors.ts';
 import { WireLearner } from '../actions/wire-learner.ts';
 
-test('what names brokers by id is unsupported by releases that know them by address', async () => {
+test('steps that need broker ids are unsupported on releases that identify brokers by address', async () => {
   const within = () => ({ deadlineMs: 1_000 });
   const trial = { options: { targets: parseTargets('apache:5.1.0') }, within } as unknown as Trial;
   const server = {} as PlannedServer;

@@ -20,14 +20,14 @@ export async function knownIds(trial: Trial): Promise<readonly ReplicaIdentity[]
   return replicasIn(await trial.record());
 }
 
-/** Every id at the address of a replica: one that lost its identity has two. */
+/** All ids at a replica's address. A replica that lost its identity files has two. */
 export async function idsOf(trial: Trial, server: PlannedServer): Promise<readonly ReplicaIdentity[]> {
   const own = replicasAt(await trial.record(), trial.cluster.addressOf(server));
   if (own.length === 0) throw new NotYet(`The controllers have no broker id for ${server.name}.`);
   return own;
 }
 
-/** The id that the next new broker will get, as the leading controller answers it. */
+/** The id that the next new broker will get, according to the leading controller. */
 export async function nextId(trial: Trial): Promise<number> {
   const { request, response, code } = controllerGetNextBrokerId;
   const header = { clusterName: await clusterNameOf(trial), brokerName: trial.group };
@@ -41,7 +41,7 @@ export async function clusterNameOf({ operator }: Trial): Promise<string> {
   return [...(await operator.clusterInfo()).clusterAddrTable.keys()][0]!;
 }
 
-/** The replicas that run have the ids 1 to their number, each its own, and the next one follows. */
+/** Asserts that the n running replicas have the ids 1 to n, and that the next id is n + 1. */
 export async function countFromOne(trial: Trial): Promise<void> {
   await areInSync(trial, trial.replicas);
   const ids = (await knownIds(trial)).map(({ brokerId }) => brokerId);
@@ -54,7 +54,7 @@ export async function countFromOne(trial: Trial): Promise<void> {
     });
 }
 
-/** Every NameServer lists the master under 0 and each slave under its id. */
+/** Waits until the NameServers list the master under id 0 and each slave under its own id. */
 export async function idsAreListed(trial: Trial): Promise<void> {
   await areInSync(trial, trial.replicas);
   const master = addressOf(await trial.master());
@@ -77,7 +77,9 @@ export async function idsAreListed(trial: Trial): Promise<void> {
   trial.observe('listed', wanted, `NameServers list ${wanted}`);
 }
 
-/** Controllers know it under the id that it had before its last fault, at its present address, alive, in sync; NameServers list it there. */
+/**
+ * Waits until a moved replica is in sync under its previous id at its new address, and the NameServers list it there.
+ */
 export async function keptItsId(trial: Trial, server: PlannedServer): Promise<void> {
   const address = trial.cluster.addressOf(server);
   const { inSyncReplicas, notInSyncReplicas } = trial.with(ControllerRecord).remembered;
@@ -96,7 +98,9 @@ export async function keptItsId(trial: Trial, server: PlannedServer): Promise<vo
   });
 }
 
-/** It has the id that came next and is in the SyncStateSet; its old id is listed, at the same address, as dead. */
+/**
+ * Waits until the replica is in the SyncStateSet under the next id, and its old id at the same address counts as dead.
+ */
 export async function hasNewId(trial: Trial, server: PlannedServer): Promise<void> {
   const what = `${server.name} has a new broker id, and its old one counts as dead`;
   const { records } = await new TrialCondition(trial, 'new broker id', [server]).until(what, trial.within('online'));
@@ -105,12 +109,12 @@ export async function hasNewId(trial: Trial, server: PlannedServer): Promise<voi
   trial.observe('ids', ids, `ids: ${ids}`);
 }
 
-/** The controllers know it under one id alone. */
+/** Asserts that the controllers know the replica under exactly one id. */
 export async function hasOneId(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'one broker id', [server]).assert(`${server.name} should have one broker id`);
 }
 
-/** Who has which id, the next one, and who is master for which epoch, to compare it later. */
+/** Records the replicas' ids, the next id, and the master with its epoch, for a later comparison. */
 export class NotedIds {
   readonly #trial: Trial;
   #noted = '';

@@ -6,7 +6,7 @@ const [one, two] = ['broker-a-0', 'broker-a-1'] as const;
 const link = [one, two] as const;
 const route = { kind: 'route' as const, namesrv: 'namesrv-0', group: 'broker-a', master: one };
 
-test('a group is calm while all its brokers are members and reach each other', () => {
+test('a group is fault-free while all its brokers are running, listed and connected', () => {
   const timeline = [
     { kind: 'process' as const, atMs: 0, process: one, what: 'started' },
     { atMs: 3, ...route, slaves: [] },
@@ -21,7 +21,7 @@ test('a group is calm while all its brokers are members and reach each other', (
     { kind: 'link' as const, atMs: 41, link: ['controller-0', one] as const, what: 'frozen' },
     { kind: 'process' as const, atMs: 50, process: two, what: 'SIGKILL' },
     { kind: 'process' as const, atMs: 51, process: two, what: 'ended, SIGKILL', isExit: true as const },
-    // Not noticed yet.
+    // The NameServer has not noticed the exit yet.
     { atMs: 52, ...route, slaves: [two] },
   ];
   const brokers = new Set([one, two]);

@@ -3,13 +3,16 @@ import { starvation } from '../../base/waiting/starvation.ts';
 import { isOfProcess, type Timed } from '../run/timeline.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Times in which all brokers of a trial's group that had started ran as its members, and reached each other. */
+/** The periods in which all started brokers of a trial's group were running, listed and connected to each other. */
 export function calmTimesOf({ cluster, group }: Trial): CalmTime[] {
   const times = calmTimes(cluster.observer.history, new Set(cluster.replicas(group).map(({ name }) => name)));
   return times.map(({ fromMs, untilMs }) => ({ fromMs, untilMs, stretch: starvation.stretchIn(fromMs, untilMs) }));
 }
 
-/** The same by a timeline. Whatever the lab does to one of these brokers, or to a link between two, ends a calm time. */
+/**
+ * Computes the fault-free periods from a timeline. Any fault of these brokers, or of a link between two of them, ends a
+ * period.
+ */
 export function calmTimes(timeline: readonly Timed[], brokers: ReadonlySet<string>): CalmTime[] {
   const broken = new Set<string>();
   const times: CalmTime[] = [];
@@ -32,7 +35,10 @@ interface Fault {
   readonly ends: boolean;
 }
 
-/** What an event breaks or fixes. A broker that starts copies nothing yet: it is a member once a NameServer lists it. */
+/**
+ * The faults that an event starts or ends. A starting broker does not replicate yet, so it counts as faulty until a
+ * NameServer lists it.
+ */
 function faultsOf(event: Timed, brokers: ReadonlySet<string>): Fault[] {
   if (event.kind === 'route')
     return [event.master, ...event.slaves].map((name) => ({ what: `${name} joins`, ends: true }));

@@ -4,7 +4,7 @@ import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** The master comes to count its running slaves as replication connections, and nobody else. */
+/** Waits until the master has exactly one replication connection for each running slave. */
 export async function onlySlavesAreConnected(trial: Trial): Promise<void> {
   const slaves = (await trial.slaves()).length;
   const master = addressOf(await trial.master());
@@ -22,9 +22,9 @@ export async function onlySlavesAreConnected(trial: Trial): Promise<void> {
   );
 }
 
-/** Each of these brokers, asked directly, stores nothing. */
+/** Asserts that each of these brokers refuses a message sent directly to it. */
 export async function refuseMessages(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
-  // A topic that every broker has from its start: what is refused is the broker, not the topic.
+  // Every broker has this topic from the start, so a refusal cannot be due to a missing topic.
   const queue = { topic: 'BenchmarkTest', brokerName: trial.group, queueId: 0 };
   for (const server of servers) {
     const message = { body: Buffer.from('x') };

@@ -5,7 +5,7 @@ import { listText } from '../../base/text/list.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Slaves copy consumer offsets every few seconds. @param accept whether a replica has what is waited for */
+/** Waits until `accept` holds for every slave's consumer offsets, which slaves copy every few seconds. */
 export async function everySlaveHas(
   trial: Trial,
   what: string,

@@ -14,7 +14,7 @@ import { memberIds } from '../../model/cluster/conditions/record-conditions.ts';
 /** How long a busy machine may keep a replica out of the SyncStateSet, ms. */
 const settlingMs = 2_000;
 
-/** What the controllers have recorded of a trial's group: who is master for which epoch, and which replicas keep up. */
+/** Saves and checks the controllers' record of a trial's group: its master, epoch and SyncStateSet. */
 export class ControllerRecord {
   readonly #trial: Trial;
   #before: ReplicasInfo | null = null;
@@ -26,8 +26,8 @@ export class ControllerRecord {
   }
 
   /**
-   * Keeps what is recorded for the comparisons below, as soon as a master leads and so many replicas are in sync: a busy
-   * machine may have put one out for a moment.
+   * Saves the record for later comparisons, once there is a master and `inSyncLeast` replicas are in sync. It waits
+   * because load can drop a replica from the set briefly.
    */
   async remember(inSyncLeast = 2): Promise<void> {
     assertBrokerIds(this.#trial.options.targets, 'The record');
@@ -44,8 +44,8 @@ export class ControllerRecord {
   }
 
   /**
-   * Likewise before a fault, which may follow others: waits only a little for the replicas that run to be in sync, and takes
-   * what is recorded then. What was remembered stays when no controller answers, and in a hurry.
+   * Saves the record before a fault, which may follow other faults. Waits only briefly for the running replicas to be
+   * in sync. Keeps the previous record if no controller responds, or if the trial `hurries`.
    */
   async note(): Promise<void> {
     const { cluster, isElected, running, hurries } = this.#trial;
@@ -68,19 +68,22 @@ export class ControllerRecord {
     return running.some((server) => server.name === name) ? await cluster.observer.epochs(name) : null;
   }
 
-  /** Nothing remembered is forgotten: master and epoch are the same, and so is the set until it gets a larger epoch. */
+  /**
+   * Waits until the record has the saved master and epoch, and either the saved SyncStateSet or one with a larger
+   * epoch.
+   */
   async isKept(): Promise<void> {
     const info = await this.#until('record kept', `the controllers still have ${text(this.remembered)}`);
     this.#trial.observe('record', text(info), `the controllers have ${text(info)}`);
   }
 
-  /** The master and its epoch do not change for the profile's quiet period: nobody was elected. */
+  /** Asserts that the master and its epoch do not change during the profile's quiet period. */
   async keepsTheMaster(): Promise<void> {
     const span = { ...this.#trial.within('quiet'), needsHeartbeats: true };
     await this.#sinceFault('same master').throughout('no election takes place', span);
   }
 
-  /** The remembered master counts as dead, and nobody takes its place. */
+  /** Waits until the record has no master. */
   async namesNobody(): Promise<void> {
     const isGone = ({ masterBrokerId }: ReplicasInfo) => masterBrokerId === null;
     await until(
@@ -92,7 +95,7 @@ export class ControllerRecord {
     );
   }
 
-  /** The remembered master is recorded again, for a larger epoch. */
+  /** Waits until the saved master has been elected again, with a larger epoch. */
   async namesTheSameAnew(): Promise<void> {
     const { masterBrokerId, masterEpoch } = this.remembered;
     const isAgain = (info: ReplicasInfo) => info.masterBrokerId === masterBrokerId && info.masterEpoch > masterEpoch;
@@ -107,7 +110,7 @@ export class ControllerRecord {
     this.#trial.observe('again', info.masterEpoch, text);
   }
 
-  /** Another replica, alive and from the remembered set, becomes master for a larger epoch. */
+  /** Waits for another master, and asserts that it is alive, was in the saved SyncStateSet and has a larger epoch. */
   async namesAnotherMaster(): Promise<void> {
     const { masterEpoch } = this.remembered;
     const startedMs = Date.now();
@@ -130,7 +133,7 @@ export class ControllerRecord {
     this.#trial.observe('elected', now.masterBrokerId!, what);
   }
 
-  /** Whichever running controller is asked, exactly the replicas of the group are in sync, the master among them. */
+  /** Waits until every running controller reports exactly the group's replicas as in sync, including the master. */
   async everyControllerListsEveryReplica(): Promise<void> {
     assertBrokerIds(this.#trial.options.targets, 'The record');
     const { cluster, group, operator, replicas } = this.#trial;
@@ -155,7 +158,7 @@ export class ControllerRecord {
     }
   }
 
-  /** Asks for this replica as master (electMaster) once it is in sync, and remembers what was recorded before. */
+  /** Saves the record, waits until this replica is in sync, and elects it with `electMaster`. */
   async moveMaster(next: PlannedServer): Promise<void> {
     await this.remember();
     const isIn = ({ inSyncReplicas }: ReplicasInfo) =>
@@ -173,7 +176,7 @@ export class ControllerRecord {
     this.#trial.observe('moved', masterBrokerId, what);
   }
 
-  /** What the operator asked for is recorded, and remembered. */
+  /** Asserts that the record has the master and epoch from `moveMaster`, and saves it. */
   async followsTheOperator(): Promise<void> {
     const named = this.#named;
     if (named === null)
@@ -202,7 +205,7 @@ export class ControllerRecord {
     return this.before;
   }
 
-  /** The same, also from controllers that know replicas by their addresses. */
+  /** Like `remembered`, but also works with controllers that identify replicas by address. */
   get before(): ReplicasInfo {
     return known(this.#before);
   }
@@ -220,7 +223,7 @@ function known<T>(before: T | null): T {
   );
 }
 
-/** What controllers log: neither addresses nor who is alive. */
+/** Formats the part of the record that controllers persist, which excludes addresses and liveness. */
 function text(info: ReplicasInfo): string {
   const { masterBrokerId, masterEpoch, syncStateSetEpoch } = info;
   return `master ${masterBrokerId}, master epoch ${masterEpoch}, set {${memberIds(info).join(', ')}}, set epoch ${syncStateSetEpoch}`;

@@ -4,7 +4,9 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { TrialCondition } from './trial-condition.ts';
 
-/** Every running controller names the same group and the same leader, which runs, and lists every member as a peer. */
+/**
+ * Waits until every running controller reports the same Raft group, the same running leader, and all members as peers.
+ */
 export async function areOneGroup(trial: Trial): Promise<void> {
   const { controllers } = await new TrialCondition(trial, 'one group').until(
     'every controller reports the same leader',
@@ -16,15 +18,15 @@ export async function areOneGroup(trial: Trial): Promise<void> {
   trial.observe('controllers', reports.length, text);
 }
 
-/** No running controller names a leader, for the profile's quiet period. */
+/** Waits until no running controller reports a leader, and asserts that this lasts for the profile's quiet period. */
 export async function haveNoLeader(trial: Trial): Promise<void> {
   const leaderless = new TrialCondition(trial, 'no leader');
-  // A follower notices the loss only after its election timeout.
+  // A follower notices the loss of its leader only after its election timeout.
   await leaderless.until('the controllers have lost their leader', trial.within('switch'));
   await leaderless.throughout('the controllers have no leader', trial.within('quiet'));
 }
 
-/** This controller names no leader and is named by nobody, for the profile's quiet period. */
+/** Asserts that this controller neither reports a leader nor is reported as one during the profile's quiet period. */
 export async function staysAlone(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'outside the group', [server]).throughout(
     `${server.name} out of the group of controllers`,
@@ -32,7 +34,7 @@ export async function staysAlone(trial: Trial, server: PlannedServer): Promise<v
   );
 }
 
-/** This server, which has not run yet, ends by itself when it starts. */
+/** Starts a server that has not run yet, and asserts that it exits. */
 export async function refusesToStart({ cluster, options, observe }: Trial, { name }: PlannedServer): Promise<void> {
   const process = cluster.process(name);
   await process.start();
@@ -41,8 +43,8 @@ export async function refusesToStart({ cluster, options, observe }: Trial, { nam
 }
 
 /**
- * The controllers are away for the profile's quiet period: longer than heartbeats may be overdue and scans take. The group keeps
- * its master meanwhile, for nobody could elect another.
+ * Asserts that the group keeps its master while the controllers are down for the profile's quiet period, which is
+ * longer than a heartbeat timeout plus a scan.
  */
 export async function staysWithoutControllers(trial: Trial): Promise<void> {
   const master = await trial.master();
@@ -50,7 +52,7 @@ export async function staysWithoutControllers(trial: Trial): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [master]).throughout(what, trial.within('quiet'));
 }
 
-/** One controller tells fewer peers than the others. */
+/** Waits until exactly one controller reports one peer fewer than the others. */
 export async function reportDifferentPeers(trial: Trial): Promise<void> {
   const poll = async () => (await trial.cluster.observer.controllers()).map(({ metadata }) => metadata.peers.length);
   const size = trial.controllers.length;
@@ -66,7 +68,7 @@ export async function reportDifferentPeers(trial: Trial): Promise<void> {
   );
 }
 
-/** The controllers know no broker of the group. */
+/** Asserts that the controllers know no broker of the group. */
 export async function knowNobody(trial: Trial): Promise<void> {
   const wait = { what: 'a controller answers', deadline: trial.within('switch') };
   await new TrialCondition(trial, 'group unknown').assert('The controller should know no broker of the group', wait);

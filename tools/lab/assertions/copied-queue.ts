@@ -5,7 +5,7 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 import { logEnds } from './log-files.ts';
 
-/** A topic with one queue, apart from the traffic. */
+/** A topic with one queue, separate from the traffic's topic. */
 export const singleQueueTopic = 'SwitchlabSingleQueue';
 const copiedMessages = 3;
 

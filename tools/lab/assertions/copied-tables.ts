@@ -6,14 +6,14 @@ import { listText } from '../../base/text/list.ts';
 import { until } from '../../base/waiting/until.ts';
 import { brokerAccount, refusedCopy, withRefusedCopy } from './copying-right.ts';
 
-/** Enough that a table which is emptied and filled again is seen with holes. */
+/** Enough entries that a poll catches a table that is cleared and refilled. */
 const count = 40;
-/** Copies of the tables that a slave makes under the eyes of the lab. */
+/** The number of table copies to watch. */
 const copiesWatched = 3;
 const topics = Array.from({ length: count }, (_, i) => `Copied-${i}`);
 const groups = Array.from({ length: count }, (_, i) => `GID_copied_${i}`);
 
-/** A consumer group as RocketMQ makes one. */
+/** Apache RocketMQ's defaults for a consumer group. */
 export const groupDefaults: Omit<SubscriptionGroup, 'groupName'> = {
   consumeEnable: true,
   consumeFromMinEnable: true,
@@ -25,7 +25,7 @@ export const groupDefaults: Omit<SubscriptionGroup, 'groupName'> = {
   notifyConsumerIdsChangedEnable: true,
 };
 
-/** Topics and consumer groups that a trial's master gets, and what replicas have of them. */
+/** Creates topics and consumer groups on a trial's master, and checks that replicas copy and keep them. */
 export class CopiedTables {
   readonly #trial: Trial;
   readonly #missed: string[] = [];
@@ -34,7 +34,7 @@ export class CopiedTables {
     this.#trial = trial;
   }
 
-  /** Topics, with attributes or without, and groups, all on the master. */
+  /** Creates the topics, with optional attributes, and the consumer groups on the master. */
   async make(attributes?: string): Promise<void> {
     const master = addressOf(await this.#trial.master());
     const { operator } = this.#trial;
@@ -44,7 +44,7 @@ export class CopiedTables {
     this.#trial.observe('made', count, `${count} topics (${attributes ?? 'no attributes'}) and ${count} groups`);
   }
 
-  /** These replicas come to have all of them. A master copies from nobody: it has them at once or never. */
+  /** Waits until these replicas have all of them. A master copies from no one, so it is checked without waiting. */
   async areOn(servers: readonly PlannedServer[]): Promise<void> {
     const poll = async () => (await Promise.all(servers.map((server) => this.#missingFrom(server)))).flat();
     const none = (missing: readonly string[]) => missing.length === 0;
@@ -68,7 +68,10 @@ export class CopiedTables {
     }
   }
 
-  /** The tables of the master change, slaves copy them, and so several times; what replicas miss meanwhile is noted. */
+  /**
+   * Makes the slaves copy the tables several times by adding topics, and records any entry that a replica lacks
+   * meanwhile.
+   */
   async growWhileWatched(): Promise<void> {
     const master = addressOf(await this.#trial.master());
     const { operator } = this.#trial;
@@ -94,7 +97,7 @@ export class CopiedTables {
     this.#trial.observe('copies', copiesWatched, `every slave copied ${copiesWatched} times in ${polls} polls`);
   }
 
-  /** While they changed, no replica missed what it had. */
+  /** Asserts that no replica ever lacked an entry while it was watched. */
   wereNeverMissing(): void {
     if (this.#missed.length === 0) return;
     throw new ConditionFailure(
@@ -103,13 +106,15 @@ export class CopiedTables {
     );
   }
 
-  /** These replicas have all of them at this moment. */
+  /** Asserts that these replicas have all topics and groups right now. */
   async areStillOn(servers: readonly PlannedServer[]): Promise<void> {
     for (const server of servers) this.#missed.push(...(await this.#missingFrom(server)));
     this.wereNeverMissing();
   }
 
-  /** This new master has none of them, because brokers have no account; the lab finds that by itself. */
+  /**
+   * Asserts that the new master has none of them, and that the lab diagnoses the missing broker account as the cause.
+   */
   async areMissingWithoutAccount(master: PlannedServer): Promise<void> {
     const missing = await this.#missingFrom(master);
     const refused = await refusedCopy(this.#trial);
@@ -123,7 +128,7 @@ export class CopiedTables {
     return (await this.#poll(server)).missing;
   }
 
-  /** What a replica lacks of what was made, and the topics that it has. */
+  /** The created topics and groups that a replica lacks, and all topics that it has. */
   async #poll(server: PlannedServer): Promise<{ readonly missing: readonly string[]; readonly topics: Set<string> }> {
     const { operator } = this.#trial;
     const hasTopics = await operator.topicConfigs(addressOf(server));

@@ -7,12 +7,15 @@ import { ConditionFailure } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
 
 const timeoutMs = 5_000;
-/** As whom a broker signs. Without it a master with access control keeps its tables from its slaves. */
+/**
+ * The key of a broker's own credentials. Without it, a master with access control refuses to let its slaves copy its
+ * tables.
+ */
 export const brokerAccount = 'innerClientAuthenticationCredentials';
 
 /**
- * Asks the running brokers of the group for their topics, as each other replica would. Returns what they refuse and why, null when
- * access control is no reason for missing tables.
+ * Requests each running broker's topics with the credentials of each other replica. Returns the first refusal, or null
+ * if access control does not block copying.
  */
 export async function refusedCopy(trial: Trial): Promise<string | null> {
   for (const master of trial.running)
@@ -23,7 +26,7 @@ export async function refusedCopy(trial: Trial): Promise<string | null> {
   return null;
 }
 
-/** What was thrown for want of a copy. When access control is the cause, reports show that. */
+/** Adds the cause to a failure about missing tables, if access control blocks copying. */
 export async function withRefusedCopy(trial: Trial, thrown: unknown): Promise<unknown> {
   if (!(thrown instanceof ConditionFailure)) return thrown;
   const refused = await refusedCopy(trial).catch(() => null);
@@ -38,7 +41,7 @@ export async function withRefusedCopy(trial: Trial, thrown: unknown): Promise<un
 
 async function refusalOf(trial: Trial, master: PlannedServer, slave: PlannedServer): Promise<string | null> {
   const account = innerUser(trial.cluster.configOf(slave));
-  // Brokers connect from the address that may be on an allow list, other clients of the lab do not.
+  // Connect from the brokers' address, which may be on an allow list, not from that of the lab's clients.
   const client = createRemotingClient({
     ...clientOptions(trial.cluster, [], 'new'),
     account,

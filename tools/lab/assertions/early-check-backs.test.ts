@@ -12,12 +12,12 @@ const asked = (key: string, atMs: number): TransactionStep => ({
   atMs,
 });
 
-test('a producer is asked too early before transactionTimeOut is over, and not after it', () => {
+test('a transaction check is too early only before transactionTimeOut has elapsed', () => {
   assert.deepEqual(askedTooEarly([asked('a', bornMs + 1_000)], log, 1_000), []);
   const [early] = askedTooEarly([asked('a', bornMs + 999)], log, 1_000);
   assert.deepEqual(early?.rows, [{ key: 'a', ageMs: 999 }]);
 });
 
-test('of a message that is not there nobody knows when it was sent', () => {
+test('a transaction check is ignored if its message is not in the log', () => {
   assert.deepEqual(askedTooEarly([asked('b', bornMs)], log, 1_000), []);
 });

@@ -4,7 +4,7 @@ import type { TimedDelivery } from '../check/timers.ts';
 import type { TransactionStep } from '../check/transactions.ts';
 import { type ReadFrom, timedDeliveryOf } from '../traffic/deliveries.ts';
 
-/** A message with the time at which its producer made it, ms since the epoch. */
+/** A delivery with its born timestamp, as Unix time in ms. */
 export interface BornDelivery extends TimedDelivery {
   readonly bornMs: number;
 }
@@ -14,8 +14,9 @@ export function bornDeliveryOf(message: StoredMessage, from: ReadFrom): BornDeli
 }
 
 /**
- * A producer has `transactionTimeOut` for its local transaction before it is asked: asked sooner it may not know yet, and says no.
- * @param log messages of committed transactions: they keep the time of their half message
+ * Finds transaction checks that came before `transactionTimeOut`. The local transaction may still be running then, and
+ * the producer might roll it back.
+ * @param log the committed messages, which keep the born timestamp of their half message
  */
 export function askedTooEarly(
   steps: readonly TransactionStep[],

@@ -8,8 +8,8 @@ import { assertBrokerIds } from '../targets/support.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /**
- * An operator asks the controllers for this replica as master (electMaster). Throws `RefusedError` when they refuse, and an error
- * while no controller leads or the group does not know the replica.
+ * Asks the controllers to elect this replica, with `electMaster`. Throws `RefusedError` if they refuse, and another
+ * error if no controller leads or the replica is unknown.
  */
 export async function electMaster(trial: Trial, next: PlannedServer): Promise<ElectedMaster> {
   const { cluster, operator, group: brokerName, options } = trial;
@@ -26,7 +26,7 @@ export async function electMaster(trial: Trial, next: PlannedServer): Promise<El
   return await operator.electMaster({ controllerAddress, clusterName, brokerName, brokerId: replica.brokerId });
 }
 
-/** The controllers do not elect this replica, also when it is asked for by its id. */
+/** Asserts that the controllers refuse a request to elect this replica. */
 export async function cannotBeElected(trial: Trial, server: PlannedServer): Promise<void> {
   const ask = async () => {
     try {

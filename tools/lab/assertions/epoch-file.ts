@@ -5,7 +5,7 @@ import { until } from '../../base/waiting/until.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** The file at `storePathEpochFile`, or at its default place in the store, has the epochs that the broker reports. */
+/** Waits until the file at `storePathEpochFile`, or at its default path, has the epochs that the broker reports. */
 export async function keepsEpochsInItsFile(trial: Trial, server: PlannedServer): Promise<void> {
   const { folder, config } = trial.cluster.prepared(server.name);
   const byDefault = path.join(String(config.storePathRootDir), 'epochFileCheckpoint');

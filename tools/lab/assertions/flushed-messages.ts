@@ -6,7 +6,10 @@ import { topic, type Trial } from '../trial/trial.ts';
 import { storedAt } from './masters.ts';
 import { logFolder } from './replica-logs.ts';
 
-/** Reads the commit log of the lost master from its disk. Throws `ConditionFailure` unless it lacks acknowledged messages as expected. */
+/**
+ * Reads the failed master's commit log from disk, and asserts that it lacks acknowledged messages if and only if
+ * `isExpected`.
+ */
 export function assertUnflushed(trial: Trial, isExpected: boolean): void {
   const { server } = trial.faults.lostMaster;
   const kept = keysInCommitLog(logFolder(trial, server), topic);
@@ -20,7 +23,7 @@ export function assertUnflushed(trial: Trial, isExpected: boolean): void {
   if (missing > 0 !== isExpected) throw new Failure(`${seen}.`, { id: 'flushed-messages', seen });
 }
 
-/** Throws `ConditionFailure` if the lost master gave a consumer a message that its commit log lacks now. */
+/** Asserts that the failed master's commit log has every message that it delivered. */
 export function assertDeliveredWereFlushed(trial: Trial): void {
   const { server } = trial.faults.lostMaster;
   const kept = keysInCommitLog(logFolder(trial, server), topic);

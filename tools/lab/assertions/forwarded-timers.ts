@@ -5,7 +5,7 @@ import { drainAs } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 import { createSingleQueue, sendAndReplicate, singleQueueTopic } from './copied-queue.ts';
 
-/** More than a broker has threads that deliver timer messages. */
+/** More messages than a broker has threads for delivering timer messages. */
 const bodies = Array.from({ length: 8 }, (_, i) => `timer-${i}`);
 /** Time for the slave to copy them, and for the next steps to stop the master. */
 const delayMs = 10_000;

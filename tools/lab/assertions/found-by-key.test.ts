@@ -10,7 +10,7 @@ import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 import { unfoundKeys } from './found-by-key.ts';
 
-test('the newest message is looked for by its key, and one that another took the place of is not missed', async () => {
+test('the key lookup check covers the newest message, and skips messages that were overwritten', async () => {
   await using broker = await brokerLab('new');
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
@@ -28,7 +28,7 @@ test('the newest message is looked for by its key, and one that another took the
   assert.deepEqual(await unfound(given), []);
   const cut = given.map((row) => Object.assign({}, row, { key: `${row.key}9` }));
   assert.deepEqual(await unfound(cut), []);
-  // As from a broker that indexes nothing any more.
+  // Simulates a broker that has stopped indexing.
   const queryMessage: Operator['queryMessage'] = async (to, request) =>
     (await operator.queryMessage(to, request)).filter((message) => message.queueOffset < 4);
   const [found] = await unfound(given, { ...operator, queryMessage });

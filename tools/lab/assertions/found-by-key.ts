@@ -12,21 +12,22 @@ import { isMaster } from './masters.ts';
 const pollsMax = 40;
 
 /**
- * Keys of delivered messages that are still there, by which the master does not find them: operators look for messages so. It is asked for
- * the first one, and for a sample of the others up to the newest.
+ * Checks that the master finds delivered messages by key, as operators look them up. Tests the first message that still
+ * exists, and a sample of the others up to the newest.
  */
 export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
   const { traffic, group, operator } = trial;
   const { address } = await trial.listedMaster();
   const queues = await operator.topicStats(address, traffic.topic);
-  // Older ones may have been deleted.
+  // Skip older messages that have been deleted.
   const isThere = ({ brokerName, queueId, queueOffset }: Delivery) =>
     brokerName === group &&
     queues.some(({ queue, minOffset }) => queue.queueId === queueId && minOffset <= queueOffset);
   const { deliveries } = traffic.ledger;
   const first = deliveries.find(isThere);
   const others = spread(deliveries.filter(isThere));
-  // A broker looks at 64 messages at most: later ones share a key with the first, and so may deleted ones.
+  // A query returns at most 64 messages, and deleted ones may count. So use the first message's shared key only if none
+  // were deleted.
   const isWhole = queues.every(({ minOffset }) => minOffset === 0);
   const queries = [
     ...(first === undefined ? [] : isWhole ? contentsOf(first.key).keys.split(' ') : [first.key]).map((key) => ({
@@ -41,7 +42,7 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
     const range = { topic: traffic.topic, maxNum: 64, beginTimestamp: 0, endTimestamp };
     const found = await operator.queryMessage(address, { ...range, key }).catch((thrown: unknown) => {
       if (refusalCode(thrown) === null) throw thrown;
-      // A broker of release 4 with access control refuses queries of newer clients: they sign another text.
+      // A release 4 broker with ACLs refuses queries from newer clients, because they sign a different string.
       return refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND ? [] : null;
     });
     const isMissed = found?.some((one) => keyOf(one) === message.key) === false;
@@ -52,19 +53,19 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
   return violationsOf('index', unfound, 'key lookups do not return their message', { id: 'key-lookup' });
 }
 
-/** Only a master is asked. */
+/** Waits until the server is master, and asserts that it finds messages by key. */
 export async function findsByKeys(trial: Trial, server: PlannedServer): Promise<void> {
   await isMaster(trial, server);
   assertNone(await unfoundKeys(trial), trial.options.evidenceFolder);
 }
 
-/** The newest, and some of those before it, evenly. */
+/** An evenly spaced sample that includes the newest delivery. */
 function spread(all: readonly Delivery[]): Delivery[] {
   const step = Math.ceil(all.length / pollsMax);
   return all.filter((_, i) => (all.length - 1 - i) % step === 0);
 }
 
-/** Whether the master still gives out this message at its place: another one may have it after a failover. */
+/** Whether the master still has this message at its offset. After a failover, the offset may hold another message. */
 export async function isReadable(operator: Operator, address: string, message: Delivery): Promise<boolean> {
   const { topic, queueId, queueOffset } = message;
   const range = { topic, queueId, fromOffset: queueOffset, toOffset: queueOffset + 1 };

@@ -10,10 +10,13 @@ import { until } from '../../base/waiting/until.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
-/** The user may read with a group of its own alone: whoever reads with that of others takes their messages. */
+/** A consumer group that the user must not be allowed to use, since that would take other consumers' messages. */
 const groupOfOthers = 'GID_of_others';
 
-/** A user whom an operator gives to every broker, for none tells another. Its rules let it read the topic, and not send to it. */
+/**
+ * A user who may read the topic but not send to it. It is created on every broker, because brokers do not replicate
+ * users.
+ */
 export class GivenUser {
   readonly #trial: Trial;
   readonly #account = { ...newAccount(), accessKey: 'reader' };
@@ -35,7 +38,7 @@ export class GivenUser {
     }
   }
 
-  /** This master knows the user and its rules. */
+  /** Asserts that this master enforces the user's permissions. */
   async isKnownTo(server: PlannedServer): Promise<void> {
     const address = addressOf(server);
     await using reader = createOperator({ ...clientOptions(this.#trial.cluster, [], 'new'), account: this.#account });

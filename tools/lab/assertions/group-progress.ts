@@ -9,7 +9,9 @@ import { calmTimesOf } from './calm-times.ts';
 /** Commits come twice a second, and the last one before a fault is a little older than the fault. */
 const commitSlackMs = 2_000;
 
-/** The group has committed offsets for so long that every slave must have some of them. */
+/**
+ * Waits until the consumer group has been committing for long enough that every slave must have copied some offsets.
+ */
 export async function isCopied(trial: Trial): Promise<void> {
   const { traffic, options } = trial;
   const first = () => traffic.ledger.progress.find(({ what }) => what === 'committed')?.atMs ?? Infinity;
@@ -24,10 +26,10 @@ export async function isCopied(trial: Trial): Promise<void> {
   );
 }
 
-/** A new master has what the group had committed, as far as slaves had the time to copy it. */
+/** Asserts that a new master has the committed offsets that slaves had time to copy. */
 export async function isKept(trial: Trial): Promise<void> {
   const { traffic, options, observe } = trial;
-  // The group comes to a new master with its next poll, queue by queue.
+  // The consumer group moves to a new master queue by queue, with its next polls.
   const queues = () => [...groupBy(traffic.ledger.progress, queueName).values()];
   const poll = () => queues().map((rows) => rows.filter(({ what }) => what === 'found').length);
   const all = (masters: readonly number[]) => masters.length > 0 && masters.every((count) => count > 1);

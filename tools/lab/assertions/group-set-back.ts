@@ -7,10 +7,10 @@ import { groupDefaults } from './copied-tables.ts';
 
 const consumerGroup = 'GID_set_back';
 const [queueId, otherQueueId] = [0, 1];
-/** Where it has read to, and where an operator wants it to begin again. */
+/** The group's offset before and after the reset. */
 const [readTo, setTo] = [2, 1];
 
-/** A consumer group that nobody runs at the moment, and that an operator lets read messages of a trial again. */
+/** Resets the offset of an idle consumer group, as an operator would, and checks that replicas keep the reset. */
 export class GroupSetBack {
   readonly #trial: Trial;
 
@@ -18,7 +18,7 @@ export class GroupSetBack {
     this.#trial = trial;
   }
 
-  /** As `resetOffsetByTime` does it for one queue; resolves when every slave had the time to copy it. */
+  /** Rewinds one queue's offset, like `resetOffsetByTime`, and resolves when every slave has copied offsets since. */
   async setBack(): Promise<void> {
     const { operator, traffic } = this.#trial;
     const master = addressOf(await this.#trial.master());
@@ -39,12 +39,12 @@ export class GroupSetBack {
     await commit(queueId, readTo);
     await isCopied(queueId);
     await commit(queueId, setTo);
-    // Who has this one has copied after the order.
+    // A marker in another queue: a slave that has it has copied after the reset.
     await commit(otherQueueId, readTo);
     await isCopied(otherQueueId);
   }
 
-  /** This replica lets the group begin where the operator set it. */
+  /** Asserts that this replica has the reset offset. */
   async isKeptBy(server: PlannedServer): Promise<void> {
     const offset = (await this.#trial.operator.consumerOffsets(addressOf(server)))[this.#key]?.[queueId] ?? null;
     const text = `${server.name} starts the consumer group at offset ${offset}, but an operator had reset it to ${setTo}`;

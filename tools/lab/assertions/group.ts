@@ -13,7 +13,10 @@ import { topic, type Trial } from '../trial/trial.ts';
 import { intervalMs } from './intervals.ts';
 import { TrialCondition } from './trial-condition.ts';
 
-/** Every replica that has ever started takes part: NameServers list it, and under controllers it is in the SyncStateSet. */
+/**
+ * Waits until every replica that was ever started is listed by the NameServers and, in controller mode, is in the
+ * SyncStateSet.
+ */
 export async function isOnline(trial: Trial): Promise<void> {
   const { cluster, group, observe } = trial;
   const startedMs = Date.now();
@@ -41,7 +44,10 @@ export async function isOnline(trial: Trial): Promise<void> {
   observe('online', true, `online with ${trial.running.length} replicas after ${Date.now() - startedMs} ms`);
 }
 
-/** Every member of a DLedger group follows the same leader, and NameServers list it as master: the first terms can be short. */
+/**
+ * Waits until all members of a DLedger group follow one leader that the NameServers list as master. The first terms can
+ * be short.
+ */
 async function followOneLeader(trial: Trial): Promise<void> {
   const members = trial.replicas;
   const poll = async () => ({
@@ -61,7 +67,7 @@ async function followOneLeader(trial: Trial): Promise<void> {
   await until('the DLedger group has one leader', poll, agreed, trial.within('online'), describe);
 }
 
-/** Id of the leader that this member follows, null while it has none: the answer to METADATA. */
+/** The id of the leader in this member's `METADATA` response, or null if it has none. */
 async function leaderSeenBy(trial: Trial, server: PlannedServer, remoteId: string): Promise<string | null> {
   const body = Buffer.from(JSON.stringify({ group: trial.group, remoteId }));
   const answer = await trial.ask(server, { code: DLedgerCode.METADATA, body }, dledgerAddressOf(server));
@@ -69,7 +75,7 @@ async function leaderSeenBy(trial: Trial, server: PlannedServer, remoteId: strin
   return leaderId ?? null;
 }
 
-/** No NameServer ever lists a broker of the group, for the profile's quiet period. */
+/** Asserts that no NameServer lists a broker of the group during the profile's quiet period. */
 export async function staysOffline(trial: Trial): Promise<void> {
   try {
     await new TrialCondition(trial, 'not online').throughout('no broker comes online', trial.within('quiet'));
@@ -80,15 +86,15 @@ export async function staysOffline(trial: Trial): Promise<void> {
   trial.observe('online', false, 'no NameServer lists a broker of the group');
 }
 
-/** Brokers register when they start, then after this time, and from then on once in each period; ms. */
+/** Brokers register at startup, again after this time, and from then on once per period. */
 const secondRegistrationMs = 10_000;
 
-/** After so long every broker has registered again, ms. */
+/** The time within which every broker registers again, in ms. */
 function registrationMs(trial: Trial): number {
   return secondRegistrationMs + intervalMs(trial, 'registerNameServerPeriod');
 }
 
-/** Every NameServer lists these brokers all the time, at least from one registration to the next. */
+/** Asserts that every NameServer lists these brokers continuously, for at least one registration period. */
 export async function stayListed(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   const span = { deadlineMs: registrationMs(trial), pollMs: 500 };
   await new TrialCondition(trial, 'listed', servers).throughout('no broker is missing from the routes', span);
@@ -96,19 +102,19 @@ export async function stayListed(trial: Trial, servers: readonly PlannedServer[]
 
 const noWritableQueue = (trial: Trial) => new TrialCondition(trial, 'writes forbidden', [], { groups: undefined });
 
-/** No NameServer has a writable queue in its route. */
+/** Waits until no NameServer's route has a writable queue. */
 export async function offerNoQueue(trial: Trial): Promise<void> {
   await noWritableQueue(trial).until('routes have no queue for producers', trial.within('switch'));
 }
 
-/** The same, also when brokers have registered again. */
+/** Like `offerNoQueue`, and asserts that this still holds after the brokers have registered again. */
 export async function keepOfferingNoQueue(trial: Trial): Promise<void> {
   await offerNoQueue(trial);
   const span = { deadlineMs: registrationMs(trial), pollMs: 500 };
   await noWritableQueue(trial).throughout('routes get no queue for producers', span);
 }
 
-/** Clients find this slave where the master was: every NameServer has it as master in the route of the traffic. */
+/** Waits until every NameServer's route of the traffic's topic shows this slave as the acting master. */
 export async function standsIn(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'routed as master', [server]).until(
     `routes have ${server.name} as master`,
@@ -116,7 +122,7 @@ export async function standsIn(trial: Trial, server: PlannedServer): Promise<voi
   );
 }
 
-/** Producers get acknowledgements, and what was acknowledged is delivered. Starts the traffic when there is none. */
+/** Waits until sends are acknowledged and delivered. Starts the traffic if there is none. */
 export async function trafficFlows(trial: Trial): Promise<void> {
   if (!trial.hasTraffic) await trial.startTraffic();
   try {
@@ -128,7 +134,9 @@ export async function trafficFlows(trial: Trial): Promise<void> {
   trial.observe('traffic', true, `produce and consume work: ${trial.traffic.acknowledged} acknowledged so far`);
 }
 
-/** Traffic flows, and some of it is older than what the defaults may lose at a switch. */
+/**
+ * Waits until traffic flows, and some acknowledged messages are older than the default settings may lose in a failover.
+ */
 export async function trafficOutlivesTheTail(trial: Trial): Promise<void> {
   await trafficFlows(trial);
   const ageMs = () => Date.now() - trial.traffic.firstAcknowledgedMs;
@@ -142,7 +150,7 @@ export async function trafficOutlivesTheTail(trial: Trial): Promise<void> {
   );
 }
 
-/** No NameServer knows a route of the topic, and no send is acknowledged. */
+/** Asserts that no NameServer has a route for the topic, and that no send is acknowledged. */
 export async function findsNoRoute(trial: Trial): Promise<void> {
   const routed = (await trial.routes()).find(({ master, slaves }) => master !== null || slaves.length > 0);
   if (routed)
@@ -164,7 +172,7 @@ export async function findsNoRoute(trial: Trial): Promise<void> {
   if (acknowledged > 0) throw new ConditionFailure(`${acknowledged} sends were acknowledged without a route.`);
 }
 
-/** Every NameServer returns the same brokers and queues, but for what the releases write differently. */
+/** Waits until every NameServer returns the same brokers and queues, ignoring format differences between releases. */
 export async function sameRoutesEverywhere(trial: Trial): Promise<void> {
   await new TrialCondition(trial, 'same routes').until(
     'every NameServer returns the same routes',
@@ -172,7 +180,7 @@ export async function sameRoutesEverywhere(trial: Trial): Promise<void> {
   );
 }
 
-/** A client that takes the controllers for its NameServers finds no route: they refuse the question. */
+/** Asserts that controllers refuse route requests from a client that uses them as NameServers. */
 export async function refuseRoutes({ cluster, controllers, observe }: Trial): Promise<void> {
   for (const controller of controllers) {
     await using operator = createOperator(clientOptions(cluster, [addressOf(controller)], 'new'));

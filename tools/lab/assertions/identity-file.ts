@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** What one broker of a trial has on disk of its id: to lose it, and to know how far the broker has come. */
+/** A broker's identity files, which show how far its registration has got. */
 export class IdentityFile {
   readonly #path: string;
 
@@ -12,15 +12,15 @@ export class IdentityFile {
     this.#path = path.join(String(config.storePathRootDir), 'brokerIdentity');
   }
 
-  /** The broker has its id for good. */
+  /** Whether the broker has stored its assigned id. */
   get isFinal(): boolean {
     return existsSync(this.#path);
   }
 
-  /** The id that the broker applies for, null while it does not. */
+  /** The id that the broker is applying for, or null if it is not applying. */
   get appliedId(): number | null {
     const file = `${this.#path}-temp`;
-    // cluster#broker name#id#check code; empty while it is written
+    // The format is `cluster#brokerName#id#checkCode`. The file is empty while it is being written.
     const id = existsSync(file) ? Number(readFileSync(file, 'utf8').split('#')[2]) : Number.NaN;
     return Number.isInteger(id) ? id : null;
   }

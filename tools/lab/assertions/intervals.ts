@@ -14,28 +14,34 @@ type BrokerInterval =
   | 'transactionTimeOut'
   | 'registerNameServerPeriod';
 
-/** A replica in step may have reported up to this part of the limit before its fault. */
+/**
+ * The earliest removal, as a fraction of the limit. An in-sync replica's last report can be somewhat older than its
+ * fault.
+ */
 const earliestPart = 0.8;
 
-/** What the brokers of a trial were configured with, the documented default where they were not, ms. */
+/** The configured value of a broker interval, or its documented default, in ms. */
 export function intervalMs({ cluster, replicas }: Trial, key: BrokerInterval): number {
   return Number(cluster.configOf(replicas[0]!)[key] ?? brokerConfig('new', {})[key]);
 }
 
-/** Silence after which a controller counts a broker as dead; its last heartbeat may have come before its fault, ms. */
+/**
+ * The range of time from a broker's fault until a controller counts it as dead. Its last heartbeat can precede the
+ * fault.
+ */
 export function silenceMs(trial: Trial): readonly [least: number, most: number] {
   const limitMs = intervalMs(trial, 'controllerHeartBeatTimeoutMills');
   return [limitMs - intervalMs(trial, 'brokerHeartbeatInterval') - trial.options.profile.slack.heartbeat, limitMs];
 }
 
-/** Time after which a replica that does not catch up is out of the SyncStateSet, ms. */
+/** The range of time after which a replica that does not catch up is removed from the SyncStateSet. */
 export function removalMs(trial: Trial): readonly [least: number, most: number] {
   const limitMs = intervalMs(trial, 'haMaxTimeSlaveNotCatchup');
   const checkMs = intervalMs(trial, 'checkSyncStateSetPeriod');
   return [limitMs * earliestPart, limitMs + 2 * checkMs + trial.options.profile.slack.notice];
 }
 
-/** How often the controllers of a trial look for silent brokers, ms. */
+/** How often a trial's controllers scan for dead brokers, in ms. */
 export function scanIntervalMs({ controllers, cluster }: Trial): number {
   const config = cluster.configOf(controllers[0]!);
   return Number(config.scanNotActiveBrokerInterval ?? controllerConfig().scanNotActiveBrokerInterval);

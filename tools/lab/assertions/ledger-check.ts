@@ -13,7 +13,10 @@ export interface LedgerResult extends CheckResult {
   readonly overload?: Inconclusive;
 }
 
-/** These violations are in what was read, whichever broker it came from and whatever else is missing. */
+/**
+ * The checks whose violations are certain from any read, regardless of which broker served it and of what else is
+ * missing.
+ */
 const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
 
 /** Compares the ledger of a trial with what its brokers have. Remembers the result, so that the final audit repeats nothing. */
@@ -27,7 +30,7 @@ export class LedgerCheck {
     this.#trial = trial;
   }
 
-  /** Whether the ledger was checked, and no message was sent and nothing happened to the cluster since. */
+  /** Whether the ledger has been checked since the last send and the last fault or process event. */
   get isUpToDate(): boolean {
     return this.#checkedState === this.#state;
   }
@@ -37,7 +40,7 @@ export class LedgerCheck {
     await this.#trial.traffic.stop();
     const ledger = ledgerEvidence(this.#trial, mayLose);
     const reading = await readUntilComplete(this.#trial, ledger);
-    // The other checks wait too, and their failure must not take the place of a loss.
+    // After a loss, skip the other checks: they wait too, and their timeout must not mask the loss.
     const isComplete = reading.gone.size === 0 && reading.overload === undefined;
     return await this.evaluate(isComplete ? await fullEvidence(this.#trial, ledger, reading) : ledger, reading);
   }
@@ -67,7 +70,10 @@ export class LedgerCheck {
     this.#checkedState = this.#state;
   }
 
-  /** What is left if replication may take any time, and every message that could still become readable does. */
+  /**
+   * The violations that remain if replication may take arbitrarily long, and every message that could still become
+   * readable does.
+   */
   async #certainViolations(evidence: Evidence, { master, gone, readable }: Reading): Promise<readonly Violation[]> {
     const found = new Set(readable.map(({ key }) => key));
     const isDecided = ({ key }: { readonly key: string }) => found.has(key) || gone.has(key);

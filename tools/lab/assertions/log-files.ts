@@ -9,7 +9,7 @@ interface LogEnds {
   readonly maxOffset: number;
 }
 
-/** The log of a new replica begins where the first file of the master's log does, or where the last one did or does. */
+/** Asserts that a new replica's log starts at the master's first file, or at a file that was the master's last. */
 export async function beginsAt(trial: Trial, server: PlannedServer, file: 'first' | 'last'): Promise<void> {
   const hasLog = ({ maxOffset }: LogEnds) => maxOffset > 0;
   const poll = () => logEnds(trial, server);
@@ -20,7 +20,7 @@ export async function beginsAt(trial: Trial, server: PlannedServer, file: 'first
     trial.within('online'),
     () => 'its commit log was empty',
   );
-  // Under traffic the master may have begun a file before the replica asked for its log.
+  // Under traffic, the master may have started a new file before the replica requested its log.
   const master = await answered(trial, await trial.master());
   const { mappedFileSizeCommitLog } = trial.cluster.configOf(server);
   const fileStart = (offset: number) => offset - (offset % Number(mappedFileSizeCommitLog));
@@ -33,7 +33,10 @@ export async function beginsAt(trial: Trial, server: PlannedServer, file: 'first
   if (minOffset < least || minOffset > most) throw new ConditionFailure(text);
 }
 
-/** The log of the master still has what comes next in the log of this replica. */
+/**
+ * Asserts that the master's log starts no later than this replica's ends, so that the replica can continue without a
+ * gap.
+ */
 export async function masterHasWhatFollows(trial: Trial, server: PlannedServer): Promise<void> {
   const { maxOffset } = await answered(trial, server);
   const { minOffset } = await answered(trial, await trial.master());
@@ -42,13 +45,16 @@ export async function masterHasWhatFollows(trial: Trial, server: PlannedServer):
   if (minOffset > maxOffset) throw new ConditionFailure(text);
 }
 
-/** Where the commit log of a broker begins and ends. */
+/** The min and max offset of a broker's commit log. */
 export async function logEnds({ operator }: Trial, server: PlannedServer): Promise<LogEnds> {
   const info = await operator.brokerRuntimeInfo(addressOf(server));
   return { minOffset: Number(info.commitLogMinOffset), maxOffset: Number(info.commitLogMaxOffset) };
 }
 
-/** Releases 5 look through their whole timer wheel for the answer: on a busy machine the first one can take too long. */
+/**
+ * `logEnds` with retries. Release 5 scans its whole timer wheel for this request, so the first one can time out on a
+ * busy machine.
+ */
 async function answered(trial: Trial, server: PlannedServer): Promise<LogEnds> {
   const poll = () => logEnds(trial, server);
   return await until(`${server.name} answers`, poll, () => true, trial.within('online'));

@@ -23,7 +23,7 @@ const record = (atMs: number, master: string, masterEpoch: number, ...inSync: st
 const begins = record(0, first, 1, first, second);
 const failover = record(102_000, second, 2, second);
 
-/** A fault of 5 s. A process that it ends is gone after 0.5 s and starts again after 4 s. */
+/** The events of a 5 s fault. If it kills the process, that exits after 0.5 s and restarts after 4 s. */
 function fault(server: string, name: string, atMs = 100_000): Timed[] {
   const process: Timed[] = [
     { kind: 'process', process: server, what: 'ended, SIGKILL', isExit: true, atMs: atMs + 500 },
@@ -48,7 +48,7 @@ function windows(
   return found.map((window) => [window.broker, window.afterMs, window.untilMs]);
 }
 
-test('nothing may be lost while one master serves, whatever happens to the others', () => {
+test('there is no loss window without a failover, whatever happens to other servers', () => {
   const events = [...fault(second, 'killed'), ...fault('controller-0', 'paused'), ...fault(first, 'disconnected')];
   assert.deepEqual(windows(events), []);
   assert.deepEqual(windows(events, {}, unclean, Infinity), []);
@@ -71,7 +71,7 @@ test('a master that keeps running may lose messages until it has learned of its 
   assert.deepEqual(windows([failover]), [[first, 100_000, 104_000]]);
 });
 
-test('the window begins when the successor was hindered, but not for an outage that was long over', () => {
+test('the loss window starts with an outage of the successor, unless that ended long before', () => {
   const lost = [...fault(first, 'killed'), failover];
   assert.deepEqual(windows([...fault(second, 'paused', 94_000), ...lost]), [[first, 92_000, 100_500]]);
   assert.deepEqual(windows([...fault(second, 'paused', 50_000), ...lost]), [[first, 98_000, 100_500]]);
@@ -82,7 +82,7 @@ test('an unclean election may lose everything since the successor left the SyncS
   assert.deepEqual(windows(events, allAck, unclean), [[first, 58_000, 100_500]]);
 });
 
-test('a power loss may take the messages that a broker had not flushed', () => {
+test('a power loss may lose the messages that a broker had not flushed', () => {
   assert.deepEqual(windows(fault(first, 'power-loss'), allAck), [[first, 90_000, 100_500]]);
   assert.deepEqual(windows(fault(first, 'power-loss'), { ...allAck, flushDiskType: 'SYNC_FLUSH' }), []);
   assert.deepEqual(windows(fault('controller-0', 'power-loss'), allAck), []);

@@ -1,5 +1,5 @@
-// When the settings of a group allow the loss of acknowledged messages. A window opens only for a broker that was replaced as master or
-// lost data that it had not flushed, and covers only the messages that this broker acknowledged.
+// Computes when a group's settings allow acknowledged messages to be lost. A window opens only for a broker that was
+// replaced as master or lost unflushed data, and covers only the messages that this broker acknowledged.
 import type { LossWindow } from '../check/checker.ts';
 import { type FaultName, faults } from '../faults/faults.ts';
 import type { Timed } from '../run/timeline.ts';
@@ -10,13 +10,16 @@ import { type MasterTerm, masterTerms } from './master-terms.ts';
 
 /** With ASYNC_FLUSH, a message is on the disk at most this long after its acknowledgement (flushCommitLogThoroughInterval). */
 const flushedAfterMs = 10_000;
-/** With the transient store pool it is in the page cache after commitCommitLogThoroughInterval, 200 ms. The rest is a margin. */
+/**
+ * With the transient store pool, a message reaches the page cache within `commitCommitLogThoroughInterval`, 200 ms. The
+ * rest is a margin.
+ */
 const committedAfterMs = 2_000;
 
 /** The settings that decide what a group may lose. Each server has one entry for its file, and one for each change at run time. */
 export interface Durability {
   readonly group: string;
-  /** By the name of the replica. */
+  /** Keyed by replica name. */
   readonly brokers: ReadonlyMap<string, readonly Settings[]>;
   readonly controllers: readonly Settings[];
   /** How far a slave in the SyncStateSet may lag behind. */
@@ -33,17 +36,17 @@ function durabilityOf(trial: Trial): Durability {
   };
 }
 
-/** What may be lost as long as the servers meet their timeouts. */
+/** The loss windows if the servers meet their timeouts. */
 export function unprotectedTimes(trial: Trial): LossWindow[] {
   return lossWindows(trial.cluster.observer.history, durabilityOf(trial));
 }
 
-/** What may be lost if replication and flushes are arbitrarily late. No overload excuses a loss outside these windows. */
+/** The loss windows if replication and flushes can be arbitrarily late. No overload excuses a loss outside them. */
 export function unprotectedUnderAnyTiming(trial: Trial): LossWindow[] {
   return lossWindows(trial.cluster.observer.history, { ...durabilityOf(trial), lagMs: Infinity });
 }
 
-/** @param history what happened to a cluster, in order */
+/** @param history the cluster's events, in order */
 export function lossWindows(history: readonly Timed[], durability: Durability): LossWindow[] {
   const terms = masterTerms(history, durability.group);
   const outages = outagesIn(history);
@@ -92,7 +95,7 @@ function outagesIn(history: readonly Timed[]): Outage[] {
 }
 
 interface Failover {
-  /** Of the master that was replaced. */
+  /** The term of the master that was replaced. */
   readonly term: MasterTerm;
   /** The terms after it; at least one. */
   readonly later: readonly MasterTerm[];
@@ -100,7 +103,7 @@ interface Failover {
   readonly history: readonly Timed[];
 }
 
-/** The messages of a replaced master that its successor may lack. */
+/** The window of a replaced master's messages that its successor may lack. */
 function failoverWindow(
   { term, later, outages, history }: Failover,
   { group, brokers, lagMs }: Durability,
@@ -112,7 +115,8 @@ function failoverWindow(
     ({ servers, fromMs, untilMs }) => servers.includes(broker) && fromMs <= replacedMs && untilMs + lagMs > replacedMs,
   );
   const lostMs = Math.min(replacedMs, ...own.map(({ fromMs }) => fromMs));
-  // A successor that lags leaves the SyncStateSet, but only if the controllers hear of it.
+  // A lagging successor is removed from the SyncStateSet only if the controllers are reachable, so their outages count
+  // too.
   const isInvolved = (name: string) => name === successor || (!brokers.has(name) && !/^namesrv-\d+$/.test(name));
   const hindering = outages.filter(
     ({ servers, fromMs, untilMs }) => servers.some(isInvolved) && fromMs <= replacedMs && untilMs + lagMs > lostMs,
@@ -143,7 +147,7 @@ function startedBetween(history: readonly Timed[], name: string, fromMs: number,
   return history.some((event) => isStart(event) && event.atMs > fromMs && event.atMs < untilMs);
 }
 
-/** The messages that a broker had acknowledged and not yet written when its process ended. */
+/** The window of messages that a broker had acknowledged but not yet written when its process exited. */
 function unflushedWindow({ servers, fault, fromMs, exitMs }: Outage, { brokers, lagMs }: Durability): LossWindow[] {
   const broker = servers[0]!;
   const lazy = (brokers.get(broker) ?? []).filter(({ flushDiskType }) => flushDiskType !== 'SYNC_FLUSH');

@@ -14,7 +14,7 @@ const fault = (name: InjectedFault['name'], atMs: number): InjectedFault => ({
 });
 const acknowledged = (sentMs: number) => ({ outcome: 'SEND_OK', sentMs, answeredMs: sentMs + 5 }) as Attempt;
 
-test('a master costs the time to the next acknowledgement, and what was acknowledged last', () => {
+test('each master failure is charged with the time to the next acknowledgement and the messages lost with it', () => {
   const hits = [fault('killed', 1_000), fault('slow-disk', 3_000), fault('paused', 5_000), fault('killed', 9_000)];
   const attempts = [900, 1_100, 2_000, 4_900, 9_500].map(acknowledged);
   const history = [{ kind: 'fault', server: 'broker-a-0', fault: 'paused', what: 'mended', atMs: 8_000 } as const];

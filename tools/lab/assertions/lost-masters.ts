@@ -5,21 +5,21 @@ import { faults } from '../faults/faults.ts';
 import { isOfProcess, type Timed } from '../run/timeline.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** What the loss of one master cost. */
+/** The downtime and data loss caused by one master failure. */
 export interface LostMaster {
   readonly fault: InjectedFault;
-  /** From the loss to the next acknowledgement; null: none came before a fault was cleared. */
+  /** The time from the fault to the next acknowledgement. Null if none came before a fault was cleared. */
   readonly awayMs: number | null;
-  /** Acknowledged messages that went with it. */
+  /** The number of acknowledged messages lost with this master. */
   readonly lost: number;
 }
 
-/** Names of what the report is told of each, in this order. */
+/** The names of the two observations recorded for each failed master, in this order. */
 export const masterObservations = { away: 'without a master', lost: 'lost with a master' } as const;
-/** In place of a time, where nobody took over. */
+/** The value that replaces the downtime if no replica took over. */
 export const noSuccessor = 'no successor';
 
-/** Tells the report what each master cost that was lost in a trial. */
+/** Records the downtime and data loss of each master failure in a trial. */
 export function reportLostMasters({ faults: list, cluster, traffic, observe }: Trial, lost: readonly Attempt[]): void {
   const { history } = cluster.observer;
   for (const { fault, awayMs, lost: count } of lostMasters(list.ofMasters, traffic.ledger.attempts, lost, history)) {
@@ -34,8 +34,9 @@ export function reportLostMasters({ faults: list, cluster, traffic, observe }: T
 }
 
 /**
- * @param hits faults of masters, in order: those of the network leave the master to its clients, and are no loss
- * @param lost acknowledged messages that are gone: each went with the next master that was lost
+ * @param hits the faults of masters, in order. Only process faults count, since clients can still reach a master with a
+ * network fault.
+ * @param lost the lost acknowledged messages. Each is attributed to the next master failure.
  */
 export function lostMasters(
   hits: readonly InjectedFault[],

@@ -4,7 +4,7 @@ import type { Trial } from '../trial/trial.ts';
 
 const inFlight = 8;
 
-/** More topics than one page of a copied table holds. */
+/** Creates more topics than fit into one page of a slave's table copy. */
 export class ManyTopics {
   readonly #trial: Trial;
   #names: readonly string[] = [];

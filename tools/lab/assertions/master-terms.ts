@@ -3,7 +3,7 @@ import type { Timed } from '../run/timeline.ts';
 /** A time during which one broker was the master of its group, possibly over several epochs. */
 export interface MasterTerm {
   readonly broker: string;
-  /** When the lab first saw it, which is a little after the election. */
+  /** When the lab first saw this master, which is slightly after its election. */
   readonly seenMs: number;
 }
 

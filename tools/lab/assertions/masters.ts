@@ -18,7 +18,7 @@ import type { Trial } from '../trial/trial.ts';
 import { scanIntervalMs, silenceMs } from './intervals.ts';
 import { TrialCondition } from './trial-condition.ts';
 
-/** Every NameServer lists this replica as master. */
+/** Waits until every NameServer lists this replica as master. */
 export async function isMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [server]).until(`the NameServers list ${server.name} as master`, {
     ...trial.within('switch'),
@@ -33,7 +33,7 @@ export async function staysListedAsMaster(trial: Trial, server: PlannedServer): 
   );
 }
 
-/** Every NameServer lists this replica as a slave. */
+/** Waits until every NameServer lists this replica as a slave. */
 export async function isSlave(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as slave', [server]).until(
     `the NameServers list ${server.name} as a slave`,
@@ -42,8 +42,8 @@ export async function isSlave(trial: Trial, server: PlannedServer): Promise<void
 }
 
 /**
- * Every NameServer lists another master than the one that was lost, and it takes writes. Both times go into the report.
- * @returns ms from the fault to the first acknowledgement by another replica, as the producer saw it
+ * Waits until every NameServer lists a new master and it accepts writes. Records both times.
+ * @returns the ms from the fault to the first acknowledgement by another replica, as seen by the producer
  */
 export async function anotherTakesOver(trial: Trial): Promise<number> {
   const { server, name, atMs } = trial.faults.lostMaster;
@@ -55,7 +55,7 @@ export async function anotherTakesOver(trial: Trial): Promise<number> {
     const routeMs = Date.now() - atMs;
     await trial.traffic.acknowledges();
     const { attempts } = trial.traffic.ledger;
-    // The other replica may have been master before.
+    // Consider only responses after the fault, since the other replica may have been master earlier.
     const first = () => attempts.find((row) => row.answeredMs >= atMs && isStoredElsewhere(row, server)) ?? null;
     const stored = await until(
       'the new master accepts writes',
@@ -74,19 +74,22 @@ export async function anotherTakesOver(trial: Trial): Promise<number> {
   }
 }
 
-/** Acknowledged by a broker that listens at another address. */
+/** Whether a broker other than `server` acknowledged the attempt. */
 export function isStoredElsewhere(attempt: Attempt, server: PlannedServer): boolean {
   const address = storedAt(attempt);
   return address !== null && address !== server.ports[0].listens;
 }
 
-/** Where the broker listens that acknowledged it; null: none did, or it did not say. */
+/**
+ * The listening address of the broker that acknowledged an attempt, or null if it is unacknowledged or has no offset
+ * message id.
+ */
 export function storedAt({ outcome, offsetMsgId }: Attempt): string | null {
   const id = outcome === 'SEND_OK' && offsetMsgId !== null ? parseOffsetMsgId(offsetMsgId) : null;
   return id === null ? null : hostText(id.storeHost);
 }
 
-/** No NameServer lists another master, and no send is acknowledged, for the profile's quiet period. */
+/** Asserts that no NameServer lists another master, and no send is acknowledged, during the profile's quiet period. */
 export async function nobodyTakesOver(trial: Trial): Promise<void> {
   const { server, doneMs } = trial.faults.lostMaster;
   const isAcknowledged = ({ sentMs, outcome }: Attempt) => sentMs > doneMs && outcome === 'SEND_OK';
@@ -111,7 +114,7 @@ export async function nobodyTakesOver(trial: Trial): Promise<void> {
   trial.observe('switches', false, 'no other master was listed, and no send acknowledged');
 }
 
-/** After the loss of a master the controllers record this replica as the next one, and NameServers list it. */
+/** Asserts that the controllers elect this replica after the master's failure, and that the NameServers list it. */
 export async function isElected(trial: Trial, winner: PlannedServer): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
   const { records } = await new TrialCondition(trial, 'another elected', [lost]).until('a master is elected', {
@@ -126,8 +129,8 @@ export async function isElected(trial: Trial, winner: PlannedServer): Promise<vo
 }
 
 /**
- * The controllers replace a silent master controllerHeartBeatTimeoutMills after its last heartbeat at the least; one
- * scanNotActiveBrokerInterval and the election more at the most. The time itself goes into the report.
+ * Asserts that a silent master is replaced no earlier than `controllerHeartBeatTimeoutMills` after its last heartbeat,
+ * and at most one `scanNotActiveBrokerInterval` and an election later. Records the time.
  */
 export async function isReplacedInTime(trial: Trial): Promise<void> {
   const { server, atMs } = trial.faults.lostMaster;
@@ -143,7 +146,7 @@ export async function isReplacedInTime(trial: Trial): Promise<void> {
   if (afterMs < leastMs) throw tooEarly(text, leastMs - afterMs, atMs - timeoutMs);
 }
 
-/** No epoch had two masters, whoever says so, and nobody who knew of an epoch went back to an earlier one. */
+/** Asserts that no source ever reported two masters for one epoch, or a decreasing epoch. */
 export function areUniqueByEpoch(trial: Trial): void {
   assertNone(brokenEpochs(trial), trial.options.evidenceFolder);
   const observations = observationsOf(trial);
@@ -154,7 +157,7 @@ export function areUniqueByEpoch(trial: Trial): void {
   if (epochs.size === 0) throw new ConditionFailure('No server ever reported a master.');
 }
 
-/** An epoch had two masters, or somebody who knew of one went back to an earlier one. */
+/** Finds epochs with two masters, and sources whose reported epoch decreased. */
 export function brokenEpochs(trial: Trial): Violation[] {
   const observations = observationsOf(trial);
   return [...oneMasterPerEpoch(observations), ...masterEpochMonotone(observations)];
@@ -164,7 +167,7 @@ function observationsOf({ cluster, group, epochsSinceMs }: Trial): readonly Mast
   return cluster.observer.observations(group).filter(({ seenMs }) => seenMs >= epochsSinceMs);
 }
 
-/** No epoch gets two masters for the profile's quiet period, whoever claims to know. */
+/** Polls all servers during the profile's quiet period, and asserts that no epoch gets two masters. */
 export async function stayUniqueByEpoch(trial: Trial): Promise<void> {
   const { observer } = trial.cluster;
   const poll = async () => {

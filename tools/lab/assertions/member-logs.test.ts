@@ -4,7 +4,7 @@ import { honestRun } from '../check/honest-run.fixture.ts';
 import type { ReplicaLog } from '../check/ledger.ts';
 import { beginOf, caughtUpLogs } from './member-logs.ts';
 
-test('a log counts once it has what was confirmed, or once its replica has left the set', async () => {
+test('caughtUpLogs waits until each replica has the acknowledged messages or has left the set', async () => {
   const { log } = honestRun(1, 30);
   const keys = new Set(log.map(({ key }) => key));
   const replica = (brokerId: number, held: ReadonlySet<string>): ReplicaLog => {
@@ -18,7 +18,7 @@ test('a log counts once it has what was confirmed, or once its replica has left 
   assert.deepEqual(looks, []);
 });
 
-test('logs are read from the first message of a run on', () => {
+test("logs are read from the offset of the run's first message", () => {
   const { log } = honestRun(2, 30);
   assert.equal(beginOf(log), 0);
   assert.equal(beginOf(log.filter(({ physicalOffset }) => physicalOffset >= 500)), 500);

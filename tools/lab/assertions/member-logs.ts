@@ -12,8 +12,8 @@ import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /**
- * Logs of the replicas in the SyncStateSet of a trial's group. None where no controller can tell the set.
- * @param confirmed acknowledged messages that the master gives out
+ * Reads the logs of the replicas in a trial's SyncStateSet. Empty if the controllers cannot report the set.
+ * @param confirmed the acknowledged messages that the master serves
  */
 export async function memberLogs(trial: Trial, confirmed: readonly Delivery[]): Promise<readonly ReplicaLog[]> {
   const { cluster, controllers, options } = trial;
@@ -30,9 +30,10 @@ export async function memberLogs(trial: Trial, confirmed: readonly Delivery[]): 
 }
 
 /**
- * Logs of replicas in sync, as soon as they hold what masters confirmed, or as they are at the deadline.
- * @param poll whose they are may change: who cannot catch up any more leaves the SyncStateSet
- * @param untold hears why, when no poll ever succeeded
+ * Returns the logs of the in-sync replicas as soon as they have all `confirmed` messages, or as they are at the
+ * deadline.
+ * @param poll reads the logs. The replicas can change, because one that cannot catch up leaves the SyncStateSet.
+ * @param untold receives the reason if no poll succeeded
  */
 export async function caughtUpLogs(
   confirmed: readonly Delivery[],
@@ -49,19 +50,21 @@ export async function caughtUpLogs(
   try {
     await until('in-sync replicas have all acknowledged messages', missing, none, { ...deadline, pollMs: 200 });
   } catch (thrown) {
-    // What is missing is for the checker to report.
+    // A timeout is not an error here: the checker reports what is missing.
     if (!(thrown instanceof ConditionFailure)) throw thrown;
     if (seen.logs === null) untold(thrown.message);
   }
   return seen.logs ?? [];
 }
 
-/** Where the first of these messages is in the log: what lies before it need not be read. */
+/** The lowest physical offset of these messages. The log before it need not be read. */
 export function beginOf(confirmed: readonly Delivery[]): number {
   return confirmed.reduce((first, { physicalOffset }) => Math.min(first, physicalOffset), Infinity);
 }
 
-/** The log of a member of the set; nothing for one that cannot be read, or that cannot catch up and need not have all. */
+/**
+ * The log of one member of the set. Empty if it cannot be read, or if the replica is down and need not have everything.
+ */
 async function logOf(
   trial: Trial,
   { brokerId, brokerAddress }: ReplicaIdentity,
@@ -71,7 +74,7 @@ async function logOf(
   const server = cluster.replicas(group).find((one) => cluster.addressOf(one) === brokerAddress);
   if (server === undefined) return [];
   const { allAckInSyncStateSet, storePathCommitLog } = cluster.configOf(server);
-  // Under allAckInSyncStateSet every send waited for it, dead or alive.
+  // With `allAckInSyncStateSet`, every send waited for this replica, so its log counts even if it is down.
   if (cluster.process(server.name).state !== 'running' && !isOn(allAckInSyncStateSet)) return [];
   const replica = { brokerName: group, brokerId, address: brokerAddress };
   const folder = String(storePathCommitLog);
@@ -79,14 +82,14 @@ async function logOf(
     const startOffset = segmentFiles(folder)[0]?.startOffset ?? 0;
     return [{ ...replica, startOffset, keys: keysInCommitLog(folder, traffic.topic, fromOffset) }];
   }
-  // A target may keep its log in another form: then what it gives out counts.
+  // A target may store its log in another format, so read its messages by pulling instead.
   if (cluster.process(server.name).state !== 'running') return [];
   try {
     const from = { topic: traffic.topic, brokerName: group, address: brokerAddress, consumer: server.name };
     const rows = await drainBroker(trial.operator, from);
     return [{ ...replica, startOffset: 0, keys: new Set(rows.map(({ key }) => key)), given: rows }];
   } catch (thrown) {
-    // So answers a slave without slaveReadEnable; whatever else is refused may be given at the next poll.
+    // A slave without `slaveReadEnable` responds with `SYSTEM_BUSY`. Other refusals may clear by the next poll.
     if (refusalCode(thrown) !== ResponseCode.SYSTEM_BUSY) throw thrown;
     options.observe('in sync', false, `the log of ${server.name} was not read: as a slave it returns no messages`);
     return [];

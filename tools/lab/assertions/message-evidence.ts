@@ -26,7 +26,7 @@ export interface Reading extends MasterRead {
   readonly overload?: Inconclusive;
 }
 
-/** The ledger of a trial whose traffic has stopped, without anything that servers must be asked for. */
+/** The evidence from the ledger alone, without querying any server. Call it after the traffic has stopped. */
 export function ledgerEvidence(trial: Trial, mayLose: readonly LossWindow[]): Evidence {
   const { cluster, isElected, replicas, traffic } = trial;
   const { attempts } = traffic.ledger;

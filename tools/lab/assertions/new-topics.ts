@@ -8,7 +8,7 @@ import { withRefusedCopy } from './copying-right.ts';
 
 const topics = Array.from({ length: 5 }, (_, i) => `New-${i}`);
 
-/** Topics made just before the master is lost, each with one message: which of those were acknowledged. */
+/** Topics created just before the master fails, each with one message. */
 export class NewTopics {
   readonly #trial: Trial;
   readonly #acknowledged: string[] = [];
@@ -17,7 +17,7 @@ export class NewTopics {
     this.#trial = trial;
   }
 
-  /** Makes them on the master and sends to each; resolves with the last answer. */
+  /** Creates the topics on the master, and sends one message to each. */
   async fill(): Promise<void> {
     const address = addressOf(await this.#trial.master());
     const { group: brokerName, operator } = this.#trial;
@@ -35,7 +35,7 @@ export class NewTopics {
     if (this.#acknowledged.length === 0) throw new ConditionFailure('No message was acknowledged.');
   }
 
-  /** These replicas come to have all of them. */
+  /** Waits until these replicas have all the topics. */
   async areOn(servers: readonly PlannedServer[]): Promise<void> {
     const { operator } = this.#trial;
     const addresses = servers.map(addressOf);
@@ -53,7 +53,9 @@ export class NewTopics {
     }
   }
 
-  /** Each that has an acknowledged message comes to have a route to this master, which has it. */
+  /**
+   * Waits until each topic with an acknowledged message is routed to this master, and the master serves that message.
+   */
   async areReadableFrom(server: PlannedServer): Promise<void> {
     const { group, operator } = this.#trial;
     const address = addressOf(server);

@@ -5,7 +5,7 @@ import { timedDeliveryOf } from '../traffic/deliveries.ts';
 import { drainAs } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Messages that a broker takes have the time of its own clock, which jumped ahead. */
+/** Waits until a broker whose clock has jumped ahead stores messages with future timestamps. */
 export async function haveItsTime(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group } = trial;
   const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: 'clock' };

@@ -7,9 +7,9 @@ import { BrokenPromise, NotYet, ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** What one member of a Raft group asks another one, as far as it matters here. */
+/** The relevant fields of a DLedger vote request. */
 interface VoteRequest {
-  /** Who asks, who is asked, and for whom the vote is. */
+  /** The sender. `remoteId` is the receiver, and `leaderId` the candidate. */
   readonly localId: string;
   readonly remoteId: string;
   readonly leaderId: string;
@@ -17,8 +17,8 @@ interface VoteRequest {
 }
 
 /**
- * A controller that asks others for their votes has its own already. The lab listens in the place of one that does not run, and asks the
- * controller for its vote in the same term.
+ * Asserts that a candidate, which has voted for itself, grants no second vote in its term. The lab impersonates a
+ * stopped controller, captures the candidate's vote request, and requests its vote in the same term.
  */
 export async function votesForItselfAlone(trial: Trial, server: PlannedServer): Promise<void> {
   const absent = trial.controllers.find(({ process }) => trial.cluster.process(process).state !== 'running');
@@ -27,7 +27,7 @@ export async function votesForItselfAlone(trial: Trial, server: PlannedServer): 
   const { host, port } = parseAddress(absent.ports[0].listens);
   const listener = createRemotingServer({ release: 'new', log: silentLog, bindAddress: host, port });
   let received: VoteRequest | null = null;
-  // It hears no answer, as from one that is down.
+  // Send no response, like a controller that is down.
   listener.handle(DLedgerCode.VOTE, ({ body }) => void (received = JSON.parse(String(body)) as VoteRequest));
   await listener.start();
   try {
@@ -38,7 +38,7 @@ export async function votesForItselfAlone(trial: Trial, server: PlannedServer): 
       const { body } = await trial.ask(server, { code: DLedgerCode.VOTE, body: Buffer.from(JSON.stringify(request)) });
       return { term: request.term, ...(JSON.parse(String(body)) as { readonly voteResult: string }) };
     };
-    // Whatever else it says is about another term, or about a leader that it still knows.
+    // Other results concern a different term, or a leader that the controller still knows.
     const isDecided = ({ voteResult }: { voteResult: string }) =>
       ['ACCEPT', 'REJECT_ALREADY_VOTED'].includes(voteResult);
     const { term, voteResult } = await until(

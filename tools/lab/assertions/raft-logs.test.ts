@@ -34,6 +34,6 @@ test('controller logs of equal length differ if a term or a body does', async ()
   assert.equal(firstDifference(log, []), 0);
 });
 
-test('units that a truncation left behind are not part of the log', async () => {
+test('stale index units left by a truncation are not part of the log', async () => {
   assert.equal(firstDifference(await logOf([1, 2], 'ab'), await logOf([1, 2, 1], 'abx')), null);
 });

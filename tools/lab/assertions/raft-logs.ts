@@ -14,17 +14,20 @@ import type { Trial } from '../trial/trial.ts';
 const unitBytes = 32;
 const unitMagic = 1;
 const entryHeaderBytes = 44;
-/** Units that are read at a time. */
+/** The number of index units read at a time. */
 const unitsRead = 256;
 
 export interface RaftEntry {
   readonly index: number;
   readonly term: number;
-  /** Of its body. */
+  /** The hash of the entry's body. */
   readonly digest: string;
 }
 
-/** Running controllers of one group whose logs do not become equal. A later leader would then decide from another history. */
+/**
+ * Finds running controllers of one group whose logs do not converge. A later leader would then decide from a different
+ * history.
+ */
 export async function divergentControllers(trial: Trial): Promise<Violation[]> {
   const { cluster } = trial;
   const running = cluster.running('controller').filter((server) => cluster.configOf(server).controllerType !== 'jRaft');
@@ -70,13 +73,13 @@ export function raftLogOf({ cluster }: Trial, server: PlannedServer): RaftEntry[
   return folder === undefined ? [] : readRaftLog(folder);
 }
 
-/** Works beside a running controller. @param folder has `index` and `data` */
+/** Reads a DLedger log, even while its controller is running. @param folder contains `index` and `data` */
 export function readRaftLog(folder: string): RaftEntry[] {
   const filesIn = (name: string) => segmentFiles(...globSync(path.join(folder, name)));
   const data = filesIn('data');
   const entries: RaftEntry[] = [];
   for (const { position, size, index, term } of unitsIn(filesIn('index'))) {
-    // A truncation leaves the old units in the file, behind those of a later term.
+    // A truncation leaves stale units in the file, after those of a later term.
     if (term < (entries.at(-1)?.term ?? 0)) break;
     const file = data.findLast(({ startOffset }) => startOffset <= position);
     const bytes = file === undefined ? Buffer.alloc(0) : readAt(file, position - file.startOffset, size);
@@ -85,7 +88,7 @@ export function readRaftLog(folder: string): RaftEntry[] {
   return entries;
 }
 
-/** Files are longer than their content: the rest is zeros. */
+/** Yields index units up to the first one without the magic number. Files are preallocated with zeros. */
 function* unitsIn(files: readonly SegmentFile[]) {
   for (const file of files)
     for (let offset = 0; offset < file.size; offset += unitsRead * unitBytes) {

@@ -23,7 +23,7 @@ test('histories are described by what differs: epochs, log ends, or both', () =>
   );
 });
 
-test('only the messages in which replicas differ are named', () => {
+test('a description names only the messages in which replicas differ', () => {
   const describe = describePlaces([{ name: 'a' }, { name: 'b' }, { name: 'c' }]);
   assert.equal(describe([['0/0 x'], ['0/0 x'], ['0/0 x', '0/1 y']]), 'only c returned 0/1 y');
 });

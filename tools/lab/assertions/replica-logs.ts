@@ -15,14 +15,14 @@ import { describeEnds, describeHistories, describePlaces, epochsText } from './r
 type Servers = readonly PlannedServer[];
 
 const writtenMs = 500;
-/** So many heartbeats, one of them at least, tell the controllers where a log ends that does not change. */
+/** The number of heartbeat intervals to wait, so that at least one heartbeat reports the final log end. */
 const reports = 3;
 
 export interface ReplicaHistory extends BrokerEpochs {
   readonly server: PlannedServer;
 }
 
-/** Epochs and log ends, as the replicas tell them. */
+/** The epoch list and log end that each replica reports. */
 export async function historiesOf({ cluster }: Trial, servers: Servers): Promise<ReplicaHistory[]> {
   return await Promise.all(
     servers.map(async (server) => ({ server, ...(await cluster.observer.epochs(server.name)) })),
@@ -33,13 +33,13 @@ export function logFolder({ cluster }: Trial, server: PlannedServer): string {
   return String(cluster.configOf(server).storePathCommitLog);
 }
 
-/** Slaves copy topics every few seconds: these replicas have that of the traffic when it resolves. */
+/** Waits until these replicas have the traffic's topic, which slaves copy every few seconds. */
 export async function knowTheTopic(trial: Trial, servers: Servers = trial.running): Promise<void> {
   const poll = () => Promise.all(servers.map((one) => trial.operator.topicStats(addressOf(one), trial.traffic.topic)));
   await until('every replica has the topic', poll, () => true, trial.within('online'));
 }
 
-/** Once the producers stopped, those that run come to the same epochs and the same log, byte for byte. */
+/** Stops the producers, and asserts that the running replicas converge on the same epochs and byte-identical logs. */
 export async function becomeEqual(
   trial: Trial,
   servers: Servers = trial.replicas,
@@ -74,7 +74,7 @@ export async function becomeEqual(
   trial.observe('history', maxOffset, `logs of ${maxOffset} bytes, epochs ${JSON.stringify(epochList)}`);
   for (const { server } of others) {
     const poll = () => firstDifference(logFolder(trial, first), logFolder(trial, server), maxOffset);
-    // A broker counts a message a moment before it is in its file.
+    // Check again after a pause, because a broker advances its log end just before it writes the file.
     const at = poll() === null ? null : await delay(writtenMs).then(poll);
     if (at !== null)
       throw new BrokenPromise(
@@ -83,7 +83,7 @@ export async function becomeEqual(
   }
 }
 
-/** Where two commit logs first have another byte, or one of them a segment that the other lacks; null: nowhere. */
+/** The first offset at which two commit logs differ in a byte or a segment, or null if they are equal. */
 function firstDifference(one: string, other: string, maxOffset: number): number | null {
   const [segments, others] = [one, other].map((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
   for (const [i, { startOffset, bytes }] of segments!.entries()) {
@@ -95,7 +95,10 @@ function firstDifference(one: string, other: string, maxOffset: number): number 
   return segments!.length === others!.length ? null : maxOffset;
 }
 
-/** Every replica that runs has what the longest log had. Whoever takes over then lacks none of it, whatever the settings promise. */
+/**
+ * Waits until every running replica has reached the currently longest log, so that a failover loses none of it,
+ * whatever the settings.
+ */
 export async function haveCaughtUp(trial: Trial): Promise<void> {
   const poll = async () => (await historiesOf(trial, trial.running)).map(({ maxOffset }) => maxOffset);
   const wanted = Math.max(...(await poll()));
@@ -105,7 +108,9 @@ export async function haveCaughtUp(trial: Trial): Promise<void> {
   );
 }
 
-/** All logs are equal, and the controllers know it: nothing but their order of preference decides an election. */
+/**
+ * Waits until all logs are equal and the controllers know it, so that only election priority decides the next election.
+ */
 export async function reportTheSameEnd(trial: Trial, servers: Servers): Promise<void> {
   await knowTheTopic(trial);
   await becomeEqual(trial, servers);
@@ -115,7 +120,7 @@ export async function reportTheSameEnd(trial: Trial, servers: Servers): Promise<
   await throughout('every replica keeps the same log end', ends, equal, { deadlineMs }, describeEnds(servers));
 }
 
-/** Each log ends with its last whole message: no replica holds a part of one. */
+/** Asserts that each replica's log ends at a message boundary. */
 export async function areWhole(trial: Trial, servers: Servers): Promise<void> {
   for (const { server, maxOffset } of await historiesOf(trial, servers)) {
     const end = wholeRecordsEnd(logFolder(trial, server), maxOffset);
@@ -126,7 +131,10 @@ export async function areWhole(trial: Trial, servers: Servers): Promise<void> {
   }
 }
 
-/** Each epoch list still begins with what that of the master was before the last fault; its last epoch may have ended meanwhile. */
+/**
+ * Asserts that each replica's epoch list begins with the master's list from before the last fault. End offsets are
+ * ignored.
+ */
 export async function keepTheirEpochs(trial: Trial, servers: Servers): Promise<void> {
   const before = trial.with(ControllerRecord).masterBefore.epochList;
   const starts = (epochs: readonly EpochEntry[]) =>
@@ -143,7 +151,7 @@ export async function keepTheirEpochs(trial: Trial, servers: Servers): Promise<v
   }
 }
 
-/** Each epoch list ends with the epoch of the master in office. */
+/** Waits until each replica's epoch list ends with the current master's epoch. */
 export async function knowThePresentEpoch(trial: Trial, servers: Servers): Promise<void> {
   const poll = async () => ({
     masterEpoch: (await trial.record()).masterEpoch,
@@ -160,7 +168,7 @@ export async function knowThePresentEpoch(trial: Trial, servers: Servers): Promi
   );
 }
 
-/** Once the producers stopped, those that run return the same messages in the same places. */
+/** Stops the producers, and waits until the running replicas serve the same messages at the same offsets. */
 export async function returnTheSame(trial: Trial, servers: Servers): Promise<void> {
   await trial.traffic.stopProducing();
   const running = trial.running.filter((server) => servers.includes(server));
@@ -173,7 +181,7 @@ export async function returnTheSame(trial: Trial, servers: Servers): Promise<voi
     trial.within('switch'),
     describePlaces(running),
   ).catch((thrown: unknown) => {
-    // What was seen last is every message of every replica.
+    // Replace the error, whose raw value would list every message of every replica.
     if (!(thrown instanceof ConditionFailure)) throw thrown;
     throw new ConditionFailure('The replicas return different messages.', { seen: thrown.details.seen });
   });
@@ -181,7 +189,7 @@ export async function returnTheSame(trial: Trial, servers: Servers): Promise<voi
   trial.observe('equal', count, `${logs.length} replicas return the same ${count} messages`);
 }
 
-/** Every message of the traffic that a broker returns, with its queue and its place there. */
+/** Every message of the traffic that a broker serves, as `queueId/queueOffset key`. */
 export async function messagePlaces(trial: Trial, server: PlannedServer): Promise<string[]> {
   const from = {
     topic: trial.traffic.topic,
@@ -190,6 +198,6 @@ export async function messagePlaces(trial: Trial, server: PlannedServer): Promis
     consumer: server.name,
   };
   const rows = await drainBroker(trial.operator, from);
-  // Brokers name their queues in any order.
+  // Sort, because brokers list their queues in any order.
   return rows.map(({ key, queueId, queueOffset }) => `${queueId}/${queueOffset} ${key}`).sort();
 }

@@ -11,7 +11,10 @@ import { createSingleQueue, sendToSingleQueue } from './copied-queue.ts';
 /** Enough that a thread for each cannot be mistaken for the growth of thread pools. */
 const connections = 100;
 
-/** Opens and closes connections to the master's HA port, as slaves do that reconnect. */
+/**
+ * Opens and closes connections to the master's HA port, like reconnecting slaves, and asserts that they leak no
+ * threads.
+ */
 export async function closedConnectionsLeaveNoThreads(trial: Trial, master: PlannedServer): Promise<void> {
   const tasks = `/proc/${trial.cluster.process(master.name).pid}/task`;
   if (!existsSync(tasks)) throw new Unsupported('Threads are counted in /proc, which this system does not have.');
@@ -39,7 +42,10 @@ export async function closedConnectionsLeaveNoThreads(trial: Trial, master: Plan
 const recheckMs = 1_000;
 const sendsInRow = 3;
 
-/** One quick series is enough, so a busy machine only delays the result. */
+/**
+ * Asserts that sequential sends do not wait for `recheckMs`. One quick series is enough, so machine load only delays
+ * the result.
+ */
 export async function sendsNeedNoRecheck(trial: Trial, master: PlannedServer): Promise<void> {
   await createSingleQueue(trial, [master]);
   const slowestOfSeries = async () => {

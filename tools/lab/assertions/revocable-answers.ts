@@ -3,23 +3,26 @@ import { isOn } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
 import { haveCaughtUp } from './replica-logs.ts';
 
-/** Which answers a failover may undo: those of a lost master without allAckInSyncStateSet that no other replica is known to have. */
+/**
+ * Decides which responses a failover may undo: those of a failed master without `allAckInSyncStateSet` that no other
+ * replica is known to have.
+ */
 export class RevocableAnswers {
   readonly #trial: Trial;
-  /** Every replica has what was answered before this time. */
+  /** Every replica has the effects of the responses before this time. */
   #replicatedMs = 0;
 
   constructor(trial: Trial) {
     this.#trial = trial;
   }
 
-  /** Whether any replica would answer as master without waiting for the others. */
+  /** Whether any replica would respond as master without waiting for the others. */
   get arePossible(): boolean {
     const { cluster, replicas, isElected } = this.#trial;
     return isElected && replicas.some((server) => !isOn(cluster.configOf(server).allAckInSyncStateSet));
   }
 
-  /** Waits until every replica has the present log, so that no earlier answer is revocable. */
+  /** Waits until every replica has the current log, so that no earlier response is revocable. */
   async settle(): Promise<void> {
     if (!this.arePossible || this.#trial.faults.all.length > 0) return;
     const nowMs = Date.now();
@@ -27,7 +30,10 @@ export class RevocableAnswers {
     this.#replicatedMs = nowMs;
   }
 
-  /** A lost master answers as master until it learns of its successor; the excuse ends when it is elected again. */
+  /**
+   * Whether a response is revocable. A replaced master keeps responding until it learns of its successor, so the period
+   * ends only with its next election.
+   */
   includes(address: string, atMs: number): boolean {
     const { cluster, faults, isElected } = this.#trial;
     if (!isElected || atMs < this.#replicatedMs) return false;

@@ -10,7 +10,7 @@ const getConfig: Record<Role, number> = {
   broker: RequestCode.GET_BROKER_CONFIG,
 };
 
-/** Throws when one of the running servers of a role says another value, or none. */
+/** Asserts that every running server of a role reports this value for the key. */
 export async function everyoneHas(trial: Trial, role: Role, key: string, value: string): Promise<void> {
   const servers = trial.cluster.running(role);
   for (const server of servers) {

@@ -7,7 +7,10 @@ import { assertNone } from '../run/violations.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
-/** Waits until no NameServer lists an ended broker, a former address or id, or a deleted topic. Returns what is left at the deadline. */
+/**
+ * Waits until no NameServer lists an exited broker, an old address or id, or a deleted topic. Returns the entries left
+ * at the deadline.
+ */
 export async function staleRoutes(trial: Trial, deletedTopics: readonly string[] = []): Promise<Violation[]> {
   if (trial.cluster.running('namesrv').length === 0) return [];
   let stale: string[] = [];
@@ -21,7 +24,7 @@ export async function staleRoutes(trial: Trial, deletedTopics: readonly string[]
   }
 }
 
-/** The same; throws `ConditionFailure` for what is left. */
+/** Like `staleRoutes`, but throws `ConditionFailure` for stale entries. */
 export async function assertNoStaleRoutes(trial: Trial): Promise<void> {
   assertNone(await staleRoutes(trial), trial.options.evidenceFolder);
 }

@@ -34,7 +34,7 @@ import * as set from './sync-state-set.ts';
 type Servers = readonly PlannedServer[];
 type Holds = (trial: Trial, servers: Servers) => Promise<void>;
 
-/** For what is asked of one server after the other. */
+/** Applies a check of one server to each server in turn. */
 const each =
   (holds: (trial: Trial, server: PlannedServer) => Promise<void>): Holds =>
   async (trial, servers) => {
@@ -128,7 +128,7 @@ export const states: Readonly<Record<Role, Readonly<Record<string, Holds>>>> = {
   namesrv: ofNamesrvs,
 };
 
-/** Waits until it is true of all whom `who` means. Throws `ScenarioError` for a state that their role does not have. */
+/** Checks a state of all servers that `who` refers to. Throws `ScenarioError` if their role has no such state. */
 export async function holds(trial: Trial, who: string, state: string): Promise<void> {
   const servers = await serversOf(trial, who);
   const row = states[servers[0]!.role][state];

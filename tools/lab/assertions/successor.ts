@@ -3,7 +3,10 @@ import type { Trial } from '../trial/trial.ts';
 import { anotherTakesOver } from './masters.ts';
 import { inSync } from './sync-state-set.ts';
 
-/** For a loss of the master that races with a change of the SyncStateSet: another replica takes over if the set has one that runs. */
+/**
+ * Waits for a failover if the SyncStateSet has another running member. For a master failure that races with a change of
+ * the set.
+ */
 export async function memberTakesOver(trial: Trial): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
   const members = await until(

@@ -26,7 +26,7 @@ function namesOf({ replicas }: Trial, identities: readonly ReplicaIdentity[]): s
   return known.map(({ name }) => name).sort();
 }
 
-/** These are in the SyncStateSet, and every NameServer lists them. */
+/** Waits until these replicas are in the SyncStateSet and every NameServer lists them. */
 export async function areInSync(trial: Trial, members: Servers): Promise<void> {
   await new TrialCondition(trial, 'in the SyncStateSet', members).until(`${textOf(members)} in the SyncStateSet`, {
     ...trial.within('online'),
@@ -36,7 +36,7 @@ export async function areInSync(trial: Trial, members: Servers): Promise<void> {
   await areListed(trial, members);
 }
 
-/** Likewise, and nobody else is. */
+/** Waits until exactly these replicas are in the SyncStateSet and every NameServer lists them. */
 export async function areAloneInSync(trial: Trial, members: Servers): Promise<void> {
   const isAll = (names: readonly string[]) => names.length === members.length && hasAll(members)(names);
   await until(
@@ -53,7 +53,7 @@ export async function areAloneInSync(trial: Trial, members: Servers): Promise<vo
   await areListed(trial, members);
 }
 
-/** Every NameServer lists these, one as master and the others as slaves. */
+/** Waits until every NameServer lists these replicas, one as master and the others as slaves. */
 export async function areListed(trial: Trial, members: Servers): Promise<void> {
   await new TrialCondition(trial, 'listed with a master', members).until(
     `the NameServers list ${textOf(members)}`,
@@ -61,13 +61,13 @@ export async function areListed(trial: Trial, members: Servers): Promise<void> {
   );
 }
 
-/** They leave the set, at the latest when their time is up. */
+/** Waits until these replicas have left the SyncStateSet, for at most the longest removal time. */
 export async function leave(trial: Trial, servers: Servers): Promise<void> {
   const atMs = Date.now();
   await Promise.all(servers.map((server) => leaves(trial, { server, atMs })));
 }
 
-/** Each leaves the set when its time since its fault is up, and not before. */
+/** Asserts that each replica leaves the SyncStateSet within the configured range of time after its fault. */
 export async function leaveInTime(trial: Trial, servers: Servers): Promise<void> {
   const [leastMs] = removalMs(trial);
   for (const server of servers) {
@@ -78,7 +78,7 @@ export async function leaveInTime(trial: Trial, servers: Servers): Promise<void>
   }
 }
 
-/** ms from a fault until the set is seen without the replica. */
+/** Waits until a replica has left the set, and returns the ms since its fault. */
 async function leaves(trial: Trial, { server, atMs }: Hit): Promise<number> {
   const deadlineMs = Math.max(1, atMs + removalMs(trial)[1] - Date.now());
   await new TrialCondition(trial, 'outside the SyncStateSet', [server]).until(
@@ -90,7 +90,7 @@ async function leaves(trial: Trial, { server, atMs }: Hit): Promise<number> {
   return afterMs;
 }
 
-/** They are never members for the profile's quiet period. */
+/** Asserts that these replicas stay out of the SyncStateSet during the profile's quiet period. */
 export async function stayOutside(trial: Trial, servers: Servers): Promise<void> {
   await new TrialCondition(trial, 'outside the SyncStateSet', servers).throughout(
     `${textOf(servers)} outside the SyncStateSet`,
@@ -98,7 +98,7 @@ export async function stayOutside(trial: Trial, servers: Servers): Promise<void>
   );
 }
 
-/** Somebody left or joined since the last fault began. */
+/** Waits until the SyncStateSet has changed since before the last fault. */
 export async function hasChanged(trial: Trial): Promise<void> {
   const earlierRecord = trial.with(ControllerRecord).before;
   await new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord }).until(
@@ -107,7 +107,7 @@ export async function hasChanged(trial: Trial): Promise<void> {
   );
 }
 
-/** Nobody did. */
+/** Asserts that the SyncStateSet epoch is the same as before the last fault. */
 export async function hasNotChanged(trial: Trial): Promise<void> {
   const before = trial.with(ControllerRecord).before.syncStateSetEpoch;
   const { syncStateSetEpoch } = await trial.record();
@@ -117,7 +117,7 @@ export async function hasNotChanged(trial: Trial): Promise<void> {
     );
 }
 
-/** Nobody leaves or joins for so long; null: the profile's quiet period. */
+/** Asserts that the SyncStateSet does not change for `durationMs` or, with null, for the profile's quiet period. */
 export async function staysTheSame(trial: Trial, durationMs: number | null): Promise<void> {
   const poll = async () => (await trial.record()).syncStateSetEpoch;
   const before = await poll();
@@ -131,7 +131,7 @@ export async function staysTheSame(trial: Trial, durationMs: number | null): Pro
   );
 }
 
-/** The controllers' leader, perhaps a new one, counts them as alive. */
+/** Waits until the leading controller, which may be a new one, counts these replicas as alive. */
 export async function countAsAlive(trial: Trial, servers: Servers): Promise<void> {
   const what = `the controllers count ${textOf(servers)} as alive`;
   await new TrialCondition(trial, 'counts as alive', servers).until(what, {
@@ -140,7 +140,7 @@ export async function countAsAlive(trial: Trial, servers: Servers): Promise<void
   });
 }
 
-/** The controllers count them as dead, and have none of them as master. */
+/** Waits until the controllers count these replicas as dead and none of them as master. */
 export async function countAsDead(trial: Trial, servers: Servers): Promise<void> {
   await new TrialCondition(trial, 'dead and not master', servers).until(`${textOf(servers)} count as dead`, {
     ...trial.within('switch'),
@@ -148,7 +148,9 @@ export async function countAsDead(trial: Trial, servers: Servers): Promise<void>
   });
 }
 
-/** The controllers count each as dead when its heartbeats are overdue, within one scan, and not before. */
+/**
+ * Asserts that the controllers count each replica as dead after its heartbeat timeout, within one scan and not earlier.
+ */
 export async function countAsDeadInTime(trial: Trial, servers: Servers): Promise<void> {
   const [leastMs, limitMs] = silenceMs(trial);
   const mostMs = limitMs + scanIntervalMs(trial) + trial.options.profile.slack.notice;

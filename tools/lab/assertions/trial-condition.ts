@@ -1,4 +1,4 @@
-// Waits for rows of the shared table of conditions, on snapshots of a trial's cluster.
+// Evaluates the shared conditions of `tools/model/cluster/conditions` on snapshots of a trial's cluster.
 import { ConditionFailure, NotYet } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
 import { type Deadline, type Span, throughout, until } from '../../base/waiting/until.ts';
@@ -9,7 +9,7 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { withNames } from '../trial/descriptions.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
-/** One condition on the trial's group and topic. `what` in its methods is that of `until`. */
+/** One condition on a trial's group and topic. The `what` of its methods describes the wait, as in `until`. */
 export class TrialCondition {
   readonly #trial: Trial;
   readonly #condition: ClusterCondition;
@@ -33,7 +33,7 @@ export class TrialCondition {
     return accepted!;
   }
 
-  /** A poll whose answer is unknown counts as one that failed. */
+  /** Asserts that the condition keeps holding. A poll with an unknown answer is treated like one that threw. */
   async throughout(what: string, span: Span): Promise<void> {
     await throughout(what, () => this.#knownAnswer(), isYes, span, reasonsText);
   }

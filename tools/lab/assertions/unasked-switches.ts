@@ -5,7 +5,10 @@ import { starvation } from '../../base/waiting/starvation.ts';
 import type { Trial } from '../trial/trial.ts';
 import { failoverText } from '../../base/failure.ts';
 
-/** Heartbeats that are missed for so long before a switch can have caused it, in the slowest profile, ms. */
+/**
+ * Starvation within this time before a failover can have caused it through missed heartbeats, even with the slowest
+ * profile.
+ */
 const causeMs = 20_000;
 
 /**
@@ -19,7 +22,7 @@ export function explained(thrown: unknown, trial: Trial): unknown {
   return first === undefined ? thrown : failoverFailure(first, thrown);
 }
 
-/** Throws when masters changed without a request, and the machine was no reason. */
+/** Throws if the master changed without a request, unless machine load explains it. */
 export function assertNoUnaskedSwitch({ cluster, group }: Trial): void {
   for (const unasked of unaskedSwitches(cluster.observer.history, group)) {
     const failure = failoverFailure(unasked);

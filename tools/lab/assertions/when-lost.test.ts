@@ -22,7 +22,7 @@ const record = (atMs: number, master: string, ...inSync: string[]): Timed => {
   };
 };
 
-test('a loss names who acknowledged the messages, and what was going on then', () => {
+test('a loss names the broker that acknowledged the messages, and the faults at that time', () => {
   const history: Timed[] = [
     record(1, 'broker-a-0', 'broker-a-0', 'broker-a-1'),
     { kind: 'fault', atMs: 2, server: 'broker-a-2', fault: 'paused', what: 'begins' },

@@ -7,7 +7,7 @@ import { masterTerms } from './master-terms.ts';
 
 type Sends = Pick<Evidence, 'attempts' | 'brokerAt'>;
 
-/** Adds to each violation which brokers stored its messages, and when. A known issue must have its evidence there. */
+/** Adds to each violation which brokers stored its messages, and when. A known issue's log line must match those. */
 export function withOrigins(violations: readonly Violation[], sends: Sends, history: readonly Timed[]): Violation[] {
   return violations.map((violation) => {
     const keys = new Set(violation.keys);
@@ -35,9 +35,9 @@ function originsOf(attempts: readonly Attempt[], sends: Sends, history: readonly
 }
 
 /**
- * Adds to a data loss which broker acknowledged the first lost message, and the faults of that time: the step that detects a loss is
- * seldom the one that caused it.
- * @param history what happened to their cluster, in order
+ * Adds to a data loss which broker acknowledged the first lost message, and the faults at that time, because the step
+ * that detects a loss is seldom the one that caused it.
+ * @param history the cluster's events, in order
  */
 export function withLossContext(
   violations: readonly Violation[],
