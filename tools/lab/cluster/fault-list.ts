@@ -2,13 +2,13 @@ import { type FaultName, faults } from '../faults/faults.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { PlannedServer } from './plan-servers.ts';
 
-/** Something that the lab did to one server. */
+/** A fault that the lab injected into one server. */
 export interface InjectedFault {
   readonly server: PlannedServer;
   readonly name: FaultName;
-  /** It was the master of its group then. */
+  /** Whether the server was its group's master at the time. */
   readonly wasMaster: boolean;
-  /** When the fault began, and when it was complete; Infinity before. */
+  /** When the injection began. `doneMs` is when it completed, or `Infinity` until then. */
   readonly atMs: number;
   readonly doneMs: number;
 }
@@ -18,18 +18,21 @@ export type Hit = Pick<InjectedFault, 'server' | 'atMs'>;
 
 type Entry = { -readonly [key in keyof InjectedFault]: InjectedFault[key] } & { isCleared: boolean };
 
-/** Everything that was done to the servers of a cluster: steps that speak of "it" or "the old master" mean these. */
+/**
+ * The faults injected into a cluster's servers. Step phrases such as "it" and "the old master" are resolved against
+ * this list.
+ */
 export class FaultList {
   readonly #faults: Entry[] = [];
 
-  /** Is called before anything happens; the caller says when it is complete. */
+  /** Records a fault before it is injected. Call the returned function when the injection is complete. */
   begin(fault: Pick<InjectedFault, 'server' | 'name' | 'wasMaster'>): () => void {
     const entry: Entry = { ...fault, atMs: Date.now(), doneMs: Infinity, isCleared: false };
     this.#faults.push(entry);
     return () => void (entry.doneMs = Date.now());
   }
 
-  /** Names of the faults that a server still has, the last one first. They count as cleared from now on. */
+  /** Marks a server's active faults as cleared, and returns their names, the latest first. */
   takeFaultsOf(server: PlannedServer): FaultName[] {
     const open = this.#faults.filter((fault) => fault.server === server && !fault.isCleared).reverse();
     for (const fault of open) fault.isCleared = true;
@@ -40,7 +43,7 @@ export class FaultList {
     return this.#faults;
   }
 
-  /** The server that was hit last; none without a fault. */
+  /** The server of the last fault, or an empty list if there was none. */
   get last(): PlannedServer[] {
     return this.#faults.slice(-1).map(({ server }) => server);
   }
@@ -58,7 +61,7 @@ export class FaultList {
     return fault;
   }
 
-  /** The master that was lost last. Throws `ScenarioError` without one. */
+  /** The last fault of a master. Throws `ScenarioError` if there was none. */
   get lostMaster(): InjectedFault {
     const lost = this.#brokers.findLast(({ wasMaster }) => wasMaster);
     if (lost === undefined)
@@ -73,13 +76,13 @@ export class FaultList {
     return this.#brokers.filter(({ wasMaster }) => wasMaster);
   }
 
-  /** Each replica that was lost as master, the last one first. */
+  /** The replicas that got a fault as master, the latest first. */
   get lostMasters(): PlannedServer[] {
     const lost = this.#brokers.filter(({ wasMaster }) => wasMaster).map(({ server }) => server);
     return [...new Set(lost.reverse())];
   }
 
-  /** The slave that was hit last, if one was. */
+  /** The last fault of a slave, if any. */
   get hitSlave(): InjectedFault | undefined {
     return this.#brokers.findLast(({ wasMaster }) => !wasMaster);
   }
@@ -89,7 +92,7 @@ export class FaultList {
     return this.#faults.some(({ server }) => server.role === 'controller');
   }
 
-  /** When the last fault of a broker came, 0 without any: what sends are checked from. */
+  /** When the last broker fault began, or 0 if there was none. Sends are checked from this time on. */
   get lastMs(): number {
     return this.#brokers.at(-1)?.atMs ?? 0;
   }
@@ -99,7 +102,7 @@ export class FaultList {
   }
 }
 
-/** `is killed`. */
+/** A fault's phrase, such as `is killed`. */
 export function faultText({ name }: Pick<InjectedFault, 'name'>): string {
   return faults[name].what;
 }

@@ -7,26 +7,26 @@ import type { Observer } from './observer.ts';
 export interface GroupState {
   readonly group: string;
   readonly brokers: readonly string[];
-  /** According to the first NameServer; null: it lists none. */
+  /** According to the first NameServer. Null if it lists none. */
   readonly master: string | null;
   readonly slaves: readonly string[];
-  /** Null: no controller knows the group. */
+  /** Null if no controller knows the group. */
   readonly syncStateSet: readonly string[] | null;
   readonly masterEpoch: number | null;
-  /** Controllers elect its master. */
+  /** Whether the group is in controller mode. */
   readonly elected: boolean;
   readonly stopped: readonly string[];
-  /** The condition `online`. */
+  /** Whether the shared condition `online` holds. */
   readonly isListed: boolean;
   /** Running brokers that belong in the SyncStateSet, and fail the condition `in the SyncStateSet`. */
   readonly outOfSync: readonly string[];
-  /** Why one of these two conditions does not hold. */
+  /** Why the group is not listed or not in sync. */
   readonly missing: readonly string[];
   /** What `missing` is about; absent if it is empty. */
   readonly lacks?: 'route' | 'controller' | 'sync-state-set';
 }
 
-/** Every broker runs, is listed and is in sync. */
+/** Whether every broker is running, listed and in sync. */
 export function isComplete({ stopped, missing }: GroupState): boolean {
   return stopped.length === 0 && missing.length === 0;
 }

@@ -20,20 +20,20 @@ const cut = (from: string, to: string, what = 'blackholed'): TimelineEvent => ({
   what,
 });
 
-/** Epochs of the switches that nobody asked for. */
+/** The epochs of the unexpected failovers in these events. */
 function unasked(...events: readonly TimelineEvent[]): number[] {
   const history = events.map((event, atMs): Timed => Object.assign({}, event, { atMs }));
   return unaskedSwitches(history, group).map(({ masterEpoch }) => masterEpoch);
 }
 
-test('a switch without a fault of the lab is unasked for', () => {
+test('a failover without a relevant fault is unexpected', () => {
   assert.deepEqual(unasked(signal('controller-0', 'started'), record(0, 1), record(1, 2)), [2]);
   assert.deepEqual(unasked(record(0, 1), record(1, 2)), [2]);
   assert.deepEqual(unasked(record(0, 1), signal('broker-a-1'), record(1, 2)), [2]);
   assert.deepEqual(unasked(record(0, 1), cut('broker-a-1', 'namesrv-0'), record(1, 2)), [2]);
 });
 
-test('a fault of the master or of a controller, a cut of its links and an operator explain one switch', () => {
+test("a fault of the master, a controller or their links, or an operator's request, explains one failover", () => {
   assert.deepEqual(unasked(record(0, 1), signal('broker-a-0'), record(1, 2)), []);
   assert.deepEqual(unasked(record(0, 1), signal('controller-0'), record(1, 2)), []);
   assert.deepEqual(unasked(record(0, 1), cut('broker-a-0', 'controller-0'), record(1, 2)), []);
@@ -44,12 +44,12 @@ test('a fault of the master or of a controller, a cut of its links and an operat
   assert.deepEqual(unasked(record(0, 1), signal('broker-a-0'), record(1, 2), record(0, 3)), [3]);
 });
 
-test('a fault that lasts explains every switch until it ends', () => {
+test('a lasting fault explains every failover until it ends', () => {
   const [frozen, thawed] = [signal('broker-a-0', 'SIGSTOP'), signal('broker-a-0', 'SIGCONT')];
   assert.deepEqual(unasked(record(0, 1), frozen, record(1, 2), record(2, 3)), []);
   assert.deepEqual(unasked(record(0, 1), frozen, record(1, 2), thawed, record(2, 3), record(1, 4)), [4]);
 });
 
-test('an older record and the same master for a newer epoch are no switch', () => {
+test('a stale record, or the re-election of the same master, is not a failover', () => {
   assert.deepEqual(unasked(record(0, 1), signal('broker-a-0'), record(1, 2), record(0, 1), record(1, 3)), []);
 });

@@ -7,7 +7,7 @@ import {
   type Timed,
 } from '../run/timeline.ts';
 
-/** Another replica became master, by the record of the controllers. */
+/** A change of master, according to the controllers' records. */
 export interface MasterSwitch {
   readonly group: string;
   readonly from: string;
@@ -17,9 +17,10 @@ export interface MasterSwitch {
 }
 
 /**
- * Switches of a group that nothing the lab did explains: neither a fault of the master, of a link to it or of anything beside
- * the brokers, since the last switch or still lasting, nor a request of an operator.
- * @param history what happened to a cluster, in order
+ * Finds the failovers of a group that the lab did not cause. A failover is explained by an operator's request, or by a
+ * fault of the master, its links or a server outside the group, if that fault is still active or came after the
+ * previous failover.
+ * @param history the cluster's events, in order
  */
 export function unaskedSwitches(history: readonly Timed[], group: string): MasterSwitch[] {
   const lasting = new Set<string>();
@@ -45,7 +46,7 @@ export function unaskedSwitches(history: readonly Timed[], group: string): Maste
   return found;
 }
 
-/** What a fault is about, and whether it lasts until the next event there. */
+/** A key for what an event affects, and whether its effect lasts until the next event with that key. */
 export function faultOf(event: FaultEvent | ProcessEvent | LinkEvent): {
   readonly place: string;
   readonly lasts: boolean;

@@ -7,22 +7,22 @@ import type { Timeline } from '../run/timeline.ts';
 export interface ObservedServer extends ServerIdentity {
   /** `brokerName` of a broker, null for others. */
   readonly group: string | null;
-  /** A broker whose role controllers decide, by its present configuration. */
+  /** Whether this is a broker that is currently configured for controller mode. */
   readonly elected: boolean;
-  /** A broker that copies and is never elected; default: false. */
+  /** Whether this is a broker with `asyncLearner=true`. Default: false. */
   readonly learner?: boolean;
 }
 
 /** The cluster that an observer polls. */
 export interface Observed {
-  /** Every server that there is now, also those that do not run. */
+  /** All current servers, including stopped ones. */
   servers(): readonly ObservedServer[];
-  /** Null while its process does not run, or is paused. */
+  /** Null while the server's process is stopped or paused. */
   pidOf(server: ObservedServer): number | null;
   /** Throws the unexpected exit of a process, if there was one. */
   assertNoUnexpectedExit?(): void;
   readonly addressBook?: AddressBook;
-  /** The account that signs its requests; null: access control is off. */
+  /** The account that signs the observer's requests, or null without access control. */
   readonly account?: Account | null;
   /** Default: plain connections. */
   readonly tls?: ClientTls | null;

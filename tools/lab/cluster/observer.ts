@@ -62,19 +62,21 @@ export class Observer implements AsyncDisposable {
     return this.#observed.servers().filter((server) => server.role === role && this.#observed.pidOf(server) !== null);
   }
 
-  /** The cluster now, as far as `sources` show it. @param topics whose routes the source `routes` has */
+  /**
+   * Takes a snapshot of the cluster from the given sources. @param topics the topics to fetch for the source `routes`
+   */
   async snapshot(sources: readonly Source[], topics: readonly string[] = []): Promise<Snapshot> {
     return await takeSnapshot(this.#observed, this.#poller, sources, topics);
   }
 
-  /** The group in the cluster information of every NameServer that runs. Throws when none does. */
+  /** The group as listed by each running NameServer. Throws if none is running. */
   async listings(group: string): Promise<GroupView[]> {
     return await this.#eachNamesrv(async (namesrv) =>
       listingOf(namesrv.address, (await this.#poller.clusterInfo(namesrv)).brokerAddrTable.get(group)?.brokerAddrs),
     );
   }
 
-  /** The cluster information and the topics of every NameServer that runs. Throws when none does. */
+  /** The cluster information and topics of each running NameServer. Throws if none is running. */
   async registries(): Promise<Registry[]> {
     return await this.#eachNamesrv(async (namesrv) => {
       const [info, topics] = await Promise.all([this.#poller.clusterInfo(namesrv), this.#poller.topics(namesrv)]);
@@ -95,7 +97,7 @@ export class Observer implements AsyncDisposable {
     return await this.#eachNamesrv((namesrv) => this.#poller.route(namesrv, topic));
   }
 
-  /** The master of the group as the first NameServer lists it. Throws while it lists none that belongs here. */
+  /** The group's master according to the first NameServer. Throws `NotYet` if that lists no known replica as master. */
   async master(group: string): Promise<ObservedServer> {
     const [view] = await this.listings(group);
     const master = this.members(group).find(({ address }) => address === view!.master);
@@ -112,14 +114,14 @@ export class Observer implements AsyncDisposable {
   }
 
   /**
-   * Who was master of the group for which epoch, by everybody who claims to know: each controller for itself, also one that is cut
-   * off, and each replica for its own role.
+   * Every reported pair of master and epoch: from each controller separately, even a partitioned one, and from each
+   * replica about itself.
    */
   observations(group: string): MasterObservation[] {
     return this.history.flatMap((event) => observationOf(event, group));
   }
 
-  /** Name of the master that a NameServer listed last in the history; null: none. */
+  /** The name of the master in the most recently polled route, or null. */
   lastListed(group: string): string | null {
     const listing = this.history.findLast(
       (event): event is Timed<RouteEvent> => event.kind === 'route' && event.group === group,
@@ -128,8 +130,8 @@ export class Observer implements AsyncDisposable {
   }
 
   /**
-   * What the controller that leads has on record of the group; undefined when it does not know it. Throws while none leads. Of two
-   * that take themselves for the leader, the one with the newer record counts.
+   * The leading controller's record of a group, or undefined if it has none. Throws `NotYet` if there is no leader. If
+   * two controllers claim to lead, the newer record wins.
    */
   async record(group: string): Promise<ReplicasInfo | undefined> {
     const controllers = this.running('controller');

@@ -19,7 +19,7 @@ export type PollerOptions = Omit<ClientOptions, 'namesrvAddrs' | 'addressBook'>;
 
 /** Every server is polled at least this often, so that the history includes changes that no step waits for. */
 const pollMs = 250;
-/** Longer than a broker takes from one role to the other. */
+/** Longer than a broker takes to switch roles. */
 const changingMs = 5_000;
 
 /** Sends the observer's requests, over connections that faults never cut, and records changes in their responses in the timeline. */
@@ -31,9 +31,9 @@ export class Poller implements AsyncDisposable {
   readonly #requests = new Map<string, SharedRequest<unknown>>();
   /** The last recorded event of each server and group, as JSON. */
   readonly #last = new Map<string, string>();
-  /** The first response of each broker's present process. */
+  /** The first response of each broker's current process. */
   readonly #first = new Map<string, { readonly pid: number | null; readonly masterEpoch: number | null }>();
-  /** The last epoch that each broker had as a slave, and until when it was one. */
+  /** The last epoch that each broker reported as a slave, and when. */
   readonly #copied = new Map<string, { readonly epoch: number | null; readonly untilMs: number }>();
   /** The name of the master that a controller recorded at each address, including addresses that a broker has since left. */
   readonly #mastersByAddress = new Map<string, string>();
@@ -126,7 +126,8 @@ export class Poller implements AsyncDisposable {
     if (masterEpoch === null) this.#copied.set(broker.name, { epoch: lastEpoch, untilMs: Date.now() });
     const pid = this.#observed.pidOf(broker);
     if (this.#first.get(broker.name)?.pid !== pid) this.#first.set(broker.name, { pid, masterEpoch });
-    // A broker that has just started has the role of its file until controllers give it another one: that is no claim.
+    // A broker that has just started reports the role from its configuration until the controllers assign one, so that
+    // is not a claim.
     const isOwn =
       masterEpoch !== this.#first.get(broker.name)!.masterEpoch && !this.#hasJustChanged(broker, masterEpoch);
     if (masterEpoch !== null && isOwn)
@@ -160,7 +161,10 @@ export class Poller implements AsyncDisposable {
     if (server.role === 'broker' && server.elected) await this.epochs(server);
   }
 
-  /** A slave that becomes master has the role a moment before its own epoch begins: the last one is still that of its old master. */
+  /**
+   * A promoted slave reports the master role just before its own epoch begins. Its last epoch is then still the old
+   * master's.
+   */
   #hasJustChanged({ name }: ObservedServer, epoch: number | null): boolean {
     const copied = this.#copied.get(name);
     return (
@@ -193,14 +197,14 @@ export class Poller implements AsyncDisposable {
     return [...new Set(this.#observed.servers().flatMap(({ group }) => group ?? []))];
   }
 
-  /** A master that moves keeps its epoch, and its former address stays on record until it registers again. */
+  /** A master that moves keeps its epoch, and the controllers keep its old address until it registers again. */
   #masterName(group: string, address: string): string {
     const name = this.#nameOf(group, address);
     if (name !== address) this.#mastersByAddress.set(address, name);
     return this.#mastersByAddress.get(address) ?? address;
   }
 
-  /** An address that no broker of the group has is returned as it is. */
+  /** The name of the broker at an address. An unknown address is returned unchanged. */
   #nameOf<A extends string | null>(group: string, address: A): A | string {
     return (
       this.#observed.servers().find((server) => server.group === group && server.address === address)?.name ?? address

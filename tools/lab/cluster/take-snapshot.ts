@@ -12,8 +12,9 @@ import type { Observed, ObservedServer } from './observed.ts';
 import type { Poller } from './poller.ts';
 
 /**
- * Requests only `sources`: whether a server runs is known from its process. A failed request is recorded in `unchecked`.
- * @param topics whose routes the source `routes` has
+ * Requests only `sources`. Whether a server is running is known from its process. A failed request is recorded in
+ * `unchecked`.
+ * @param topics the topics to fetch for the source `routes`
  */
 export async function takeSnapshot(
   observed: Observed,
