@@ -1,4 +1,5 @@
-// Byteman rules that make a JVM obey the orders of failpoint-orders.ts. They use only the JDK, so nothing has to be compiled.
+// Generates Byteman rules that make a JVM obey the order files of `failpoint-orders.ts`. They use only the JDK, so
+// nothing needs compiling.
 import path from 'node:path';
 import { failpointDelayMs, type Order, orderFile, orders, reachedFile } from './failpoint-orders.ts';
 import { type Failpoint, type JavaLocation, locationsIn } from './failpoint.ts';
@@ -6,7 +7,7 @@ import { journalRules } from './flush-journal.ts';
 
 const file = (name: string) => `(new java.io.File(${JSON.stringify(name)}))`;
 
-/** The rules of these points in one release. */
+/** The Byteman script for these failpoints in one release. */
 export function bytemanScript(release: string, folder: string, points: readonly Failpoint[]): string {
   const rules = points.flatMap((point) =>
     locationsIn(release, point).flatMap((location, index) =>
@@ -27,7 +28,8 @@ function body(folder: string, { name }: Failpoint, location: JavaLocation, order
   if (order === 'delay') return `IF ${applies}\nDO ${reached}; delay(${failpointDelayMs})`;
   const failure = location.returns ? `return ${location.returns}` : `throw new ${location.throws}("failpoint ${name}")`;
   if (order === 'fail') return `IF ${applies}\nDO ${reached}; ${failure}`;
-  // Rules have no loops, so the thread waits for the deletion of its order. It checks again after it has begun to watch.
+  // Rules cannot loop, so the thread waits for its order file to be deleted. It checks the file again after it starts
+  // watching, to avoid a race.
   return `BIND events = new java.nio.file.WatchEvent$Kind[] { java.nio.file.StandardWatchEventKinds.ENTRY_DELETE };
   watcher:java.nio.file.WatchService = ${applies} ? java.nio.file.FileSystems.getDefault().newWatchService() : null
 IF watcher != null

@@ -1,4 +1,5 @@
-// Switchlab's own server obeys files in its folder (reference-impl/base/lab-faults.ts). A JVM gets orders at failpoints.
+// Disk faults. Switchlab's own server reacts to files in its folder (`reference-impl/base/lab-faults.ts`), and a JVM to
+// failpoint orders.
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Unsupported } from '../../base/errors.ts';
@@ -12,7 +13,7 @@ type Effect = Pick<Fault, 'isInternal' | 'inject' | 'mend'>;
 
 const ownVariable = 'SWITCHLAB_FAULTS';
 
-/** What Switchlab's own server does while there is a file of that name, with the number in it. */
+/** A fault that Switchlab's own server has while a file with this name exists. The file contains `value`. */
 export function byFile(name: string, value: number): Effect {
   return {
     isInternal: true,
@@ -31,7 +32,10 @@ export function byFile(name: string, value: number): Effect {
   };
 }
 
-/** @param awaits the fault takes effect only when the server next reaches the point */
+/**
+ * A fault for any server: `own` for Switchlab's own, and failpoint orders for a JVM. @param awaits waits until the
+ * server reaches the first failpoint
+ */
 function ofAnyServer(own: Effect, names: readonly string[], order: Order, awaits = false): Effect {
   return {
     isInternal: true,
@@ -64,7 +68,7 @@ export const powerLoss: Effect = {
   mend: ({ process }) => process.start(),
 };
 
-/** Those of these points that a JVM has. Throws `Unsupported` if the lab cannot control its disk. */
+/** The named failpoints that a JVM has. Throws `Unsupported` if the lab cannot control its disk. */
 function pointsOf({ name, env }: FaultyServer, names: readonly string[]): Failpoint[] {
   const folder = env[failpointsVariable];
   if (folder === undefined) throw new Unsupported(`${name} runs without failpoints, which disk faults need.`);

@@ -2,7 +2,10 @@ import { awaitReached, failpointDelayMs, giveOrder, type Order, withdrawOrder } 
 import { type Failpoint, failpoints } from './failpoint.ts';
 import type { Fault } from './faulty-server.ts';
 
-/** Stands for every name of this form, such as `held@append-copied`: the points are data. */
+/**
+ * A placeholder type for names such as `held@append-copied`. The failpoints are loaded at run time, so they cannot be
+ * listed.
+ */
 export type FailpointFaultName = 'action@point';
 
 const actions: Readonly<Record<string, { readonly what: string; readonly how: string; readonly order: Order }>> = {

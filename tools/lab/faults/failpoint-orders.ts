@@ -13,7 +13,7 @@ import type { FaultyServer } from './faulty-server.ts';
 export const orders = ['hold', 'delay', 'fail'] as const;
 export type Order = (typeof orders)[number];
 
-/** Names the folder of orders in the environment of a server. */
+/** The environment variable that tells a server its folder of failpoint orders. */
 export const failpointsVariable = 'SWITCHLAB_FAILPOINTS';
 export const failpointDelayMs = 300;
 /** RocketMQ's slowest periodic task with a failpoint runs every two minutes. */
@@ -27,7 +27,10 @@ export function declarePoints(folder: string, points: readonly Failpoint[]): voi
   for (const { name } of points) mkdirSync(path.join(folder, name), { recursive: true });
 }
 
-/** Does nothing if the order is in force already. Throws `Unsupported` if the server lacks the point. */
+/**
+ * Activates an order at a failpoint, unless it is active already. Throws `Unsupported` if the server lacks the
+ * failpoint.
+ */
 export function giveOrder(server: FaultyServer, point: Failpoint, order: Order): void {
   const folder = server.env[failpointsVariable];
   if (folder === undefined)

@@ -12,7 +12,7 @@ import { faultNamed, faults } from './faults.ts';
 import type { FaultyServer } from './faulty-server.ts';
 import { installFailpoints } from './install-failpoints.ts';
 
-test("the points that claim to be in Switchlab's own server are those that its source has", () => {
+test("the failpoints marked as reference are exactly those in the source of Switchlab's own server", () => {
   const sources = globSync('reference-impl/**/!(*.test).ts', { cwd: projectRoot });
   const called = sources.flatMap((file) =>
     Array.from(
@@ -23,12 +23,12 @@ test("the points that claim to be in Switchlab's own server are those that its s
   assert.deepEqual(new Set(called), new Set(failpoints.filter(({ reference }) => reference).map(({ name }) => name)));
 });
 
-test('only a step that names a point needs failpoints', () => {
+test('only a step that names a failpoint needs failpoints', () => {
   assert.ok(needsFailpoints('2 slaves are held before it appends copied bytes for 100 ms'));
   assert.ok(!needsFailpoints('the master is killed'));
 });
 
-test('a server without failpoints, or without this one, does not support the fault', async (t) => {
+test('a failpoint fault is unsupported if the server has no failpoints, or lacks this one', async (t) => {
   const folder = await dir({ unsafeCleanup: true });
   t.after(() => folder.cleanup());
   const arm = (env: Record<string, string>) => () =>

@@ -1,4 +1,5 @@
-// matrix/failpoints/<name>.yaml: a moment inside a server at which the lab can hold, delay, fail or kill it.
+// Each `matrix/failpoints/<name>.yaml` defines a point in a server's code at which the lab can hold, delay, fail or
+// kill it.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { satisfies, validRange } from 'semver';
@@ -15,21 +16,23 @@ const location = z.strictObject({
   method: text,
   /** Byteman's location within the method. */
   at: text.default('ENTRY'),
-  /** Byteman expression. The point counts only when it is true. */
+  /** A Byteman expression. The failpoint triggers only if it is true. */
   if: text.default('true'),
   /** What the point throws when it fails. A checked exception must be one that the method declares. */
   throws: text.default('java.lang.RuntimeException'),
-  /** Byteman's exceptions bypass the method's own `catch`. Such a method fails by returning this, the result of its handler. */
+  /** The value to return instead of throwing, for methods with their own `catch`, which Byteman's exceptions bypass. */
   returns: text.optional(),
 });
 
 const failpointFile = z.strictObject({
-  /** Completes "the master is held". */
+  /** The phrase that follows "the master is held" in steps. */
   text,
   role: z.enum(roles),
-  /** Switchlab's own server has the same moment, and calls `failpoint` with this name there. */
+  /** Whether Switchlab's own server has this failpoint too, by calling `failpoint` with the same name. */
   reference: z.boolean(),
-  /** Brokers in which traffic reaches it many times a second. Campaigns inject faults only there. */
+  /**
+   * The broker roles in which traffic reaches the failpoint many times a second. Campaigns inject faults only there.
+   */
   frequentIn: z.array(z.enum(['master', 'slave'])).default([]),
   java: z.array(location).min(1),
 });
@@ -43,7 +46,7 @@ export const failpoints: readonly Failpoint[] = globSync('*.yaml', { cwd: folder
   .sort()
   .map((file) => Object.assign(readYaml(path.join(folder, file), failpointFile), { name: path.parse(file).name }));
 
-/** Where a release of RocketMQ has the point; empty if it does not. */
+/** The failpoint's locations in a release of Apache RocketMQ. Empty if the release lacks it. */
 export function locationsIn(release: string, { java }: Failpoint): JavaLocation[] {
   return java.filter(({ releases }) => satisfies(release, releases));
 }

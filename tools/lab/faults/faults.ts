@@ -6,14 +6,17 @@ import { failpointDelayMs, withdrawAllOrders } from './failpoint-orders.ts';
 import type { Fault, FaultyLink, FaultyServer } from './faulty-server.ts';
 
 const latencyMs = 200;
-/** With jitter, each packet takes another time between these, ms. */
+/** The range of each packet's delay under jitter. */
 export const jitterMs = { least: 50, most: 350 };
-/** How long each flush takes on a slow disk, ms. A new master flushes twice, and has to be heard again before `controllerHeartBeatTimeoutMills`. */
+/**
+ * The added time per flush on a slow disk. A new master flushes twice, and must send its next heartbeat within
+ * `controllerHeartBeatTimeoutMills`.
+ */
 export const slowFlushMs = 200;
-/** Longer than any time-out of servers for each other, ms. */
+/** Longer than any timeout between servers. */
 export const clockJumpMs = 60_000;
 
-/** Everything that can happen to a server. Steps, upgrade plans, the API, `cluster` and reports take it from here. */
+/** Every fault that a server can have. Steps, upgrade plans, the API, `cluster` and reports all use this table. */
 const table = {
   killed: {
     what: 'is killed',
@@ -117,7 +120,7 @@ const table = {
 
 export type FaultName = keyof typeof table | FailpointFaultName;
 export const faults: Readonly<Record<FaultName, Fault>> = { ...table, ...failpointFaults };
-/** Without those at failpoints. */
+/** Excludes the faults at failpoints. */
 export const faultNames = Object.keys(table) as FaultName[];
 export const allFaultNames: readonly FaultName[] = [...faultNames, ...failpointFaultNames];
 
@@ -126,13 +129,13 @@ export function hasDiskFault(stepText: string): boolean {
   return /\b(ha(s|ve) a \w+ disk|loses? power)\b/.test(stepText);
 }
 
-/** Ends everything that a server can have, and starts it when it does not run. */
+/** Clears every possible fault of a server, and starts it if it is stopped. */
 export async function mendAll(server: FaultyServer): Promise<void> {
   withdrawAllOrders(server);
   for (const name of faultNames) await faults[name].mend(server);
 }
 
-/** Throws `SetupError` that names those there are. */
+/** Validates a fault's name. Throws a `SetupError` that suggests valid names. */
 export function faultNamed(name: string): FaultName {
   const found = allFaultNames.find((one) => one === name);
   if (found !== undefined) return found;
@@ -141,7 +144,7 @@ export function faultNamed(name: string): FaultName {
   );
 }
 
-/** What somebody else did to a link before stays as it is. */
+/** Applies `cut` to the server's links. Links that already have a fault are left unchanged. */
 async function cutLinks({ name, links }: FaultyServer, cut: (linked: FaultyLink) => Promise<void>): Promise<void> {
   if (links.length === 0)
     throw new Unsupported(`Connections of ${name} are not proxied in this cluster, so they cannot be cut.`);

@@ -3,57 +3,57 @@ import type { Link } from '../network/link.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Role } from '../settings/role.ts';
 
-/** Something that can happen to a server. */
+/** One kind of fault, with how to inject and clear it. */
 export interface Fault {
-  /** As steps and reports say it: "the master is killed". */
+  /** The phrase in steps and reports, such as "is killed". */
   readonly what: string;
-  /** How the lab does it, for lists. */
+  /** A description of the mechanism, for `list faults`. */
   readonly how: string;
-  /** Only Switchlab's own server can have it. */
+  /** Only Switchlab's own server supports the fault. */
   readonly isOwn?: true;
-  /** It shows in no signal and on no link. */
+  /** The fault acts inside the server, and leaves no signal or link event in the timeline. */
   readonly isInternal?: true;
   readonly endsProcess?: boolean;
-  /** Of a fault at a failpoint: gives the order now, so that `inject` can wait for it after a later step. */
+  /** For a failpoint fault: activates the order now, so that `inject` can wait for it after a later step. */
   arm?(server: FaultyServer): void;
-  /** Throws `Unsupported` when a server cannot have it, and `Inconclusive` when it did not take effect. */
+  /** Throws `Unsupported` if the server does not support the fault, and `Inconclusive` if it did not take effect. */
   inject(server: FaultyServer): Promise<void> | void;
-  /** Ends it. A server that had ended serves again when this resolves. */
+  /** Clears the fault. A server that the fault stopped is ready again when this resolves. */
   mend(server: FaultyServer): Promise<void> | void;
 }
 
-/** A server of a running cluster, as faults reach it. */
+/** The view of a running server that faults act on. */
 export interface FaultyServer {
   readonly name: string;
   readonly process: FaultyProcess;
-  /** What its process has in its environment: a server of ours finds there where the lab leaves orders for it. */
+  /** The process's environment, which names the folders where the lab leaves fault files and failpoint orders. */
   readonly env: Readonly<Record<string, string>>;
-  /** Every network path between it and other servers; none where connections are direct. */
+  /** All links between this server and others. Empty if connections are direct. */
   readonly links: readonly FaultyLink[];
 }
 
 export interface FaultyProcess {
-  /** Ends it at once; resolves when it is gone. */
+  /** Kills the process, and resolves when it has exited. */
   kill(): Promise<void>;
-  /** Ends it as operators do. */
+  /** Shuts the process down gracefully. */
   stop(): Promise<void>;
-  /** Stops it in its tracks: its sockets stay open and silent. */
+  /** Suspends the process. Its sockets stay open and silent. */
   pause(): void;
-  /** Nothing for one that is not paused. */
+  /** Does nothing unless the process is paused. */
   resume(): void;
-  /** Starts it with the data that it has; resolves when it serves. Nothing for one that runs. */
+  /** Starts the process with its existing data, and resolves when it is ready. Does nothing if it is running. */
   start(): Promise<void>;
 }
 
 export interface FaultyLink {
   readonly link: Link;
-  /** The server opens the connection; otherwise it accepts it. */
+  /** True if this server opens the connection, false if it accepts it. */
   readonly isOutgoing: boolean;
   /** Role of the server at the other end. */
   readonly peer: Role;
 }
 
-/** A process of the lab in this form. */
+/** Adapts a `LabProcess` to `FaultyProcess`. */
 export function faultyProcess(process: LabProcess, deadlines: Profile['deadlines']): FaultyProcess {
   return {
     kill: () => process.kill(),

@@ -18,7 +18,7 @@ test('a power loss keeps what was flushed last, and the size of each file', asyn
   assert.equal(readFileSync(index!, 'latin1'), 'abcdef');
 });
 
-test('a power loss keeps the durable bytes behind a truncation, and undoes unflushed writes over them', async () => {
+test('a power loss keeps the durable bytes after a truncation point, and undoes unflushed writes over them', async () => {
   await using folder = await temporaryFolder();
   const log = path.join(folder.path, '0'.repeat(20));
   writeFileSync(`${log}.truncated`, 'abcde');

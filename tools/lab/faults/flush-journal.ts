@@ -1,13 +1,14 @@
-// <folder of failpoint orders>/flushed.log   lines of `<position> <file>`: so many bytes of a mapped file are on the disk
-//                                           and lines of `created <file>` and `truncated <file>`
-// <folder of failpoint orders>/<first offset>.truncated   the flushed bytes of a commit log file before its last truncation
+// A journal of what a JVM has flushed, for simulating a power loss. Both files are in the folder of failpoint orders:
+//   flushed.log                `<position> <file>`: this many bytes of a mapped file are on disk;
+//                              also `created <file>` and `truncated <file>`
+//   <first offset>.truncated   the flushed bytes of a commit log file before its last truncation
 //
-// A JVM appends a line when it creates, flushes, loads or truncates a file. The last position of a file counts.
+// The JVM appends a line when it creates, flushes, loads or truncates a file. A file's last position applies.
 import { closeSync, existsSync, openSync, readFileSync, statSync, truncateSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { type Failpoint, locationsIn } from './failpoint.ts';
 
-/** The points in the `flush` methods of the classes of mapped files. */
+/** The failpoints in the `flush` methods of the mapped file classes. */
 export const flushPoints: readonly string[] = ['flush', 'raft-flush'];
 
 export const journalIn = (folder: string): string => path.join(folder, 'flushed.log');
@@ -49,8 +50,9 @@ DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("
 const segmentName = /^\d{20}$/;
 
 /**
- * Discards what the killed JVM had written to its logs and queues and not flushed. RocketMQ truncates a file by moving its positions, so
- * the disk still has the old bytes of a commit log behind the cut. Everything else behind the last flush becomes zeros.
+ * Discards what a killed JVM had written to its logs and queues without flushing. Apache RocketMQ truncates a file only
+ * by moving its positions, so a commit log gets its old bytes back after the truncation point. Everything else after
+ * the last flush becomes zeros.
  */
 export function discardUnflushed(folder: string): void {
   const journal = readFileSync(journalIn(folder), 'utf8');

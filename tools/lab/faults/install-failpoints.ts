@@ -33,9 +33,9 @@ export async function failpointSupport(targets: readonly Target[]): Promise<Fail
 }
 
 /**
- * Writes the files of one process, and returns the environment variables that enable its failpoints. Every JVM reads
+ * Writes one process's failpoint files, and returns the environment variables that enable them. Every JVM reads
  * `JAVA_TOOL_OPTIONS`, whatever script starts it.
- * @param roles of the servers in the process
+ * @param roles the roles of the servers in the process
  */
 export function installFailpoints(
   { agent }: FailpointSupport,

@@ -5,13 +5,13 @@ import { copyTree, filesOfTree } from '../machine/sparse-copy.ts';
 import type { FaultyProcess } from './faulty-server.ts';
 import { removeOwned } from '../machine/ownership.ts';
 
-/** How long the server keeps running while nothing reaches its disk any more, ms. */
+/** How long the server keeps running after its disk has stopped accepting writes. */
 const lastMomentMs = 500;
 
 /**
- * Kills Switchlab's own server so that it finds what a loss of power leaves: its files as they were when its disk took something for the last time.
- * It serves on for a moment after that, without a flush that ends.
- * @param folder all its data; it also finds the lab's orders there
+ * Simulates a power loss of Switchlab's own server: snapshots its files, lets it run briefly with a stalled disk, kills
+ * it, and restores the snapshot.
+ * @param folder the server's data, and the place for its fault files
  */
 export async function losePower(process: FaultyProcess, folder: string): Promise<void> {
   const kept = `${folder}-on-disk`;
@@ -23,7 +23,7 @@ export async function losePower(process: FaultyProcess, folder: string): Promise
   await delay(lastMomentMs);
   await process.kill();
   for (const { name } of await filesOfTree(folder)) if (!names.includes(name)) rmSync(path.join(folder, name));
-  // Into the same files: a log in new ones would look as if it had been copied from another broker.
+  // Restore into the same files. With new inodes, the audit would conclude that the log was copied from another broker.
   await copyTree(names.map((name) => [path.join(kept, name), path.join(folder, name)]));
   removeOwned(kept, 'private');
 }
