@@ -10,28 +10,28 @@ import { until } from '../../base/waiting/until.ts';
 import { markOf } from './launch.ts';
 import { type ClusterName, nameOption, readLocalCluster, type LocalCluster, clusterFolder } from './state.ts';
 
-// `up` holds the lock of the cluster's folder while it works. A cluster that is marked as starting, and whose folder nobody holds,
-// was left by an `up` that was killed.
+// `cluster up` locks the cluster's folder while it works. A cluster that is marked as starting but is not locked was
+// left by an `up` that was killed.
 
-/** How long killed servers may take to be gone. */
+/** How long killed servers may take to exit. */
 const killedDeadlineMs = 10_000;
 
-/** A start that has not come to its end. */
+/** The state of a `cluster up` that has not completed. */
 export interface UnfinishedStart {
-  /** False: `up` was killed. */
+  /** False if `up` was killed. */
   readonly inProgress: boolean;
   /** Processes that were not started. */
   readonly missing: readonly string[];
 }
 
 /**
- * Makes the empty folder of a cluster and holds it until disposal; what a killed `up` left there is ended and removed. Throws
- * `SetupError` while a cluster of that name is up or starting.
+ * Creates a cluster's empty folder and locks it until disposal. Servers and files left by a killed `up` are removed.
+ * Throws `SetupError` if a cluster of that name is running or starting.
  */
 export async function claimClusterFolder(name: ClusterName, say: (line: string) => void): Promise<AsyncDisposable> {
   const folder = clusterFolder(name);
   mkdirSync(path.dirname(folder), { recursive: true });
-  // With access control it has secrets.
+  // Mode 0700, because with access control the folder contains secrets.
   const isNew = mkdirSync(folder, { recursive: true, mode: 0o700 }) !== undefined;
   const lock = await lockFolder(folder).catch((thrown: unknown) => {
     throw thrown instanceof SwitchlabError && thrown.code === 'STORE_LOCKED' ? taken(name) : thrown;
@@ -57,7 +57,7 @@ export async function unfinishedStart(name: ClusterName, cluster: LocalCluster):
   return { inProgress: (await folderHolder(clusterFolder(name))) !== null, missing };
 }
 
-/** Kills the servers of a cluster, also those that its file does not name, and returns how many there were. */
+/** Kills a cluster's servers, including any that its state file does not list, and returns their number. */
 export async function killServersOf(name: ClusterName): Promise<number> {
   const found = killMarked(markOf(name));
   const left = () => killMarked(markOf(name));

@@ -3,13 +3,16 @@ import { isAlive, startOf } from '../machine/process-registry.ts';
 import { within } from '../../base/waiting/within.ts';
 import type { LocalProcess } from './state.ts';
 
-/** Whether the process that was started, or what it left of its group, still runs; never another one with its number. */
+/** Whether the recorded process, or any member of its process group, is still running. A reused pid does not count. */
 export function isStillAlive(process: Pick<LocalProcess, 'pid' | 'start'>): boolean {
-  // While members of a group live, no other process is given the number of their first one.
+  // A pid is not reused while members of its process group are alive.
   return isAlive(process) || (startOf(process.pid) === null && isGroupRunning(process.pid));
 }
 
-/** Ends processes as their targets want it, and by SIGKILL what still runs after `stopMs`. Returns who had to be killed. */
+/**
+ * Stops processes with their targets' stop signals, and kills those still running after `stopMs`. Returns the killed
+ * ones.
+ */
 export async function endAll(processes: readonly LocalProcess[], stopMs: number): Promise<LocalProcess[]> {
   const living = processes.filter(isStillAlive);
   for (const { pid, signals } of living) {
@@ -18,7 +21,7 @@ export async function endAll(processes: readonly LocalProcess[], stopMs: number)
     // A paused process handles no other signal until it is resumed.
     signalGroup(pid, 'SIGCONT');
   }
-  // Processes that are late are killed below.
+  // Ignore the timeout: the remaining processes are killed below.
   await within(Promise.all(living.map(({ pid }) => groupEnd(pid))), stopMs).catch(() => undefined);
   const stubborn = living.filter(isStillAlive);
   for (const { pid } of stubborn) signalGroup(pid, 'SIGKILL');
@@ -30,6 +33,6 @@ function signalFirst(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
   } catch (thrown) {
-    if ((thrown as NodeJS.ErrnoException).code !== 'ESRCH') throw thrown; // ESRCH: it ended between the check and the signal
+    if ((thrown as NodeJS.ErrnoException).code !== 'ESRCH') throw thrown; // ESRCH: the process exited after the check
   }
 }

@@ -20,7 +20,10 @@ import {
 } from './state.ts';
 import { groupsOf, serversOf } from './status.ts';
 
-/** Does something of the table of faults to a server. Throws `SetupError` when it does not run, `Unsupported` when it cannot have that. */
+/**
+ * Injects a fault into a server of a local cluster. Throws `SetupError` if it is not running, and `Unsupported` if it
+ * cannot have the fault.
+ */
 export async function hitServer(name: ClusterName, process: LocalProcess, fault: FaultName): Promise<void> {
   if (!isStillAlive(process)) {
     if (fault === 'killed') return;
@@ -29,12 +32,12 @@ export async function hitServer(name: ClusterName, process: LocalProcess, fault:
   await faults[fault].inject(faultyServer(name, process));
 }
 
-/** Ends whatever was done to a server, and starts it when it does not run. Resolves when it serves. */
+/** Clears a server's faults and starts it if it is stopped. Resolves when it is ready. */
 export async function clearServerFaults(name: ClusterName, server: string, deadlineMs: number): Promise<void> {
   await mendAll(faultyServer(name, processOf(readLocalCluster(name)!, server), deadlineMs));
 }
 
-/** Its connections are direct: nothing can be done to them. */
+/** A local cluster's connections are direct, so the server has no links to break. */
 function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): FaultyServer {
   const { stopMs } = readLocalCluster(name)!;
   return {
@@ -54,7 +57,7 @@ function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): Fa
   };
 }
 
-/** Resumes a frozen process, or starts one that has ended, with its data. Resolves when it serves. */
+/** Resumes a paused process, or restarts a stopped one with its data. Resolves when it is ready. */
 async function startServer(name: ClusterName, server: string, deadlineMs: number): Promise<void> {
   const started = await withLock(clusterFolder(name), async () => {
     const cluster = readLocalCluster(name)!;
@@ -84,8 +87,8 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
 }
 
 /**
- * The process of a server, by its name or `master`. Throws `SetupError` that names those there are.
- * @param group whose master, where there are several
+ * Finds a server's process by the server's name or by `master`. Otherwise throws a `SetupError` that lists the names.
+ * @param group selects the master if there are several groups
  */
 export async function serverNamed(cluster: LocalCluster, server: string, group?: string): Promise<LocalProcess> {
   if (server !== 'master') return processOf(cluster, server);

@@ -7,12 +7,12 @@ import { startOf } from '../machine/process-registry.ts';
 import { SetupError } from '../../base/errors.ts';
 import { type ClusterName, type Launch, clusterFolder, type LocalProcess } from './state.ts';
 
-/** By which the processes of a local cluster are found when its file does not name them. */
+/** The environment mark that identifies a local cluster's processes, even if its state file does not list them. */
 export function markOf(name: ClusterName): string {
   return clusterFolder(name);
 }
 
-/** In a session of its own, writing to its own log: nothing ties it to this process. Throws `SetupError`. */
+/** Starts a process in its own session with its own log, so that it outlives this one. Throws `SetupError`. */
 export function launchAlone(
   { name, logFile, launch }: Pick<LocalProcess, 'name' | 'logFile'> & { readonly launch: Launch },
   cluster: ClusterName,
@@ -26,12 +26,12 @@ export function launchAlone(
     stdio: ['ignore', log, log],
   });
   closeSync(log);
-  // That it could not be started is told by what is missing below.
+  // A spawn failure is detected below, by the missing pid.
   child.on('error', () => undefined);
   child.unref();
   const start = child.pid === undefined ? null : startOf(child.pid);
   if (child.pid === undefined || start === null) {
-    // Nobody would know of what it left.
+    // Kill the process group, since nothing would record its remaining members.
     if (child.pid !== undefined) signalGroup(child.pid, 'SIGKILL');
     throw new SetupError(`${name}: ${launch.command} could not be started, or exited immediately.`);
   }

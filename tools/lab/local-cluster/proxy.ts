@@ -17,7 +17,7 @@ export const proxyName = 'proxy-0';
 
 const version = '5.3.3';
 
-/** What `--proxy` opens, for whoever starts it. */
+/** The warning printed for `--proxy`. */
 export const proxyWarning =
   "The Proxy's two ports are open to your network: it listens on all addresses, and no setting changes that.";
 
@@ -27,10 +27,10 @@ const javaOptions = [
   '-XX:+UseSerialGC',
   '-XX:TieredStopAtLevel=1',
   '-Xshare:auto',
-  // Java 8 has no modules.
+  // Java 8 does not know the module options below.
   '-XX:+IgnoreUnrecognizedVMOptions',
   '--add-opens=java.base/java.lang=ALL-UNNAMED',
-  // It makes a certificate for itself, for clients that want TLS.
+  // The Proxy needs this to generate a self-signed certificate for TLS clients.
   '--add-exports=java.base/sun.security.x509=ALL-UNNAMED',
 ];
 
@@ -41,9 +41,9 @@ export async function installProxy(): Promise<string> {
 }
 
 /**
- * Starts the Proxy in front of brokers that serve.
- * @param lib as `installProxy` returns it
- * @param folder of the cluster
+ * Starts the Proxy in front of running brokers.
+ * @param lib the result of `installProxy`
+ * @param folder the cluster's folder
  */
 export async function launchProxy(
   name: ClusterName,
@@ -56,7 +56,7 @@ export async function launchProxy(
   const home = path.join(folder, process);
   const logs = path.join(folder, 'logs');
   const [configFile, hosts, logback] = [`${process}.json`, 'hosts', 'logback.xml'].map((file) => path.join(home, file));
-  // People know its ports by heart: 8080 for remoting, 8081 for gRPC.
+  // The unnamed cluster uses the default ports: 8080 for remoting and 8081 for gRPC.
   const own = name === null ? wellKnownPorts(8_080) : ports;
   const [remotingListenPort, grpcServerPort] = [await own.reserve(), await own.reserve()];
   mkdirSync(home, { recursive: true });
@@ -84,7 +84,7 @@ export async function launchProxy(
   return {
     name: process,
     ...launchAlone({ name: process, logFile, launch }, name),
-    // It keeps nothing, and a clean end would take it half a minute.
+    // The Proxy is stateless, and a clean shutdown would take half a minute.
     signals: { stop: 'SIGKILL', stopReaches: 'first' },
     logFile,
     configFile: configFile!,
@@ -99,7 +99,7 @@ interface ProxyPorts {
   readonly grpcServerPort: number;
 }
 
-/** Topics and brokers are looked for in the cluster of this name: with another one the Proxy ends at once. */
+/** The Proxy's configuration. Its cluster name must be that of the brokers, or it exits at once. */
 function proxyConfig(processes: readonly PlannedProcess[], account: Account | null, ports: ProxyPorts): string {
   const broker = processes.find(({ role }) => role === 'broker');
   if (broker === undefined) throw new SetupError('--proxy needs a cluster with brokers.');
@@ -113,7 +113,7 @@ function proxyConfig(processes: readonly PlannedProcess[], account: Account | nu
     namesrvAddr: namesrvs.map(addressOf).join(';'),
     localServeAddr: '127.0.0.1',
     rocketmqMQClientNum: 1,
-    // So soon it sends clients to a new master; by itself after 20 s.
+    // Refresh routes every second instead of every 20 s, so that clients find a new master quickly.
     topicRouteServiceCacheRefreshSeconds: 1,
     ...ports,
     ...(account === null ? {} : { innerClientAuthenticationCredentials: JSON.stringify(account) }),

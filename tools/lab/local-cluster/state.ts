@@ -9,30 +9,30 @@ import { removeOwned } from '../machine/ownership.ts';
 import { stateRoot } from '../../base/paths/own-folders.ts';
 import type { ServerIdentity } from '../../model/cluster/server.ts';
 
-/** Something that a process of a local cluster serves. */
+/** One server in a process of a local cluster. */
 export interface LocalServer extends ServerIdentity<Role | 'proxy'> {
   readonly name: string;
   readonly role: Role | 'proxy';
   /** `host:port`, on loopback. */
   readonly address: string;
-  /** Of a broker: the name of its group, and whether controllers elect its master. */
+  /** For a broker: its group's name, and whether the group is in controller mode. */
   readonly group: { readonly name: string; readonly elected: boolean } | null;
 }
 
 export interface LocalProcess {
   readonly name: string;
-  /** Of the first process of a group of its own. */
+  /** The pid of the leader of the process's own process group. */
   readonly pid: number;
-  /** With the pid it names one process for ever: see `process-registry.ts`. */
+  /** The start time, which together with the pid identifies the process uniquely. See `process-registry.ts`. */
   readonly start: string;
-  /** Null: SIGTERM to the first. */
+  /** Null means SIGTERM to the group's leader. */
   readonly signals: Signals | null;
   readonly logFile: string;
   readonly configFile: string;
-  /** Asked for a sign of life, in the way of its target. */
+  /** How to check that the process is ready: by a request, or only by connecting. */
   readonly probe: 'answer' | 'connect';
   readonly servers: readonly LocalServer[];
-  /** How it is started again; absent in what 61d322f wrote. */
+  /** The command for a restart. Absent in state files of early versions. */
   readonly launch?: Launch;
 }
 
@@ -49,22 +49,22 @@ export interface LocalCluster {
   readonly topology: readonly string[];
   readonly target: string;
   readonly profile: string;
-  /** When, as ISO text. */
+  /** The start time, in ISO 8601. */
   readonly since: string;
-  /** How long a process may take to end, ms. */
+  /** How long a process may take to stop. */
   readonly stopMs: number;
-  /** Those that were started so far. */
+  /** The processes started so far. */
   readonly processes: readonly LocalProcess[];
-  /** Present until `up` has finished: the names of all processes that it is to start, as far as it knows them. */
+  /** Present until `up` has finished: the names of all processes that it plans to start. */
   readonly starting?: readonly string[];
 }
 
-/** Null: the one without a name. */
+/** Null is the unnamed default cluster. */
 export type ClusterName = string | null;
 
 const nameForm = /^[A-Za-z0-9][\w.-]{0,63}$/;
 
-/** The folder of a local cluster of this user, with its state, its logs and the homes of its processes. */
+/** The folder of one of the user's local clusters, with its state, logs and the processes' working folders. */
 export function clusterFolder(name: ClusterName = null): string {
   if (name === null) return path.join(stateRoot(), 'cluster');
   if (!nameForm.test(name))
@@ -74,22 +74,22 @@ export function clusterFolder(name: ClusterName = null): string {
 
 const stateFile = (name: ClusterName) => path.join(clusterFolder(name), 'cluster.json');
 
-/** What follows a command about that cluster. */
+/** The `--name` option that selects this cluster in a command, or ''. */
 export function nameOption(name: ClusterName): string {
   return name === null ? '' : ` --name ${name}`;
 }
 
-/** Of all that stand, without a name first. */
+/** The names of all existing local clusters, the unnamed one first. */
 export function localClusterNames(): ClusterName[] {
   const named = existsSync(path.join(stateRoot(), 'clusters')) ? readdirSync(path.join(stateRoot(), 'clusters')) : [];
   return [...(existsSync(clusterFolder(null)) ? [null] : []), ...named.sort()];
 }
 
-/** Null when no cluster of that name stands. Throws `SetupError` when its file cannot be read. */
+/** Returns null if no cluster has that name. Throws `SetupError` if its state file cannot be read. */
 export function readLocalCluster(name: ClusterName = null): LocalCluster | null {
   if (!existsSync(clusterFolder(name))) return null;
   const file = stateFile(name);
-  // Whoever claimed the folder may have been killed before it started anything.
+  // `up` may have been killed after it created the folder and before it wrote the file.
   if (!existsSync(file))
     return {
       topology: [],
@@ -110,7 +110,7 @@ export function readLocalCluster(name: ClusterName = null): LocalCluster | null 
   }
 }
 
-/** Complete or as before, whenever this process is killed. */
+/** Writes the state file atomically. */
 export function writeLocalCluster(name: ClusterName, cluster: LocalCluster): void {
   const scratch = `${stateFile(name)}.new`;
   writeFileSync(scratch, `${JSON.stringify(cluster, null, 1)}\n`);

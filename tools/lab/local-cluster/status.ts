@@ -9,7 +9,7 @@ import { isStillAlive } from './end-processes.ts';
 import type { LocalCluster, LocalProcess, LocalServer } from './state.ts';
 import type { ServerIdentity } from '../../model/cluster/server.ts';
 
-/** One server of a local cluster as it is now. */
+/** The current status of one server of a local cluster. */
 export interface ServerStatus extends ServerIdentity<LocalServer['role']> {
   readonly name: string;
   readonly role: LocalServer['role'];
@@ -17,18 +17,18 @@ export interface ServerStatus extends ServerIdentity<LocalServer['role']> {
   readonly process: string;
   readonly pid: number;
   readonly alive: boolean;
-  /** It answers. */
+  /** Whether the server passes its readiness probe. */
   readonly ready: boolean;
 }
 
 const answerMs = 1_000;
 
-/** A client of HTTP/2 that says hello with empty settings: a server of gRPC answers with its own. */
+/** The HTTP/2 connection preface with empty settings. A gRPC server responds with its own settings. */
 const http2Hello = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0', 'latin1');
 
 const questionFor = (role: LocalServer['role']) => (role === 'proxy' ? http2Hello : questions[role]);
 
-/** Of every server, in the order of the topology. */
+/** The status of every server, in the order of the topology. */
 export async function serversOf({ processes }: Pick<LocalCluster, 'processes'>): Promise<ServerStatus[]> {
   const statuses = processes.flatMap((process) =>
     process.servers.map(async (server) => await serverStatus(process, server)),
@@ -44,7 +44,7 @@ async function serverStatus(process: LocalProcess, { name, role, address }: Loca
   return { name, role, address, process: process.name, pid: process.pid, alive, ready };
 }
 
-/** Of every broker group. */
+/** The state of every broker group. */
 export async function groupsOf(cluster: LocalCluster): Promise<GroupState[]> {
   await using observer = new Observer(observed(cluster), { release: 'new', log: silentLog });
   const groups = new Set(cluster.processes.flatMap(({ servers }) => servers.flatMap(({ group }) => group?.name ?? [])));

@@ -33,30 +33,30 @@ import type { FailpointSupport } from '../faults/install-failpoints.ts';
 import { claimClusterFolder } from './claim.ts';
 
 export interface UpOptions {
-  /** With a name it takes free ports, without one those that RocketMQ takes by itself. */
+  /** A named cluster gets free ports. The unnamed one gets Apache RocketMQ's default ports. */
   readonly name: ClusterName;
   /** Files below `configs/topologies`, each with a part of the cluster or all of it. */
   readonly topology: readonly string[];
-  /** As a user wrote it. */
+  /** The target in command-line syntax. */
   readonly target: string;
-  /** Prepared. */
+  /** Must be prepared already. */
   readonly targets: Targets;
   readonly profile: Profile;
   readonly failpoints?: FailpointSupport;
-  /** Jars of the Proxy that shall stand in front of it; null: none shall. */
+  /** The folder with the jars of Apache RocketMQ's Proxy, or null to start no Proxy. */
   readonly proxy: string | null;
   readonly interrupted: AbortSignal;
   readonly say: (line: string) => void;
 }
 
-/** A JVM boots, and learns from the brokers, whatever the profile. */
+/** Independent of the profile, because the Proxy always has to boot a JVM and query the brokers. */
 const proxyReadyMs = 60_000;
 const noLinks = 'a cluster started with `cluster up` has no proxies on its links.';
 
 /**
- * Starts a cluster that keeps running when this process has ended. Resolves when every process serves and every group is complete.
- * Interrupted or failed, it ends what it started and removes what it made, except the logs of a failure. Throws `SetupError` while another one stands,
- * `ProcessExit`, `ConditionFailure`.
+ * Starts a cluster that outlives this process, and resolves when every process is ready and every group is complete. If
+ * interrupted or failed, it stops the processes and removes their files, except the logs of a failure. Throws
+ * `SetupError` if the cluster already exists, or `ProcessExit` or `ConditionFailure`.
  */
 export async function standUp(options: UpOptions): Promise<LocalCluster> {
   const { name, topology, target, targets, profile, proxy, interrupted } = options;
