@@ -1,9 +1,8 @@
 import { systemErrorText } from '../../base/system-errors.ts';
 
 /**
- * Whoever reads the output may stop, as `head` does after its lines. From now on that is no error: what is written then is lost,
- * and the work runs to completion. It also continues when the output is a file on a full disk, but that is reported, and the exit
- * code is 3.
+ * Keeps the process running if its output is closed, as by `head`. Later output is lost. It also keeps running if the
+ * output is a file on a full disk, but reports that and exits with code 3.
  */
 export function outliveReaders(): void {
   let isReported = false;
@@ -18,7 +17,7 @@ export function outliveReaders(): void {
       isReported = true;
       console.error(text);
       process.on('exit', (code) => {
-        // An interruption keeps its code.
+        // Keep the exit code of a signal.
         if (code < 128) process.exitCode = 3;
       });
     });

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
-/** Text of a file that may be of any size, from that byte on and at most so many bytes. */
+/** Reads at most `bytesMax` bytes from offset `start`, as text. The file may be of any size. */
 export function textFrom(file: string, start: number, bytesMax: number): string {
   const bytes = Buffer.alloc(Math.max(0, Math.min(statSync(file).size - start, bytesMax)));
   const descriptor = openSync(file, 'r');
@@ -11,7 +11,7 @@ export function textFrom(file: string, start: number, bytesMax: number): string 
   }
 }
 
-/** Its last so many bytes, all of it when it is shorter. */
+/** Reads the last `bytesMax` bytes of a file, or all of a shorter one. */
 export function endOfFile(file: string, bytesMax: number): string {
   return textFrom(file, Math.max(0, statSync(file).size - bytesMax), bytesMax);
 }

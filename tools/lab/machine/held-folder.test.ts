@@ -40,7 +40,7 @@ const rehearsal = {
   'broker-a.log': 'started',
 };
 
-/** What versions without a marker wrote. */
+/** Results as written by versions without a marker file. */
 const unmarked: Record<string, Files> = {
   conformance: {
     'report.json': report,
@@ -59,7 +59,7 @@ const unmarked: Record<string, Files> = {
 };
 
 for (const [command, files] of Object.entries(unmarked))
-  test(`the results of ${command} are replaced without a marker too, unless a file was added`, async () => {
+  test(`unmarked results of ${command} are replaced, unless the user added a file`, async () => {
     await using parent = await temporaryFolder();
     const added = ['NOTES.txt', 'prod.conf', 'out.log', 'scenarios/s/notes.md', 'store/commitlog/0', 'record.md'];
     for (const [i, name] of added.entries()) {
@@ -89,7 +89,7 @@ test("a user's folder is refused, even if its files have the names of results", 
   }
 });
 
-test('a file that was added after a run is noticed whatever its name', async () => {
+test('a file added after a run prevents replacement, whatever its name', async () => {
   await using parent = await temporaryFolder();
   for (const [i, name] of ['new-conf/mine.conf', 'scenarios/s/mine.log', 'verdict.json'].entries()) {
     const folder = path.join(parent.path, `${i}`);
@@ -101,13 +101,13 @@ test('a file that was added after a run is noticed whatever its name', async () 
   }
 });
 
-test('the progress of a follow is kept', async () => {
+test('a folder with the progress of a follow command is not replaced', async () => {
   await using parent = await temporaryFolder();
   await run(parent.path, { ...rehearsal, 'steps.json': '{}', 'progress.json': '{}' });
   await assertRefused(parent.path, /holds the progress of a `follow`/);
 });
 
-test('results that are an input are kept, also when a link leads to them', async () => {
+test('results that are an input of the command are kept, even through a symlink', async () => {
   await using parent = await temporaryFolder();
   const [folder, link] = [path.join(parent.path, 'run'), path.join(parent.path, 'link')];
   await run(folder, { 'new-conf/a.conf': 'x' });
@@ -118,7 +118,7 @@ test('results that are an input are kept, also when a link leads to them', async
   assert.ok(!existsSync(path.join(folder, 'new-conf')));
 });
 
-test("a link among the results is the user's", async () => {
+test("a symlink among the results counts as the user's file", async () => {
   await using parent = await temporaryFolder();
   const folder = path.join(parent.path, 'run');
   put(folder, { 'report.json': report });
@@ -126,7 +126,7 @@ test("a link among the results is the user's", async () => {
   await assertRefused(folder, /holds settings\.json, which/);
 });
 
-test('a folder that is in use is neither given out again nor emptied, nor is the one around it', async () => {
+test('a folder in use cannot be taken or emptied, nor can its parent', async () => {
   await using parent = await temporaryFolder();
   const folder = path.join(parent.path, 'a/b');
   const inUse = new RegExp(`is in use by process ${process.pid}\\. Wait`);
@@ -140,7 +140,7 @@ test('a folder that is in use is neither given out again nor emptied, nor is the
   assert.ok(!existsSync(folder));
 });
 
-test('a campaign goes on beside the notes of its user, but not in the results of another command', async () => {
+test("a campaign resumes next to the user's notes, but not in another command's results", async () => {
   await using parent = await temporaryFolder();
   const [campaign, other] = [path.join(parent.path, 'campaign'), path.join(parent.path, 'other')];
   put(campaign, { ...unmarked.campaign, 'NOTES.txt': 'mine' });

@@ -17,8 +17,8 @@ const otherName = 'Nothing was changed: choose another --name or --output.';
 export interface HeldFolder extends AsyncDisposable {
   readonly path: string;
   /**
-   * Deletes the results of the former run. Throws `SetupError`, and deletes nothing, if an input is among them.
-   * @param kept names of entries that stay
+   * Deletes the results of the previous run. Throws `SetupError`, and deletes nothing, if an input is among them.
+   * @param kept the names of entries to keep
    */
   empty(inputs?: readonly string[], kept?: readonly string[]): void;
 }
@@ -34,7 +34,7 @@ export async function holdResults(folder: string, inputs: readonly string[] = []
     const holder = isFolder(real) ? await find(real) : null;
     if (holder !== null) throw inUse(folder, holder);
   };
-  // The files of a run in progress come and go, so its lock is asked for before they are examined.
+  // Check the lock first, because the files of a run in progress keep changing.
   await refuseIfUsed(folderHolder);
   assertOwned(real, { results: folder, inputs }, otherName);
   await refuseIfUsed(userOf);
@@ -43,7 +43,7 @@ export async function holdResults(folder: string, inputs: readonly string[] = []
   return {
     path: folder,
     empty(moreInputs = [], kept = []) {
-      // Entries that stay were written since the folder was taken.
+      // The kept entries were written after the folder was taken, so record them as Switchlab's.
       if (kept.length > 0) record();
       emptyOwned(real, { results: folder, inputs: moreInputs }, [lockFile, markerFile, ...kept], otherName);
       writeMarker(real, null);
@@ -52,7 +52,8 @@ export async function holdResults(folder: string, inputs: readonly string[] = []
       try {
         record();
       } catch {
-        // The disk is full or the folder is gone. Without the list, the next run goes by names and contents.
+        // The disk is full or the folder is gone. Without the list, the next run recognizes results by names and
+        // contents.
       }
       await lock.release();
     },
@@ -60,8 +61,8 @@ export async function holdResults(folder: string, inputs: readonly string[] = []
 }
 
 /**
- * Creates or takes over the folder of a campaign, which is added to and never emptied: the user may keep other files in it. Throws
- * `SetupError` if another process uses it, or it has files and is not that of a campaign.
+ * Creates or locks the folder of a campaign. It is only added to and never emptied, so the user may keep other files in
+ * it. Throws `SetupError` if another process uses it, or if it has files but is not a campaign's.
  */
 export async function holdCampaign(folder: string): Promise<AsyncDisposable> {
   const real = realPath(folder);
@@ -82,7 +83,7 @@ export async function userOf(folder: string): Promise<string | null> {
   return null;
 }
 
-/** The marker comes first: a folder with only a lock file could be anyone's. */
+/** Writes the marker before locking, because a folder with only a lock file could belong to another program. */
 async function lockMarked(folder: string): Promise<FolderLock> {
   mkdirSync(folder, { recursive: true });
   if (readMarker(folder) === null) writeMarker(folder, null);

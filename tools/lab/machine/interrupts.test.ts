@@ -9,8 +9,8 @@ import { withTimeLimit } from './interrupts.ts';
 setFlagsFromString('--expose-gc');
 const gc = runInNewContext('gc') as () => void;
 
-test('a time limit counts although garbage is collected before anybody looks', async (t) => {
-  // Time limits keep no process alive.
+test('a time limit still fires after a garbage collection', async (t) => {
+  // Keep the process alive, because the timers of time limits are unreferenced.
   const alive = setInterval(() => undefined, 1000);
   t.after(() => clearInterval(alive));
   const stop = withTimeLimit(new AbortController().signal, 1);
@@ -20,7 +20,7 @@ test('a time limit counts although garbage is collected before anybody looks', a
   assert.ok(stop.aborted);
 });
 
-test('an interruption comes before the time limit, also one that came before it was set', () => {
+test('an interruption aborts before the time limit, even if it came before the limit was set', () => {
   const interrupted = new AbortController();
   const stop = withTimeLimit(interrupted.signal, 60_000);
   assert.ok(!stop.aborted);

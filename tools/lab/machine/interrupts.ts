@@ -3,13 +3,13 @@ import { constants } from 'node:os';
 const interrupting = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Aborts, with the signal's name as reason, when this process is asked to end. Asked again it continues winding down: a
- * terminal tells every process of a job, and the start script passes on what it was told.
+ * Returns a signal that aborts when this process is asked to stop, with the OS signal's name as reason. Repeated
+ * signals are ignored, because both the terminal and the start script deliver them.
  */
 export function interruption(): AbortSignal {
   const controller = new AbortController();
   for (const name of interrupting) process.on(name, () => controller.abort(name));
-  // The start script holds a channel to this process, which closes when it is killed; to wait for that is no reason to stay.
+  // The IPC channel closes if the start script is killed. Unref it, so that it does not keep this process alive.
   process.once('disconnect', () => controller.abort('SIGHUP'));
   process.channel?.unref();
   if (process.channel === undefined && process.env.npm_command !== undefined) watchShell(controller);
@@ -18,7 +18,10 @@ export function interruption(): AbortSignal {
 
 const shellPollMs = 500;
 
-/** npm starts a program by a shell, which a signal ends without a word to the program: that gets another parent then. */
+/**
+ * npm runs programs through a shell, which a signal can kill without passing it on. Detect that by the change of the
+ * parent pid.
+ */
 function watchShell(controller: AbortController): void {
   const shell = process.ppid;
   const look = () => {
@@ -28,8 +31,8 @@ function watchShell(controller: AbortController): void {
 }
 
 /**
- * Aborts with the signal, or after so long. `AbortSignal.any` with `AbortSignal.timeout` would not do: it forgets a time-out that is
- * collected before somebody looks.
+ * Aborts with `signal` or after `limitMs`. `AbortSignal.any` with `AbortSignal.timeout` is unreliable: the timeout can
+ * be garbage collected before it fires.
  */
 export function withTimeLimit(signal: AbortSignal, limitMs: number): AbortSignal {
   const controller = new AbortController();
@@ -40,7 +43,7 @@ export function withTimeLimit(signal: AbortSignal, limitMs: number): AbortSignal
   return controller.signal;
 }
 
-/** What work comes to, unless the signal aborts first: then it rejects, whatever the work still does. */
+/** Awaits `work`, but rejects if the signal aborts first. The work is not cancelled. */
 export async function untilAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   const over = Promise.withResolvers<never>();
   const end = () => over.reject(signal.reason instanceof Error ? signal.reason : new Error(String(signal.reason)));
@@ -53,12 +56,12 @@ export async function untilAborted<T>(work: Promise<T>, signal: AbortSignal): Pr
   }
 }
 
-/** Exit code of a shell for a run that a signal ended. */
+/** The shell's exit code for a process stopped by this signal. */
 export function interruptedCode(signal: AbortSignal): number {
   return 128 + constants.signals[signal.reason as NodeJS.Signals];
 }
 
-/** For a program that starts processes itself: asked to end, it exits at once, and what it started ends with it. */
+/** Exits at once on an interruption. For programs whose child processes stop when they exit. */
 export function exitWhenInterrupted(): void {
   const signal = interruption();
   signal.addEventListener('abort', () => process.exit(interruptedCode(signal)), { once: true });

@@ -1,6 +1,6 @@
 import { pidsWithVariable } from './process-stat.ts';
 
-/** Environment variable by which processes know their run: whoever is started inherits it, and so do those that it starts. */
+/** The environment variable that marks a process with its run. All descendants inherit it. */
 export const runVariable = 'SWITCHLAB_RUN';
 
 /** Kills every process that was started by a run, and returns how many there were. */
@@ -14,6 +14,6 @@ function kill(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // ESRCH: it ended between the look and the signal
+    // ESRCH: the process exited after the scan.
   }
 }

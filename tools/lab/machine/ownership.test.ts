@@ -7,7 +7,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from './folders.ts';
 import { createScratch, removeOwned } from './ownership.ts';
 
-test('a private delete stays within the scratch folders of this process, also through a link', async (t) => {
+test('a private delete cannot leave the scratch folders of this process, even through a symlink', async (t) => {
   const users = mkdtempSync(path.join(tmpdir(), 'users-'));
   t.after(() => rmSync(users, { recursive: true }));
   mkdirSync(path.join(users, 'store'));

@@ -13,11 +13,17 @@ import { foreignEntry } from './results-contents.ts';
 
 /** The evidence that a path is Switchlab's to delete. */
 export type Proof =
-  /** It lies in a scratch folder that this process created, in Switchlab's cache or state folder, or in the build output. */
+  /**
+   * The path is in a scratch folder that this process created, in Switchlab's cache or state folder, or in the build
+   * output.
+   */
   | 'private'
-  /** It lies in this result folder, which holds none of the command's inputs, and a run wrote every file at or below it. */
+  /**
+   * The path is in this result folder, which holds none of the command's inputs, and a run wrote every file at or below
+   * it.
+   */
   | { readonly results: string; readonly inputs?: readonly string[] }
-  /** It lies in a folder that the user gave `convert` to write to, and `convert` has checked or recorded that it is its own. */
+  /** The path is in the output folder of `convert`, which has checked or recorded that it owns that folder. */
   | { readonly conversion: string };
 
 /** Real paths of the scratch folders of this thread. */
@@ -48,13 +54,16 @@ export function removeOwned(target: string, proof: Proof): void {
   rmSync(target, { recursive: true, force: true });
 }
 
-/** The same without blocking, for trees that can be large. */
+/** An asynchronous `removeOwned`, for large trees. */
 export async function removeOwnedAsync(target: string, proof: Proof): Promise<void> {
   assertOwned(target, proof);
   await rm(target, { recursive: true, force: true });
 }
 
-/** Deletes the entries of a folder but for those named. It is checked as a whole first, so that a refusal deletes nothing. */
+/**
+ * Deletes a folder's entries except those in `kept`. The whole folder is checked first, so that a refusal deletes
+ * nothing.
+ */
 export function emptyOwned(folder: string, proof: Proof, kept: readonly string[], remedy?: string): void {
   assertOwned(folder, proof, remedy);
   for (const name of readdirSync(folder))
@@ -69,7 +78,7 @@ export function createScratch(folder: string): void {
   registerScratch(folder);
 }
 
-/** For a folder that this process has just created, or that its parent created and has handed over. */
+/** Registers as scratch a folder that this process has just created, or that its parent created and handed over. */
 export function registerScratch(folder: string): Disposable {
   const real = realPath(folder);
   scratchFolders.add(real);
@@ -84,7 +93,8 @@ export function assertOwned(target: string, proof: Proof, remedy = 'It was left 
 
 function isPrivate(target: string): boolean {
   const fixed = [cacheRoot(), stateRoot(), path.join(projectRoot, '.cache'), path.join(projectRoot, 'dist')];
-  // Users move parts of a cache to another disk with a link. Scratch folders hold copies of their files, whose links lead out.
+  // Do not resolve symlinks in these roots, since users may link parts of a cache to another disk. Do resolve them in
+  // scratch folders, whose copies of users' files can link outside.
   if (fixed.some((root) => isWithin(path.resolve(target), path.resolve(root)))) return true;
   const real = realPathOfEntry(target);
   return [...scratchFolders, ...fixed.map(realPath)].some((root) => isWithin(real, root));

@@ -5,19 +5,19 @@ import { test } from 'node:test';
 import { Worker } from 'node:worker_threads';
 import { clusterPorts, reserveBrokerPort, reservePort, slotSize } from './ports.ts';
 
-test('no port is given twice, and none from the range of outgoing connections', async () => {
+test('no port is reserved twice, and none is in the ephemeral range', async () => {
   const ports = await Promise.all(Array.from({ length: 50 }, reservePort));
   assert.equal(new Set(ports).size, ports.length);
   assert.ok(ports.every((port) => port >= 10_000 && port < 30_000));
 });
 
-test('a broker port brings its VIP channel port and its HA port', async () => {
+test('reserving a broker port also reserves its VIP channel port and its HA port', async () => {
   const ports = await Promise.all(Array.from({ length: 10 }, reserveBrokerPort));
   const all = ports.flatMap((port) => [port - 2, port, port + 1]);
   assert.equal(new Set(all).size, all.length);
 });
 
-test('another worker of this process gets its ports from elsewhere', async () => {
+test('each worker thread gets its ports from a different slot', async () => {
   const module = JSON.stringify(new URL('ports.ts', import.meta.url).href);
   const program = `import(${module}).then(async ({ reservePort }) => {
     require('node:worker_threads').parentPort.postMessage(await reservePort());
@@ -33,7 +33,7 @@ test('another worker of this process gets its ports from elsewhere', async () =>
   }
 });
 
-test('a port in use is passed over', async () => {
+test('a port in use is skipped', async () => {
   const next = (await reservePort()) + 1;
   const server = createServer().listen(next, '127.0.0.1');
   await once(server, 'listening');
@@ -41,7 +41,7 @@ test('a port in use is passed over', async () => {
   server.close();
 });
 
-test('a cluster that needs more ports than a slot has gets none twice', async () => {
+test('a cluster that needs more ports than one slot gets no port twice', async () => {
   const ports = clusterPorts();
   const brokers = await Promise.all(Array.from({ length: slotSize / 4 + 10 }, () => ports.reserveBroker()));
   const others = await Promise.all(Array.from({ length: slotSize / 2 }, () => ports.reserve()));

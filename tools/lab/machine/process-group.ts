@@ -3,31 +3,33 @@ import { everyProcessStat } from './process-stat.ts';
 
 const pollMs = 20;
 
-/** Sends a signal to every process of a group; nothing when none is left. */
+/** Sends a signal to every process of a process group. Does nothing if the group is empty. */
 export function signalGroup(group: number, name: NodeJS.Signals): void {
   try {
     process.kill(-group, name);
   } catch (thrown) {
-    if ((thrown as NodeJS.ErrnoException).code !== 'ESRCH') throw thrown; // ESRCH: all of them have ended
+    if ((thrown as NodeJS.ErrnoException).code !== 'ESRCH') throw thrown; // ESRCH: every process of the group has exited
   }
 }
 
-/** Resolves when no process of the group runs any more. Unbounded: the caller has a deadline, and SIGKILL ends them. */
+/**
+ * Resolves when every process of the group has exited. There is no timeout: the caller has a deadline and then sends
+ * SIGKILL.
+ */
 export async function groupEnd(group: number): Promise<void> {
   while (isGroupRunning(group)) await delay(pollMs);
 }
 
-/** Whether a process of the group runs. */
 export function isGroupRunning(group: number): boolean {
   try {
     process.kill(-group, 0);
   } catch {
-    return false; // ESRCH: all of them have ended
+    return false; // ESRCH: every process of the group has exited
   }
   return !onlyDead(group);
 }
 
-/** A dead process that nobody has waited for still counts as a member. */
+/** Whether the group holds only zombies, which `kill` still counts as members. */
 function onlyDead(group: number): boolean {
   const members = everyProcessStat().filter((stat) => stat.group === group);
   return members.length > 0 && members.every(({ state }) => state === 'Z' || state === 'X');

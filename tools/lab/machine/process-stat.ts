@@ -4,7 +4,7 @@ import { everyPsStat, everyPsVariable, type ProcessStat, psStat } from './ps.ts'
 /** Linux counts CPU time for user space in hundredths of a second (USER_HZ), whatever the kernel's own tick is. */
 const ticksPerSecond = 100;
 
-/** macOS has no /proc: there `ps` tells the same. SWITCHLAB_PROC=ps asks it on Linux too. */
+/** macOS has no /proc, so `ps` is used there. SWITCHLAB_PROC=ps selects `ps` on Linux too. */
 const hasProc = process.env.SWITCHLAB_PROC !== 'ps' && existsSync('/proc/self/stat');
 
 /** Null when there is no such process. */
@@ -14,7 +14,7 @@ export function processStat(pid: number | string): ProcessStat | null {
   try {
     stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
   } catch {
-    return null; // ENOENT, ESRCH: it has ended
+    return null; // ENOENT, ESRCH: the process has exited
   }
   // The second field is the command in brackets and may contain spaces; the third follows the last bracket.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -27,7 +27,7 @@ export function processStat(pid: number | string): ProcessStat | null {
   };
 }
 
-/** Of every process on this machine that can be seen. */
+/** The status of every visible process on this machine. */
 export function everyProcessStat(): ProcessStat[] {
   return hasProc ? pids().flatMap((pid) => processStat(pid) ?? []) : everyPsStat();
 }
@@ -39,7 +39,7 @@ export function pidsWithVariable(name: string, value: string): number[] {
     try {
       return readFileSync(`/proc/${pid}/environ`, 'latin1').split('\0').includes(`${name}=${value}`);
     } catch {
-      return false; // EACCES: another user's; ENOENT: it has ended
+      return false; // EACCES: another user's process. ENOENT: the process has exited
     }
   });
 }

@@ -1,18 +1,18 @@
 import { spawnSync } from 'node:child_process';
 
-/** What the system tells of a process. */
+/** The status of a process, from /proc or `ps`. */
 export interface ProcessStat {
-  /** One letter: `Z` has ended and was not waited for, `T` is stopped. */
+  /** One letter, such as `Z` for a zombie or `T` for a stopped process. */
   readonly state: string;
   /** Process group. */
   readonly group: number;
-  /** When it started, as text without spaces or dashes: with it a pid names one process for ever. */
+  /** The start time, as text without spaces or dashes. Together with the pid it identifies a process uniquely. */
   readonly start: string;
-  /** In user space and in the kernel, since its start. */
+  /** User and system CPU time since the process started. */
   readonly cpuSeconds: number;
 }
 
-// `ps` as macOS and Linux both have it. `lstart` is five words, such as `Sun Dec 20 22:17:20 2026`.
+// These `ps` columns exist on both macOS and Linux. `lstart` is five words, such as `Sun Dec 20 22:17:20 2026`.
 const columns = ['pgid=', 'stat=', 'lstart=', 'time='].flatMap((column) => ['-o', column]);
 
 /** Null when there is no such process. */
@@ -24,7 +24,10 @@ export function everyPsStat(): ProcessStat[] {
   return ps(['-A', ...columns]).map(parse);
 }
 
-/** Processes whose environment, which follows their command line, has this variable with this value. */
+/**
+ * The pids of the processes whose environment has this variable with this value. `ps` prints the environment after the
+ * command line.
+ */
 export function everyPsVariable(name: string, value: string): number[] {
   const withEnvironment = process.platform === 'darwin' ? ['-A', '-E', '-ww'] : ['axeww'];
   return ps([...withEnvironment, '-o', 'pid=', '-o', 'command='])
@@ -33,7 +36,7 @@ export function everyPsVariable(name: string, value: string): number[] {
 }
 
 function ps(args: readonly string[]): string[] {
-  // Words and times must not depend on where the user lives.
+  // The output must not depend on the user's locale or time zone.
   const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' };
   const { stdout, error } = spawnSync('ps', args, { env, encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 });
   if (error) throw new Error(`ps cannot be started, and this system has no /proc: ${error.message}`, { cause: error });
@@ -49,7 +52,7 @@ function parse(line: string): ProcessStat {
   return { state: state![0]!, group: Number(group), start: String(start), cpuSeconds: secondsOf(rest[5]!) };
 }
 
-/** `[[days-]hours:]minutes:seconds`, on macOS with hundredths. */
+/** Parses `[[days-]hours:]minutes:seconds`. On macOS the seconds have two decimals. */
 function secondsOf(time: string): number {
   const [clock, days = '0'] = time.split('-').reverse();
   return clock!.split(':').reduce((sum, part) => sum * 60 + Number(part), 0) + Number(days) * 86_400;

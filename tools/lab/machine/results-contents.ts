@@ -15,22 +15,22 @@ export function filesBelow(folder: string): string[] {
 }
 
 /**
- * The first entry of a folder that Switchlab cannot show that it wrote, null when there is none. In a folder that is not one of
- * results that is any entry but result folders: `--name a/b` makes such a parent.
+ * Returns the first entry of a folder that Switchlab cannot prove it wrote, or null. If the folder is not a result
+ * folder, every entry except result folders is foreign. `--name a/b` creates such a parent folder.
  * @param folder a real path
  * @param part only entries at or below this path count
  */
 export function foreignEntry(folder: string, part = folder): string | null {
   if (!isResultFolder(folder)) return foreignEntryOfParent(folder, part);
   const listed = readMarker(folder)?.files ?? null;
-  /** Subfolders that hold runs with names of their own, and were checked as such. */
+  /** Subfolders that were already checked as the result folders of other runs. */
   const otherRuns = new Set<string>();
   for (const { name, entry } of entriesBelow(folder, '')) {
     const file = path.join(folder, name);
     const [top] = name.split('/') as [string];
     if (!isWithin(file, part) || otherRuns.has(top) || isMetadata(name)) continue;
     if (entry.isFile() && (name === markerFile || name === 'lock')) continue;
-    // Only the homes of a rehearsal's servers contain links.
+    // Only the home folders of a rehearsal's servers contain symbolic links.
     const isPlain = entry.isFile() || /^site-\d+\//.test(name);
     if (isPlain && isResultName(name) && (listed?.has(name) ?? looksLikeResult(folder, name))) continue;
     if (top === name || foreignEntry(path.join(folder, top), part) !== null) return file;

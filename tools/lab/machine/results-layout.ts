@@ -8,13 +8,16 @@ import { markerFile } from './results-marker.ts';
 
 const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})$`);
 
-/** A run of a matrix, a campaign or a bisection, or the second run of failed scenarios: it has the layout of a run itself. */
+/**
+ * The subfolder of one run of a matrix, campaign or bisection, or of the rerun of failed scenarios. It has the same
+ * layout as a top-level run.
+ */
 const nestedRun = /^(?:(?:\d+-[\w.-]+|run-\w+|[\w.-]+-seed-\d+|again)\/)+/;
 
-/** A server that is given new settings rewrites its configuration file, and leaves these beside it. */
+/** A server leaves files with these suffixes when it rewrites its configuration file. */
 const backupSuffix = /(?<=\.conf)\.(?:bak|tmp)$/;
 
-/** Left by file managers in any folder that was opened; they hold nothing of the user's. */
+/** File managers create these files in any folder they open. They hold no user data. */
 const metadata = /(?:^|\/)(?:\.DS_Store|Thumbs\.db)$/;
 
 const fixedNames = anyOf(
@@ -26,13 +29,13 @@ const fixedNames = anyOf(
   /played\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
 );
 
-/** Named after servers, hosts and scenarios. */
+/** Files that are named after servers, hosts and scenarios. */
 const variableNames = anyOf(
   /[^/]+\.(?:conf|log)/,
   /(?:scenarios|hosts|new-conf|new-controllers|site-\d+|[^/]+-logs)\/.+/,
 );
 
-/** Those of them that count as ours by name alone, when there is no list of files. */
+/** The subset of `variableNames` that is accepted by name alone when the marker lists no files. */
 const typicalNames = anyOf(
   /scenarios\/.+\.(?:conf|log|json|jsonl|ndjson)/,
   /scenarios\/.+\/(?:hosts|logback\.xml|mqadmin-[^/]+\.txt|(?:stock-client|mqadmin|[^/]+-logs)\/.+)/,
@@ -43,7 +46,9 @@ const typicalNames = anyOf(
 
 const page = /^<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport"[^]*<\/title><style>/;
 
-/** How files begin that only Switchlab writes like this. One of them identifies a result folder that has no marker. */
+/**
+ * The first bytes of files that only Switchlab writes. Any one of them identifies a result folder that has no marker.
+ */
 const signatures: Readonly<Record<string, RegExp>> = {
   'report.json': /^\{\s*"schema": ?\d+,\s*"run":/,
   'matrix.json': /^\{\s*"schema": ?\d+,\s*"run":/,
@@ -56,7 +61,7 @@ const signatures: Readonly<Record<string, RegExp>> = {
   'outcome.txt': /\nTo go on:\n/,
 };
 
-/** Also for common names, which other programs use too. */
+/** `signatures`, plus the first bytes of files with common names that other programs also use. */
 const beginnings: Readonly<Record<string, RegExp>> = {
   ...signatures,
   'report.html': /^<!doctype html>\n<html lang="en"><head>.*Content-Security-Policy/,
@@ -68,7 +73,7 @@ const temporaryHome = /\/(?:site-\d+|switchlab-\d+-\w+)\//;
 
 const beginningBytes = 16 * 1024;
 
-/** Whether a run can have written a file of this name, relative to its folder. */
+/** Whether a run could have written a file with this name, relative to the run's folder. */
 export function isResultName(name: string): boolean {
   const original = name.replace(backupSuffix, '');
   return [original, original.replace(nestedRun, '')].some((own) => fixedNames.test(own) || variableNames.test(own));
@@ -78,7 +83,9 @@ export function isMetadata(name: string): boolean {
   return metadata.test(name);
 }
 
-/** Whether a file of a result folder is ours by its name and content, for folders without a list of their files. */
+/**
+ * Whether Switchlab wrote a file, based on its name and content. Used for result folders whose marker lists no files.
+ */
 export function looksLikeResult(folder: string, name: string): boolean {
   if (backupSuffix.test(name)) return looksLikeResult(folder, name.replace(backupSuffix, ''));
   const file = path.join(folder, name);
@@ -89,7 +96,7 @@ export function looksLikeResult(folder: string, name: string): boolean {
   const [stem, extension] = [file.replace(/\.\w+$/, ''), path.extname(file)];
   if (/^hosts\/[^/]+\.(?:md|html)$/.test(own)) return page.test(beginningOf(`${stem}.html`));
   if (own.includes('/') || !['.conf', '.log'].includes(extension)) return false;
-  // A server's configuration and log: the lab gives every server a temporary home.
+  // A server's configuration or log is recognized by the temporary home folder that the lab gives every server.
 
   return temporaryHome.test(beginningOf(`${stem}.conf`)) || isEmpty(file);
 }
@@ -98,7 +105,7 @@ export function looksLikeResult(folder: string, name: string): boolean {
 export function isUnmarkedResultFolder(folder: string): boolean {
   if (Object.entries(signatures).some(([name, begins]) => begins.test(beginningOf(path.join(folder, name)))))
     return true;
-  // Runs that ended before they wrote any of those.
+  // The run may have exited before it wrote a file with a signature.
   const names = readdirSync(folder);
   const begins = (name: string) => beginningOf(path.join(folder, name));
   const controllers = names.includes('new-controllers') ? subfoldersOf(path.join(folder, 'new-controllers')) : [];
@@ -112,7 +119,7 @@ export function isUnmarkedResultFolder(folder: string): boolean {
   );
 }
 
-/** Whether a result folder is that of a campaign, or of a run that wrote nothing. */
+/** Whether a result folder belongs to a campaign, or to a run that wrote nothing. */
 export function isCampaignFolder(folder: string): boolean {
   const names = readdirSync(folder);
   const isOfCampaign = (name: string) => /^(?:played\.ndjson|outcome\.txt|run-\w+\.feature)$/.test(name);
@@ -131,7 +138,7 @@ function subfoldersOf(folder: string): string[] {
   return lstatSync(folder).isDirectory() ? readdirSync(folder) : [];
 }
 
-/** Empty for anything but a regular file. */
+/** The first bytes of a regular file. Empty for anything else. */
 function beginningOf(file: string): string {
   return existsSync(file) && lstatSync(file).isFile() ? textFrom(file, 0, beginningBytes) : '';
 }

@@ -3,7 +3,8 @@ import path from 'node:path';
 
 // <result folder>/.switchlab-results.json: { "version": 1, "files": null | ["report.json", "scenarios/…", …] }
 //
-// It is written before anything else, with null. When the run ends, `files` lists what the folder holds, relative to it.
+// The marker is written first, with `files: null`. When the run ends, `files` lists the folder's contents as relative
+// paths.
 
 export const markerFile = '.switchlab-results.json';
 
@@ -12,7 +13,7 @@ export interface Marker {
   readonly files: ReadonlySet<string> | null;
 }
 
-/** Null when the folder has none. */
+/** Null if the folder has no marker. */
 export function readMarker(folder: string): Marker | null {
   try {
     const marker = JSON.parse(readFileSync(path.join(folder, markerFile), 'utf8')) as { files?: unknown } | null;

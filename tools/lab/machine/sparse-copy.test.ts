@@ -9,7 +9,7 @@ import { copyTree, dataRuns, filesOfTree } from './sparse-copy.ts';
 const mebibyte = 1024 * 1024;
 const onDisk = (file: string) => statSync(file).blocks * 512;
 
-test('runs of data are whole blocks, and neighbours are one run', () => {
+test('data ranges consist of whole blocks, and adjacent blocks are merged', () => {
   const bytes = Buffer.alloc(5 * 4096 + 10);
   bytes[4096] = 1;
   bytes[3 * 4096 - 1] = 1;
@@ -21,9 +21,9 @@ test('runs of data are whole blocks, and neighbours are one run', () => {
   assert.deepEqual(dataRuns(Buffer.alloc(9000)), []);
 });
 
-// Holes of the larger one are not read.
+// The larger size has enough holes to be copied with `cp`.
 for (const size of [16, 64].map((count) => count * mebibyte))
-  test(`a copy of ${size} bytes has the same bytes, size and time, and its holes take nothing`, async () => {
+  test(`a copy of a sparse file of ${size} bytes keeps its content, size, modification time and holes`, async () => {
     await using folder = await temporaryFolder();
     const [from, to] = [path.join(folder.path, 'from'), path.join(folder.path, 'deep/down/to')];
     const data = randomBytes(3 * mebibyte + 123);
@@ -42,7 +42,7 @@ for (const size of [16, 64].map((count) => count * mebibyte))
     );
   });
 
-test('a log that is nearly all hole is not read part by part', { skip: process.platform !== 'linux' }, async () => {
+test('a mostly sparse file is not read chunk by chunk', { skip: process.platform !== 'linux' }, async () => {
   await using folder = await temporaryFolder();
   const from = path.join(folder.path, 'from');
   writeFileSync(from, 'a message');
@@ -52,7 +52,7 @@ test('a log that is nearly all hole is not read part by part', { skip: process.p
   assert.deepEqual(seen, [1024 * mebibyte]);
 });
 
-test('a link is followed: what is written to the copy never reaches the original', async () => {
+test('symbolic links are followed, so writing to the copy never changes the source', async () => {
   await using folder = await temporaryFolder();
   const at = (...parts: string[]) => path.join(folder.path, ...parts);
   for (const name of ['elsewhere', 'store']) mkdirSync(at(name));
@@ -72,7 +72,7 @@ test('a link is followed: what is written to the copy never reaches the original
   await assert.rejects(filesOfTree(at('store')), /store\/again is a symbolic link to a folder that contains it/);
 });
 
-test('copying ends when it is told to', async () => {
+test('an abort signal stops the copy', async () => {
   await using folder = await temporaryFolder();
   const from = path.join(folder.path, 'from');
   writeFileSync(from, randomBytes(8 * mebibyte));

@@ -3,34 +3,34 @@ import { copyFile, type FileHandle, mkdir, open, readdir, realpath, stat, utimes
 import path from 'node:path';
 import { execa } from 'execa';
 
-/** A file that is reached from a folder, also through links. */
+/** A file below a folder, possibly reached through symbolic links. */
 export interface TreeFile {
-  /** Path below the folder. */
+  /** The path relative to the folder. */
   readonly name: string;
   readonly bytes: number;
-  /** What it takes on the disk: holes take nothing. */
+  /** The allocated size, which excludes holes. */
   readonly bytesOnDisk: number;
 }
 
 export interface CopyOptions {
-  /** Told after each part, with the bytes of the file that were dealt with since. */
+  /** Called after each chunk with the number of bytes processed since the previous call. */
   readonly onBytes?: (bytes: number) => void;
-  /** Ends the copying; what is there by then stays. */
+  /** Aborts the copy. Data that was already copied is not removed. */
   readonly signal?: AbortSignal;
 }
 
-/** Parts of a file are read at a time; no file is in memory as a whole. */
+/** Files are read in chunks of this size, never as a whole. */
 const partBytes = 1024 * 1024;
-/** Holes are of whole blocks of the file system. */
+/** Holes consist of whole file system blocks. */
 const blockBytes = 4096;
 const zeros = Buffer.alloc(blockBytes);
 const statBlockBytes = 512;
-/** To read so many zeros takes longer than to start a program. */
+/** From this many bytes of holes on, starting `cp` is faster than reading the zeros. */
 const holesLeast = 32 * partBytes;
 
 /**
- * Files of a folder and of folders below it. Links are followed: a copy of a link would lead back to what it is a copy of.
- * Throws when a link leads nowhere, or to a folder around it.
+ * Lists the files of a folder recursively. Symbolic links are followed, because a copied link would point back to the
+ * source. Throws on a dangling or cyclic link.
  */
 export async function filesOfTree(folder: string, name = '', around: readonly string[] = []): Promise<TreeFile[]> {
   const here = path.join(folder, name);
@@ -47,8 +47,8 @@ export async function filesOfTree(folder: string, name = '', around: readonly st
 }
 
 /**
- * Copies files with their times, which retention goes by. Blocks are shared where the file system can do that; elsewhere what
- * is zero stays a hole. Files of the same name are replaced.
+ * Copies files and keeps their timestamps, on which message retention depends. Uses reflinks if the file system
+ * supports them, and otherwise writes zero blocks as holes. Existing files are overwritten.
  */
 export async function copyTree(
   files: readonly (readonly [source: string, target: string])[],
@@ -72,16 +72,19 @@ async function clone(source: string, target: string): Promise<boolean> {
     await copyFile(source, target, constants.COPYFILE_FICLONE_FORCE);
     return true;
   } catch {
-    return false; // The file system cannot; if something else was wrong, the copy that follows says what.
+    return false; // No reflink support. Any other error is reported by the fallback copy.
   }
 }
 
-/** Node cannot ask where holes are, and would read a gigabyte of zeros for each log: GNU's `cp` can. False: nothing was copied. */
+/**
+ * Copies a large sparse file with GNU `cp`. Node cannot locate holes and would read a gigabyte of zeros per commit log
+ * file. Returns false if nothing was copied.
+ */
 async function copyPastHoles(source: string, target: string, signal: AbortSignal | undefined): Promise<boolean> {
   const { size, blocks } = await stat(source);
   if (size - blocks * statBlockBytes < holesLeast) return false;
   const options = { reject: false, ...(signal === undefined ? {} : { cancelSignal: signal }) };
-  // Another `cp`, or none; if something else was wrong, the copy that follows says what.
+  // This fails if `cp` is missing or not GNU's. Any other error is reported by the fallback copy.
   return !(await execa('cp', ['--sparse=always', '--', source, target], options)).failed;
 }
 
@@ -108,13 +111,13 @@ async function copyData(
   await output.truncate(at);
 }
 
-/** A write to a disk that is about to be full writes a part; the next one says so. */
+/** A write to a nearly full disk can be partial. The next write then reports the error. */
 async function writeAll(output: FileHandle, bytes: Buffer, position: number): Promise<void> {
   for (let done = 0; done < bytes.length; )
     done += (await output.write(bytes, done, bytes.length - done, position + done)).bytesWritten;
 }
 
-/** Where there is something else than blocks of zeros, in order: start and end of each run. */
+/** The start and end of each range of blocks that are not all zeros, in order. */
 export function dataRuns(bytes: Buffer): [start: number, end: number][] {
   const runs: [number, number][] = [];
   for (let at = 0; at < bytes.length; at += blockBytes) {

@@ -14,12 +14,12 @@ export async function spawnServer(request: SpawnRequest): Promise<Child> {
 }
 
 async function spawnDirectly({ name, command, args, env, cwd, logFile, detached }: SpawnRequest): Promise<Child> {
-  // The child writes to the file itself, not through a pipe of this process: its log survives the runner.
-  // execa takes every descriptor; its types know the first ten.
+  // The child writes directly to the file instead of a pipe, so that its log survives a crash of the runner. execa
+  // accepts any descriptor, but its types only allow 0 to 9.
   const log = openSync(logFile, 'a') as 3;
   try {
     const outputs = { stdin: 'ignore', stdout: log, stderr: log, buffer: false } as const;
-    // A Java broker takes about 10 s to end; execa would kill it after 5.
+    // A Java broker takes about 10 s to shut down, and execa would kill it after 5 s.
     const ending = { detached, cleanup: !detached, forceKillAfterDelay: false } as const;
     const child = execa(command, args, { cwd, env, extendEnv: false, ...outputs, ...ending, reject: false });
     if (child.pid === undefined) throw new Inconclusive(`${name}: ${(await child).shortMessage}`);

@@ -1,4 +1,4 @@
-// The process behind `Spawner`. It imports nothing of ours, to stay small.
+// The helper process of `Spawner`. It imports no project module, to keep its memory small.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { SpawnerReply, SpawnRequest } from './spawner.ts';
@@ -30,7 +30,7 @@ process.on('message', ({ id, request }: { id: number; request: SpawnRequest }) =
     reply({ id, kind: 'failed', reason: String(thrown) });
   }
 });
-// Signals to the terminal's job are for the runner, whose end closes the channel.
+// Ignore signals to the terminal's foreground job. The runner handles them, and its exit closes the IPC channel.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
 process.on('disconnect', () => {
   for (const child of children) child.kill('SIGKILL');

@@ -7,10 +7,10 @@ export interface SpawnRequest {
   readonly name: string;
   readonly command: string;
   readonly args: readonly string[];
-  /** The whole environment. */
+  /** The complete environment. Nothing is inherited. */
   readonly env: NodeJS.ProcessEnv;
   readonly cwd: string;
-  /** Standard output and standard error are appended to it. */
+  /** Standard output and standard error are appended to this file. */
   readonly logFile: string;
   /** The process gets a process group of its own. */
   readonly detached: boolean;
@@ -68,13 +68,13 @@ export class Spawner {
       try {
         if (pid !== null) process.kill(pid, signal);
       } catch {
-        // ESRCH: the news of its exit is on the way.
+        // ESRCH: the process has exited, and the exit event is still pending.
       }
     };
     this.#listeners.set(id, (reply) => {
       if (reply.kind === 'started') return started.resolve({ pid: (pid = reply.pid), exited: exited.promise, kill });
       if (reply.kind === 'failed') {
-        // Without the spawner nobody would notice its exit.
+        // Without the spawner, the exit of the child could not be detected.
         kill('SIGKILL');
         started.reject(new Inconclusive(`${request.name}: ${reply.reason}`));
       }

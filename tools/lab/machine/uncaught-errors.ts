@@ -1,6 +1,6 @@
 import { systemErrorText } from '../../base/system-errors.ts';
 
-/** From now on a full disk or a missing permission that no caller handles ends the process with one sentence and exit code 3. */
+/** Installs a handler that turns an uncaught full-disk or permission error into a one-line message and exit code 3. */
 export function exitOnSystemErrors(): void {
   process.on('uncaughtExceptionMonitor', (thrown) => {
     const text = systemErrorText(thrown);

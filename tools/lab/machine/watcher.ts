@@ -9,20 +9,19 @@ import { assertOwned } from './ownership.ts';
 const program = path.join(import.meta.dirname, `watcher-program${moduleExtension}`);
 
 /**
- * Starts a small process that outlives this one by a moment. However this one ends, by SIGKILL too, it then ends everything
- * that was started from here and removes the scratch folders. Call it before anything is started; disposal has the same done at once,
- * and resolves when it is.
+ * Starts a small cleanup process. When this process exits, even by SIGKILL, the watcher kills all its descendants and
+ * removes the scratch folders. Call this before starting any process. Disposal triggers the cleanup and waits for it.
  */
 export function startWatcher(folders: readonly string[]): AsyncDisposable {
   for (const folder of folders) assertOwned(folder, 'private');
   const run = `${process.pid}-${Date.now()}`;
   const environment = process.env;
   const watcher = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program, run, ...folders], {
-    // A session of its own: what ends all processes of a terminal's job leaves it alone.
+    // In its own session, the watcher does not receive signals sent to the terminal's job.
     detached: true,
-    // This process alone holds the other end of its standard input, which closes with it.
+    // Only this process holds the write end of the pipe, so the pipe closes when this process exits.
     stdio: ['pipe', 'ignore', 'ignore'],
-    // It must outlive the end of a run around this one, too.
+    // Clear the run marker, so that the watcher of an enclosing run does not kill this one.
     env: { ...environment, [runVariable]: '' },
   });
   const ended = once(watcher, 'exit');
@@ -38,8 +37,8 @@ export function startWatcher(folders: readonly string[]): AsyncDisposable {
 }
 
 /**
- * From now on everything temporary, homes and stores of processes too, lies in a folder that a watcher removes, however this
- * process ends. Call it before anything is started.
+ * Points TMPDIR, and with it the homes and stores of all servers, to a folder that a watcher removes however this
+ * process exits. Call this before starting any process.
  */
 export async function watchedScratch(): Promise<AsyncDisposable> {
   const { path: folder } = await temporaryFolder();
