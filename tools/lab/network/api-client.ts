@@ -2,7 +2,10 @@ import { Toxiproxy } from 'toxiproxy-node-client';
 
 const loopback = '127.0.0.1';
 
-/** Client of a link server on loopback, which a proxy of the user (`HTTP_PROXY`) could not reach. */
+/**
+ * Creates a client for a link server on loopback. It bypasses the user's `HTTP_PROXY`, which could not reach that
+ * address.
+ */
 export function apiAt(url: string): Toxiproxy {
   const direct = (process.env.no_proxy ?? process.env.NO_PROXY ?? '').split(/[,\s]+/).filter((host) => host !== '');
   if (!direct.includes(loopback)) process.env.no_proxy = [...direct, loopback].join(',');

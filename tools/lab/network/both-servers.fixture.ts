@@ -6,8 +6,8 @@ import { findToxiproxy } from './toxiproxy-binary.ts';
 const hasToxiproxy = 'command' in (await findToxiproxy());
 
 /**
- * Registers the same tests for the built-in link server and, where there is one, for Toxiproxy: what they do must not differ.
- * @param tests is given the address of the API, to be asked for when a hook or test runs
+ * Registers the same tests for the built-in link server and, if available, for Toxiproxy. Both must behave the same.
+ * @param tests receives a getter for the API address, which is valid only inside a hook or test
  */
 export function onBothServers(what: string, tests: (url: () => string) => void): void {
   void describe(what, { concurrency: true }, () => {

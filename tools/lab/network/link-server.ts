@@ -10,19 +10,22 @@ import { unnoted } from '../run/timeline.ts';
 import { apiAt } from './api-client.ts';
 import { findToxiproxy, howToGetToxiproxy } from './toxiproxy-binary.ts';
 
-/** Every connection between servers of the lab goes through it. */
+/** The proxy server that carries every connection between the lab's servers. */
 export interface LinkServer extends AsyncDisposable {
-  /** Address of its API, which is Toxiproxy's; null when none could be started: every fault on a link is inconclusive then. */
+  /**
+   * The address of its Toxiproxy-compatible API. Null if no server could be started, which makes every link fault
+   * inconclusive.
+   */
   readonly url: string | null;
-  /** What it is, with its version: `Toxiproxy 2.12.0`, `built-in`. */
+  /** The implementation and its version, such as `Toxiproxy 2.12.0` or `built-in`. */
   readonly name: string | null;
-  /** For the user, in a line. */
+  /** A one-line description for the user. */
   readonly text: string;
 }
 
 interface LinkServerOptions {
   readonly runFolder: string;
-  /** Ends a download before its time. */
+  /** Aborts a download. */
   readonly stop?: AbortSignal;
 }
 
@@ -35,7 +38,7 @@ interface Program {
 const readyDeadlineMs = 10_000;
 const builtIn = path.join(import.meta.dirname, 'builtin', `program${moduleExtension}`);
 
-/** Throws `SetupError` for a value that it cannot have. */
+/** Reads `SWITCHLAB_LINKS`. Throws `SetupError` for an invalid value. */
 function wishedServer(): 'builtin' | 'toxiproxy' | null {
   const wish = process.env.SWITCHLAB_LINKS || null;
   if (wish === null || wish === 'builtin' || wish === 'toxiproxy') return wish;
@@ -43,9 +46,9 @@ function wishedServer(): 'builtin' | 'toxiproxy' | null {
 }
 
 /**
- * Starts the link server of a run on a loopback port, with its log in `runFolder`; disposal ends it. That is Toxiproxy where
- * there is one or one can be fetched, else our own. `SWITCHLAB_LINKS` asks for one of them: throws `SetupError` when it is
- * `toxiproxy` and there is none.
+ * Starts the link server of a run on a loopback port, with its log in `runFolder`. Disposal stops it. Toxiproxy is used
+ * if it is installed or can be fetched, otherwise the built-in server. `SWITCHLAB_LINKS` overrides the choice. Throws
+ * `SetupError` if it selects Toxiproxy and Toxiproxy is unavailable.
  */
 export async function startLinkServer({ runFolder, stop }: LinkServerOptions): Promise<LinkServer> {
   const wish = wishedServer();
@@ -67,7 +70,7 @@ export async function startLinkServer({ runFolder, stop }: LinkServerOptions): P
   }
 }
 
-/** Or why there is none. */
+/** Returns the server, or the reason why Toxiproxy is unavailable. */
 async function startToxiproxy(runFolder: string, stop?: AbortSignal): Promise<LinkServer | string> {
   const found = await findToxiproxy(stop);
   if ('missing' in found) return found.missing;
@@ -82,7 +85,7 @@ async function startToxiproxy(runFolder: string, stop?: AbortSignal): Promise<Li
   }
 }
 
-/** Throws when it does not serve. */
+/** Throws if the server does not become ready. */
 async function start({ command, args, logFile }: Program) {
   await using resources = new AsyncDisposableStack();
   const { path: workingFolder } = resources.use(await temporaryFolder());

@@ -18,7 +18,7 @@ const release: Download = {
   wholeMs: 600,
 };
 
-/** Downloads into an empty folder, from a mirror that answers like that; then `look` sees what is in the folder. */
+/** Downloads into an empty folder from a mirror that responds with `answer`. `look` then inspects the folder. */
 async function download(
   answer: RequestListener,
   look: (done: Promise<void>, folder: string) => Promise<void>,
@@ -37,7 +37,7 @@ async function download(
   }
 }
 
-/** Nothing is left of what failed. */
+/** Asserts that the download fails and leaves no file behind. */
 async function fails(answer: RequestListener, reason: RegExp): Promise<void> {
   await download(answer, async (done, folder) => {
     await assert.rejects(done, reason);
@@ -45,7 +45,7 @@ async function fails(answer: RequestListener, reason: RegExp): Promise<void> {
   });
 }
 
-test('the release is taken from the mirror, whole and executable', async () => {
+test('the release is downloaded from the mirror, complete and executable', async () => {
   const asked: (string | undefined)[] = [];
   const mirrorOf = (port: number) => `http://me:s%40cret@127.0.0.1:${port}/some/where`;
   await download(
@@ -65,23 +65,23 @@ test('the release is taken from the mirror, whole and executable', async () => {
   assert.deepEqual(asked, ['/some/where/v2.12.0/toxiproxy-server-os-cpu', user]);
 });
 
-test('another file than the release is refused', async () => {
+test('a file with the wrong checksum is rejected', async () => {
   await fails(
     (_, response) => response.end('something else'),
     /server-os-cpu is not the expected release: its SHA-256 does not match/,
   );
 });
 
-test('a mirror that has no such file says so', async () => {
+test('a missing file on the mirror is reported with its HTTP status', async () => {
   await fails((_, response) => response.writeHead(404).end(), /server-os-cpu: status 404/);
 });
 
-test('a mirror that says nothing, or never ends, is given up', async () => {
+test('a download times out if the mirror does not respond or never finishes', async () => {
   await fails(() => undefined, /did not finish within 0\.3 s/);
   await fails((_, response) => response.write(program), /did not finish within 0\.6 s/);
 });
 
-test('nothing is asked for where that is forbidden or senseless', async () => {
+test('no download is attempted when offline, with a disabled or invalid mirror, or on an unknown platform', async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'server');
   const refuses = (env: NodeJS.ProcessEnv, reason: RegExp, platform = 'os-cpu') =>

@@ -8,7 +8,7 @@ import { within } from '../../base/waiting/within.ts';
 export const toxiproxyVersion = '2.12.0';
 const releases = 'https://github.com/Shopify/toxiproxy/releases/download';
 
-/** Of the servers of that release, by system and processor as it names them. */
+/** Checksums of the release's server binaries, by Toxiproxy's platform name. */
 const sha256: Readonly<Record<string, string>> = {
   'linux-amd64': '556d891134a3c582dc1e1a3f7335fd55142e5965769855a00b944e13e48302fc',
   'linux-arm64': '53e770c1c3035b5a9f1bc629fce537db1f95f62b26f4ebe6e756afd701cf077c',
@@ -16,7 +16,7 @@ const sha256: Readonly<Record<string, string>> = {
   'darwin-arm64': 'aa299966b52f16a8594f1cd0d1e9049dc2e8fe2c04a90c19860e2719b2b95d15',
 };
 
-/** Twice the largest of them. */
+/** Twice the size of the largest binary. */
 const bytesMax = 40_000_000;
 
 interface Limits {
@@ -26,26 +26,27 @@ interface Limits {
 }
 
 interface Address {
-  /** Without user and password. */
+  /** The URL without user name and password. */
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
 }
 
 export interface Download {
-  /** Ends it before its time. */
+  /** Aborts the download. */
   readonly stop?: AbortSignal | undefined;
-  /** This and the rest are replaced in tests. */
+  /** This option and the following ones exist for tests. */
   readonly platform?: string;
   readonly sums?: Readonly<Record<string, string>>;
-  /** Networks that drop packets say nothing at all: without an answer by then there is none. Default: 5 s. */
+  /** The timeout for the response headers, needed on networks that silently drop packets. Default: 5 s. */
   readonly answerMs?: number;
-  /** For the rest. Default: 60 s. */
+  /** The timeout for the response body. Default: 60 s. */
   readonly wholeMs?: number;
 }
 
 /**
- * Puts the pinned release into `file`, complete and executable or not at all. `TOXIPROXY_MIRROR` names another address that
- * has `v2.12.0/toxiproxy-server-linux-amd64` and the like, or `none`. Throws an error that says why there is nothing.
+ * Downloads the pinned release to `file` atomically and makes it executable. `TOXIPROXY_MIRROR` is either `none` or
+ * another base URL that serves paths such as `v2.12.0/toxiproxy-server-linux-amd64`. Throws an error with the reason on
+ * failure.
  */
 export async function downloadToxiproxy(
   file: string,
@@ -87,7 +88,7 @@ async function fetchWhole({ url, headers }: Address, { answerMs, wholeMs, stop }
     return await within(bytesOf(response), wholeMs, stop);
   } catch (thrown) {
     const { cause = thrown } = thrown as Error;
-    // Node has no text for several addresses that all refuse.
+    // Node's error message is empty when several addresses all refuse the connection.
     throw new Error(`${url}: ${errorText(cause) || String((cause as NodeJS.ErrnoException).code)}`, { cause: thrown });
   } finally {
     end.abort();
@@ -95,12 +96,15 @@ async function fetchWhole({ url, headers }: Address, { answerMs, wholeMs, stop }
   }
 }
 
-/** The user's HTTPS_PROXY and NO_PROXY, until the returned function is called. An older Node needs NODE_USE_ENV_PROXY=1. */
+/**
+ * Applies the user's HTTPS_PROXY and NO_PROXY until the returned function is called. Older Node versions need
+ * NODE_USE_ENV_PROXY=1.
+ */
 function useProxies(): () => void {
   try {
     return http.setGlobalProxyFromEnv?.() ?? (() => undefined);
   } catch {
-    throw new Error('HTTPS_PROXY or HTTP_PROXY is not a valid proxy URL'); // Node's text could show a password
+    throw new Error('HTTPS_PROXY or HTTP_PROXY is not a valid proxy URL'); // Node's message could reveal a password
   }
 }
 

@@ -11,12 +11,12 @@ import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { Proxies, shown } from './proxies.ts';
 import { Refusal } from './refusal.ts';
 
-/** Of the API that this one speaks; what follows the plus says who does. */
+/** The Toxiproxy API version that this server implements. The suffix identifies the implementation. */
 const version = '2.12.0+switchlab';
 
 interface Answer {
   readonly status: number;
-  /** Sent as JSON; absent: no body. */
+  /** Sent as JSON. If absent, the response has no body. */
   readonly body?: unknown;
 }
 
@@ -25,7 +25,7 @@ type Handler = (proxies: Proxies, names: readonly string[], body: string) => Ans
 const ok = (body: unknown): Answer => ({ status: 200, body });
 const done: Answer = { status: 204 };
 
-/** Paths, `*` for a name, with what each method does. Source: `api.go` of Toxiproxy 2.12. */
+/** Handlers by path and method. `*` stands for a name. Source: `api.go` of Toxiproxy 2.12. */
 const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   '/version': { GET: () => ok({ version }) },
   '/reset': { POST: async (proxies) => (await proxies.reset(), done) },
@@ -54,14 +54,14 @@ const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   },
 };
 
-/** Toxiproxy's HTTP API over proxies of our own. */
+/** Creates an HTTP server that implements Toxiproxy's API with the built-in proxies. */
 export function createApi(): Server {
   const proxies = new Proxies();
   let turn: Promise<unknown> = Promise.resolve();
   return createServer((request, response) => {
     void text(request).then(
       (body) => {
-        // One after the other: what the last request has begun is done for the next.
+        // Requests are serialized, so that each one sees the complete effect of the previous one.
         turn = turn.then(async () => send(response, await answerTo(request, body, proxies)));
       },
       () => response.destroy(), // the client disconnected before the end of the request
@@ -70,7 +70,7 @@ export function createApi(): Server {
 }
 
 async function answerTo(request: IncomingMessage, body: string, proxies: Proxies): Promise<Answer> {
-  // A page in a browser could reach the port otherwise.
+  // Reject browsers, because any web page could otherwise send requests to this port.
   if (request.headers['user-agent']?.startsWith('Mozilla/')) return { status: 403 };
   try {
     const { path, names } = pathOf(request.url!);
@@ -83,7 +83,7 @@ async function answerTo(request: IncomingMessage, body: string, proxies: Proxies
   }
 }
 
-/** As `routes` has it, and the names in it. */
+/** Splits a URL into its key in `routes` and the names that `*` stands for. */
 function pathOf(url: string): { path: string; names: string[] } {
   const names: string[] = [];
   const path = url.replace(/(?<=\/(?:proxies|toxics)\/)[^/]+/g, (name) => {

@@ -25,7 +25,9 @@ function fieldsOf(value: unknown): Fields {
   return value as Fields;
 }
 
-/** A field of the type that its default has; the default where it is absent or null. */
+/**
+ * Reads a field that must have the type of its default, `absent`. Returns the default if the field is missing or null.
+ */
 function field<T extends string | number | boolean>(fields: Fields, name: string, absent: T): T {
   const value = fields[name] ?? absent;
   if (typeof value !== typeof absent) throw refusals.body(`${name} is not a ${typeof absent}`);
@@ -36,7 +38,7 @@ export function parseProxy(body: string, absent: ProxyFields): ProxyFields {
   return proxyOf(parsed(body), absent);
 }
 
-/** Each item serves unless it says otherwise. */
+/** Parses a list of proxies. Missing fields are taken from `absent`. */
 export function parseProxies(body: string, absent: ProxyFields): ProxyFields[] {
   const items = parsed(body);
   if (!Array.isArray(items)) throw refusals.body('not a JSON array');
@@ -53,7 +55,7 @@ function proxyOf(item: unknown, absent: ProxyFields): ProxyFields {
   };
 }
 
-/** Loopback only: without a host, Toxiproxy listens on every address of the machine. */
+/** Defaults to loopback. Without a host, Toxiproxy would listen on all addresses. */
 function listenOf(address: string): string {
   if (address === '') return '127.0.0.1:0';
   endpointOf(address);
@@ -71,7 +73,7 @@ export function parseToxic(body: string): Toxic {
   return { attributes: parseAttributes(fields, type, {}), name, type, stream, toxicity };
 }
 
-/** What can be changed in a toxic that is there. */
+/** Parses the fields of an existing toxic that can be updated. */
 export function parseChange(body: string, toxic: Toxic): Pick<Toxic, 'attributes' | 'toxicity'> {
   const fields = fieldsOf(parsed(body));
   return {

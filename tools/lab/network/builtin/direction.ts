@@ -1,7 +1,10 @@
 import type { Socket } from 'node:net';
 import { type Rule, type Sink, Stage } from './stage.ts';
 
-/** The last of a line: what reaches it goes out, and its end closes the connection to that side, both ways as Toxiproxy does. */
+/**
+ * The last sink of a chain, which writes to the socket. Like Toxiproxy, it closes both directions of the socket at the
+ * end of the stream.
+ */
 class Exit implements Sink {
   onRoom: () => void = () => undefined;
   readonly #socket: Socket;
@@ -22,7 +25,9 @@ class Exit implements Sink {
   }
 }
 
-/** One direction of a connection: from one socket through a stage for each toxic, in their order, to the other socket. */
+/**
+ * One direction of a connection. Bytes flow from one socket through one stage per toxic, in order, to the other socket.
+ */
 export class Direction {
   readonly #from: Socket;
   readonly #exit: Exit;
@@ -37,7 +42,7 @@ export class Direction {
     from.on('data', (bytes: Buffer) => this.#take(bytes));
     from.on('end', () => this.#first.end());
     from.on('close', () => {
-      // What had come before a reset, while there was no room for it.
+      // Forward the bytes that were buffered under backpressure before a reset.
       const rest = from.read() as Buffer | null;
       if (rest !== null) this.#first.write(rest, performance.now());
       this.#first.end();
@@ -49,7 +54,7 @@ export class Direction {
     this.#join();
   }
 
-  /** What waits for its time under the old rule does so under the new one, from now on. */
+  /** Replaces a stage. Its buffered bytes are moved to the new stage and delayed by the new rule. */
   replace(index: number, rule: Rule): void {
     const stage = new Stage(rule, this.#after(index));
     const [old] = this.#stages.splice(index, 1, stage);
@@ -64,7 +69,7 @@ export class Direction {
     this.#join();
   }
 
-  /** For a connection that is gone. */
+  /** Cancels all timers after the connection has closed. */
   cancel(): void {
     for (const stage of this.#stages) stage.cancel();
   }
@@ -77,7 +82,10 @@ export class Direction {
     return this.#stages[index + 1] ?? this.#exit;
   }
 
-  /** Each stage leads to the next, and hears of it when there is room again. From the last on: the first finds all others ready. */
+  /**
+   * Connects each stage to the next, including the backpressure callback. It works backwards, so that every stage
+   * writes to one that is already connected.
+   */
   #join(): void {
     for (let i = this.#stages.length - 1; i >= 0; i--) {
       const [stage, after] = [this.#stages[i]!, this.#after(i)];

@@ -1,6 +1,8 @@
 import { parseArgs } from 'node:util';
 import { createApi } from './api.ts';
 
-/** The link server as a process of its own, with two of Toxiproxy's options: `--host 127.0.0.1 --port 8474`. */
+/**
+ * Runs the link server as a separate process. It accepts two of Toxiproxy's options: `--host 127.0.0.1 --port 8474`.
+ */
 const { values } = parseArgs({ options: { host: { type: 'string' }, port: { type: 'string' } } });
 createApi().listen({ host: values.host ?? '127.0.0.1', port: Number(values.port ?? 8474) });

@@ -4,12 +4,11 @@ import { type Toxic, ToxicProxy } from './toxic-proxy.ts';
 
 const newProxy: ProxyFields = { name: '', listen: '', upstream: '', enabled: true };
 
-/** The JSON of a proxy. */
 export function shown({ name, listen, upstream, enabled, toxics }: ToxicProxy) {
   return { name, listen, upstream, enabled, toxics };
 }
 
-/** All proxies of a server, and what its API does with them. Bodies are JSON text; throws `Refusal`. */
+/** The proxies of one server and the API operations on them. Bodies are JSON text. Methods throw `Refusal`. */
 export class Proxies {
   readonly #byName = new Map<string, ToxicProxy>();
 
@@ -30,7 +29,7 @@ export class Proxies {
     return await this.#put(fields);
   }
 
-  /** Creates them all; one that is there with other addresses is replaced. */
+  /** Creates all listed proxies. An existing proxy with different addresses is replaced. */
   async populate(body: string): Promise<ToxicProxy[]> {
     const all = parseProxies(body, newProxy);
     for (const fields of all) assertWhole(fields);
@@ -51,7 +50,7 @@ export class Proxies {
     return proxy;
   }
 
-  /** Other addresses close its connections. */
+  /** Changing an address closes the proxy's connections. */
   async update(name: string, body: string): Promise<ToxicProxy> {
     const proxy = this.named(name);
     const { listen, upstream, enabled } = parseProxy(body, proxy);
@@ -69,7 +68,7 @@ export class Proxies {
     this.#byName.delete(name);
   }
 
-  /** All proxies serve, none has a toxic. */
+  /** Enables all proxies and removes all toxics. */
   async reset(): Promise<void> {
     for (const proxy of this.all) {
       if (!proxy.enabled) await start(proxy);

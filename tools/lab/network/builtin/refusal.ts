@@ -1,4 +1,4 @@
-/** What the API answers instead of what it was asked for, in the words of Toxiproxy. */
+/** An error response of the API, with the same text as Toxiproxy's. */
 export class Refusal extends Error {
   override name = 'Refusal';
   readonly status: number;

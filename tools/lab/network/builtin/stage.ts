@@ -1,34 +1,37 @@
-/** Takes the bytes of one direction of a connection, in order. */
+/** Receives the bytes of one direction of a connection, in order. */
 export interface Sink {
-  /** Returns whether there is room for more; if not, `onRoom` is called later. @param readMs when the bytes came in */
+  /**
+   * Returns whether the sink can take more. If not, it calls `onRoom` when it can.
+   * @param readMs when the bytes were received
+   */
   write(bytes: Buffer, readMs: number): boolean;
-  /** Nothing follows. */
+  /** Signals the end of the stream. */
   end(): void;
   /** Set by the writer. */
   onRoom: () => void;
 }
 
-/** What is forwarded next: so many bytes of the first chunk that waits, and not before that time. */
+/** The next piece to forward: `length` bytes of the first buffered chunk, no earlier than `atMs`. */
 export interface Piece {
   readonly length: number;
   readonly atMs: number;
-  /** What the next stage takes for the time at which they came in. */
+  /** The receive time that is passed to the next stage. */
   readonly readMs: number;
 }
 
-/** What a toxic does to one direction of one connection. Without anything in it, all passes at once. */
+/** The effect of a toxic on one direction of one connection. An empty rule forwards everything immediately. */
 export interface Rule {
-  /** Chunks that may wait before the sender has to. Default: 1. */
+  /** The number of chunks to buffer before applying backpressure. Default: 1. */
   readonly room?: number;
-  /** Asked once for each piece, when it is the first that waits. Default: all of the chunk, now. */
+  /** Called once per piece, when it reaches the head of the queue. Default: the whole chunk, immediately. */
   readonly next?: (length: number, readMs: number, nowMs: number) => Piece;
-  /** Bytes vanish. */
+  /** All bytes are discarded. */
   readonly swallows?: boolean;
-  /** How long the end waits after the last byte. */
+  /** The delay between the last byte and the end of the stream. */
   readonly endDelayMs?: number;
-  /** The connection ends when nothing came for so long. */
+  /** The connection is closed after this long without data. */
   readonly idleMs?: number;
-  /** The connection ends when the toxic is removed. */
+  /** The connection is closed when the toxic is removed. */
   readonly endsWhenRemoved?: boolean;
 }
 
@@ -37,7 +40,7 @@ interface Chunk {
   readonly readMs: number;
 }
 
-/** The longest that a timer of Node waits; a longer one would fire at once. */
+/** The longest delay of a Node timer. A longer one would fire immediately. */
 const timerMaxMs = 2 ** 31 - 1;
 
 /** One toxic on one direction of one connection. */
@@ -47,9 +50,9 @@ export class Stage implements Sink {
   readonly #waiting: Chunk[] = [];
   #next: Sink;
   #nextHasRoom = true;
-  /** Of the first chunk that waits. */
+  /** The next piece of the first buffered chunk. */
   #piece: Piece | null = null;
-  /** When the last byte had come, once it has. */
+  /** When the input ended, or null while it is open. */
   #endedMs: number | null = null;
   #hasPassedEnd = false;
   #senderWaits = false;
@@ -79,27 +82,27 @@ export class Stage implements Sink {
     this.#move();
   }
 
-  /** Writes there from now on, and tries again what found no room. */
+  /** Sets the next sink and resumes forwarding. */
   continueTo(next: Sink): void {
     this.#next = next;
     this.#nextHasRoom = true;
     this.#move();
   }
 
-  /** Hands on at once, in order, what waits here. Nothing may be written here afterwards. */
+  /** Flushes the buffered chunks in order, without delay. The stage must not be written to afterwards. */
   empty(): void {
     this.cancel();
     for (const { bytes, readMs } of this.#waiting.splice(0)) this.#next.write(bytes, readMs);
     if (this.#endedMs !== null) this.#passEnd();
   }
 
-  /** The same for a toxic that is removed. */
+  /** Flushes the stage of a removed toxic, and ends the stream if the rule requires that. */
   remove(): void {
     this.empty();
     if (this.#rule.endsWhenRemoved) this.#passEnd();
   }
 
-  /** No timer of it fires any more. */
+  /** Cancels the pending timer. */
   cancel(): void {
     clearTimeout(this.#timer);
   }
@@ -150,7 +153,7 @@ export class Stage implements Sink {
 
   #moveIn(waitMs: number): void {
     this.cancel();
-    // A timer may fire a little early: `#move` looks at the clock again.
+    // A timer may fire slightly early, so `#move` checks the clock again.
     if (waitMs !== Number.POSITIVE_INFINITY)
       this.#timer = setTimeout(() => this.#move(), Math.min(Math.ceil(waitMs), timerMaxMs));
   }

@@ -10,7 +10,7 @@ import { until } from '../../../base/waiting/until.ts';
 import { type Toxic, ToxicProxy } from './toxic-proxy.ts';
 import type { Attributes } from './toxics.ts';
 
-/** A proxy before a server, and both ends of a connection through it. */
+/** Starts a server behind a proxy, and returns both ends of one connection through it. */
 async function openPair() {
   const server = createServer({ allowHalfOpen: true }).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -53,7 +53,7 @@ async function allFrom(socket: Socket): Promise<Buffer> {
   return Buffer.concat(chunks);
 }
 
-test('what a side sent before it gave up arrives when the link thaws, and then its end', async () => {
+test('data sent before a close or reset arrives when the link is unfrozen, followed by the end of the stream', async () => {
   for (const giveUp of ['end', 'resetAndDestroy'] as const) {
     using pair = await openPair();
     const frozen = toxic('bandwidth', { rate: 0 });
@@ -88,7 +88,7 @@ const anyStep = fc.oneof(
   fc.nat(4).map((waitMs) => ({ waitMs })),
 );
 
-test('whatever toxics come, change and go, every byte arrives once, in order, and the end after it', async () => {
+test('every byte arrives once and in order while toxics are added, changed and removed', async () => {
   const carries = fc.asyncProperty(fc.array(anyStep, { maxLength: 30 }), async (steps) => {
     using pair = await openPair();
     const { proxy, client, service } = pair;

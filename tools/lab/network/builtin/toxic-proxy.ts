@@ -6,13 +6,13 @@ import { type Attributes, toxics } from './toxics.ts';
 
 export type StreamName = 'upstream' | 'downstream';
 
-/** As the API takes and gives it. */
+/** A toxic as it appears in the API. */
 export interface Toxic {
   attributes: Attributes;
   readonly name: string;
   readonly type: string;
   readonly stream: string;
-  /** Share of the connections that it acts on. */
+  /** The fraction of connections that the toxic affects. */
   toxicity: number;
 }
 
@@ -24,21 +24,21 @@ interface Connection {
 
 export const streamOf = ({ stream }: Pick<Toxic, 'stream'>) => stream.toLowerCase() as StreamName;
 
-/** Whether this one connection is spared is drawn here. */
+/** Creates the rule for one connection, and decides at random whether the toxic affects it. */
 function ruleFor({ type, attributes, toxicity }: Toxic): Rule {
   const rule = toxics[type]!.rule(attributes);
   if (Math.random() < toxicity) return rule;
   return rule.endsWhenRemoved ? { endsWhenRemoved: true } : {};
 }
 
-/** Throws on text that is no `host:port`. */
+/** Throws if the text is not `host:port`. */
 export function endpointOf(address: string): { host: string; port: number } {
   const [, host, port] = /^(.*):(\d+)$/.exec(address) ?? [];
   if (host === undefined || Number(port) > 65_535) throw new Error(`address ${address}: no host:port`);
   return { host: host.replace(/^\[(.*)\]$/, '$1'), port: Number(port) };
 }
 
-/** A port whose connections are forwarded to `upstream`, through toxics that act on open and new ones alike. */
+/** Forwards the connections of one port to `upstream`. Toxics affect both open and new connections. */
 export class ToxicProxy {
   readonly name: string;
   listen: string;
@@ -62,7 +62,7 @@ export class ToxicProxy {
     return [...this.#toxics.upstream, ...this.#toxics.downstream];
   }
 
-  /** Throws what `listen` of Node does. */
+  /** Throws the errors of Node's `listen`. */
   async start(): Promise<void> {
     const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true });
     server.on('connection', (client) => this.#join(client));
@@ -74,7 +74,7 @@ export class ToxicProxy {
     this.#server = server;
   }
 
-  /** Closes its connections, and refuses new ones. */
+  /** Closes all connections and refuses new ones. */
   stop(): void {
     this.#server?.close();
     this.#server = null;
@@ -87,7 +87,7 @@ export class ToxicProxy {
     for (const connection of this.#connections) connection[stream].append(ruleFor(toxic));
   }
 
-  /** After a change of its attributes or toxicity. */
+  /** Applies a toxic's changed attributes or toxicity to the open connections. */
   renew(toxic: Toxic): void {
     const stream = streamOf(toxic);
     const index = this.#toxics[stream].indexOf(toxic);
@@ -106,12 +106,12 @@ export class ToxicProxy {
     try {
       server = connect({ ...endpointOf(this.upstream), allowHalfOpen: true, noDelay: true });
     } catch {
-      client.destroy(); // upstream is no address: Toxiproxy, too, finds out now
+      client.destroy(); // invalid upstream address, which Toxiproxy also detects only at this point
       return;
     }
     for (const socket of [client, server]) {
       this.#sockets.add(socket);
-      socket.on('error', () => undefined); // its close follows, and says all that the other side can hear
+      socket.on('error', () => undefined); // a close event follows, and only the close is passed to the other side
       socket.on('close', () => this.#sockets.delete(socket));
     }
     const giveUp = () => client.destroy();

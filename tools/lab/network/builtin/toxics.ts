@@ -3,22 +3,22 @@ import type { Rule } from './stage.ts';
 export type Attributes = Readonly<Record<string, number>>;
 
 interface Toxic {
-  /** Whole numbers, 0 where they are not given. */
+  /** The names of the toxic's attributes. Each is an integer and defaults to 0. */
   readonly attributes: readonly string[];
-  /** For one direction of one connection. */
+  /** Creates the rule for one direction of one connection. */
   readonly rule: (attributes: Attributes) => Rule;
 }
 
-/** Chunks under way on a slow line, as many as Toxiproxy lets there be. */
+/** The number of chunks that a latency toxic buffers, the same as in Toxiproxy. */
 const delayedMax = 1024;
-/** A slow line passes on what it may in that time at once. */
+/** The bandwidth toxic forwards at most this many milliseconds' worth of bytes at once. */
 const portionMs = 100;
-/** What a timer that fired late has cost is made up for, as far as that. */
+/** The bandwidth toxic compensates for a late timer by up to this much. */
 const lateMaxMs = 10;
 
-/** Names, attributes and their units are those of Toxiproxy 2.12: `toxics/*.go`. */
+/** Names, attributes and units match `toxics/*.go` of Toxiproxy 2.12. */
 export const toxics: Readonly<Record<string, Toxic>> = {
-  /** Each chunk comes `latency` ± `jitter` ms later, in order. */
+  /** Delays each chunk by `latency` ± `jitter` ms, and keeps the order. */
   latency: {
     attributes: ['latency', 'jitter'],
     rule: ({ latency, jitter }) => ({
@@ -29,9 +29,9 @@ export const toxics: Readonly<Record<string, Toxic>> = {
       },
     }),
   },
-  /** `rate` kB/s, which are bytes in a millisecond; 0 holds everything. */
+  /** Limits throughput to `rate` kB/s, which equals bytes per millisecond. A rate of 0 holds back all data. */
   bandwidth: { attributes: ['rate'], rule: ({ rate }) => limited(rate!) },
-  /** Each chunk leaves in pieces of `average_size` ± `size_variation` bytes, `delay` microseconds apart. */
+  /** Splits each chunk into pieces of `average_size` ± `size_variation` bytes, `delay` microseconds apart. */
   slicer: {
     attributes: ['average_size', 'size_variation', 'delay'],
     rule: ({ average_size: average, size_variation: variation, delay }) => ({
@@ -41,9 +41,12 @@ export const toxics: Readonly<Record<string, Toxic>> = {
       },
     }),
   },
-  /** A close comes `delay` ms later. */
+  /** Delays a close by `delay` ms. */
   slow_close: { attributes: ['delay'], rule: ({ delay }) => ({ endDelayMs: delay! }) },
-  /** Bytes vanish, and the connection ends after `timeout` ms without any; 0: never, until the toxic is removed. */
+  /**
+   * Discards all bytes and closes the connection after `timeout` ms without data. With 0, it closes only when the toxic
+   * is removed.
+   */
   timeout: {
     attributes: ['timeout'],
     rule: ({ timeout }) => ({
