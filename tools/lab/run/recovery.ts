@@ -1,21 +1,21 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** File of an evidence folder with the recovery of a client. */
+/** The evidence file that holds a client's recovery times. */
 export const recoveryFile = 'recovery.json';
 
-/** How long a client that is not ours went without a master. Times are ms from the beginning of the fault. */
+/** How long a stock client took to recover from the loss of a master. Times are in ms from the start of the fault. */
 export interface Recovery {
-  /** `java:5.3.3`, `go`. */
+  /** Such as `java:5.3.3` or `go`. */
   readonly client: string;
   readonly version: string;
-  /** What happened to the master: `is killed`. */
+  /** What happened to the master, such as `is killed`. */
   readonly fault: string;
-  /** Until a broker other than the lost one first acknowledged a send. */
+  /** The time until another broker first acknowledged a send. */
   readonly sendMs: number;
-  /** Until a message that another broker had stored was first delivered. */
+  /** The time until a message stored by another broker was first delivered. */
   readonly deliveryMs: number;
-  /** How often the client asks for routes, which bounds how soon it can hear of a new master. */
+  /** The client's route polling interval, which limits how soon it can find a new master. */
   readonly routePollMs: number;
 }
 

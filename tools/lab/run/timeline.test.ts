@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { storedEvent } from './timeline.ts';
 
-test('lines of released versions get their kind', () => {
+test('the kind of an event is inferred for timelines of released versions', () => {
   const lines = [
     { atMs: 1, server: 'broker-a-0', fault: 'killed', what: 'begins' },
     { atMs: 2, process: 'broker-a-0', what: 'SIGKILL' },

@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 
-/** Something that the lab did or saw: one line of `timeline.ndjson`, with `atMs` in front. */
+/** An action or observation of the lab. Each is one line of `timeline.ndjson`, preceded by `atMs`. */
 export type TimelineEvent =
   | FaultEvent
   | ProcessEvent
@@ -10,7 +10,7 @@ export type TimelineEvent =
   | ClaimEvent
   | RequestEvent;
 
-/** The lab is about to do something to a server, or has ended that: the name of a row in its table of faults. */
+/** The lab is about to inject a fault into a server, or has cleared it. `fault` is a name from the table of faults. */
 export interface FaultEvent {
   readonly kind: 'fault';
   readonly server: string;
@@ -20,12 +20,15 @@ export interface FaultEvent {
 
 const ofProcesses: ReadonlySet<string> = new Set(['killed', 'terminated', 'paused', 'power-loss']);
 
-/** Whether a server may be started or resumed after it by anybody: its process tells when the fault is over. */
+/**
+ * Whether the fault stops or pauses the process. Any step may start or resume it, so process events show when the fault
+ * is over.
+ */
 export function isOfProcess({ fault }: Pick<FaultEvent, 'fault'>): boolean {
   return ofProcesses.has(fault);
 }
 
-/** `started`, `serves`, a signal, or `ended, exit code 0`. */
+/** `what` is `started`, `serves`, a signal name, or an exit such as `ended, exit code 0`. */
 export interface ProcessEvent {
   readonly kind: 'process';
   readonly process: string;
@@ -33,14 +36,17 @@ export interface ProcessEvent {
   readonly isExit?: true;
 }
 
-/** `refused`, `blackholed`, `frozen`, `slowed`, `sliced` or `healed`; names of the connecting server and its destination. */
+/**
+ * `what` is `refused`, `blackholed`, `frozen`, `slowed`, `sliced` or `healed`. `link` names the connecting server and
+ * its destination.
+ */
 export interface LinkEvent {
   readonly kind: 'link';
   readonly link: readonly [from: string, to: string];
   readonly what: string;
 }
 
-/** A NameServer now lists these brokers of a group, by name. */
+/** A NameServer's route for a group changed. Brokers are given by name. */
 export interface RouteEvent {
   readonly kind: 'route';
   readonly namesrv: string;
@@ -49,7 +55,7 @@ export interface RouteEvent {
   readonly slaves: readonly string[];
 }
 
-/** A controller that leads now has this on record of a group; brokers by name. */
+/** The leading controller's metadata for a group changed. Brokers are given by name. */
 export interface RecordEvent {
   readonly kind: 'record';
   readonly controller: string;
@@ -58,11 +64,11 @@ export interface RecordEvent {
   readonly masterEpoch: number;
   readonly syncStateSetEpoch: number;
   readonly inSync: readonly string[];
-  /** Controller broker id of each replica on record. */
+  /** The broker id that the controller assigned to each replica. */
   readonly ids?: Readonly<Record<string, number>>;
 }
 
-/** A broker now takes itself for the master of its group, for that epoch. */
+/** A broker reports itself as the master of its group for this epoch. */
 export interface ClaimEvent {
   readonly kind: 'claim';
   readonly broker: string;
@@ -70,7 +76,7 @@ export interface ClaimEvent {
   readonly masterEpoch: number;
 }
 
-/** The lab asked a server for something that changes roles, as an operator does: `electMaster`. */
+/** The lab sent an operator request that changes roles, such as `electMaster`. */
 export interface RequestEvent {
   readonly kind: 'request';
   readonly operator: string;
@@ -81,13 +87,13 @@ export type Timed<E extends TimelineEvent = TimelineEvent> = E & { readonly atMs
 
 export type Note = (event: TimelineEvent) => void;
 
-/** Everything that the lab did and saw, in order. */
+/** All actions and observations of the lab, in order. */
 export interface Timeline {
   readonly note: Note;
   readonly events: readonly Timed[];
 }
 
-/** A timeline that survives a crash of the runner: every line is in the file when `note` returns. */
+/** Creates a timeline that survives a crash of the runner: each line is in the file when `note` returns. */
 export function timelineIn(file: string): Timeline {
   const events: Timed[] = [];
   const note = (event: TimelineEvent) => {
@@ -98,7 +104,7 @@ export function timelineIn(file: string): Timeline {
   return { note, events };
 }
 
-/** Released versions wrote no `kind`. In their files, one field tells the kind. */
+/** Released versions wrote no `kind`. In their files, the kind is inferred from a characteristic field. */
 const kindByField = {
   fault: 'fault',
   process: 'process',
@@ -109,7 +115,7 @@ const kindByField = {
   operator: 'request',
 } as const;
 
-/** An event from a parsed line of `timeline.ndjson` of any version. */
+/** Converts a parsed line of `timeline.ndjson`, from any version, to an event. */
 export function storedEvent(line: object): Timed {
   const [, kind] = Object.entries(kindByField).find(([field]) => field in line) ?? [];
   return { kind, ...line } as Timed;
