@@ -1,4 +1,4 @@
-/** What the final audit does to a healthy group after the last step. Everything must survive it. */
+/** The faults that the final audit applies to a healthy group after the last step. All data must survive them. */
 export const endings = {
   planned: 'all servers restart',
   killed: 'all servers are killed and restart',
@@ -22,7 +22,7 @@ export const campaignEndings: readonly AssignedEnding[] = [
   { ending: 'killed', awaitsOffsetFlush: false },
 ];
 
-/** Identifies a scenario within one run, also if it has no id. */
+/** Identifies a scenario within one run, even if it has no id. */
 export function placeKey({ uri, line }: { readonly uri: string; readonly line: number }): string {
   return `${uri}:${line}`;
 }

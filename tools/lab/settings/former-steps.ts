@@ -16,27 +16,27 @@ function read(): z.output<typeof table> {
   return known;
 }
 
-/** What features wrote for `{…}` in former versions, and what they write for it now. */
+/** Maps the parameter values of earlier versions to their current wording. */
 export function formerValues(): Readonly<Record<string, string>> {
   return read().values;
 }
 
-/** Step texts of former versions, and the steps that do the same today, in order. */
+/** The step texts of earlier versions, each with the current steps that replace it, in order. */
 export function formerSteps(): (readonly [former: string, now: readonly string[]])[] {
   return Object.entries(read().steps).map(([former, now]) => [former, [now].flat()]);
 }
 
-/** The texts by which features of former versions said what this sentence of today says, with `{…}` for values. */
+/** The step texts of earlier versions that correspond to a current step, with `{…}` for parameters. */
 export function formerTextsOf(sentence: string): string[] {
   return formerSteps().flatMap(([former, now]) => (now.some((text) => says(text, sentence)) ? [former] : []));
 }
 
-/** What is run today for a sentence of a former version, in order; none for a sentence of today. */
+/** The current steps that replace a step of an earlier version. Empty for a current step. */
 export function sentencesNowOf(sentence: string): string[] {
   return formerSteps().flatMap(([former]) => (says(former, sentence) ? playedFor(former, sentence) : []));
 }
 
-/** The same, when it is known which former text it is. */
+/** Translates `sentence`, which matches the earlier step text `former`, into current steps. */
 export function playedFor(former: string, sentence: string): string[] {
   const now = read().steps[former]!;
   const values = valuesIn(former, sentence) ?? [];
@@ -48,20 +48,20 @@ export function playedFor(former: string, sentence: string): string[] {
   });
 }
 
-/** Whether two sentences are the same step, one of them perhaps in the words of a former version. */
+/** Whether two sentences are the same step, allowing for the wording of an earlier version. */
 export function isSameStep(one: string, other: string): boolean {
   return one === other || sentencesNowOf(one).includes(other) || sentencesNowOf(other).includes(one);
 }
 
 const parameter = /\{[^}]*\}/g;
-/** Places for any text, where no value of today can be meant. */
+/** Parameter types that accept arbitrary text, whose values are never translated. */
 const isFree = /^\{(int|word|string)\}$/;
 
 function says(text: string, sentence: string): boolean {
   return valuesIn(text, sentence) !== null;
 }
 
-/** What a sentence has for each `{…}` of a step text; null: it is another step. */
+/** The values that a sentence has for each `{…}` of a step text, or null if it does not match. */
 function valuesIn(text: string, sentence: string): readonly string[] | null {
   const words = text.split(parameter).map((part) => part.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`));
   return new RegExp(`^${words.join('(.+)')}$`).exec(sentence)?.slice(1) ?? null;

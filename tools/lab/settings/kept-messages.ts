@@ -1,6 +1,6 @@
 /**
- * Keys with which a broker deletes no messages, however old the store is that it opens: no day has an hour 24. A laboratory
- * counts messages to the end.
+ * Broker settings that disable message deletion, however old the store is: hour 24 never occurs. The lab must be able
+ * to check every message at the end.
  */
 export const keptMessages: Readonly<Record<string, string>> = {
   deleteWhen: '24',

@@ -10,33 +10,33 @@ export interface Profile {
   /** Brokers have access control enabled. */
   readonly accessControl: boolean;
   readonly keys: Readonly<Record<Role, Settings>>;
-  /** Environment variables of every process; what no configuration key can say. */
+  /** Environment variables of every process, for timings that have no configuration key. */
   readonly environment: Settings;
   /** All in ms. */
   readonly deadlines: {
-    /** A process serves after its start. */
+    /** For a started process to become ready. */
     readonly ready: number;
-    /** A started group is online, with every replica. */
+    /** For a started group to be online with every replica. */
     readonly online: number;
-    /** A replica took over after a fault, or a healed one is back. */
+    /** For a failover to complete, or for a healed replica to rejoin. */
     readonly switch: number;
-    /** A process ended after SIGTERM. */
+    /** For a process to exit after SIGTERM. */
     readonly stop: number;
-    /** How long the lab looks before it says that something does not happen. Longer than any switch takes. */
+    /** How long the lab observes before it concludes that something does not happen. Longer than any failover. */
     readonly quiet: number;
   };
-  /** What a measured time may differ from the configured one by, in ms. */
+  /** The tolerance between a measured time and the configured one, in ms. */
   readonly slack: {
-    /** A heartbeat that leaves late. */
+    /** For a heartbeat that is sent late. */
     readonly heartbeat: number;
-    /** Servers notice what changed, and tell. */
+    /** For servers to detect a change and report it. */
     readonly notice: number;
-    /** The same, with an election. */
+    /** For servers to detect a change, hold an election and report the result. */
     readonly election: number;
   };
 }
 
-/** Profiles that a target may ask for, the slowest last. */
+/** The profiles that a target may require, from fastest to slowest. */
 export const targetProfiles = ['compressed', 'tuned', 'documented'] as const;
 
 const profileFile = z.strictObject({
@@ -56,7 +56,7 @@ const profileFile = z.strictObject({
   }),
 });
 
-/** Ends the name of a profile with which brokers have access control enabled. */
+/** The suffix of a profile name that enables access control on the brokers. */
 const withAccessControl = '+access-control';
 
 /** Reads `configs/profiles/<name>.yaml`; its name may end in `+access-control`. Throws `SetupError`. */
@@ -65,12 +65,12 @@ export function readProfile(name: string): Profile {
   return { name, accessControl: timings !== name, ...readNamedYaml('profile', timings, profileFile) };
 }
 
-/** The name of a profile without what is said of access control. */
+/** The name of a profile without the access control suffix. */
 export function timingsOf(name: string): string {
   return name.endsWith(withAccessControl) ? name.slice(0, -withAccessControl.length) : name;
 }
 
-/** The same timings with access control, if that is wanted. */
+/** The name of the profile with the same timings and, if requested, access control. */
 export function profileWith(name: string, accessControl = false): string {
   return accessControl ? timingsOf(name) + withAccessControl : name;
 }

@@ -1,5 +1,5 @@
 export const roles = ['namesrv', 'controller', 'broker'] as const;
 export type Role = (typeof roles)[number];
 
-/** Lists of targets for single roles, in place of those of the run. */
+/** Target lists for individual roles, which override the run's target. */
 export type RoleTexts = Partial<Readonly<Record<Role, string>>>;

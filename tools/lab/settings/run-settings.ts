@@ -1,26 +1,29 @@
 import type { AssignedEnding } from './endings.ts';
 import type { RoleTexts } from './role.ts';
 
-/** What one conformance run was asked for; the runner hands it to the step workers through the environment. */
+/** The settings of one conformance run. The runner passes them to the step workers through the environment. */
 export interface RunSettings {
   /** `reference` or a target list as given on the command line. */
   readonly target: string;
-  /** Target that runs beside it in mixed clusters, null for none. */
+  /** The second target in mixed clusters, or null. */
   readonly guest: string | null;
-  /** Targets of single roles, in place of those of the run. */
+  /** Targets for individual roles, which override `target`. */
   readonly roles: RoleTexts;
-  /** Stock client that takes part in the compatibility table, null for none. */
+  /** The stock client to test for the compatibility table, or null. */
   readonly client: string | null;
   /** Name of a file in `configs/profiles`. */
   readonly profile: string;
   readonly seed: number;
   /** Absolute path of `test-results/<run>`. */
   readonly runFolder: string;
-  /** API address of the run's link server, null when there is none: steps that need a link are inconclusive. */
+  /** The API address of the run's link server. If null, steps that need a link are inconclusive. */
   readonly toxiproxyUrl: string | null;
-  /** Lab defect that the reference processes take, null for none. */
+  /** The lab defect to enable in the reference processes, or null. */
   readonly labDefect: string | null;
-  /** Scenarios that may compute at a time; places beyond are for those that mostly wait. */
+  /**
+   * The number of CPU-bound scenarios that may run concurrently. Additional workers only run scenarios that mostly
+   * wait.
+   */
   readonly computing: number;
   /** The scenarios that get an ending, by `placeKey`. */
   readonly endings?: Readonly<Record<string, AssignedEnding>>;
@@ -30,12 +33,12 @@ export interface RunSettings {
 
 const variable = 'SWITCHLAB_RUN_SETTINGS';
 
-/** Environment that carries the settings to a child process. */
+/** The environment variables that pass the settings to a child process. */
 export function settingsToEnv(settings: RunSettings): Record<string, string> {
   return { [variable]: JSON.stringify(settings) };
 }
 
-/** Settings of the run this process belongs to; throws when it was not started by the runner. */
+/** The settings of the run that this process belongs to. Throws if the runner did not start the process. */
 export function settingsFromEnv(): RunSettings {
   const text = process.env[variable];
   if (text === undefined)

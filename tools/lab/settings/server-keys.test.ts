@@ -21,7 +21,7 @@ test('a key of another role is refused, and the built-in files have no unknown k
   for (const name of namesOf('profile')) assert.doesNotThrow(() => readProfile(name));
 });
 
-test('a server gets the keys of a fork, and those of its own release', () => {
+test("a server's file gets keys with the + prefix and the keys that its release supports", () => {
   const given = { '+forkKey': 1, allAckInSyncStateSet: true, commitLogRecoverMaxNum: 20 };
   assert.equal(whyUnknownKey('broker', '+forkKey'), null);
   assert.deepEqual(settingsForFile('broker', ['old'], given), { forkKey: 1 });

@@ -13,13 +13,13 @@ import { type Role, roles } from './role.ts';
 const ownKeyPrefix = '+';
 
 const fileKeys: Record<Role, KeyTable> = {
-  // A NameServer's file also configures the controller in it.
+  // A NameServer's file also configures its embedded controller.
   namesrv: { ...controllerFileKeys, ...namesrvFileKeys },
   controller: controllerFileKeys,
   broker: brokerFileKeys,
 };
 
-/** Why no release takes this key in that role, with the remedy. Null if one does. */
+/** Why no release accepts this key for the role, with a suggestion. Null if the key is valid. */
 export function whyUnknownKey(role: Role, key: string): string | null {
   const isKeyOf = (one: Role) => Object.hasOwn(fileKeys[one], key);
   if (key.startsWith(ownKeyPrefix) || isKeyOf(role)) return null;
@@ -29,7 +29,7 @@ export function whyUnknownKey(role: Role, key: string): string | null {
   return `unknown ${role} key.${hint} To pass a key that RocketMQ does not have, write ${ownKeyPrefix}${key}.`;
 }
 
-/** For the settings of a step. Throws `ScenarioError`. */
+/** Validates the settings of a step. Throws `ScenarioError`. */
 export function assertKnownKeys(role: Role, given: Settings): void {
   for (const key of Object.keys(given)) {
     const why = whyUnknownKey(role, key);
@@ -47,7 +47,7 @@ export function settingsOf(role: Role): typeof settings {
   });
 }
 
-/** The name under which a server gets a key. */
+/** The key as it is written to a server's file, without the `+` prefix. */
 export function keyInFile(key: string): string {
   return key.startsWith(ownKeyPrefix) ? key.slice(ownKeyPrefix.length) : key;
 }
