@@ -9,11 +9,11 @@ import { SetupError } from '../../base/errors.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
 
 /**
- * Builds the programs of a source folder into the user's cache, once for each state of the sources.
- * @param name of what is built, part of its place in the cache
- * @param build writes a file or folder; a tool that fails is a `SetupError`
- * @param beside other files that it is built from
- * @returns where it is: complete or absent
+ * Builds the programs of a source folder into the user's cache, keyed by a hash of the sources.
+ * @param name part of the path in the cache
+ * @param build writes a file or folder. A failing build tool becomes a `SetupError`.
+ * @param beside additional input files
+ * @returns the path of the build, which is created atomically
  */
 export async function builtOnce(
   name: string,

@@ -42,7 +42,7 @@ const deliveries = log;
 const checks = (run: Partial<ClientRun>) =>
   checkClientRun({ attempts, deliveries, log, lostAtMs: null, ...run }).map(({ check }) => check);
 
-test('an undisturbed run in which everything arrived once breaks nothing', () => {
+test('a fault-free run in which every message arrives once has no violations', () => {
   assert.deepEqual(checks({}), []);
 });
 
@@ -60,14 +60,14 @@ test('a failed send and a repeated delivery are allowed only when a master was l
   assert.equal(repeats(again.deliveries), 1);
 });
 
-test('one call of send stores a message three times at most, and once without a loss', () => {
+test('one send call may store a message up to three times if a master was lost, otherwise once', () => {
   const stored = (times: number) => [got(0), got(1), ...Array.from({ length: times }, (_, i) => got(2, 2 + i))];
   assert.deepEqual(checks({ log: stored(3), lostAtMs: 15 }), []);
   assert.deepEqual(checks({ log: stored(4), lostAtMs: 15 }), ['exactly-once']);
   assert.deepEqual(checks({ log: stored(2) }), ['exactly-once']);
 });
 
-test('a message whose body is not its key was never sent', () => {
+test('a message whose body does not match its key counts as never sent', () => {
   const strange = { ...got(3), key: 'k2 with body k1' };
   assert.deepEqual(checks({ deliveries: [...deliveries, strange] }), ['nothing-invented']);
 });

@@ -7,20 +7,23 @@ import {
   orderWithinQueue,
 } from '../check/messages.ts';
 
-/** What a stock producer and a stock consumer saw of one topic, and what is in it afterwards. */
+/** The sends of a stock producer and the deliveries of a stock consumer on one topic, and the topic's final content. */
 export interface ClientRun {
   readonly attempts: readonly Attempt[];
   readonly deliveries: readonly Delivery[];
-  /** Every message that the master gives out after the run. */
+  /** Every message that the master returns after the run. */
   readonly log: readonly Delivery[];
-  /** When the group lost its master, ms since the epoch; null when it did not. */
+  /** When the group lost its master, in ms since the epoch. Null if it did not. */
   readonly lostAtMs: number | null;
 }
 
-/** A call of send makes up to this many tries (`retryTimesWhenSendFailed` is 2), of which it reports the last. */
+/** One send call makes up to this many attempts (`retryTimesWhenSendFailed` is 2) and reports only the last. */
 const triesPerCall = 3;
 
-/** Broken promises. Without a loss every call of send succeeds and every message comes once. */
+/**
+ * Returns the violations of a run. If no master was lost, every send must succeed and every message must arrive exactly
+ * once.
+ */
 export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRun): Violation[] {
   const undisturbed = lostAtMs === null;
   return [
@@ -34,12 +37,12 @@ export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRu
   ];
 }
 
-/** Deliveries beyond the first of each key: a place delivered again, or a message stored again by a retry. */
+/** Counts the deliveries after the first of each key, whether redelivered or stored again by a retry. */
 export function repeats(deliveries: readonly Delivery[]): number {
   return deliveries.length - new Set(deliveries.map(({ key }) => key)).size;
 }
 
-/** Each earlier try inside the call may have stored the message without an answer. */
+/** Adds the client's internal retries, each of which may have stored the message without a response. */
 function withHiddenTries(attempt: Attempt): Attempt[] {
   const hidden: Attempt = { ...attempt, outcome: 'unknown', queueOffset: null, offsetMsgId: null };
   return [...Array.from({ length: triesPerCall - 1 }, () => hidden), attempt];

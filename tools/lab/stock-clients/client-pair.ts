@@ -16,19 +16,19 @@ export interface ClientPairOptions {
   readonly client: StockClient;
   readonly messages: number;
   readonly perSecond: number;
-  /** Takes the ledger and what the clients log. */
+  /** The folder for the ledger and the clients' logs. */
   readonly folder: string;
 }
 
 /**
- * A JVM starts and all messages go through, on a busy machine. A client may ask for routes every 30 s and spend three
- * times 3 s on a send to a frozen broker.
+ * Long enough for a JVM to start and send all messages on a busy machine. A client may poll routes only every 30 s, and
+ * a send to a frozen broker takes three attempts of 3 s.
  */
 const producedDeadline = { deadlineMs: 120_000, pollMs: 10 };
-/** A pull that a frozen broker never answers takes 30 s, and the route of the next one may be 30 s old. */
+/** A pull from a frozen broker times out after 30 s, and the next pull may use a route that is 30 s old. */
 const deliveredDeadline = { deadlineMs: 90_000 };
 
-/** A stock producer and a stock push consumer on one topic, each in a process of its own, with their ledger. */
+/** A stock producer and a stock push consumer on one topic, each in its own process, with their ledger. */
 export class ClientPair implements AsyncDisposable {
   readonly ledger: Ledger;
   readonly #options: ClientPairOptions;
@@ -43,7 +43,7 @@ export class ClientPair implements AsyncDisposable {
     this.ledger = this.#resources.use(createLedger(options.folder));
   }
 
-  /** Resolves when both programs run; sending begins as soon as the client is up. */
+  /** Resolves when both programs are running. The producer starts sending as soon as its client is ready. */
   async start(): Promise<void> {
     const common = await this.#common();
     const { topic } = this.#options;
@@ -55,7 +55,7 @@ export class ClientPair implements AsyncDisposable {
     await this.#startProducer(common);
   }
 
-  /** Runs the producer alone until its first call of send has ended, however. Throws as `produced` does. */
+  /** Runs only the producer, until its first send succeeds or fails. Throws like `produced`. */
   async firstSend(): Promise<Attempt> {
     await this.#startProducer(await this.#common());
     const look = () => {
@@ -67,7 +67,7 @@ export class ClientPair implements AsyncDisposable {
     return first!;
   }
 
-  /** Resolves when so many messages are acknowledged. Throws `ProcessExit`, or `ConditionFailure` at the deadline. */
+  /** Resolves when `count` messages are acknowledged. Throws `ProcessExit`, or `ConditionFailure` at the deadline. */
   async produced(count: number): Promise<void> {
     const look = () => {
       this.#assertWell();
@@ -92,7 +92,7 @@ export class ClientPair implements AsyncDisposable {
     await this.#resources.disposeAsync();
   }
 
-  /** Arguments of both programs. */
+  /** The arguments that both programs take. */
   async #common(): Promise<string[]> {
     const { cluster, topic } = this.#options;
     return [(await namesrvAccess(cluster, this.#resources)).join(';'), topic];
@@ -123,7 +123,7 @@ export class ClientPair implements AsyncDisposable {
   }
 }
 
-/** What is missing at the deadline is for the ledger to name. */
+/** Ignores a timeout, because the ledger check reports the missing messages. */
 function leaveToJudge(thrown: unknown): void {
   if (!(thrown instanceof ConditionFailure)) throw thrown;
 }

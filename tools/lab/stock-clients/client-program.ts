@@ -6,7 +6,7 @@ import { ProcessExit } from '../../base/errors.ts';
 import { lastLines } from '../machine/processes.ts';
 import { processRegistry } from '../machine/process-registry.ts';
 
-/** How one program of a stock client is run. */
+/** The command line of one stock client program. */
 export interface CommandLine {
   readonly command: string;
   readonly args: readonly string[];
@@ -14,38 +14,39 @@ export interface CommandLine {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** A client as its makers published it, with programs of ours that send and consume through it. */
+/** An unmodified, published RocketMQ client, with Switchlab's producer and consumer programs that use it. */
 export interface StockClient {
-  /** `java:5.3.3`, `go`: as features write it. */
+  /** The name used in features, such as `java:5.3.3` or `go`. */
   readonly name: string;
   readonly version: string;
-  /** How often its programs ask NameServers for routes, ms. What a client learns of a switch, it may learn that late. */
+  /** The route polling interval of its programs, in ms. The client may learn of a failover this much later. */
   readonly routePollMs: number;
   /**
-   * Writes what the program needs into `folder`.
-   * @param args NameServers joined by semicolons and a topic; for a producer, messages and messages per second too
+   * Writes the files that the program needs into `folder`, and returns its command line.
+   * @param args the NameServers joined by semicolons, and a topic. A producer also takes a message count and a rate per
+   * second.
    */
   command(program: 'producer' | 'consumer', args: readonly string[], folder: string): Promise<CommandLine>;
 }
 
 export interface ProgramRun extends CommandLine {
-  /** As failures name it. */
+  /** The name of the program in error messages. */
   readonly title: string;
-  /** Its working folder, created when missing. */
+  /** The working folder, created if missing. */
   readonly folder: string;
-  /** Takes its standard error. */
+  /** The file for standard error. */
   readonly logFile: string;
 }
 
-/** A running one; disposal kills it. */
+/** A running client program. Disposal kills it. */
 export interface ClientProgram extends AsyncDisposable {
-  /** Resolves when it has ended and all its lines were read. */
+  /** Resolves when the program has exited and all its output has been read. */
   readonly ended: Promise<void>;
-  /** Set when it ended otherwise than with exit code 0, or printed what `onLine` refused. */
+  /** Set if the program did not exit with code 0, or if `onLine` threw. */
   readonly failure: ProcessExit | null;
 }
 
-/** @param onLine gets each line of standard output; the program is killed when it throws */
+/** @param onLine receives each line of standard output. If it throws, the program is killed. */
 export async function startProgram(run: ProgramRun, onLine: (line: string) => void): Promise<ClientProgram> {
   const { title, command, args, env, folder, logFile } = run;
   const registry = await processRegistry();

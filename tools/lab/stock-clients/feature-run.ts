@@ -13,7 +13,9 @@ import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { signingEnvironment } from './signing.ts';
 import { javaArguments } from './java-client.ts';
 
-/** What published clients can do, by the names of `features/Features.java`. Those of `grpc` need a Proxy. */
+/**
+ * The client features that can be tested, by their names in `features/Features.java`. The `grpc` features need a Proxy.
+ */
 export const clientFeatures = {
   timer: 'timer messages, and their recall',
   transaction: 'transactions, including those that the broker has to check',
@@ -31,14 +33,14 @@ export type ClientFeature = keyof typeof clientFeatures;
 export interface FeatureRun {
   readonly features: readonly ClientFeature[];
   readonly namesrvAddr: string;
-  /** Of the Proxy; empty without one. */
+  /** The address of the Proxy, or empty if there is none. */
   readonly proxyAddr: string;
-  /** As whom remoting clients sign; null: nobody checks that. */
+  /** The account that remoting clients sign with, or null without access control. */
   readonly account: Account | null;
-  /** Of each feature. */
+  /** The number of messages per feature. */
   readonly messages: number;
   readonly perSecond: number;
-  /** Called when half of the messages are sent; null: no server is lost, and so nothing may come twice. */
+  /** Called when half of the messages are sent. If null, no server is lost and duplicates are not allowed. */
   readonly loseServer: (() => Promise<void>) | null;
   readonly say: (line: string) => void;
 }
@@ -47,14 +49,17 @@ const version = '5.3.3';
 const grpcVersion = '5.0.8';
 const compileMs = 180_000;
 const sourceFolder = path.join(import.meta.dirname, 'features');
-/** Shared with the programs of `java`. */
+/** Shared with the programs in the `java` folder. */
 const signing = path.join(import.meta.dirname, 'java', 'Signing.java');
 
-/** Fetches the jars of the clients and compiles the programs, once. Throws `SetupError`. @returns their class path */
+/**
+ * Fetches the clients' jars and compiles the programs, both cached. Throws `SetupError`.
+ * @returns the class path
+ */
 export async function prepareFeatures(): Promise<string[]> {
   const installation = await installApache(version, 'new');
   assertParts(version, installation, ['client', 'tools']);
-  // Servers bring other classes of the same names for gRPC: those of its client come first.
+  // The server jars contain different gRPC classes with the same names, so the gRPC client's jars come first.
   const jars = [await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion }), installation.lib].map(
     (lib) => path.join(lib, '*'),
   );
@@ -68,7 +73,7 @@ export async function prepareFeatures(): Promise<string[]> {
   return [classes, ...jars];
 }
 
-/** Runs the features beside each other in one process, each with its own messages. True when every one works. */
+/** Runs the features concurrently in one process, each with its own messages. Returns true if all of them work. */
 export async function runFeatures(run: FeatureRun): Promise<boolean> {
   const { features, namesrvAddr, proxyAddr, account, messages, perSecond, loseServer, say } = run;
   const classPath = await prepareFeatures();
@@ -80,7 +85,7 @@ export async function runFeatures(run: FeatureRun): Promise<boolean> {
     folder: folder.path,
     hosts: hostsText({}),
   });
-  /** Its failure is told when the client has ended. */
+  /** The result of `loseServer`. A failure is rethrown after the client has exited. */
   const losing: Promise<PromiseSettledResult<void>[]>[] = [];
   const verdicts: string[] = [];
   const logFile = path.join(folder.path, 'client.log');
@@ -97,7 +102,7 @@ export async function runFeatures(run: FeatureRun): Promise<boolean> {
   await program.ended;
   const failed = (await Promise.all(losing)).flat().find(({ status }) => status === 'rejected');
   if (failed?.status === 'rejected') throw failed.reason;
-  // It ends with 1 when a feature fails, and has said so.
+  // Exit code 1 alone is not an error: the client exits with it after reporting a failed feature.
   if (verdicts.length < features.length)
     throw program.failure ?? new ProcessExit(`The client exited early:\n${lastLines(logFile)}`);
   return verdicts.every((verdict) => verdict === 'works');

@@ -5,17 +5,17 @@ import { builtOnce } from './built-once.ts';
 import type { StockClient } from './client-program.ts';
 
 const sourceFolder = path.join(import.meta.dirname, 'go');
-/** The first build fetches the client and compiles it with all that it stands on. */
+/** The first build downloads and compiles the client and all its dependencies. */
 const buildDeadlineMs = 240_000;
-/** `_PullNameServerInterval` of the client; there is no setting. */
+/** The client's `_PullNameServerInterval`, which is not configurable. */
 const routePollMs = 30_000;
 
-/** As `go/go.mod` names it. */
+/** The client version in `go/go.mod`. */
 export const goClientVersion = /rocketmq-client-go\/v2 v(\S+)/.exec(
   readFileSync(path.join(sourceFolder, 'go.mod'), 'utf8'),
 )![1]!;
 
-/** Builds the programs of `go/` with the client that its `go.mod` names. Throws `SetupError`. */
+/** Builds the programs in `go/` with the client version from `go.mod`. Throws `SetupError`. */
 export async function prepareGoClient(): Promise<StockClient> {
   const program = await builtOnce('go', sourceFolder, async (target) => {
     const args = ['build', '-buildvcs=false', '-o', target, '.'];

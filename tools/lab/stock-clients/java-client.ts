@@ -7,35 +7,34 @@ import { assertParts, installApache } from '../targets/apache-installation.ts';
 import { builtOnce } from './built-once.ts';
 import type { StockClient } from './client-program.ts';
 
-/** Releases whose client and tools are used. */
+/** The releases whose client and tools the lab uses. */
 type ClientVersion = '4.9.7' | '5.3.3';
 
-/** Programs that must be on the PATH: Maven fetches the jars. */
+/** The programs that must be on the PATH. Maven fetches the jars. */
 export const javaTools: readonly string[] = ['java', 'javac', 'mvn'];
 
-/** What one Java process is started with. */
 interface JavaRun {
   readonly mainClass: string;
   readonly args: readonly string[];
-  /** Its working folder and home; takes its log files. Created when missing. */
+  /** The working folder and home, which also holds the log files. Created if missing. */
   readonly folder: string;
-  /** Text of a hosts file. The JVM asks it alone for names. */
+  /** The content of the hosts file, which is the JVM's only resolver. */
   readonly hosts: string;
 }
 
 /** The client and tools jars of one release, with the programs of `java/` compiled against them. */
 export interface JavaClient extends StockClient {
   /**
-   * What it printed by its end, or by the deadline.
-   * @param home ROCKETMQ_HOME, null: that of the release
+   * Runs a class and returns its output when it exits or at the deadline.
+   * @param home ROCKETMQ_HOME, or null for that of the release
    */
   output(run: JavaRun, deadlineMs: number, home: string | null): Promise<{ stdout: string; stderr: string }>;
 }
 
-/** They live for seconds: small heaps, the quick compiler. */
+/** These JVMs run for only seconds, so they use a small heap and only the C1 compiler. */
 const javaOptions = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xshare:auto'];
 const compileMs = 180_000;
-/** Of the programs; a stock client that says nothing asks every 30 s. */
+/** The route polling interval of these programs. A stock client's default is 30 s. */
 const routePollMs = 1_000;
 const sourceFolder = path.join(import.meta.dirname, 'java');
 const programs = { producer: 'StockProducer', consumer: 'StockConsumer' } as const;
@@ -72,7 +71,10 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
   };
 }
 
-/** Writes what the process needs into its folder. @returns the arguments of `java` */
+/**
+ * Writes the files that the process needs into its folder.
+ * @returns the arguments for `java`
+ */
 export async function javaArguments(
   version: ClientVersion,
   classPath: readonly string[],
@@ -98,7 +100,9 @@ export async function javaArguments(
   ];
 }
 
-/** Warnings to standard error: standard output is for the rows alone. 5.x carries a relocated logback. */
+/**
+ * Logs warnings to standard error, because standard output is reserved for ledger rows. 5.x ships a relocated logback.
+ */
 function logbackText(version: ClientVersion): string {
   const packages = version === '4.9.7' ? '' : 'org.apache.rocketmq.logging.';
   return `<configuration>

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { differences, type PairFacts, toolCommands } from './mqadmin-output.ts';
 
-// What mqadmin 5.3.3 printed of a pair of Apache brokers 5.3.3 after one switch.
+// The output of mqadmin 5.3.3 for a pair of Apache RocketMQ 5.3.3 brokers after one failover.
 const file = new URL('../../../golden/tools/mqadmin-pair-5.3.3.json', import.meta.url);
 const outputs = JSON.parse(readFileSync(file, 'utf8')) as Record<string, string>;
 
@@ -31,11 +31,11 @@ function wrong(command: string, changed: Partial<PairFacts> = {}): string[] {
 }
 
 for (const command of Object.keys(toolCommands(facts))) {
-  test(`${command} of an Apache pair is what is expected of any`, () => {
+  test(`the recorded ${command} output of an Apache RocketMQ pair matches the expected lines`, () => {
     assert.deepEqual(wrong(command), []);
   });
 
-  test(`a line too much or too little in the output of ${command} is named`, () => {
+  test(`a missing, extra or changed line in the output of ${command} is reported`, () => {
     const known = toolCommands(facts)[command]!;
     const lines = outputs[command]!.split('\n').filter((line) => line.trim() !== '');
     for (const [i, line] of lines.entries()) {
@@ -48,13 +48,13 @@ for (const command of Object.keys(toolCommands(facts))) {
   });
 }
 
-test('a broker that is too young for rates prints none', () => {
+test('brokerStatus may have empty rates for a broker that has just started', () => {
   const output = outputs.brokerStatus!.replaceAll(/^((?:put|get)\w+Tps +: )[\d. ]+$/gm, '$1');
   assert.notEqual(output, outputs.brokerStatus);
   assert.deepEqual(differences(output, toolCommands(facts).brokerStatus!), []);
 });
 
-test('a broker of 5.5.0 has more topics and no number of its version', () => {
+test('a 5.5.0 broker may list more topics and omit its version number', () => {
   const later = { ...facts, version: '5.5.0' };
   const topics = `${outputs.topicList}\nRMQ_SYS_ROCKSDB_TRANS_HALF_TOPIC\n`;
   assert.deepEqual(differences(topics, toolCommands(later).topicList!), []);
@@ -63,7 +63,7 @@ test('a broker of 5.5.0 has more topics and no number of its version', () => {
   assert.deepEqual(differences(status, toolCommands(later).brokerStatus!), []);
 });
 
-test('a broker of 5.2.0 tells nothing of a queue for acknowledgements, and has no topic for its timer', () => {
+test('a 5.2.0 broker reports no ack thread pool and no timer topic', () => {
   const earlier = { ...facts, version: '5.2.0' };
   const topics = outputs.topicList!.replace(/^rmq_sys_wheel_timer\n/m, '');
   assert.deepEqual(differences(topics, toolCommands(earlier).topicList!), []);
@@ -88,7 +88,7 @@ const falseFacts: readonly (readonly [command: string, changed: Partial<PairFact
 ];
 
 for (const [command, changed] of falseFacts) {
-  test(`${command} contradicts ${JSON.stringify(changed)}`, () => {
+  test(`the recorded ${command} output does not match the wrong facts ${JSON.stringify(changed)}`, () => {
     assert.notDeepEqual(wrong(command, changed), []);
   });
 }

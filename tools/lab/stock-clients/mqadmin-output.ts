@@ -1,24 +1,24 @@
 import { lt, minor, patch } from 'semver';
 import { typedTopic } from '../audit/changed-entries.ts';
 
-/** What is known of a healthy pair in controller mode. */
+/** The actual state of a healthy pair of brokers in controller mode. */
 export interface PairFacts {
   readonly clusterName: string;
   readonly group: string;
-  /** As the NameServer lists them: the master has id 0, the other its controller id. */
+  /** In the NameServer's route, the master has id 0 and the slave has its controller id. */
   readonly master: ReplicaFacts;
   readonly slave: ReplicaFacts;
-  /** The release that a broker says it is: `5.3.3`. */
+  /** The release that the brokers report, such as `5.3.3`. */
   readonly version: string;
   readonly topic: { readonly topicName: string; readonly readQueueNums: number; readonly writeQueueNums: number };
-  /** What somebody has made beside it. */
+  /** User topics other than `topic`. */
   readonly otherTopics: readonly string[];
-  /** Those that have a topic for messages to be consumed again. */
+  /** The consumer groups that have a retry topic. */
   readonly consumerGroups: readonly string[];
   readonly controllerGroup: string;
   readonly controllerAddress: string;
   readonly syncStateSetEpoch: number;
-  /** Ascending; the last one is the master's. */
+  /** In ascending order. The last entry is the current master's epoch. */
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
   readonly maxOffset: number;
 }
@@ -28,18 +28,18 @@ interface ReplicaFacts {
   readonly controllerId: number;
 }
 
-/** Output lines of one command: exact, or of this shape, in any order. */
+/** The output lines of one command, as exact text or patterns, in any order. */
 type ExpectedLines = readonly (string | RegExp)[];
 
 export interface ToolCommand {
-  /** Behind `-n`. */
+  /** The arguments after the `-n` option. */
   readonly args: readonly string[];
   readonly prints: ExpectedLines;
-  /** What it may print besides: brokers after 5.3 have more, and other, things to tell. */
+  /** Optional lines. Brokers after 5.3 report additional and different fields. */
   readonly mayPrint?: readonly RegExp[];
 }
 
-/** Commands of the stock mqadmin 5.3.3, and what it must print. */
+/** The commands of the stock mqadmin 5.3.3, each with its expected output. */
 export function toolCommands(facts: PairFacts): Readonly<Record<string, ToolCommand>> {
   const { group, controllerAddress, topic, master, version } = facts;
   const more = (line: RegExp) => (isAfter53(version) ? [line] : []);
@@ -63,7 +63,7 @@ export function toolCommands(facts: PairFacts): Readonly<Record<string, ToolComm
   };
 }
 
-/** What the output has too much and too little; blank lines do not matter. */
+/** Lists the missing and the unexpected lines of an output. Blank lines are ignored. */
 export function differences(
   output: string,
   { prints, mayPrint = [] }: Pick<ToolCommand, 'prints' | 'mayPrint'>,
@@ -87,7 +87,7 @@ function isAfter53(version: string): boolean {
   return minor(version) > 3;
 }
 
-/** Its place in `MQVersion`: every minor release has ten patches there, and each of them a snapshot before it. */
+/** The version's ordinal in `MQVersion`, which has ten patches per minor release and a snapshot before each patch. */
 function versionOrdinal(version: string): number {
   return 413 + 20 * minor(version) + 2 * patch(version);
 }
@@ -148,7 +148,7 @@ function topicRouteLines({ clusterName, group, master, slave, topic }: PairFacts
 }`.split('\n');
 }
 
-/** Every key of GET_BROKER_RUNTIME_INFO, by the shape of its value. */
+/** Every key of GET_BROKER_RUNTIME_INFO, grouped by the format of its value. */
 function brokerStatusLines({ version, maxOffset }: PairFacts): ExpectedLines {
   const words = (text: string) => text.split(' ');
   const keysOf = (queue: string) => ['QueueSize', 'QueueCapacity', 'QueueHeadWaitTimeMills'].map((end) => queue + end);
@@ -169,9 +169,9 @@ function brokerStatusLines({ version, maxOffset }: PairFacts): ExpectedLines {
     ],
     [String.raw`\d+\.\d+`, ['putMessageAverageSize', 'timerEnqueueTps', 'timerDequeueTps']],
     [String.raw`\d+\.\d\d`, ['putLatency99', 'putLatency999']],
-    // A double of whole percent: a disk a fifth full is 0.2.
+    // A double rounded to whole percent, so 20 % is printed as 0.2.
     [String.raw`[01]\.\d\d?`, ['commitLogDiskRatio', 'consumeQueueDiskRatio']],
-    // Rates over 10 s, a minute and ten: a broker that is younger than each has none.
+    // Rates over 10 s, 1 min and 10 min. Each is missing until the broker has run that long.
     [String.raw`[\d. ]*`, ['putTps', 'getFoundTps', 'getMissTps', 'getTotalTps', 'getTransferredTps']],
     [String.raw`\d+ B`, ['remainHowManyDataToFlush']],
     [String.raw`\[ \d+ days, \d+ hours, \d+ minutes, \d+ seconds \]`, ['runtime']],

@@ -5,7 +5,7 @@ import type { Trial } from '../trial/trial.ts';
 import { Unsupported } from '../../base/errors.ts';
 import { StockTools } from './mqadmin.ts';
 
-test('what releases without ids of brokers tell of a set is not for this mqadmin', async () => {
+test('the mqadmin check is unsupported for releases without broker ids', async () => {
   const trial = { options: { targets: parseTargets('apache:5.1.0') } } as Trial;
   await assert.rejects(new StockTools(trial).tellHowThingsAre(), Unsupported);
 });

@@ -14,17 +14,17 @@ import { differences, type PairFacts, toolCommands } from './mqadmin-output.ts';
 interface ToolsOptions {
   readonly trial: Trial;
   readonly client: JavaClient;
-  /** ROCKETMQ_HOME with an account, null without one. */
+  /** A ROCKETMQ_HOME that holds the account, or null without access control. */
   readonly home: string | null;
 }
 
 const version = '5.3.3';
 const mainClass = 'org.apache.rocketmq.tools.command.MQAdminStartup';
-/** A command computes for half a second and then takes several to shut its client down. */
+/** A command works for half a second and then takes several seconds to shut down its client. */
 const commandDeadlineMs = 45_000;
 const againMs = 60_000;
 
-/** The mqadmin of a release, asked about the group of a trial. */
+/** Runs a release's mqadmin against the broker group of a trial. */
 export class StockTools {
   readonly #trial: Trial;
 
@@ -33,18 +33,19 @@ export class StockTools {
   }
 
   /**
-   * One JVM for each command, all at once: they wait more than they compute. Those that failed are asked again, one by one:
-   * a tool gives up on its own requests after 3 s, which a busy machine can make it wait. Exit codes say nothing, so the
-   * texts are checked; they are in the evidence. The group: two in controller mode, both in the SyncStateSet; its traffic is
-   * stopped. Throws `ConditionFailure` with the differences, `Unsupported` for releases whose answers this mqadmin does not
-   * read.
+   * Stops the traffic and checks the output of each command, because mqadmin's exit codes are meaningless. The group
+   * must be a pair in controller mode with both brokers in the SyncStateSet.
+   *
+   * All commands run concurrently, one JVM each. Failed commands are retried one at a time, because mqadmin's 3 s
+   * request timeout can expire on a busy machine. Throws `ConditionFailure` with the differences, or `Unsupported` for
+   * releases whose responses this mqadmin cannot read.
    */
   async tellHowThingsAre(): Promise<void> {
     const trial = this.#trial;
     assertBrokerIds(trial.options.targets, `mqadmin ${version}`);
     const client = await prepareJavaClient(version);
     await trial.traffic.stop();
-    // Not in the evidence: it has a secret.
+    // This folder holds a secret, so it is kept out of the evidence.
     await using home = await temporaryFolder();
     const { account } = trial.cluster.plan;
     if (account !== null) writeToolsAccount(account, home.path);
@@ -60,7 +61,7 @@ export class StockTools {
   }
 }
 
-/** Where a command prints something else than is so; '' when it does not. */
+/** Runs a command and returns how its output differs from the actual state, or '' if it matches. */
 async function ask(command: string, facts: PairFacts, { trial, client, home }: ToolsOptions): Promise<string> {
   const folder = trial.options.evidenceFolder;
   const known = toolCommands(facts)[command]!;
@@ -81,11 +82,11 @@ async function factsOf({ trial }: ToolsOptions): Promise<PairFacts> {
   const slave = cluster.replicas(group).find((replica) => replica !== master)!;
   const controller = cluster.plan.servers.find(({ role }) => role === 'controller')!;
   const configured = (server: PlannedServer, key: string) => String(cluster.configOf(server)[key]);
-  // Ids were given in the order of starting.
+  // Broker ids were assigned in start order.
   const replica = (server: PlannedServer) => ({ address: addressOf(server), controllerId: server.member!.index + 1 });
   const { epochList, maxOffset } = await operator.brokerEpoch(addressOf(master));
   const topicName = trial.traffic.topic;
-  // A new master that had the topic from its log alone made it with another number of queues.
+  // A new master that recreated the topic from its log may have a different number of queues.
   const [queues] = (await operator.topicRoute(topicName)).queueDatas;
   const { readQueueNums, writeQueueNums } = queues!;
   const sets = await operator.syncStateSet(addressOf(controller), [group]);
@@ -94,11 +95,11 @@ async function factsOf({ trial }: ToolsOptions): Promise<PairFacts> {
     group,
     master: replica(master),
     slave: replica(slave),
-    // The reference takes after 5.3.3, and a target that does not say so is asked to be like it.
+    // A target that declares no release is expected to behave like 5.3.3, as the reference does.
     version: master.target.rocketmq ?? version,
     topic: { topicName, readQueueNums, writeQueueNums },
     otherTopics: [changedTopic],
-    // That of the consumer of the lab.
+    // The group of the lab's own consumer.
     consumerGroups: ['CG_reader'],
     controllerGroup: configured(controller, 'controllerDLegerGroup'),
     controllerAddress: addressOf(controller),

@@ -5,9 +5,9 @@ import { openRelay } from '../network/relay.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 
 /**
- * Addresses of the NameServers for a client that knows no host names of the lab. Where brokers are announced by such
- * names, a relay stands before each NameServer and puts the addresses into the routes.
- * @param resources takes the relays
+ * The NameServer addresses for a client that cannot resolve the lab's host names. If brokers are announced by name,
+ * each NameServer gets a relay that replaces the names in its routes with addresses.
+ * @param resources takes ownership of the relays
  */
 export async function namesrvAccess(cluster: Cluster, resources: AsyncDisposableStack): Promise<string[]> {
   const named = cluster.plan.servers.flatMap(({ ports }) => ports).filter(isNamed);

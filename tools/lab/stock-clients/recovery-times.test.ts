@@ -20,11 +20,11 @@ const times = (change: { attempts?: readonly Attempt[]; deliveries?: readonly De
     ...change,
   });
 
-test('what the lost master still acknowledged, and what it had stored, is no recovery', () => {
+test('messages that the lost master acknowledged or stored do not count as recovery', () => {
   assert.deepEqual(times({}), { sendMs: 300, deliveryMs: 450 });
 });
 
-test('a fault after the last send proves nothing; a new master whose messages nobody gets is no recovery', () => {
+test('a fault after the last send is inconclusive, and no delivery from the new master is a failure', () => {
   assert.throws(() => times({ attempts: attempts.slice(0, 2) }), Inconclusive);
   assert.throws(() => times({ deliveries: deliveries.slice(0, 2) }), ConditionFailure);
 });

@@ -1,20 +1,20 @@
 import type { Attempt, Delivery } from '../check/ledger.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 
-/** The ledger of a client that outlived a master. */
+/** The ledger of a client that ran through the loss of a master. */
 export interface OutlivedMaster {
   readonly attempts: readonly Attempt[];
   readonly deliveries: readonly Delivery[];
-  /** When the fault began, ms since the epoch. */
+  /** When the fault began, in ms since the epoch. */
   readonly lostAtMs: number;
-  /** Whether a broker other than the lost one acknowledged it. */
+  /** Whether a broker other than the lost one acknowledged the attempt. */
   readonly isStoredElsewhere: (attempt: Attempt) => boolean;
 }
 
 /**
- * How long after the fault the first send was acknowledged by another broker, and the first message that such a one had
- * acknowledged was delivered, ms. Throws `Inconclusive` when the fault came after the last send, `ConditionFailure` when
- * nothing that was sent after it was delivered.
+ * The times in ms from the fault to the first send that another broker acknowledged, and to the first delivery of such
+ * a message. Throws `Inconclusive` if the fault came after the last send, and `ConditionFailure` if no such message was
+ * delivered.
  */
 export function recoveryTimes({ attempts, deliveries, lostAtMs, isStoredElsewhere }: OutlivedMaster) {
   const elsewhere = attempts.filter(({ answeredMs }) => answeredMs >= lostAtMs).filter(isStoredElsewhere);

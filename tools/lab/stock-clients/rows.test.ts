@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { attemptOf, deliveryOf } from './rows.ts';
 
-test('an acknowledged send', () => {
+test('the line of an acknowledged send is parsed with its offset', () => {
   const line = 'stock-7\t2\tbroker-a\t3\t1000\t1004\tSEND_OK\t0\t12\t7F00000100002A9F0000000000000ABC\t';
   assert.deepEqual(attemptOf(line, 'T'), {
     producer: 'stock-producer',
@@ -21,7 +21,7 @@ test('an acknowledged send', () => {
   });
 });
 
-test('a failed send has no place, and may have no code', () => {
+test('the line of a failed send has no offset and may have no response code', () => {
   const row = attemptOf('stock-7\t1\t\t\t1000\t1004\tunknown\t\t\t\tRemotingConnectException: connect failed', 'T');
   assert.equal(row.outcome, 'unknown');
   assert.equal(row.queueOffset, null);
@@ -29,7 +29,7 @@ test('a failed send has no place, and may have no code', () => {
   assert.equal(row.remark, 'RemotingConnectException: connect failed');
 });
 
-test('a delivered message', () => {
+test('the line of a delivered message is parsed', () => {
   assert.deepEqual(deliveryOf('stock-7\tbroker-a\t127.0.0.1:10911\t3\t12\t2748\t1005', 'T'), {
     consumer: 'stock-consumer',
     key: 'stock-7',
@@ -43,7 +43,7 @@ test('a delivered message', () => {
   });
 });
 
-test('what a library prints is no row', () => {
+test('a line that a library printed is rejected', () => {
   assert.throws(() => deliveryOf('SLF4J: no providers were found.', 'T'), /cannot be parsed: SLF4J/);
   assert.throws(() => attemptOf('', 'T'), /cannot be parsed/);
 });

@@ -1,11 +1,12 @@
 import type { Attempt, Delivery, OutcomeKind } from '../check/ledger.ts';
 
-// Lines of java/StockProducer.java and java/StockConsumer.java: columns parted by tabs, an empty one has no value.
+// Parses the output of java/StockProducer.java and java/StockConsumer.java. Columns are separated by tabs, and an empty
+// column has no value.
 
 const attemptColumns = 11;
 const deliveryColumns = 7;
 
-/** One call of send, as the producer printed it. Throws when the line has another shape. */
+/** Parses the producer's line for one send call. Throws on a malformed line. */
 export function attemptOf(line: string, topic: string): Attempt {
   const columns = split(line, attemptColumns);
   const [key, attemptNo, brokerName, queueId, sentMs, answeredMs, outcome, code, queueOffset, offsetMsgId, remark] =
@@ -27,7 +28,10 @@ export function attemptOf(line: string, topic: string): Attempt {
   };
 }
 
-/** One delivered message, as the consumer printed it; `address` is the broker that stored it. Throws as above. */
+/**
+ * Parses the consumer's line for one delivery. `address` is the broker that stored the message. Throws on a malformed
+ * line.
+ */
 export function deliveryOf(line: string, topic: string): Delivery {
   const [key, brokerName, address, queueId, queueOffset, physicalOffset, readMs] = split(line, deliveryColumns);
   return {

@@ -3,14 +3,14 @@ import { test } from 'node:test';
 import { Inconclusive, SetupError, Unsupported } from '../../base/errors.ts';
 import { prepared } from './stock-client.ts';
 
-test('a client whose tools are not on this machine is unsupported, with the names of the tools', async () => {
+test('a client whose build tools are missing is unsupported, and the error names the tools', async () => {
   const never = () => assert.fail('it was prepared');
   await assert.rejects(prepared('go', ['node', 'no-such-go'], never), (thrown) => {
     return thrown instanceof Unsupported && thrown.message.includes('go cannot run') && !/no node/.test(thrown.message);
   });
 });
 
-test('a tool that fails says nothing about the target', async () => {
+test('a failing build tool makes the result inconclusive', async () => {
   const failing = async () => {
     throw new SetupError('Maven could not fetch it');
   };

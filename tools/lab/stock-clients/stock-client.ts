@@ -19,19 +19,19 @@ const kinds: Readonly<Record<string, Kind>> = {
 
 export const stockClientNames: readonly string[] = Object.keys(kinds);
 
-/** Programs that must be on the PATH for it. */
+/** The programs that must be on the PATH for a stock client. */
 export function toolsOf(name: string): readonly string[] {
   return kinds[name]!.needs;
 }
 
-/** Its name and version as reports list them; empty without a client. */
+/** The client's name and version for a report. Empty if there is no client. */
 export function stockClientVersions(name: string | null): Record<string, string> {
   return name === null ? {} : { [`client ${name}`]: kinds[name]!.version };
 }
 
 /**
- * Fetches and builds it, into the user's cache. Throws `Unsupported` when this machine lacks a tool for it, and
- * `Inconclusive` when the tools fail.
+ * Fetches and builds a stock client in the user's cache. Throws `Unsupported` if a required tool is missing, and
+ * `Inconclusive` if a tool fails.
  */
 export async function prepareStockClient(name: string): Promise<StockClient> {
   return await prepared(name, kinds[name]!.needs, kinds[name]!.prepare);

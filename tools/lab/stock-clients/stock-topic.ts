@@ -2,12 +2,11 @@ import { addressOf } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 import { until } from '../../base/waiting/until.ts';
 
-/** The topic of the stock clients. */
 export const stockTopic = { topicName: 'StockTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 } as const;
 
 /**
- * Resolves when every NameServer has the route and, where a replica may become master, every replica the topic: a switch must
- * not find one without it.
+ * Creates the topic. Waits until every NameServer has its route and every replica that may become master has the topic,
+ * so that a failover cannot lose it.
  */
 export async function createStockTopic(trial: Trial): Promise<void> {
   const { operator, options, replicas } = trial;

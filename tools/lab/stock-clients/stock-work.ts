@@ -15,12 +15,14 @@ import { prepareStockClient } from './stock-client.ts';
 import { createStockTopic, stockTopic } from './stock-topic.ts';
 
 const messages = 10_000;
-/** A pace that leaves a fault at half time a second of production, whatever the broker could take. */
+/**
+ * At this rate, a fault at the halfway point is followed by at least a second of sending, however fast the broker is.
+ */
 const perSecond = 4_000;
-/** How the clients, Java and Go, put it that no NameServer knows the topic. */
+/** Matches the error of the Java and Go clients when no NameServer knows the topic. */
 const noRoute = /route info/i;
 
-/** A stock producer and a stock consumer at work on the group of a trial, and what becomes of their messages. */
+/** Runs a stock producer and a stock consumer against the group of a trial, and checks their messages. */
 export class StockWork implements AsyncDisposable {
   readonly #trial: Trial;
   #work: { readonly client: StockClient; readonly pair: ClientPair } | null = null;
@@ -29,24 +31,24 @@ export class StockWork implements AsyncDisposable {
     this.#trial = trial;
   }
 
-  /** Resolves when half of the messages are acknowledged. */
+  /** Starts the clients and resolves when half of the messages are acknowledged. */
   async isHalfDone(clientName: string): Promise<void> {
     await this.#start(clientName);
     await this.#running.pair.produced(messages / 2);
   }
 
-  /** Resolves when every message is acknowledged, and delivered or overdue. */
+  /** Starts the clients and resolves when every message is acknowledged, and delivered or overdue. */
   async isDone(clientName: string): Promise<void> {
     await this.#start(clientName);
     await this.comesToItsEnd();
   }
 
-  /** Resolves when every message of the work that was begun is acknowledged, and delivered or overdue. */
+  /** Waits until every message of the running clients is acknowledged, and delivered or overdue. */
   async comesToItsEnd(): Promise<void> {
     await this.#running.pair.finished();
   }
 
-  /** A producer finds nobody to send to. */
+  /** Asserts that the producer's first send fails because the topic has no route. */
   async findsNoRoute(clientName: string): Promise<void> {
     await this.#prepare(clientName);
     const { outcome, code, remark } = await this.#running.pair.firstSend();
@@ -55,7 +57,9 @@ export class StockWork implements AsyncDisposable {
     if (outcome !== 'refused' || !noRoute.test(remark ?? '')) throw new ConditionFailure(`Expected no route; ${text}`);
   }
 
-  /** The rest of the messages is acknowledged without help. How long the client was without a master goes into the report. */
+  /**
+   * Asserts that the remaining messages are acknowledged without intervention, and records the client's recovery time.
+   */
   async goesOn(lost: InjectedFault): Promise<void> {
     const { server, atMs } = lost;
     const fault = faultText(lost);
@@ -76,8 +80,8 @@ export class StockWork implements AsyncDisposable {
   }
 
   /**
-   * Every acknowledged message was delivered and can be read from the master, in its place and in order.
-   * @param lostAtMs when the group lost its master; null when it did not, so that nothing may fail or come twice
+   * Asserts that every acknowledged message was delivered and is on the master, at its offset and in order.
+   * @param lostAtMs when the group lost its master. If null, failed sends and duplicates are violations too.
    */
   async keepsEverything(lostAtMs: number | null): Promise<void> {
     const { operator, options } = this.#trial;
@@ -104,7 +108,7 @@ export class StockWork implements AsyncDisposable {
     const { evidenceFolder } = this.#trial.options;
     const client = await prepareStockClient(clientName);
     const { topicName: topic } = stockTopic;
-    // Beside the lab's own clients, whose ledger is that of the scenario.
+    // Use a subfolder if the lab's own clients already write the scenario's ledger.
     const folder = hasTraffic ? path.join(evidenceFolder, 'stock-client') : evidenceFolder;
     const pair = new ClientPair({ cluster, topic, client, messages, perSecond, folder });
     this.#work = { client, pair };
