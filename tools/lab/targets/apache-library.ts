@@ -24,9 +24,9 @@ export function partsNotIn(lib: string, version: string, release: Release): read
 }
 
 /**
- * Fetches by Maven what is not there yet of a release, with all that it depends on, and resolves with the parts that cannot be
- * had. Throws `SetupError` when Maven is missing, or fails for another reason than that something is not there.
- * @param folder takes `lib` and what Maven needs
+ * Fetches the missing parts of a release and their dependencies with Maven, and returns the parts that are unavailable.
+ * Throws `SetupError` if Maven is missing or fails for any reason other than a missing artifact.
+ * @param folder receives `lib` and Maven's working files
  */
 export async function completeLibrary(folder: string, version: string, release: Release): Promise<readonly Part[]> {
   const lib = path.join(folder, 'lib');
@@ -37,7 +37,7 @@ export async function completeLibrary(folder: string, version: string, release: 
   if (hoped.length === 0) return lacking;
   await requireMaven();
   const scratch = path.join(folder, 'fetch');
-  // Of a run that was killed: the caller holds the folder, so nobody else fetches.
+  // A killed run may have left this behind. The caller holds the folder's lock, so no other process is fetching.
   await removeOwnedAsync(scratch, 'private');
   await mkdir(scratch, { recursive: true });
   try {
@@ -53,7 +53,10 @@ export async function completeLibrary(folder: string, version: string, release: 
   return partsNotIn(lib, version, release);
 }
 
-/** Fetches these parts, and one version of everything that any of them needs. False when something of it is not there. */
+/**
+ * Fetches these artifacts together, so that each shared dependency has one version. Returns false if any is
+ * unavailable.
+ */
 async function fetchTogether(scratch: string, version: string, dependencies: readonly Dependency[]): Promise<boolean> {
   const pom = path.join(scratch, 'pom.xml');
   const lib = path.join(scratch, 'lib');
@@ -63,7 +66,10 @@ async function fetchTogether(scratch: string, version: string, dependencies: rea
   return answer.succeeded || !isRefusal(answer, version);
 }
 
-/** Which of these parts can be had with all that they depend on: each is a project of its own, so that one spoils no other. */
+/**
+ * Finds out which parts are available with all their dependencies. Each part is a separate Maven module, so that one
+ * failure does not affect the others.
+ */
 async function findOut(scratch: string, version: string, parts: readonly Part[]): Promise<Part[]> {
   const folder = path.join(scratch, 'parts');
   const libOf = (part: Part) => path.join(folder, part, 'lib');
@@ -79,7 +85,9 @@ async function findOut(scratch: string, version: string, parts: readonly Part[])
   return parts.filter((part) => existsSync(path.join(libOf(part), jarOf(part, version))));
 }
 
-/** True when Maven failed because something is not there, or is kept from this user. Throws `SetupError` with any other reason. */
+/**
+ * Returns true if Maven failed because an artifact is missing or forbidden. Throws `SetupError` for any other failure.
+ */
 export function isRefusal({ text }: MavenAnswer, version: string): true {
   const reasons = text.split('\n').filter((line) => line.includes('Failed to execute goal'));
   const notThere = /Could not find artifact|was not found in|status(?: code)?: 403|403 Forbidden/;
@@ -87,7 +95,10 @@ export function isRefusal({ text }: MavenAnswer, version: string): true {
   throw new SetupError(`Maven could not fetch Apache RocketMQ ${version}:\n${text.trim().slice(0, 1000)}`);
 }
 
-/** A part is there when its own jar is: what it depends on comes first, so that a run that is killed leaves no half of one. */
+/**
+ * A part counts as installed when its own jar exists, so dependencies are moved first. A killed run then leaves no
+ * incomplete part.
+ */
 async function moveInto(lib: string, from: string, version: string): Promise<void> {
   if (!existsSync(from)) return;
   if (!existsSync(lib)) return await rename(from, lib);
@@ -99,8 +110,8 @@ async function moveInto(lib: string, from: string, version: string): Promise<voi
 }
 
 /**
- * The folder with the jars of an artifact and of all that it depends on. Fetches them by Maven once.
- * Throws `SetupError` when they cannot be had.
+ * Returns the folder with the jars of an artifact and its dependencies, fetched once with Maven. Throws `SetupError` if
+ * they are unavailable.
  */
 export async function jarsOfArtifact(dependency: Dependency): Promise<string> {
   const { artifact, version } = dependency;

@@ -16,7 +16,7 @@ function create(root: string, ...files: readonly string[]): void {
 
 const built = (home: string) => [`${home}/bin/mqbroker`, `${home}/lib/rocketmq-broker-5.5.2-SNAPSHOT.jar`];
 
-test('a checkout stands for the one distribution that was built in it', async () => {
+test('a source checkout resolves to the one distribution that was built in it', async () => {
   await using folder = await temporaryFolder();
   create(folder.path, 'distribution/pom.xml', 'distribution/bin/mqbroker');
   assert.throws(() => parseTargets(folder.path), /without a built distribution: run `mvn -Prelease-all/);

@@ -1,4 +1,5 @@
-// Finds the distribution in a source checkout that its owner has built, or in an archive. Switchlab builds nothing.
+// Finds the distribution in an archive, or in a source checkout that the user has built. Switchlab does not build
+// RocketMQ.
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, globSync, statSync } from 'node:fs';
 import { mkdir, rename } from 'node:fs/promises';
@@ -37,7 +38,7 @@ export function distributionOf(folder: string): string {
   return found[0] ?? folder;
 }
 
-/** Unpacks an archive into the cache, once for each content, and returns its distribution. Throws `SetupError`. */
+/** Unpacks an archive into the cache, keyed by its content, and returns its distribution. Throws `SetupError`. */
 export async function unpackedDistribution(archive: string): Promise<string> {
   if (!existsSync(archive) || !statSync(archive).isFile()) throw new SetupError(`There is no archive ${archive}.`);
   const hash = createHash('sha256');

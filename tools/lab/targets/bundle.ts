@@ -15,15 +15,15 @@ import type * as esbuild from 'esbuild';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { removeOwned } from '../machine/ownership.ts';
 
-/** Starts a bundled program from a code cache, which it writes beside that program. */
+/** The launcher that starts a bundled program from a V8 code cache, which it stores next to the bundle. */
 export const codeCacheProgram = 'code-cache-program';
 
 const programs = ['mqnamesrv', 'mqcontroller', 'mqbroker'].map((name) => `reference-impl/bin/${name}.ts`);
 const keptMs = 24 * 60 * 60_000;
 
 /**
- * Puts each program of the reference together in one file, `<name>.cjs`: Node starts it in half the time that it needs for hundreds
- * of modules, and sooner as CommonJS, which takes of Node's own modules only what it asks for.
+ * Bundles each program of the reference into one file, `<name>.cjs`. Node starts a bundle in half the time that
+ * hundreds of modules take. CommonJS is faster still, because it loads Node's built-in modules lazily.
  */
 const options = {
   entryPoints: [...programs, `tools/lab/targets/${codeCacheProgram}.ts`].map((file) => path.join(projectRoot, file)),
@@ -33,13 +33,13 @@ const options = {
   platform: 'node',
   format: 'cjs',
   target: 'node22',
-  // Without comments the text is ASCII, of which V8 needs half as much.
+  // Without comments the source is ASCII, which V8 stores in half the memory.
   minifyWhitespace: true,
   lineLimit: 160,
   write: false,
 } as const;
 
-/** Loaded when it is needed: the package has its programs, and is installed without esbuild. */
+/** esbuild is loaded lazily, because the published package ships its bundles and does not depend on it. */
 function bundler(): typeof esbuild {
   return createRequire(import.meta.url)('esbuild') as typeof esbuild;
 }
@@ -50,14 +50,17 @@ export function bundlePrograms(folder: string): void {
     writeFileSync(file, contents);
 }
 
-/** The folder below `cache` that has the programs of the sources as they are now; those of other sources go after a day. */
+/**
+ * Bundles the current sources into a folder below `cache` and returns it. Bundles of other sources are evicted after a
+ * day.
+ */
 export function bundleIn(cache: string): string {
   return keepIn(cache, bundler().buildSync({ ...options, outdir: cache }).outputFiles);
 }
 
 /**
- * The same for programs in which some files have another text.
- * @param alter the text of a file, by its path in the project
+ * Like `bundleIn`, but with modified source files.
+ * @param alter returns the new text of a file, given its path in the project
  */
 export async function bundleAltered(cache: string, alter: (file: string, text: string) => string): Promise<string> {
   const plugin: esbuild.Plugin = {
@@ -77,7 +80,7 @@ function keepIn(cache: string, files: readonly esbuild.OutputFile[]): string {
   for (const { hash: part } of files) hash.update(part);
   const folder = path.join(cache, hash.digest('hex').slice(0, 16));
   if (!existsSync(folder)) {
-    // Several workers come here at once: whoever is first puts its folder in place, whole.
+    // Several workers may get here concurrently. The first one renames its complete folder into place.
     const own = `${folder}-${process.pid}`;
     mkdirSync(own, { recursive: true });
     for (const { path: file, contents } of files) writeFileSync(path.join(own, path.basename(file)), contents);
@@ -92,7 +95,7 @@ function keepIn(cache: string, files: readonly esbuild.OutputFile[]): string {
   return folder;
 }
 
-/** Other runs may start processes of another text; a day later none does. */
+/** Evicts bundles that have been unused for a day. Newer ones may still be in use by other runs. */
 function prune(cache: string): void {
   for (const name of readdirSync(cache)) {
     const folder = path.join(cache, name);

@@ -10,7 +10,7 @@ import { referenceTarget } from './reference.ts';
 
 const ofApache = apacheTarget('5.5.0').capabilities;
 
-test('a target file has the capabilities that it lists, or else those of the release that it is derived from', async () => {
+test('a target file has the capabilities that it lists, or else those of its RocketMQ release', async () => {
   await using scratch = await temporaryFolder();
   const declared = (lines: string) => {
     const file = path.join(scratch.path, 'target.yaml');
@@ -23,7 +23,7 @@ test('a target file has the capabilities that it lists, or else those of the rel
   assert.throws(() => declared('capabilities: [fast]'), /"fast" is unknown; valid values are synchronous-metadata/);
 });
 
-test('for planted defects our server declares only what an Apache release does', (t) => {
+test('with SWITCHLAB_ROCKETMQ_CHECKS, the reference declares only the capabilities of Apache RocketMQ', (t) => {
   assert.deepEqual(referenceTarget('new').capabilities, allCapabilities);
   process.env[rocketmqChecksVariable] = '1';
   t.after(() => delete process.env[rocketmqChecksVariable]);

@@ -12,7 +12,7 @@ export type Capability = keyof typeof capabilities;
 
 export const allCapabilities = Object.keys(capabilities) as Capability[];
 
-/** Those of every Apache release, and the default for a server that is derived from one. */
+/** The capabilities of every Apache release, and the default for a server that is derived from one. */
 export const rocketmqCapabilities: readonly Capability[] = ['dledger-index-files'];
 
 /** If this environment variable is set, Switchlab's own server declares only `rocketmqCapabilities`. */

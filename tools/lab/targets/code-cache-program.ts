@@ -24,13 +24,13 @@ function compiled(): Script {
   setFlagsFromString('--no-lazy');
   const script = new Script(source, { filename });
   setFlagsFromString('--lazy');
-  // Several servers start at once.
+  // Write atomically, because several servers start concurrently.
   const ownFile = `${cacheFile}.${process.pid}`;
   try {
     writeFileSync(ownFile, script.createCachedData());
     renameSync(ownFile, cacheFile);
   } catch {
-    // A full or read-only disk costs only time.
+    // On a full or read-only disk, the server runs without a cache.
   }
   return script;
 }

@@ -5,7 +5,7 @@ import { isInstalled } from './apache-installation.ts';
 import { listedReleases, newestFirst } from '../../model/known-issues/apache-releases.ts';
 import { refusalsOfLastRegistry } from './refused-parts.ts';
 
-/** Every release that is listed or in the cache, the newest first, with what is known of it without asking anybody. */
+/** Every listed or cached release, newest first, with the status that is known without network access. */
 export async function releasesKnownHere(): Promise<{ readonly version: string; readonly about: string }[]> {
   const cached = readdirSync(await cacheFolder('apache')).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
   const refusals = await refusalsOfLastRegistry();

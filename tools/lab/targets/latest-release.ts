@@ -8,8 +8,8 @@ import { askRegistry } from './registry.ts';
 let latest: Promise<string> | null = null;
 
 /**
- * The newest release that can be downloaded completely; fetches it. Without an answer of Maven it is the newest that is in the cache. Says
- * which it is, and which newer ones cannot be had. Throws `SetupError` when there is none.
+ * Fetches the newest release that is completely available. If Maven does not respond, uses the newest cached release.
+ * Prints the choice and any newer incomplete releases. Throws `SetupError` if there is none.
  */
 export function latestRelease(): Promise<string> {
   latest ??= find();

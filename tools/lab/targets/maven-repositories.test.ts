@@ -4,7 +4,7 @@ import { repositoriesIn } from './maven-repositories.ts';
 
 const central = { id: 'central', url: 'https://one.example/maven' };
 
-test('repositories are read as older and newer plugins write them, without those for snapshots', () => {
+test('release repositories are parsed from the output of old and new plugin versions, and snapshot ones are skipped', () => {
   const older = `[INFO] Repositories Used by this build:
 [INFO]       id: central
       url: https://one.example/maven
@@ -29,7 +29,7 @@ snapshots: [enabled => true, update => daily]
   assert.deepEqual(repositoriesIn('[INFO] BUILD SUCCESS'), []);
 });
 
-test('a mirror counts, not the repository that it stands for', () => {
+test('a mirror is reported instead of the repository that it mirrors', () => {
   const text =
     ' * central (https://one.example/maven, default, releases) mirrored by corp (http://mirror.example/m, default, releases)\n';
   assert.deepEqual(repositoriesIn(text), [{ id: 'corp', url: 'http://mirror.example/m' }]);

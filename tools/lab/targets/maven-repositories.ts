@@ -1,10 +1,13 @@
-/** Where Maven gets artifacts from. */
+/** A remote Maven repository. */
 interface Repository {
   readonly id: string;
   readonly url: string;
 }
 
-/** Repositories with releases, as `dependency:list-repositories` writes them: a block for each (2.8), or a line (3.8.1). */
+/**
+ * Parses the release repositories from the output of `dependency:list-repositories`. Plugin 2.8 prints a block for
+ * each, and 3.8.1 a line.
+ */
 export function repositoriesIn(text: string): Repository[] {
   const older = /^(?:\[INFO\])?\s*id: (\S+)\s+url: (\S+)(?:\n.*){2}\n\s*releases: \[enabled => true/gm;
   const newer = /^\s*\* (?:.* mirrored by )?(\S+) \((\S+), [^)]*\breleases\b/gm;

@@ -2,14 +2,14 @@ import { type ExecaError, execa } from 'execa';
 import { lt } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 
-/** Releases before it ask Maven Central without encryption, which it refuses. */
+/** Earlier Maven versions access Maven Central over plain HTTP, which it rejects. */
 const oldest = '3.2.3';
-/** A Maven that has not told its version by then hangs. */
+/** The timeout for `mvn --version`. */
 const versionMs = 60_000;
 
 export interface MavenAnswer {
   readonly succeeded: boolean;
-  /** What it wrote, without the credentials that an address may carry. */
+  /** Maven's output, with credentials removed from URLs. */
   readonly text: string;
 }
 
@@ -24,14 +24,17 @@ export async function requireMaven(): Promise<void> {
   if (found !== undefined && lt(found, oldest)) throw new SetupError(`${needs}, but the one on the PATH is ${found}.`);
 }
 
-/** Runs `mvn` with the user's own settings. Its failure is an answer; throws `SetupError` when it has none by the deadline. */
+/**
+ * Runs `mvn` with the user's own settings. A failed build is returned as a result. Throws `SetupError` on a timeout.
+ */
 export async function runMaven(args: readonly string[], deadlineMs: number): Promise<MavenAnswer> {
   const { failed, timedOut, exitCode, all } = await execa('mvn', ['--batch-mode', ...args], {
     timeout: deadlineMs,
     reject: false,
     all: true,
     stdin: 'ignore',
-    // It lives for seconds: the quick compiler halves its time. What the user asks for comes last, and so wins.
+    // Maven runs for only seconds, so using just the C1 compiler halves its time. The user's options come last and
+    // override these.
     env: { MAVEN_OPTS: `-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${process.env.MAVEN_OPTS ?? ''}`.trim() },
   });
   if (timedOut) throw new SetupError(`\`mvn\` did not respond within ${deadlineMs / 1000} s.`);

@@ -1,17 +1,20 @@
 const rocketmq = 'org.apache.rocketmq';
 
 export interface Dependency {
-  /** Default: RocketMQ's. */
+  /** Default: `org.apache.rocketmq`. */
   readonly group?: string;
   readonly artifact: string;
   readonly version: string;
-  /** Only the description of the artifact, and nothing that it depends on. */
+  /** Fetch only the artifact's POM, without dependencies. */
   readonly alone?: boolean;
-  /** Artifacts of RocketMQ that are left out of what it depends on. */
+  /** RocketMQ artifacts to exclude from its dependencies. */
   readonly without?: readonly string[];
 }
 
-/** A Maven project that needs parts of RocketMQ. @param outputDirectory where `dependency:copy-dependencies` puts them */
+/**
+ * The POM of a project with these dependencies.
+ * @param outputDirectory where `dependency:copy-dependencies` puts them
+ */
 export function pomText(name: string, dependencies: readonly Dependency[], outputDirectory: string | null): string {
   const properties = outputDirectory === null ? '' : `<outputDirectory>${escaped(outputDirectory)}</outputDirectory>`;
   return project(
@@ -23,7 +26,7 @@ ${dependencies.map(dependencyText).join('\n')}
   );
 }
 
-/** A Maven project of others, each in a folder of its name. */
+/** The POM of a multi-module project. Each module is in a folder with its name. */
 export function parentPomText(name: string, modules: readonly string[]): string {
   return project(name, `<modules>${modules.map((module) => `<module>${module}</module>`).join('')}</modules>`);
 }

@@ -4,28 +4,28 @@ import { z } from 'zod';
 import { cacheFolder } from '../machine/folders.ts';
 import { registryId } from './registry.ts';
 
-/** Parts of a release that the lab takes, by the name of their artifact without `rocketmq-`. */
+/** The parts of a release that the lab uses, by artifact name without the `rocketmq-` prefix. */
 export const parts = ['namesrv', 'broker', 'controller', 'tools', 'client'] as const;
 export type Part = (typeof parts)[number];
 
-/** Maven itself asks for what was missing once a day. */
+/** Maven itself retries a missing artifact once a day. */
 const keptMs = 24 * 60 * 60 * 1000;
 
-/** Answers of one registry: what it does not have of a release, and when it said so. */
+/** The cached results of one registry: the missing parts of each release, and when it was queried. */
 const answers = z.record(z.string(), z.object({ parts: z.array(z.enum(parts)), askedMs: z.number() }));
 type Answers = z.infer<typeof answers>;
 
 const folder = () => cacheFolder('registries');
 
-/** Parts that the registry of the user's Maven refused lately; null: it was not asked for this release. */
+/** The parts that the user's Maven registry recently lacked. Null if there is no recent result for this release. */
 export async function refusedLately(version: string): Promise<readonly Part[] | null> {
-  // Which registry it is takes a question of its own.
+  // Identifying the registry needs a Maven run, so skip it if no registry has a recent result.
   if ((await everyAnswer()).every((of) => youngAnswer(of, version) === null)) return null;
   const id = await registryId();
   return id === null ? null : youngAnswer(read(path.join(await folder(), `${id}.json`)), version);
 }
 
-/** Keeps the answer, for this registry alone: another one may have everything. */
+/** Caches the missing parts for the current registry only, because another registry may have them. */
 export async function rememberRefusal(version: string, refused: readonly Part[]): Promise<void> {
   const id = await registryId();
   if (id === null) return;
@@ -36,7 +36,7 @@ export async function rememberRefusal(version: string, refused: readonly Part[])
   renameSync(`${file}.${process.pid}`, file);
 }
 
-/** Releases with the parts that the registry asked last has refused. */
+/** The missing parts of each release, according to the most recently queried registry. */
 export async function refusalsOfLastRegistry(): Promise<ReadonlyMap<string, readonly Part[]>> {
   const [last] = (await everyAnswer()).sort((a, b) => newestMs(b) - newestMs(a));
   return new Map(Object.entries(last ?? {}).map(([version, answer]) => [version, answer.parts]));
@@ -56,7 +56,7 @@ async function everyAnswer(): Promise<Answers[]> {
   return globSync('*.json', { cwd: place }).map((name) => read(path.join(place, name)));
 }
 
-/** What cannot be read is asked again. */
+/** An unreadable file counts as an empty cache. */
 function read(file: string): Answers {
   try {
     return answers.parse(JSON.parse(readFileSync(file, 'utf8')));

@@ -1,7 +1,7 @@
 import { notBuilt } from '../../../reference-impl/config/not-built.ts';
 import type { Target } from './target.ts';
 
-/** A setting with which a broker does not serve the lab. */
+/** A setting that a target's broker does not support. */
 export interface RefusedSetting {
   readonly key: string;
   readonly value: string;
@@ -9,7 +9,10 @@ export interface RefusedSetting {
   readonly why: string;
 }
 
-/** Settings with which brokers of a target do not serve the lab, as far as that is known. @param valueOf a key as its release reads it */
+/**
+ * The settings that a target's brokers are known not to support.
+ * @param valueOf returns a key's value as the release reads it
+ */
 export function refusedSettings(target: Target, valueOf: (key: string) => string): RefusedSetting[] {
   if (!target.isReference) return [];
   return notBuilt(target.release, valueOf).map(({ key, value, why }) => ({

@@ -8,32 +8,32 @@ import { runMaven } from './maven.ts';
 import { repositoriesIn } from './maven-repositories.ts';
 import { pomText } from './pom.ts';
 
-/** What the user's Maven gets its artifacts from: Maven Central, or a mirror with some of it. */
+/** The source of the user's Maven artifacts: Maven Central, or a mirror that may be incomplete. */
 export interface Registry {
-  /** Hash of its address, which may be nobody else's business. */
+  /** A hash of the registry's URLs, which may be confidential. */
   readonly id: string;
-  /** Releases of RocketMQ that it lists, the newest first. */
+  /** The RocketMQ releases that the registry lists, newest first. */
   readonly releases: readonly string[];
 }
 
-/** Whoever asks waits: then what is known without an answer has to do. */
+/** After this timeout, the caller continues with locally known data. */
 const answerMs = 60_000;
 
-/** Tells processes that are started later, so that they need not ask. */
+/** Passes the registry id to child processes, so that they need not query Maven. */
 const variable = 'SWITCHLAB_REGISTRY';
 
 let asked: Promise<Registry | null> | null = null;
 
 /**
- * Asks `mvn`, once in each process, where it gets artifacts from and which releases are there. Null when nothing may be
- * fetched, or no answer comes soon.
+ * Queries `mvn`, once per process, for its repositories and their releases. Returns null when offline or if Maven does
+ * not respond in time.
  */
 export function askRegistry(): Promise<Registry | null> {
   asked ??= isOffline() ? Promise.resolve(null) : ask().catch(() => null);
   return asked;
 }
 
-/** Hash of the address that `mvn` gets artifacts from; null when it does not tell. */
+/** A hash of the repository URLs that `mvn` uses, or null if they are unknown. */
 export async function registryId(): Promise<string | null> {
   return process.env[variable] ?? (await askRegistry())?.id ?? null;
 }
@@ -49,13 +49,16 @@ async function ask(): Promise<Registry | null> {
   return registry;
 }
 
-/** What Maven wrote names its repositories, and the file of the newest release, beside which it keeps the list of all. */
+/**
+ * Parses Maven's output. It names the repositories and the POM of the newest release, whose parent folder holds the
+ * metadata that lists all releases.
+ */
 function readRegistry(text: string): Registry | null {
   const folder = /:(\/[^\n]*\/rocketmq-broker)\/[^/\n]+\/[^/\n]+\.pom/.exec(text)?.[1];
   const repositories = repositoriesIn(text);
   if (folder === undefined || repositories.length === 0) return null;
   const names = repositories.map(({ id }) => `maven-metadata-${id}.xml`);
-  // Lists of former repositories may lie there too.
+  // The folder may also hold the metadata of previously used repositories.
   const lists = readdirSync(folder).filter((name) => names.includes(name));
   const versions = lists.flatMap((name) => {
     const list = readFileSync(path.join(folder, name), 'utf8');

@@ -14,8 +14,8 @@ const latest = 'apache:latest';
 const noRelease = 'there is no such release';
 
 /**
- * The list as it is used from here on: with the number that `apache:latest` stands for, and the folders of unpacked archives. Throws `SetupError` before anything else
- * begins when something in it is no target, no release, or needs a Java or Maven that is not there.
+ * Resolves a target list: `apache:latest` becomes a version, and archives become unpacked folders. Throws `SetupError`
+ * early if an item is not a valid target or release, or needs a missing Java or Maven.
  */
 export async function settleTargets(list: string): Promise<string> {
   const items = await Promise.all(splitList(list).map(unpack));
@@ -48,7 +48,7 @@ async function settle(item: string): Promise<string> {
     throw unknownTarget(item, noRelease);
   }
   await requireMaven();
-  // Asked here even for a listed one: processes that are started later need not ask.
+  // Query the registry even for a listed release, so that child processes need not.
   const registry = await askRegistry();
   if (isListed || registry === null || registry.releases.includes(version)) return item;
   throw unknownTarget(item, noRelease, registry.releases);

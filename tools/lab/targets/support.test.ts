@@ -5,7 +5,7 @@ import { parseOneTarget } from './targets.ts';
 
 const why = (from: string, to: string) => whyNoRollingUpgrade(parseOneTarget(from), parseOneTarget(to));
 
-test('restarts lead from one release in controller mode to another, unless brokers are known otherwise there', () => {
+test('a rolling upgrade needs two targets of the same kind in controller mode that identify brokers the same way', () => {
   assert.equal(why('5.3.3', '5.5.0'), null);
   assert.equal(why('5.0.0', '5.1.0'), null);
   assert.match(why('4.9.7', '5.5.0') ?? '', /^apache:4\.9\.7 has no controller mode/);

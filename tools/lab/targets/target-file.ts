@@ -13,22 +13,25 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { allCapabilities } from './capabilities.ts';
 import { abilities } from './target.ts';
 
-/** Of a target file that does not say which version it starts. */
+/** The default for a target file without `version`. */
 export const noVersion = 'unknown version';
 
-/** What command lines and environment may name in braces. */
+/** The placeholders that command lines and environment variables may use in braces. */
 export const placeholders = ['config', 'folder', 'here', 'hosts', 'dials'] as const;
 export type Placeholder = (typeof placeholders)[number];
 export const inBraces = /\{(\w+)\}/g;
 
-/** Reads a target file; `docs/targets.md` has its keys. Throws `SetupError` that names each mistake with line and key. */
+/**
+ * Reads a target file, whose keys are described in `docs/targets.md`. Throws `SetupError` with the line and key of each
+ * error.
+ */
 export function readTargetFile(file: string) {
   return readYaml(file, targetFile(path.dirname(file)), file);
 }
 
 export type TargetFile = ReturnType<typeof readTargetFile>;
 
-/** Text of a command line or a variable. */
+/** A command-line argument or variable value, which may contain placeholders. */
 const filled = z.union([z.string(), z.number(), z.boolean()]).transform((value, context) => {
   for (const [braces, name] of String(value).matchAll(inBraces)) {
     if (placeholders.some((placeholder) => placeholder === name)) continue;
@@ -39,7 +42,10 @@ const filled = z.union([z.string(), z.number(), z.boolean()]).transform((value, 
 const commandLine = optional(z.array(filled), []);
 const texts = z.array(z.union([z.string(), z.number()]).transform(String));
 
-/** Names that other targets may have: in reports and in the cache of the matrix it would stand for them. */
+/**
+ * The name prefixes of built-in targets. A target file with such a name would be confused with them in reports and in
+ * the matrix cache.
+ */
 const reserved = /^(reference|apache|dist):/;
 const ownName = text.refine((name) => !reserved.test(name), {
   error: ({ input }) => `another target is called ${String(input)}: choose a different name`,
@@ -62,7 +68,7 @@ const capability = z.enum(allCapabilities, {
   error: ({ input }) => `"${String(input)}" is unknown; valid values are ${allCapabilities.join(', ')}`,
 });
 
-/** Tags of features, with or without @, each with a reason. */
+/** Maps feature tags, with or without @, to the reason why they are unsupported. */
 const lacks = settings.transform((written, context) => {
   const tagged = Object.entries(written).map(([tag, reason]) => [`@${tag.replace(/^@/, '')}`, String(reason)] as const);
   const known = tagged.length === 0 ? [] : tagsOfFeatures();
@@ -89,7 +95,7 @@ function tagsOfFeatures(): string[] {
 
 const accountFile = z.object({ accessKey: text, secretKey: text });
 
-/** @param here folder of the file, from which paths in it count */
+/** @param here the folder of the target file, against which its paths are resolved */
 function targetFile(here: string) {
   const template = text.transform((name, context) => {
     const file = path.resolve(here, name);
@@ -100,28 +106,28 @@ function targetFile(here: string) {
       return z.NEVER;
     }
   });
-  // In a file of its own, a secret need not be where the target file is kept.
+  // The account is in a separate file, so that the secret need not be stored with the target file.
   const account = text.transform((name) => readYaml(path.resolve(here, name), accountFile, name));
   return z
     .strictObject({
       name: ownName,
       release: z.enum(releases),
       version: optional(text, noVersion),
-      /** Release of RocketMQ that it is or was made from. */
+      /** The RocketMQ release that the target is or is derived from. */
       rocketmq: optional(version.nullable(), null),
       profile: optional(z.enum(targetProfiles), 'tuned'),
-      /** Whom clients sign as: a file like the tools.yml of mqadmin. */
+      /** The account that clients sign with, in a file like mqadmin's tools.yml. */
       account: optional(account.nullable(), null),
       commands: mapping({ namesrv: commandLine, controller: commandLine, broker: commandLine }),
       environment: optional(z.record(z.string(), filled), {}),
       config: mapping({
-        /** Key to the name that the target gives it. */
+        /** Maps a RocketMQ key to the target's name for it. */
         rename: settings,
-        /** Keys that it is not given. */
+        /** Keys to omit from the target's configuration. */
         drop: optional(texts, []),
-        /** Keys of its own. */
+        /** Additional keys that are specific to the target. */
         set: settings,
-        /** Text of a file with `{{key}}` in it; a role without one gets a properties file. */
+        /** Configuration templates with `{{key}}` placeholders. A role without a template gets a properties file. */
         templates: mapping({
           namesrv: template.nullish(),
           controller: template.nullish(),
@@ -136,7 +142,7 @@ function targetFile(here: string) {
         signal: optional(z.enum(['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP']), 'SIGTERM'),
         reaches: optional(z.enum(['first', 'all']), 'first'),
       }),
-      /** Absent: everything that it has commands for. A key with nothing behind it: nothing. */
+      /** If absent, everything that has a command is supported. An empty value means nothing is. */
       supports: z
         .array(ability)
         .nullable()
@@ -170,7 +176,10 @@ type Commands = Readonly<Record<Role, readonly string[]>>;
 const diallers = (commands: Commands) =>
   (['controller', 'broker'] as const).filter((role) => commands[role].length > 0);
 
-/** Roles that connect to others and are told how by this placeholder. One that bypasses the lab would make cuts look proved. */
+/**
+ * The roles that open connections and receive this placeholder. A role without it would bypass the lab's proxies, and a
+ * link fault would wrongly appear to be in effect.
+ */
 export function toldOf(placeholder: Placeholder, commands: Commands, environment: Readonly<Record<string, string>>) {
   const variables = Object.values(environment);
   return diallers(commands).filter((role) =>

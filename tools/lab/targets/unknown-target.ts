@@ -9,7 +9,10 @@ import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 const shownMax = 3;
 const names = ['reference', 'reference:new', 'reference:old', 'apache:latest', 'dist:<folder>'];
 
-/** The error for what is no target: what was given, why it is none, the nearest names, and the command that lists all. */
+/**
+ * The error for an invalid target. It gives the input, the reason, similar names and the command that lists all
+ * targets.
+ */
 export function unknownTarget(given: string, why: string, releases = listedReleases()): SetupError {
   const near = isFile(given) ? nearestFiles(given) : nearestTargets(given, releases);
   const hint = near.length === 0 ? '' : ` Nearest: ${near.join(', ')}.`;
@@ -18,7 +21,7 @@ export function unknownTarget(given: string, why: string, releases = listedRelea
 
 const isFile = (given: string) => /\.ya?ml$/.test(given) || given.startsWith('dist:');
 
-/** Releases when a number was given, other names otherwise. */
+/** Suggests releases if the input contains a number, and other target names otherwise. */
 function nearestTargets(given: string, releases: readonly string[]): string[] {
   const number = /\d+(\.\d+)*/.exec(given)?.[0];
   if (number !== undefined) return nearestReleases(number, releases).map((version) => `apache:${version}`);
@@ -27,7 +30,7 @@ function nearestTargets(given: string, releases: readonly string[]): string[] {
   return within.length > 0 ? within : near === undefined ? [] : [near];
 }
 
-/** The newest of those that begin with the most of these numbers. */
+/** The newest releases that share the longest version prefix with `number`. */
 function nearestReleases(number: string, releases: readonly string[]): string[] {
   if (releases.includes(number)) return [number];
   const parts = number.split('.');
@@ -39,7 +42,7 @@ function nearestReleases(number: string, releases: readonly string[]): string[] 
   return releases.slice(0, shownMax);
 }
 
-/** What lies where the file or folder should, by what the user would have typed. */
+/** Suggests a similarly named file or folder from the same parent folder, written as the user would type it. */
 function nearestFiles(given: string): string[] {
   const family = given.startsWith('dist:') ? 'dist:' : '';
   const typed = given.slice(family.length);
