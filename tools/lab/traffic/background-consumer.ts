@@ -13,35 +13,37 @@ export interface BackgroundConsumerOptions {
   readonly name: string;
   readonly topic: string;
   readonly pollNameServerInterval: number;
-  /** Which broker of each set is read; 0 the master. */
+  /** The id of the broker to read from in each group. 0 is the master. */
   readonly brokerId: number;
-  /** Resumes from what the broker stores when a queue comes back into the route, as a client does that lost it. */
+  /** Resume from the broker's stored offset when a queue returns to the route, as a stock client does. */
   readonly followsBroker?: boolean;
-  /** Time between two commits of a queue, ms; 0: after every poll that brings something. */
+  /** The interval between offset commits of a queue, in ms. With 0, every poll that returns messages commits. */
   readonly commitInterval: number;
 }
 
 export interface BackgroundConsumer extends AsyncDisposable {
-  /** Messages read so far, repeats included. */
+  /** The number of messages read so far, including duplicates. */
   readonly delivered: number;
-  /** What the last poll that failed said; null when none has. */
+  /** The error of the last failed poll, or null. */
   readonly lastFailure: string | null;
   stop(): Promise<void>;
 }
 
-/** Between two rounds of polls: under traffic there is always something new, and a request for each message would load all. */
+/**
+ * The pause between polling rounds. Under traffic there is always a new message, and one request per message would
+ * overload the servers.
+ */
 const pauseMs = 150;
-/** What a poll brings of a queue that is behind; a full one has 32. */
+/** A poll that returns at least this many messages indicates a backlog. A full poll returns 32. */
 const backlog = 16;
 
-/** Consumer group of a consumer of that name. */
 export function consumerGroupOf(name: string): string {
   return `CG_${name}`;
 }
 
 /**
- * Reads every queue of the topic until it is stopped, through every fault, and writes each message to the ledger. It
- * begins at the start of each queue and follows a broker that sends it back, so that what is read twice shows.
+ * Reads every queue of the topic through all faults until it is stopped, and records each message in the ledger. It
+ * starts at the beginning of each queue and obeys a broker that moves its offset back, so that duplicates are visible.
  */
 export async function startBackgroundConsumer(options: BackgroundConsumerOptions): Promise<BackgroundConsumer> {
   const { ledger, name, topic, brokerId, pollNameServerInterval } = options;
@@ -59,7 +61,10 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
 
   let assigned = new Set<string>();
 
-  /** Queues by the route now. One that was away belongs to a broker that may hold another offset than this consumer. */
+  /**
+   * The queues in the current route. For a queue that has just returned, the broker's stored offset may differ from
+   * this consumer's.
+   */
   async function queuesNow(): Promise<readonly MessageQueue[]> {
     const queues = await consumer.queues();
     const names = queues.map(({ brokerName, queueId }) => `${brokerName} ${queueId}`);
@@ -69,7 +74,7 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
     return queues;
   }
 
-  /** One poll; resolves with the number of messages, 0 when it failed. */
+  /** Polls once and returns the number of messages, or 0 on failure. */
   async function read(queue: MessageQueue): Promise<number> {
     try {
       const polled = await consumer.poll(queue, 0);

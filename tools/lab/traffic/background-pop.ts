@@ -15,14 +15,17 @@ export interface BackgroundPop extends PendingTraffic {
 
 /** How long a message stays invisible, ms. */
 const invisibleMs = 2_000;
-/** The same after a change: brokers bring a message back up to 5 s late, and what was not changed is back before that. */
+/**
+ * The invisible time after a change. Brokers redeliver up to 5 s late, so a message whose change was lost still returns
+ * before this.
+ */
 const longerMs = 8_000;
-/** Between two rounds without a master, or after one that failed. */
+/** The pause after a failed round. */
 const pauseMs = 100;
 
 /**
- * Sends messages and takes them by POP, through every fault. Half of them are acknowledged at once; of the others some stay invisible
- * for longer, and all come again, and are acknowledged then.
+ * Sends messages and consumes them by POP, also during faults. Half are acknowledged immediately. The rest, some with
+ * an extended invisible time, are acknowledged when they are redelivered.
  */
 export function startBackgroundPop(options: PendingOptions): BackgroundPop {
   const { client, topic } = options;
@@ -36,7 +39,7 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
     note({ what: 'sent', key, outcome: kind, address, atMs: Date.now() });
   }
 
-  /** Takes what there is of every master. */
+  /** Pops the available messages from every master. */
   async function take(): Promise<void> {
     const route = await operator.topicRoute(topic);
     for (const { brokerName } of route.queueDatas) {
@@ -61,7 +64,7 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
     if (fate === 3) return;
     const seen = seenOf(popped);
     if (fate === 2) {
-      // Without an answer it is invisible for the former time, or for longer.
+      // Without a response, either the old or the new invisible time may apply.
       const next = await operator.changeInvisibleTime(address, consumerGroup, popped, longerMs).catch(() => null);
       if (next === null) return;
       note({ what: 'hidden', ...seenOf(next), address, atMs: next.popTime });
@@ -75,7 +78,7 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
       () => true,
       () => false,
     );
-    // Without an answer nobody knows whether it comes again: as if it had been too late.
+    // Without a response, the message may or may not be redelivered, so the ack is recorded as too late.
     note({ what: 'acknowledged', ...seen, ...(isAnswered ? {} : { untilMs: 0 }), address, atMs: Date.now() });
     if (isAnswered) keep((master) => operator.ack(master, consumerGroup, popped));
   }

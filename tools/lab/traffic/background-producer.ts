@@ -11,25 +11,25 @@ import type { Ledger } from './ledger-files.ts';
 export interface BackgroundProducerOptions {
   readonly client: ClientOptions;
   readonly ledger: Ledger;
-  /** Keys are `<run>-<name>-<n>`: unique as long as run and name are. */
+  /** Message keys are `<run>-<name>-<n>`, so the pair of `run` and `name` must be unique. */
   readonly run: string;
   readonly name: string;
   readonly topic: string;
-  /** Decides the queue of every message. */
+  /** The seed for choosing each message's queue. */
   readonly seed: number;
-  /** Messages per second; Infinity: as fast as the window allows. */
+  /** Messages per second. With Infinity, only the window limits the rate. */
   readonly rate: number;
-  /** Time between two rounds of sends. Default: what four messages take at this rate, and at least 20 ms. */
+  /** The interval between rounds of sends. Default: the time for four messages at this rate, and at least 20 ms. */
   readonly tickMs?: number;
-  /** Sends in flight. */
+  /** The maximum number of sends in flight. */
   readonly window: number;
-  /** Attempts per message; each is a row of the ledger. Default 1: what failed is not tried again. */
+  /** The maximum attempts per message, each recorded as a ledger row. Default: 1, so no retries. */
   readonly attemptsMax?: number;
-  /** Default: each message has its own, of 64 to 191. */
+  /** Default: a size between 64 and 191 that varies by message. */
   readonly bodyBytes?: number;
-  /** Some messages leave in batches, some are large, and some wait for the one before them. Default: every message leaves alone. */
+  /** Mixes in batches, large messages and ordered sends. Default: only single sends. */
   readonly isMixed?: boolean;
-  /** Default 3000 ms, as clients have it. */
+  /** Default: 3000 ms, as in the stock clients. */
   readonly sendMsgTimeout?: number;
   readonly pollNameServerInterval: number;
 }
@@ -37,11 +37,11 @@ export interface BackgroundProducerOptions {
 export interface BackgroundProducer extends AsyncDisposable {
   /** Attempts answered with SEND_OK so far. */
   readonly acknowledged: number;
-  /** Attempts with any other end so far. */
+  /** The number of attempts with any other outcome so far. */
   readonly failed: number;
-  /** Fills the window at once, whatever the rate. */
+  /** Fills the window immediately, ignoring the rate. */
   burst(): void;
-  /** Sends nothing new, waits for the answers (or time-outs) of what is in flight. */
+  /** Stops sending and waits until every send in flight has a response or a timeout. */
   stop(): Promise<void>;
 }
 
@@ -50,7 +50,7 @@ interface Pending {
   readonly attemptNo: number;
 }
 
-/** Messages that leave in one request. */
+/** The messages of one send request. */
 interface Shipment {
   readonly pending: readonly Pending[];
   readonly sentAs?: Attempt['sentAs'];
@@ -59,12 +59,12 @@ interface Shipment {
 const largeBytes = 100 * 1024;
 const batchMost = 5;
 
-/** Several messages leave in one write: waking every server costs more than a message does. */
+/** Several messages are sent in one write, because waking the servers costs more than handling a message. */
 const messagesPerTick = 4;
 
 /**
- * Sends until it is stopped, through every fault, and writes each attempt to the ledger. After an attempt that failed the
- * next one waits for the next tick, so that a dead cluster is not asked in a busy loop.
+ * Sends through all faults until it is stopped, and records each attempt in the ledger. After a failure, the next
+ * attempt waits for the next tick, to avoid a busy loop against a dead cluster.
  */
 export async function startBackgroundProducer(options: BackgroundProducerOptions): Promise<BackgroundProducer> {
   const { ledger, topic, name, attemptsMax = 1, bodyBytes, sendMsgTimeout = 3_000 } = options;
@@ -110,7 +110,7 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
       const others = Array.from({ length: 1 + random.int(batchMost - 1) }, next);
       return { pending: [first, ...others], sentAs: 'batch' };
     }
-    // Who wants an order sends the next message once the one before it has been answered.
+    // An ordered message is sent only after the previous ordered message has a response.
     return dice < 30 && !isOrderedInFlight ? { pending: [first], sentAs: 'ordered' } : { pending: [first] };
   }
 
@@ -118,7 +118,7 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
     const { pending, sentAs } = shipment;
     const isOrdered = sentAs === 'ordered';
     if (isOrdered) isOrderedInFlight = true;
-    // Without any queue the send is refused by the client itself, and recorded as that.
+    // If there is no queue, the client itself rejects the send, and that outcome is recorded.
     const queue = queues[isOrdered ? options.seed % queues.length : random.int(queues.length)];
     const target = queue ?? { topic, brokerName: '', queueId: 0 };
     const sentMs = Date.now();
@@ -164,13 +164,13 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
 
   async function tick(): Promise<void> {
     queues = await producer.publishQueues(topic);
-    // What a stall left over is sent later, but never more than one window at once.
+    // Unused budget from a stall carries over, up to one window.
     const earned = budget + (options.rate * tickMs) / 1000;
     budget = options.rate === Number.POSITIVE_INFINITY ? options.rate : Math.min(earned, options.window);
     pump();
   }
 
-  // `publishQueues` answers from the cache; only the very first call waits for a NameServer.
+  // `publishQueues` is cached, so only the first call waits for a NameServer.
   await tick();
   const timer: Timer = systemClock.every(tickMs, () => void tick());
 

@@ -16,24 +16,27 @@ export interface BackgroundRetries extends PendingTraffic {
 
 /** The first level of `messageDelayLevel`. */
 const level = { delayLevel: 1, delayMs: 1_000 };
-/** A consumer fails on a message so often at most. */
+/** The maximum number of times that the consumer fails on one message. */
 const failuresMost = 2;
 const pauseMs = 100;
 const ownTopic = propertyPattern(PropertyName.RETRY_TOPIC);
 
-/** The topic in which messages come again on which the consumer of `topic` failed. */
+/** The retry topic of the consumer group of `topic`. */
 export function retryTopicOf(topic: string): string {
   return `%RETRY%${groupOf(topic)}`;
 }
 
-/** Sends messages to a consumer that fails on some of them once or twice, through every fault, and sends these back. */
+/**
+ * Sends and consumes messages, also during faults. The consumer fails on some messages once or twice and sends them
+ * back for a retry.
+ */
 export function startBackgroundRetries(options: PendingOptions): BackgroundRetries {
   const { client, topic } = options;
   const { steps, random, resources, note, begin, keep } = pendingSends<RetryStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
   const operator = resources.use(createOperator(client));
   const consumerGroup = groupOf(topic);
-  /** Next offset by broker, topic and queue: the consumer itself keeps them. */
+  /** The next offset to read, by topic and queue. The consumer keeps these offsets locally. */
   const positions = new Map<string, number>();
   const failures = new Map<string, number>();
 
@@ -43,7 +46,7 @@ export function startBackgroundRetries(options: PendingOptions): BackgroundRetri
     note({ what: 'sent', key, outcome: kind, atMs: Date.now() });
   }
 
-  /** Takes what there is of every master, of the topic and of what comes again. */
+  /** Reads the available messages of the topic and its retry topic from every master. */
   async function take(): Promise<void> {
     const route = await operator.topicRoute(topic);
     for (const { brokerName } of route.queueDatas) {
@@ -67,14 +70,14 @@ export function startBackgroundRetries(options: PendingOptions): BackgroundRetri
       }
   }
 
-  /** Throws when the message could not be sent back: then it is read again. */
+  /** Throws if the message could not be sent back, so that it is read again. */
   async function consume(address: string, message: StoredMessage): Promise<void> {
     const key = keyOf(message);
     const { reconsumeTimes: times, physicalOffset } = message;
     const seenTopic = propertyOf(message.properties, ownTopic) ?? message.topic;
     note({ what: 'given', key, times, topic: seenTopic, atMs: Date.now(), ...alterationOf(key, message) });
     if (times >= (failures.get(key) ?? 0)) return note({ what: 'consumed', key, atMs: Date.now() });
-    // Without an answer the broker may have heard it all the same.
+    // Record this first, because the broker may process the request even if its response is lost.
     note({ what: 'failed', key, times: times + 1, delayMs: level.delayMs, atMs: Date.now() });
     const request = { consumerGroup, physicalOffset, delayLevel: level.delayLevel };
     await operator.sendBack(address, request);

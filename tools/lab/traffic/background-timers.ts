@@ -12,18 +12,18 @@ import type { PendingTraffic } from './pending-traffic.ts';
 
 export interface BackgroundTimers extends PendingTraffic {
   readonly steps: readonly TimerStep[];
-  /** Whether answers to sends say how to recall the message, as those of 5.3.2 and later do. */
+  /** Whether send responses include a recall handle, as they do in 5.3.2 and later. */
   readonly areRecallable: boolean;
-  /** What the last recall that failed said; null when none has. */
+  /** The error of the last failed recall, or null. */
   readonly lastFailure: string | null;
 }
 
-/** Timer messages are due so long after their send, ms: some before replicas confirm them, when a slave hangs. */
+/** The range of timer delays, in ms. When a slave hangs, the short ones are due before the replicas confirm them. */
 const delays = { least: 200, most: 4_000 };
-/** Nothing is recalled that is due sooner: the order may come too late then. */
+/** Messages that are due sooner than this are not recalled, because the recall might arrive too late. */
 const recallLeastMs = 2_000;
 
-/** Sends timer messages through every fault, and recalls some of them where the broker allows it. */
+/** Sends timer messages, also during faults, and recalls some of them if the broker supports it. */
 export function startBackgroundTimers(options: PendingOptions, longestMs = delays.most): BackgroundTimers {
   const { client, topic } = options;
   const { steps, random, resources, note, begin, promised, keep } = pendingSends<TimerStep>(options);
@@ -49,7 +49,7 @@ export function startBackgroundTimers(options: PendingOptions, longestMs = delay
     try {
       await operator.recall(address, topic, recallHandle);
       keep((master) => operator.recall(master, topic, recallHandle));
-      // An order that comes just before its message is due may be too late.
+      // A recall that arrives just before the message is due may be too late.
       const isInTime = dueMs - Date.now() > recallLeastMs / 2;
       note({ what: 'recalled', key, dueMs, outcome: isInTime ? 'SEND_OK' : 'unknown', address, atMs: Date.now() });
     } catch (thrown) {

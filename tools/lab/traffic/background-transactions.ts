@@ -12,8 +12,8 @@ export interface BackgroundTransactions extends PendingTraffic {
 }
 
 /**
- * Sends half messages through every fault. Half of the transactions end at once, the others when a broker asks: each is committed or
- * rolled back, as the seed decides, and its producer never changes its mind.
+ * Sends transactional messages, also during faults. Half of the transactions end immediately, and the rest when a
+ * broker checks them. The seed decides between commit and rollback, and the decision never changes.
  */
 export async function startBackgroundTransactions(options: PendingOptions): Promise<BackgroundTransactions> {
   const { client, topic } = options;
@@ -42,7 +42,7 @@ export async function startBackgroundTransactions(options: PendingOptions): Prom
     const { kind, address } = half.outcome;
     note({ what: 'sent', key, decision, queueId: queue.queueId, outcome: kind, address, atMs: Date.now() });
     if (!endsAtOnce || kind !== 'SEND_OK') return;
-    // A broker that did not hear it, or refuses it now, asks later.
+    // If the broker misses or rejects this request, it checks the transaction later.
     const outcome = await producer.end(half, decision).then(
       () => 'SEND_OK' as const,
       (thrown: unknown) => (refusalCode(thrown) === null ? 'unknown' : 'refused'),

@@ -1,26 +1,26 @@
 import { type ClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { repeatedly } from './steady.ts';
 
-/** One broker in the route of a topic, as a reader comes to it. */
+/** One broker from the route of a topic, with a client to query it. */
 export interface VisitedBroker {
   readonly operator: Operator;
   readonly brokerName: string;
-  /** 0 the master. */
+  /** 0 is the master. */
   readonly brokerId: number;
   readonly address: string;
 }
 
 /** Visits that continue until they are stopped. */
 export interface BrokerVisits {
-  /** Ends visits that still wait for an answer. */
+  /** Stops visiting and aborts the visits that are waiting for a response. */
   stop(): Promise<void>;
 }
 
 const pauseMs = 750;
 
 /**
- * Visits every broker that the route of a topic lists, again and again, through every fault. A visit that fails is skipped, and one that
- * hangs keeps no other broker waiting.
+ * Repeatedly calls `visit` for every broker in the route of a topic, also during faults. Failed visits are ignored, and
+ * a hanging visit does not delay other brokers.
  */
 export function visitBrokers(
   client: ClientOptions,

@@ -12,26 +12,29 @@ import {
 } from '../../../reference-impl/message/record.ts';
 import { keyOf } from '../check/contents.ts';
 
-/** Size and magic. */
+/** The size and magic code at the start of a record. */
 const headBytes = 8;
-/** Position of the flags that say how long the addresses in a record are. */
+/** The position of `sysFlag`, which determines the length of the addresses in a record. */
 const sysFlagAt = 36;
 const segmentName = /^\d{20}$/;
 
-/** One file of a commit log: the offset of its first byte, and its bytes. */
+/** The content of one commit log file, and the offset of its first byte. */
 export interface LogSegment {
   readonly startOffset: number;
   readonly bytes: Buffer;
 }
 
-/** One file of a commit log, unread. */
+/** The location and size of one commit log file. */
 export interface SegmentFile {
   readonly file: string;
   readonly startOffset: number;
   readonly size: number;
 }
 
-/** The files of a commit log in their order. @param folders more than one where the log is spread over several */
+/**
+ * The files of a commit log, in offset order.
+ * @param folders several if the log is spread over several folders
+ */
 export function segmentFiles(...folders: readonly string[]): SegmentFile[] {
   const files = folders.flatMap((folder) => {
     const names = readdirSync(folder).filter((name) => segmentName.test(name));
@@ -46,7 +49,7 @@ export function segmentFiles(...folders: readonly string[]): SegmentFile[] {
     .sort((a, b) => a.startOffset - b.startOffset);
 }
 
-/** The files of a commit log in their order, as far as they lie before `endOffset`. Works beside a running broker. */
+/** Reads the files of a commit log in order, up to `endOffset`. Safe while the broker is running. */
 export function* segmentsUpTo(folder: string, endOffset = Infinity): Generator<LogSegment> {
   for (const { file, startOffset, size } of segmentFiles(folder)) {
     if (startOffset >= endOffset) return;
@@ -54,7 +57,7 @@ export function* segmentsUpTo(folder: string, endOffset = Infinity): Generator<L
   }
 }
 
-/** Files of a gigabyte are there before their messages. */
+/** Reads only the first `length` bytes, because a file is preallocated at up to a gigabyte. */
 function readStart(file: string, length: number): Buffer {
   const bytes = Buffer.allocUnsafe(length);
   const descriptor = openSync(file, 'r');
@@ -68,7 +71,10 @@ function readStart(file: string, length: number): Buffer {
   }
 }
 
-/** Where the last whole record before `endOffset` ends; the mark that closes a segment counts as its rest. */
+/**
+ * The end offset of the last complete record before `endOffset`. An end-of-file marker extends to the end of its
+ * segment.
+ */
 export function wholeRecordsEnd(folder: string, endOffset: number): number {
   let end = 0;
   for (const { startOffset, bytes } of segmentsUpTo(folder, endOffset)) {
@@ -77,21 +83,25 @@ export function wholeRecordsEnd(folder: string, endOffset: number): number {
     let size = recordSizeAt(view, at, bytes.length - at);
     for (; size > 0 && isIntact(bytes, view, at, size); size = recordSizeAt(view, at, bytes.length - at)) at += size;
     end = startOffset + (size === blankRecord ? bytes.length : at);
-    // The log continues only after a mark: a broker makes the next segment before it has anything to write there.
+    // The log continues only after an end-of-file marker. The next segment may exist already, because brokers
+    // preallocate it.
     if (size !== blankRecord) break;
   }
   return end;
 }
 
-/** Its parts add up, and its body is what its checksum says: behind half a message lie the zeros of an empty file. */
+/**
+ * Whether a record's lengths add up and its body matches its checksum. A torn record ends in the zeros of the
+ * preallocated file.
+ */
 function isIntact(bytes: Buffer, view: DataView, at: number, size: number): boolean {
   return propertiesLengthPosition(view, at, size) >= 0 && isBodyIntact(bytes, view, at);
 }
 
 /**
- * Writes the last message once more, up to the middle of its body, behind the end of a log that no broker writes to: what is
- * left of a write that a power failure cut short.
- * @returns bytes written; 0 when the last file has no message, or no room
+ * Simulates a write torn by a power failure: appends a copy of the last record, cut off in the middle of its body. No
+ * broker may be writing to the log.
+ * @returns the bytes written, or 0 if the last file has no message or no room
  */
 export function tearEnd(folder: string): number {
   const last = lastRecord(folder);
@@ -103,9 +113,9 @@ export function tearEnd(folder: string): number {
 }
 
 /**
- * Replaces the properties of the last message with zeros, in a log that no broker writes to. A copy into a mapped file that is
- * interrupted there leaves the same bytes.
- * @returns bytes replaced; 0 when the last file has no message with properties
+ * Overwrites the properties of the last record with zeros, as an interrupted copy into a mapped file would leave them.
+ * No broker may be writing to the log.
+ * @returns the bytes replaced, or 0 if the last file has no message with properties
  */
 export function zeroLastProperties(folder: string): number {
   const last = lastRecord(folder);
@@ -140,8 +150,8 @@ function overwrite(file: string, position: number, bytes: Buffer): number {
 const windowBytes = 1024 * 1024;
 
 /**
- * Where the last whole record of a log ends that no broker writes to; its begin when it holds none. Reads the last file
- * with records only, in parts: files of a production cluster are a gigabyte each.
+ * The end offset of the last complete record of an inactive log, or the log's start offset if it is empty. Reads only
+ * the last non-empty file, in chunks, because production files are a gigabyte each.
  */
 export function logEnd(files: readonly SegmentFile[]): number {
   const window = Buffer.allocUnsafe(windowBytes);
@@ -157,7 +167,7 @@ export function logEnd(files: readonly SegmentFile[]): number {
   return files[0]?.startOffset ?? 0;
 }
 
-/** The same in one file, from its first byte. */
+/** The end of the last complete record in one file, relative to the start of the file. */
 function recordsEnd(descriptor: number, fileBytes: number, window: Buffer): number {
   const view = viewOf(window);
   let windowAt = 0;
@@ -175,11 +185,10 @@ function recordsEnd(descriptor: number, fileBytes: number, window: Buffer): numb
 }
 
 /**
- * Keys of the topic's messages in a replica's commit log on disk, as far as whole records reach. A message whose bytes are
- * not what its checksum says is not there. Works beside a running broker and after a kill. Confirmed or not: a replica
- * holds what its log holds.
- * @param folders the commit log folder, `<store>/commitlog`, or those that it is spread over
- * @param fromOffset start of a record; a log that begins later is read from there
+ * The keys of a topic's messages in a replica's commit log on disk, whether confirmed or not. Incomplete records and
+ * those with a wrong checksum are skipped. Safe while the broker is running and after a kill.
+ * @param folders the commit log folder, `<store>/commitlog`, or the folders that the log is spread over
+ * @param fromOffset the start of a record. If the log starts later, it is read from its start.
  */
 export function keysInCommitLog(folders: string | readonly string[], topic: string, fromOffset = 0): Set<string> {
   const keys = new Set<string>();
@@ -194,7 +203,7 @@ export function keysInCommitLog(folders: string | readonly string[], topic: stri
   return keys;
 }
 
-/** The whole records of a file from one of them on, read in parts. */
+/** Yields the complete records of a file from `position` on, reading in chunks. */
 function* recordsFrom({ file, size: fileBytes }: SegmentFile, position: number) {
   const descriptor = openSync(file, 'r');
   try {

@@ -10,12 +10,12 @@ export interface ReadFrom {
   readonly address: string;
 }
 
-/** The ledger row of a timer message read now. */
+/** The ledger row for a timer message that has just been read. */
 export function timedDeliveryOf(message: StoredMessage, from: ReadFrom): TimedDelivery {
   return { ...deliveryOf(message, from), storedMs: message.storeTimestamp };
 }
 
-/** The ledger row of a message read now. */
+/** The ledger row for a message that has just been read. */
 export function deliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
   const key = keyOf(message);
   return {

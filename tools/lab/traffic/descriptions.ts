@@ -1,8 +1,8 @@
-// What a wait saw of messages, as the clause after "Expected that …, but".
+// Describes the messages that a failed wait observed, as the clause after "Expected that …, but".
 import { type Attempt, groupBy } from '../check/ledger.ts';
 import { listText } from '../../base/text/list.ts';
 
-/** `the last 20 sends were refused with code 2 (in-sync replicas not enough)`. */
+/** For example, `the last 20 sends were refused with code 2 (in-sync replicas not enough)`. */
 export function describeSends(rows: readonly Attempt[]): string {
   if (rows.length === 0) return 'no send was answered';
   const groups = [...groupBy(rows, ({ outcome, code }) => `${outcome} ${code}`).values()];
@@ -10,7 +10,10 @@ export function describeSends(rows: readonly Attempt[]): string {
   return `of the last ${rows.length} sends ${groups.map((group) => `${group.length} ${endOf(group)}`).join(' and ')}`;
 }
 
-/** `it lacked 2 messages (a, b)`. @param verb what precedes their number */
+/**
+ * For example, `it lacked 2 messages (a, b)`.
+ * @param verb the words before the count
+ */
 export function describeKeys(verb: string): (keys: readonly string[]) => string {
   return (keys) => `${verb} ${keys.length} ${keys.length === 1 ? 'message' : 'messages'} (${listText(keys)})`;
 }

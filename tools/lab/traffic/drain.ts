@@ -5,7 +5,10 @@ import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import type { Delivery } from '../check/ledger.ts';
 import { deliveryOf } from './deliveries.ts';
 
-/** Every message of the topic that the masters hold now, queue by queue. Throws CONSUMER_NO_BROKER without a master. */
+/**
+ * Reads every message of the topic from the masters, queue by queue. Throws CONSUMER_NO_BROKER if a group has no
+ * master.
+ */
 export async function drain(operator: Operator, topic: string, consumer: string): Promise<Delivery[]> {
   const route = await operator.topicRoute(topic);
   const rows: Delivery[] = [];
@@ -26,14 +29,14 @@ export interface DrainedBroker {
 }
 
 /**
- * Every message of the topic that one broker, master or slave, gives out now. Throws RefusedError for a slave that does
- * not serve reads, and BODY_MALFORMED when a queue ends before its own max offset.
+ * Reads every message of the topic from one broker, master or slave. Throws RefusedError if a slave does not serve
+ * reads, and BODY_MALFORMED if a queue ends before its max offset.
  */
 export async function drainBroker(operator: Operator, from: DrainedBroker): Promise<Delivery[]> {
   return await drainAs(deliveryOf, operator, from);
 }
 
-/** The same, with a row of another kind for each message. */
+/** Like `drainBroker`, but `rowOf` converts each message. */
 export async function drainAs<R>(
   rowOf: (message: StoredMessage, from: DrainedBroker) => R,
   operator: Operator,

@@ -7,7 +7,7 @@ import { createOperator, type Operator } from '../../../reference-impl/client/op
 import { contentsOf } from '../check/contents.ts';
 import { FilterReader } from './filter-reader.ts';
 
-test('a broker that became a slave and lacks the message does not send a consumer back; one that stands still does', async () => {
+test('a next offset that does not advance is recorded, unless the broker became a slave and lacks the message', async () => {
   await using master = await brokerLab('new');
   await using slave = await brokerLab('new', { brokerRole: 'SLAVE', brokerId: 1, slaveReadEnable: true });
   await using operator = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });

@@ -7,11 +7,11 @@ import type { HeldQueues } from './held-queues.ts';
 
 const pullMost = 32;
 
-/** A consumer that asks masters for some messages only, and reads each queue in its order. */
+/** A consumer that pulls from masters with a filter, and reads each queue in order. */
 export class FilterReader {
   readonly #topic: string;
   readonly #filter: Filter;
-  /** It reads only queues that are kept for it; null: every queue. */
+  /** If set, only the queues that this consumer has locked are read. */
   readonly #held: HeldQueues | null;
   readonly #rows: Delivery[] = [];
   readonly #ends = new Map<string, number>();
@@ -23,7 +23,7 @@ export class FilterReader {
     this.#held = held;
   }
 
-  /** What it got so far. */
+  /** The deliveries so far. */
   get filtered(): Filtered {
     return { filter: this.#filter, rows: this.#rows, ends: this.#ends, sentBack: this.#sentBack };
   }
@@ -51,7 +51,7 @@ export class FilterReader {
       const place = { consumerGroup, topic, queueId, queueOffset };
       const request = { ...place, maxMsgNums: pullMost, suspendTimeoutMillis: 0, subscription, expressionType };
       const answer = await operator.pull(address, request);
-      // It became a slave meanwhile, and its log was cut: it tells consumers to ask the master for the same place.
+      // The broker has become a slave and truncated its log. It redirects consumers to the master, at the same offset.
       if (answer.maxOffset <= queueOffset) return;
       const { messages, nextBeginOffset, pullStatus } = answer;
       for (const message of messages)

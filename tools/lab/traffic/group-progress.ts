@@ -12,7 +12,10 @@ export interface GroupProgressOptions {
   readonly commitInterval: number;
 }
 
-/** Stores the offsets of a consumer in its brokers, and notes which of them a broker has that it comes to. */
+/**
+ * Commits a consumer's offsets, and records the stored offset that the consumer finds whenever a queue moves to another
+ * broker.
+ */
 export class GroupProgress {
   readonly #options: GroupProgressOptions;
   readonly #addresses = new Map<string, string>();
@@ -22,11 +25,11 @@ export class GroupProgress {
     this.#options = options;
   }
 
-  /** Called with each poll of a queue. Throws what the broker refuses. */
+  /** Call this after each poll of a queue. Throws if the broker rejects a request. */
   async keep(queue: MessageQueue, { address, messages, nextBeginOffset }: Polled): Promise<void> {
     const { consumer, commitInterval } = this.#options;
     const name = `${queue.brokerName}/${queue.queueId}`;
-    // Before the first commit: it would hide what a new master does not know.
+    // Query the offset before the first commit, which would hide that a new master has lost it.
     if (this.#addresses.get(name) !== address) {
       this.#note('found', queue, address, await consumer.committed(queue, address));
       this.#addresses.set(name, address);

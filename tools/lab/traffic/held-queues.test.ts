@@ -8,7 +8,7 @@ import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { until } from '../../base/waiting/until.ts';
 import { HeldQueues } from './held-queues.ts';
 
-test('a queue that one consumer holds is given to another one only when its lock is over', async () => {
+test('a locked queue is granted to another consumer only after the lock expires', async () => {
   const clock = new HeldClock(Date.now());
   await using broker = await brokerLab('new', {}, undefined, undefined, clock);
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
@@ -21,7 +21,7 @@ test('a queue that one consumer holds is given to another one only when its lock
     assert.deepEqual([...(await queues.on(master, [0, 1]))], [0, 1]);
     assert.deepEqual(queues.stolen, []);
   }
-  // For the broker a minute is over, and for the consumer a moment.
+  // A minute has passed on the broker's clock, but almost none on the consumer's.
   clock.pass(31_000);
   await queues.on(master, [0, 1]);
   assert.deepEqual(
@@ -30,7 +30,7 @@ test('a queue that one consumer holds is given to another one only when its lock
   );
 });
 
-test('a master that starts again knows no holder, and nobody has stolen anything', async () => {
+test('a restarted master forgets its locks, which does not count as a stolen queue', async () => {
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const queues = new HeldQueues('T');

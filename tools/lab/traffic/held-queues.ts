@@ -1,32 +1,35 @@
 import type { VisitedBroker } from './broker-visits.ts';
 
-/** A queue that another consumer got although somebody held it. */
+/** A queue whose lock was granted to a second consumer while the first still held it. */
 export interface StolenQueue {
   readonly address: string;
   readonly queueId: number;
-  /** How long before that the holder had asked for it, ms. */
+  /** The time since the holder last locked the queue, in ms. */
   readonly heldMs: number;
 }
 
-/** Clients ask again so often for what they hold: `rocketmq.client.rebalance.lockInterval`. */
+/** The interval at which clients renew their locks: `rocketmq.client.rebalance.lockInterval`. */
 const renewalMs = 20_000;
-/** Brokers keep a queue for its holder a minute after it asked. */
+/** A lock is certain to last this long, because brokers expire it after a minute. */
 const surelyHeldMs = 50_000;
 const consumerGroup = 'CG_in_order';
 const members = ['first', 'second'].map((name) => `127.0.0.1@${process.pid}#${name}`) as [string, string];
 
 interface Held {
-  /** One of the members. */
+  /** One of `members`. */
   readonly holder: string;
   readonly queueIds: ReadonlySet<number>;
   readonly askedMs: number;
 }
 
-/** The queues of a topic that masters keep for one member of a group, while the other one asks for them at each visit. */
+/**
+ * Checks queue locks. One member of a consumer group holds the locks on a topic's queues, and the other tries to take
+ * them on each visit.
+ */
 export class HeldQueues {
   readonly #topic: string;
   readonly #stolen: StolenQueue[] = [];
-  /** By the address of a master. */
+  /** The locks by master address. */
   readonly #held = new Map<string, Held>();
 
   constructor(topic: string) {
@@ -37,7 +40,7 @@ export class HeldQueues {
     return this.#stolen;
   }
 
-  /** Those that the holder has on this master. */
+  /** Renews or contests the locks on this master, and returns the ids of the locked queues. */
   async on(master: VisitedBroker, queueIds: readonly number[]): Promise<ReadonlySet<number>> {
     const { address } = master;
     const known = this.#held.get(address);
@@ -47,7 +50,7 @@ export class HeldQueues {
     const rival = members.find((member) => member !== known.holder)!;
     const got = await this.#ask(master, rival, [...known.queueIds], askedMs);
     if (got.size === 0) return known.queueIds;
-    // A master that starts again knows no holder: whoever asks first is one.
+    // A restarted master has lost its locks, so the first consumer to ask becomes the holder.
     if ((await startOf(master)) > known.askedMs) return got;
     this.#held.set(address, known);
     const heldMs = Date.now() - known.askedMs;
@@ -55,7 +58,7 @@ export class HeldQueues {
     return known.queueIds;
   }
 
-  /** Notes who holds them, unless there are none. */
+  /** Requests the locks, and records the holder if any are granted. */
   async #ask(master: VisitedBroker, holder: string, queueIds: readonly number[], askedMs: number) {
     const { operator, address, brokerName } = master;
     const queues = queueIds.map((queueId) => ({ topic: this.#topic, brokerName, queueId }));
@@ -65,7 +68,7 @@ export class HeldQueues {
   }
 }
 
-/** Brokers of Apache releases take up to a second for this answer. */
+/** The broker's start time. Apache RocketMQ takes up to a second to respond to this request. */
 async function startOf({ operator, address }: VisitedBroker): Promise<number> {
   return Number((await operator.brokerRuntimeInfo(address)).bootTimestamp);
 }

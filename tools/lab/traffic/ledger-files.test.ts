@@ -27,7 +27,7 @@ test('a full disk makes a scenario inconclusive, at its next poll and at its end
   };
   const thrown = await until('the write fails', poll, (seen) => seen !== null, { deadlineMs: 5_000, pollMs: 5 });
   assert.ok(told(thrown as Error), String(thrown));
-  // Whoever still sends is not disturbed.
+  // Recording a row does not throw, so running producers are not affected.
   ledger.attempted(attempts[0]!);
   await assert.rejects(ledger.close(), told);
   assert.equal(ledger.attempts.length, attempts.length + 1);

@@ -8,20 +8,23 @@ import { LineFile } from './line-file.ts';
 export interface Ledger extends AsyncDisposable {
   readonly attempts: readonly Attempt[];
   readonly deliveries: readonly Delivery[];
-  /** Where consumer groups were, in the order in which brokers stored or told it. */
+  /** The consumer offsets that brokers stored or returned, in order. */
   readonly progress: readonly Progress[];
-  /** What they come to so far. */
+  /** Running totals of the rows. */
   readonly tally: Tally;
   attempted(row: Attempt): void;
   delivered(row: Delivery): void;
   progressed(row: Progress): void;
-  /** Throws `Inconclusive` once a row could not be written: evidence with holes proves nothing. */
+  /** Throws `Inconclusive` if a row could not be written, because incomplete evidence proves nothing. */
   assertWritten(): void;
-  /** Everything is in the files when it resolves. Throws `Inconclusive` when a row could not be written. */
+  /** Flushes and closes the files. Throws `Inconclusive` if a row could not be written. */
   close(): Promise<void>;
 }
 
-/** @param folder evidence folder of the scenario; gets `attempts.jsonl`, `deliveries.jsonl` and `progress.jsonl` */
+/**
+ * @param folder the scenario's evidence folder, which receives `attempts.jsonl`, `deliveries.jsonl` and
+ * `progress.jsonl`
+ */
 export function createLedger(folder: string): Ledger {
   mkdirSync(folder, { recursive: true });
   const attempts: Attempt[] = [];

@@ -3,7 +3,7 @@ import { finished } from 'node:stream/promises';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { Inconclusive } from '../../base/errors.ts';
 
-/** Appends one JSON line per row; the rows of one turn of the event loop leave in one write. */
+/** Appends one JSON line per row. Rows from the same turn of the event loop are batched into one write. */
 export class LineFile {
   readonly #file: string;
   readonly #stream: WriteStream;
@@ -12,7 +12,7 @@ export class LineFile {
 
   constructor(file: string) {
     this.#file = file;
-    // Without a listener a full disk would end the whole run, not only this scenario.
+    // Without an error listener, a full disk would crash the whole run instead of failing this scenario.
     this.#stream = createWriteStream(file).on('error', (error) => (this.#failure ??= error));
   }
 
@@ -28,7 +28,7 @@ export class LineFile {
     throw new Inconclusive(text, { cause: this.#failure });
   }
 
-  /** Everything is in the file when it resolves. Throws `Inconclusive` when a write failed. */
+  /** Flushes and closes the file. Throws `Inconclusive` if a write failed. */
   async close(): Promise<void> {
     this.#write();
     this.#stream.end();

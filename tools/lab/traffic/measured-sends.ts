@@ -11,7 +11,7 @@ export interface MeasureOptions {
   readonly bodyBytes: number;
   /** Sends in flight, all on one connection per broker. */
   readonly inFlight: number;
-  /** Sends before measuring begins, ms. */
+  /** How long to send before the measurement starts, in ms. */
   readonly warmUpMs: number;
   readonly measureMs: number;
   readonly serializeType: SerializeType;
@@ -19,14 +19,17 @@ export interface MeasureOptions {
 
 export interface Measured {
   readonly acknowledgedPerSecond: number;
-  /** From the call to the answer, ms, over the acknowledged sends. */
+  /** The latency of acknowledged sends, in ms. */
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** Sends of the measured time by what became of them. */
+  /** The number of measured sends, by outcome. */
   readonly outcomes: Readonly<Partial<Record<SendKind, number>>>;
 }
 
-/** Keeps `inFlight` sends under way for warm-up and measured time. Throws SetupError when the topic has no queue to send to. */
+/**
+ * Keeps `inFlight` sends outstanding during the warm-up and the measurement. Throws SetupError if the topic has no
+ * writable queue.
+ */
 export async function measureSends(options: MeasureOptions): Promise<Measured> {
   await using producer = createProducer({
     ...options.client,
@@ -55,7 +58,7 @@ interface Sent {
   readonly elapsedMs: number;
 }
 
-/** One listener per slot in flight, made once: the slot sends again when its answer came. */
+/** Runs one send loop per in-flight slot. Each slot sends again when its response arrives. */
 function sendFor(
   durationMs: number,
   producer: Producer,

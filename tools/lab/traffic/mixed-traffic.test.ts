@@ -16,7 +16,7 @@ import { Traffic } from './traffic.ts';
 const topic = 'T';
 const deadline = { deadlineMs: 20_000 };
 
-test('applications send in many ways and ask for tags, slaves give out the same, and nothing of it is wrong', async () => {
+test('mixed traffic uses every kind of send and filter without violations, and slaves serve the same messages', async () => {
   await using folder = await temporaryFolder();
   await using namesrv = await namesrvLab('new');
   const client = { namesrvAddrs: [namesrv.address], release: 'new' as const, log: silentLog, addressBook: directDial };

@@ -8,10 +8,12 @@ import type { PendingOptions } from './pending-options.ts';
 import type { Repeatable } from './pending-traffic.ts';
 import { steadily } from './steady.ts';
 
-/** Of the requests that have succeeded, only the latest are kept. */
+/** The number of recent successful requests to keep. */
 const keptMax = 200;
 
-/** Sends of messages that a broker holds back, and every step with them. `resources` end with the traffic. */
+/**
+ * The shared parts of pending traffic: the send loop and the log of steps. `resources` is disposed of with the traffic.
+ */
 export function pendingSends<Step extends AnsweredStep>(options: PendingOptions) {
   const { topic, run, seed, perSecond, file, isRevocable } = options;
   const succeeded: Repeatable[] = [];
@@ -25,7 +27,7 @@ export function pendingSends<Step extends AnsweredStep>(options: PendingOptions)
     random,
     steps,
     resources,
-    /** The steps as far as their answers must hold. */
+    /** The steps, without those whose responses a failover may revoke. */
     promised: (): readonly Step[] => (isRevocable === undefined ? steps : withoutRevocable(steps, isRevocable)),
     /** Keeps a request that has succeeded, so that it can be repeated. */
     keep: (request: Repeatable) => {
@@ -35,7 +37,7 @@ export function pendingSends<Step extends AnsweredStep>(options: PendingOptions)
       steps.push(step);
       lines.append(step);
     },
-    /** Has `send` send new messages, each to any queue. */
+    /** Starts calling `send` with new keys and random queues. */
     begin: (producer: Pick<Producer, 'publishQueues'>, send: (queue: MessageQueue, key: string) => Promise<void>) => {
       const sending = steadily(perSecond, async () => {
         const queues = await producer.publishQueues(topic);

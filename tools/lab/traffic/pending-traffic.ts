@@ -1,16 +1,19 @@
 import type { Violation } from '../check/ledger.ts';
 import type { TimedDelivery } from '../check/timers.ts';
 
-/** Sends a request once more, to the master at that address. Throws when it is refused or not answered. */
+/** Repeats a request to the master at `address`. Throws if it is rejected or gets no response. */
 export type Repeatable = (address: string) => Promise<unknown>;
 
-/** Traffic with messages that a broker holds back, and what must become of them. `log`: all that a master gives out of its topic. */
+/**
+ * Traffic with messages that a broker holds back, and the checks of their outcomes. `log` is everything that the master
+ * returns for the topic.
+ */
 export interface PendingTraffic extends AsyncDisposable {
-  /** Sends no more; what was sent goes its way. */
+  /** Stops sending. Messages that were already sent are still processed. */
   stopSending(): Promise<void>;
-  /** Requests that have succeeded, the latest last. */
+  /** The successful requests, oldest first. */
   readonly succeeded?: readonly Repeatable[];
-  /** Keys of messages that have not come to their end. */
+  /** The keys of messages that have no final outcome yet. */
   waiting(log: readonly TimedDelivery[]): readonly string[];
   violations(log: readonly TimedDelivery[]): readonly Violation[];
 }

@@ -18,9 +18,9 @@ import { drainAs } from './drain.ts';
 
 const deadline = { deadlineMs: 20_000 };
 
-// The features in features/pending do as much, on brokers that are lost.
+// The features in features/pending run the same traffic with broker faults.
 test(
-  'transactions, timer messages, POP and failing consumers are at work together, and their steps tell what became of each',
+  'transactions, timer messages, POP and retries run concurrently and complete without violations',
   repeated,
   async () => {
     await using folder = await temporaryFolder();

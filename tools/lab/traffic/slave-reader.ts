@@ -2,18 +2,20 @@ import type { Delivery } from '../check/ledger.ts';
 import type { VisitedBroker } from './broker-visits.ts';
 import { deliveryOf } from './deliveries.ts';
 
-/** Reads every queue of a topic from all slaves, as consumers do that a master sends to them. */
+/** Reads every queue of a topic from all slaves, like a consumer that the master has redirected. */
 export class SlaveReader {
   readonly #topic: string;
   readonly #deliveries: Delivery[] = [];
-  /** Where it is, by slave and queue. */
+  /** The next offset to read, by slave and queue. */
   readonly #positions = new Map<string, number>();
 
   constructor(topic: string) {
     this.#topic = topic;
   }
 
-  /** Everything that slaves gave out, in memory alone: what is wrong with it is in the verdict. */
+  /**
+   * Everything that slaves returned. These rows are not written to a file, but any violations appear in the verdict.
+   */
   get deliveries(): readonly Delivery[] {
     return this.#deliveries;
   }
@@ -22,7 +24,7 @@ export class SlaveReader {
     const from = { consumer: 'slave-reader', brokerName, address };
     for (const { queue, minOffset, maxOffset } of await operator.topicStats(address, this.#topic)) {
       const name = `${address}/${queue.queueId}`;
-      // A slave that cut its log begins again at its new end.
+      // If a slave truncated its log, continue from its new end.
       const fromOffset = Math.min(this.#positions.get(name) ?? minOffset, maxOffset);
       this.#positions.set(name, fromOffset);
       const range = { topic: this.#topic, queueId: queue.queueId, fromOffset, toOffset: maxOffset };

@@ -1,13 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemClock } from '../../../reference-impl/base/clock.ts';
 
-/** Work that begins again and again. */
+/** A task that repeats in the background. */
 export interface Steady {
-  /** Begins nothing new, and waits for what is under way. */
+  /** Stops repeating and waits for the running calls. */
   stop(): Promise<void>;
 }
 
-/** Calls `work` so many times a second, whether or not earlier calls have ended. It must not reject. */
+/** Calls `work` at a fixed rate, whether or not earlier calls have finished. `work` must not reject. */
 export function steadily(perSecond: number, work: () => Promise<void>): Steady {
   const underWay = new Set<Promise<void>>();
   const timer = systemClock.every(1000 / perSecond, () => {
@@ -22,7 +22,7 @@ export function steadily(perSecond: number, work: () => Promise<void>): Steady {
   };
 }
 
-/** Calls `round` again as soon as it has ended. `pause` in it waits so long, or until the end. */
+/** Calls `round` in a loop. Its `pause` argument waits for `pauseMs` or until the loop is stopped. */
 export function repeatedly(pauseMs: number, round: (pause: () => Promise<void>) => Promise<void>): Steady {
   const stopping = new AbortController();
   const pause = () => delay(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined);

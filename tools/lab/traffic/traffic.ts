@@ -27,46 +27,51 @@ import { HeldQueues, type StolenQueue } from './held-queues.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
 
-/** Where messages go, and who sends and reads them. */
 export interface TrafficOptions {
-  /** For a client of that release, of the cluster that takes the messages. */
+  /** Returns the options for a client of that release that connects to the cluster. */
   readonly client: (release: Release) => ClientOptions;
   readonly topic: string;
   readonly seed: number;
   readonly evidenceFolder: string;
   readonly deadline: Deadline;
-  /** One producer of each release named here; by default of each. */
+  /** One producer runs for each of these releases. Default: all releases. */
   readonly producers?: readonly Release[];
   readonly pace?: Partial<Pace>;
-  /** How the consumer keeps its offsets: see `BackgroundConsumerOptions`. */
+  /** How the consumer commits its offsets. See `BackgroundConsumerOptions`. */
   readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
-  /** Messages are sent and read in all the ways that applications have, and slaves are read, too. */
+  /** Adds batch, large and ordered sends, filtering consumers, and reads from slaves. */
   readonly isMixed?: boolean;
-  /** Brokers filter by properties, and such a consumer is among those of mixed traffic. */
+  /** The brokers support property filters, so mixed traffic includes a consumer with one. */
   readonly hasPropertyFilter?: boolean;
 }
 
-/** How hard each producer tries. */
+/** The load that each producer generates. */
 export interface Pace {
   /** Messages per second. */
   readonly rate: number;
-  /** Sends in flight: with all of them stuck in a dead broker, nothing is sent to a new one until they time out. */
+  /**
+   * The maximum number of sends in flight. If all are stuck on a dead broker, nothing reaches the new master until they
+   * time out.
+   */
   readonly window: number;
   readonly pollNameServerInterval: number;
   readonly tickMs?: number;
 }
 
 const defaultPace: Pace = { rate: 40, window: 16, pollNameServerInterval: 250 };
-/** By then the first messages of a burst have reached the master, and few are replicated. */
+/** After this time, the first messages of a burst have reached the master but few are replicated. */
 const inFlightMs = 2;
 const readerName = 'reader';
 /** The consumer group that reads the traffic. */
 export const readerGroup = consumerGroupOf(readerName);
 
-/** A producer beside those of the traffic: its name, and what it does otherwise than they. */
+/** The name of an additional producer, and the options that it overrides. */
 export type ProducerBeside = Partial<BackgroundProducerOptions> & Pick<BackgroundProducerOptions, 'name'>;
 
-/** Seeded producers of the given releases and a consumer on one topic, through every fault, with their ledger. */
+/**
+ * Seeded producers of the given releases and a consumer on one topic, with their ledger. They keep running during
+ * faults.
+ */
 export class Traffic implements AsyncDisposable {
   readonly topic: string;
   readonly #ledger: Ledger;
@@ -75,11 +80,11 @@ export class Traffic implements AsyncDisposable {
   readonly #heldQueues: HeldQueues;
   readonly #filters: readonly Filter[];
   readonly #filterReaders: readonly FilterReader[];
-  /** Of these; null unless the traffic is mixed. */
+  /** Drives the slave and filter readers. Null unless the traffic is mixed. */
   readonly #visits: BrokerVisits | null;
   readonly #options: TrafficOptions;
   #producers: readonly BackgroundProducer[] = [];
-  /** By producers that have stopped. */
+  /** The acknowledgements of producers that have stopped. */
   #acknowledgedBefore = 0;
   #rounds = 0;
   #consuming = true;
@@ -119,36 +124,36 @@ export class Traffic implements AsyncDisposable {
     return new Traffic(options, ledger, await startBackgroundConsumer({ ...reader, ...offsets }));
   }
 
-  /** Throws `Inconclusive` once a row of it could not be written. */
+  /** Throws `Inconclusive` if a ledger row could not be written. */
   get ledger(): Ledger {
     this.#ledger.assertWritten();
     return this.#ledger;
   }
 
-  /** Everything that anybody was given while the cluster worked. */
+  /** All deliveries to any consumer so far, including filtering consumers and reads from slaves. */
   get given(): readonly Delivery[] {
     const filtered = this.filtered.flatMap(({ rows }) => rows);
     return [...this.ledger.deliveries, ...this.#slaveReader.deliveries, ...filtered];
   }
 
-  /** What consumers got that ask for some messages only. */
+  /** The deliveries to filtering consumers. */
   get filtered(): readonly Filtered[] {
     return this.#filterReaders.map(({ filtered }) => filtered);
   }
 
-  /** What a master gives out now to new consumers that ask for some messages only. */
+  /** Reads the topic from a master with new filtering consumers. */
   async filteredBy(master: VisitedBroker): Promise<readonly Filtered[]> {
     const readers = this.#filters.map((filter) => new FilterReader(this.topic, filter));
     for (const reader of readers) await reader.read(master);
     return readers.map(({ filtered }) => filtered);
   }
 
-  /** Queues that masters gave to one consumer while another one held them. */
+  /** Queues whose lock a master granted to a second consumer while the first still held it. */
   get stolenQueues(): readonly StolenQueue[] {
     return this.#heldQueues.stolen;
   }
 
-  /** Nothing while they send already. */
+  /** Does nothing if the producers are already running. */
   async startProducing(): Promise<void> {
     if (this.#producers.length > 0) return;
     const { client, seed, producers = releases, isMixed } = this.#options;
@@ -163,7 +168,7 @@ export class Traffic implements AsyncDisposable {
     this.#producers = await Promise.all(producers.map(start));
   }
 
-  /** Starts one more producer on the topic, in the same ledger. The caller stops it. */
+  /** Starts an additional producer with the same topic and ledger. The caller must stop it. */
   async beside(own: ProducerBeside): Promise<BackgroundProducer> {
     const { client, topic, seed, pace } = this.#options;
     return await startBackgroundProducer({
@@ -183,19 +188,19 @@ export class Traffic implements AsyncDisposable {
     return this.#producers.reduce((sum, { acknowledged }) => sum + acknowledged, this.#acknowledgedBefore);
   }
 
-  /** When the first message was acknowledged; Infinity before. */
+  /** When the first message was acknowledged, or Infinity if none has been. */
   get firstAcknowledgedMs(): number {
     return this.ledger.tally.firstAcknowledgedMs;
   }
 
-  /** Sends many messages at once, so that some are in flight when it resolves. Traffic with a pace of its own keeps that pace. */
+  /** Sends many messages at once, so that some are in flight when it resolves. Does nothing if a pace was specified. */
   async burst(): Promise<void> {
     if (this.#options.pace !== undefined || this.#producers.length === 0) return;
     for (const producer of this.#producers) producer.burst();
     await delay(inFlightMs);
   }
 
-  /** Resolves when every producer got new acknowledgements. */
+  /** Resolves when every producer has received new acknowledgements. */
   async acknowledges(): Promise<void> {
     const before = this.#producers.map(({ acknowledged }) => acknowledged);
     await this.burst();
@@ -220,7 +225,9 @@ export class Traffic implements AsyncDisposable {
     );
   }
 
-  /** Resolves when every producer got new acknowledgements and everything acknowledged until then was delivered. */
+  /**
+   * Resolves when every producer has received new acknowledgements and all acknowledged messages have been delivered.
+   */
   async flows(): Promise<void> {
     await this.acknowledges();
     await this.delivers();
@@ -251,7 +258,7 @@ export class Traffic implements AsyncDisposable {
     );
   }
 
-  /** Sends no more, waits for what is in flight; the consumer keeps running. */
+  /** Stops the producers and waits for their sends in flight. The consumer keeps running. */
   async stopProducing(): Promise<void> {
     const producers = this.#producers;
     await Promise.all(producers.map((producer) => producer.stop()));
@@ -266,7 +273,7 @@ export class Traffic implements AsyncDisposable {
     this.#consuming = false;
   }
 
-  /** One line for the report. */
+  /** A one-line summary for the report. */
   summary(log: readonly Delivery[]): string {
     const { attempts, deliveries, tally } = this.ledger;
     return `${sendsText(attempts, tally, log)}; ${log.length} readable, ${deliveries.length} delivered`;
