@@ -8,7 +8,7 @@ const servers = ['namesrv-0', 'namesrv-1', 'broker-a-0'].map((name, port) => ({ 
 const cluster = { plan: { servers }, addressOf: ({ address }: { address: string }) => address };
 const trial = { cluster } as unknown as Trial;
 
-test('NameServers that agree are named together, and an unknown address stays', () => {
+test('NameServers with the same view are described together, and an unknown address is kept as it is', () => {
   const view = { namesrv: '127.0.0.1:0', master: '127.0.0.1:2', slaves: ['127.0.0.1:22'] };
   assert.equal(
     describeViews(trial)([view, { ...view, namesrv: '127.0.0.1:1' }]),
@@ -16,7 +16,7 @@ test('NameServers that agree are named together, and an unknown address stays', 
   );
 });
 
-test('the record of the controllers has names and epochs', () => {
+test("the controllers' metadata is described with broker names and epochs", () => {
   const inSyncReplicas = [{ brokerAddress: '127.0.0.1:2' }];
   const record = { masterAddress: null, masterEpoch: 2, syncStateSetEpoch: 3, inSyncReplicas };
   assert.equal(

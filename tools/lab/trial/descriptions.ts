@@ -1,4 +1,4 @@
-// What a wait saw of servers, as the clause after "Expected that …, but". Servers are given by name.
+// Describes the servers that a failed wait observed, by name, as the clause after "Expected that …, but".
 import type { ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
 import { groupBy } from '../check/ledger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -18,7 +18,7 @@ export function withNames(trial: HasCluster, text: string): string {
   return text.replaceAll(/[\w.-]+:\d+/g, (address) => nameAt(trial, address));
 }
 
-/** `namesrv-0 listed broker-a-0 as master and no slave`. */
+/** For example, `namesrv-0 listed broker-a-0 as master and no slave`. */
 export function describeViews(trial: HasCluster): (views: readonly GroupView[]) => string {
   const roles = ({ master, slaves }: GroupView) => {
     const others = slaves.length === 0 ? 'no slave' : `${slaves.join(', ')} as slave${slaves.length === 1 ? '' : 's'}`;
@@ -35,7 +35,7 @@ export function describeViews(trial: HasCluster): (views: readonly GroupView[]) 
     );
 }
 
-/** `the controllers had master broker-a-0 in epoch 2 and the SyncStateSet {broker-a-0} in epoch 3`. */
+/** For example, `the controllers had master broker-a-0 in epoch 2 and the SyncStateSet {broker-a-0} in epoch 3`. */
 export function describeRecord(trial: HasCluster): (info: ReplicasInfo | undefined) => string {
   return (info) => {
     if (info === undefined) return 'the controller did not know the group';
@@ -46,7 +46,7 @@ export function describeRecord(trial: HasCluster): (info: ReplicasInfo | undefin
   };
 }
 
-/** Servers that gave the same answer are named together. */
+/** Groups the servers that gave the same response. */
 function byAnswer<T>(views: readonly T[], server: (view: T) => string, answer: (view: T) => string): string {
   return [...groupBy(views, answer)].map(([text, same]) => `${same.map(server).join(', ')} ${text}`).join('; ');
 }

@@ -12,14 +12,14 @@ const [first, second, third] = [0, 1, 2].map((i) => ({ name: `broker-a-${i}`, ro
   PlannedServer,
 ];
 
-/** The first replica is master, the others follow. */
+/** A trial whose first replica is the master. */
 function trialWith(faults: FaultList): Trial {
   const replicas = [first, second, third];
   const slaves = () => Promise.resolve([second, third]);
   return { faults, replicas, slaves, cluster: { plan: { servers: replicas } } } as unknown as Trial;
 }
 
-test('a number takes so many servers, and a place the one that is there', async () => {
+test('a count selects that many servers, and an ordinal selects the server at that position', async () => {
   const trial = trialWith(new FaultList());
   assert.deepEqual(await serversOf(trial, '1 slave'), [second]);
   assert.deepEqual(await serversOf(trial, '2 slaves'), [second, third]);
@@ -28,7 +28,7 @@ test('a number takes so many servers, and a place the one that is there', async 
   await assert.rejects(serversOf(trial, 'the third controller'), ScenarioError);
 });
 
-test('what earlier steps did says who "it", "they", "the slave" and the old masters are', async () => {
+test('earlier faults determine what "it", "they", "the slave" and the old masters refer to', async () => {
   const faults = new FaultList();
   const trial = trialWith(faults);
   assert.deepEqual(await serversOf(trial, 'the slave'), [second]);

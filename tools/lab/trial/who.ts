@@ -8,7 +8,7 @@ import type { Trial } from './trial.ts';
 type Servers = readonly PlannedServer[];
 type Find = (trial: Trial) => Servers | Promise<Servers>;
 
-/** Servers by their place in the topology: these words also work before the cluster runs. */
+/** Phrases that name a server by its position in the topology. They also work before the cluster runs. */
 export const places = {
   'the first replica': 'broker-a-0',
   'the second replica': 'broker-a-1',
@@ -23,13 +23,16 @@ export const places = {
 const everyReplica: Find = ({ replicas }) => replicas;
 const everyController: Find = ({ controllers }) => controllers;
 const everyNamesrv: Find = ({ cluster }) => cluster.plan.servers.filter(({ role }) => role === 'namesrv');
-/** They start when a step says so. */
+/** The brokers that are held back until a step starts them. */
 const newBrokers: Find = ({ replicas, options }) => replicas.filter(({ name }) => options.heldBack?.includes(name));
 const oldMaster: Find = ({ faults }) => [faults.lostMaster.server];
 const killedControllers: Find = ({ controllers, faults }) =>
   controllers.filter((server) => faults.open.includes(server));
 
-/** Whom the words of a step mean, asked when it runs. A row works in every step that has a place for `{who}`. */
+/**
+ * Maps each phrase to the servers that it means, resolved when the step runs. Every phrase works in every step with a
+ * `{who}` parameter.
+ */
 const table: Readonly<Record<string, Find>> = {
   'the master': async (trial) => [await trial.master()],
   'the new master': async (trial) => [await newMaster(trial)],
@@ -68,31 +71,31 @@ const table: Readonly<Record<string, Find>> = {
   they: ({ faults }) => faults.open,
 };
 
-/** `2 slaves`: so many of them, together. */
+/** Phrases with a count, such as `2 slaves`. */
 const counted: Readonly<Record<string, (trial: Trial, count: number) => Promise<Servers>>> = {
   slave: async (trial, count) => (await trial.slaves()).slice(0, count),
-  // The first one stays: with it the NameServer that carries it.
+  // Select from the end, to spare the first controller and the NameServer that it may be embedded in.
   controller: async ({ cluster }, count) => cluster.running('controller').slice(-count),
 };
 
-/** Every word for servers; those with a number as `2 slaves`. */
+/** Every phrase for servers, except those with a count such as `2 slaves`. */
 export const whoWords = [...Object.keys(table), ...Object.keys(places)];
 export const countedWords = Object.keys(counted);
 
 const finds = Object.values(table);
-/** Of words with the same meaning the first one, for lists. */
+/** The phrases to show in lists. Of several synonyms, only the first is included. */
 export const listedWords = [
   ...Object.keys(table).filter((_, i) => finds.indexOf(finds[i]!) === i),
   ...Object.keys(places),
   ...countedWords.map((kind) => `2 ${kind}s`),
 ];
 
-/** Whether a word means who leads the group now: a second poll could find another one. */
+/** Whether a phrase means the current master, which may differ between two lookups. */
 export function isPresentMaster(who: string): boolean {
   return who === 'the master' || who === 'the new master';
 }
 
-/** The servers that a step means, at least one. Throws `ScenarioError` when the cluster has none, or too few. */
+/** Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few. */
 export async function serversOf(trial: Trial, who: string): Promise<Servers> {
   const [, count, kind] = /^(\d+) (\w+?)s?$/.exec(who) ?? [];
   const servers = await findServers(trial, who, Number(count), kind);
@@ -109,7 +112,7 @@ async function findServers(trial: Trial, who: string, count: number, kind?: stri
   return place === undefined ? ((await table[who]?.(trial)) ?? []) : [place];
 }
 
-/** The controller whom a running one names as leader, as soon as one is named that runs. */
+/** Waits until the controllers report a running leader, and returns it. */
 export async function leadingController(trial: Trial): Promise<PlannedServer> {
   const { cluster } = trial;
   const poll = async () => (await cluster.observer.controllers())[0]!.metadata.controllerLeaderAddress;
@@ -122,13 +125,13 @@ export async function leadingController(trial: Trial): Promise<PlannedServer> {
   )!;
 }
 
-/** Running controllers that do not lead, in order. */
+/** The running controllers other than the leader, in order. */
 export async function followingControllers(trial: Trial): Promise<Servers> {
   const leader = await leadingController(trial);
   return trial.cluster.running('controller').filter((server) => server !== leader);
 }
 
-/** The controller that led when the first fault hit a controller. */
+/** The controller that was the leader when the first controller fault was injected. */
 function formerLeader({ cluster, controllers, faults }: Trial): Servers {
   const hitMs = faults.all.find(({ server }) => server.role === 'controller')?.atMs ?? 0;
   const records = cluster.observer.history.filter((event) => event.kind === 'record');
@@ -136,7 +139,7 @@ function formerLeader({ cluster, controllers, faults }: Trial): Servers {
   return controllers.filter(({ name }) => name === controller);
 }
 
-/** After the loss of a master another one, as soon as NameServers list it. */
+/** Waits until the NameServers list a master other than the lost one, and returns it. */
 async function newMaster(trial: Trial): Promise<PlannedServer> {
   const [lost] = trial.faults.lostMasters;
   const isOther = (master: PlannedServer) => master !== lost;
