@@ -3,13 +3,14 @@ import { GIVEN_UP_TOPIC } from '../../../reference-impl/message/transaction-topi
 import { readPendingSource } from './closed-store.ts';
 import type { WaitingMessage } from './waiting-messages.ts';
 
-/** How often messages came into a topic, by `<topic> <UNIQ_KEY>`. */
+/** How many times each message arrived in a topic, by `<topic> <UNIQ_KEY>`. */
 export type Arrivals = ReadonlyMap<string, number>;
 
 /**
- * What came of messages that waited: into their topics, or to where brokers put half messages that they no longer ask about.
- * @param root of a store; a broker may have it open
- * @param queueEnds next offset of each queue before, by `<topic>/<queueId>`: what stands there is ignored
+ * Counts the arrivals of pending messages in their target topics, and in the topic for half messages that the broker
+ * has stopped checking.
+ * @param root the root folder of a store, which a broker may have open
+ * @param queueEnds the earlier end offset of each queue, by `<topic>/<queueId>`. Messages before it are ignored.
  */
 export function arrivalsIn(
   root: string,
@@ -35,7 +36,7 @@ export function arrivalsIn(
   return came;
 }
 
-/** Whether the broker no longer asks about this half message. */
+/** Whether the broker has stopped checking this half message. */
 export function givenUpIn(came: Arrivals, key: string): boolean {
   return came.has(`${GIVEN_UP_TOPIC} ${key}`);
 }

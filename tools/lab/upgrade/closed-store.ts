@@ -12,8 +12,8 @@ import { logEnd, type SegmentFile, segmentFiles } from '../traffic/commit-log.ts
 const unitBytes = 20;
 
 /**
- * The queues of a store that no broker has open, whose files are only read: opening it would repair them. A DLedger log has
- * the same records, at the places that its queues name.
+ * Reads the queues of a store directly from its files, because opening the store would repair them. It also works for a
+ * DLedger log, whose queues point to records of the same format.
  */
 class ClosedStore implements StoredQueues, Disposable {
   readonly #root: string;
@@ -38,7 +38,7 @@ class ClosedStore implements StoredQueues, Disposable {
     return (this.#filesOf(topic, queueId)[0]?.startOffset ?? 0) / unitBytes;
   }
 
-  /** Files are made at their full length: units fill the last one from its beginning, and zeros follow. */
+  /** Queue files are preallocated, so this searches the last used file for the first zeroed unit. */
   maxOffsetInQueue(topic: string, queueId: number): number {
     const last = this.#filesOf(topic, queueId).findLast((file) => this.#unitIn(file, 0) !== null);
     if (last === undefined) return this.minOffsetInQueue(topic, queueId);
@@ -91,18 +91,21 @@ class ClosedStore implements StoredQueues, Disposable {
   }
 }
 
-/** The files of its log, a DLedger one too. */
+/** The commit log files of a store, including those of a DLedger log. */
 function logOf(root: string): SegmentFile[] {
   const folders = ['commitlog', ...globSync('dledger-*/data', { cwd: root })].map((name) => path.join(root, name));
   return segmentFiles(...folders.filter((folder) => existsSync(folder)));
 }
 
-/** Where the log of a store ends that no broker has open. */
+/** The log end offset of a store that no broker has open. */
 export function closedLogEnd(root: string): number {
   return logEnd(logOf(root));
 }
 
-/** A store whose files are only read, whether or not a broker has it open, to see what waits in it. Dispose of it after use. */
+/**
+ * Opens a store read-only to find its pending messages, whether or not a broker has it open. The caller must dispose of
+ * it.
+ */
 export function readPendingSource(root: string): PendingSource & Disposable {
   const store = new ClosedStore(root);
   const offsets = committedOffsets(path.join(root, 'config/consumerOffset.json'));
@@ -116,13 +119,13 @@ export function readPendingSource(root: string): PendingSource & Disposable {
 
 type Offsets = Readonly<Record<string, Readonly<Record<string, number>>>>;
 
-/** Brokers read the backup where the file itself is missing or damaged. */
+/** Like a broker, falls back to the backup if the file is missing or corrupt. */
 function committedOffsets(file: string): Offsets {
   for (const candidate of [file, `${file}.bak`]) {
     try {
       return (parseFastjson(readFileSync(candidate, 'utf8')) as { offsetTable?: Offsets }).offsetTable ?? {};
     } catch {
-      // Without offsets every message that has no outcome counts.
+      // Without offsets, every message that has no outcome counts as pending.
     }
   }
   return {};

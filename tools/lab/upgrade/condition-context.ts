@@ -1,7 +1,7 @@
 import type { Load } from './load.ts';
 import type { Site, SiteMember } from './site.ts';
 
-/** What the check of one condition is about. */
+/** The inputs for checking one condition. */
 export interface ConditionContext {
   readonly site: Site;
   readonly load: Load;
@@ -12,13 +12,13 @@ export interface ConditionContext {
   readonly memory: Map<string, { readonly value: number; readonly sinceMs: number }>;
 }
 
-/** Whether it holds, and what was seen, for people. */
+/** Whether a condition holds, with a readable description of what was observed. */
 export interface CheckResult {
   readonly holds: boolean;
   readonly seen: string;
 }
 
-/** @param wrong what keeps a condition from holding, in words; empty: it holds */
+/** @param wrong why the condition does not hold, or empty if it holds */
 export function resultWith(wrong: string): CheckResult {
   return { holds: wrong === '', seen: wrong || 'all of them' };
 }

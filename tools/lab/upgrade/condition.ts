@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** The conditions of plans, and what each means for the members that a step is on. */
+/** The conditions that plans can use, each with its meaning for the members of a step. */
 export const conditionMeanings = {
   serves: 'every server in this step responds',
   stopped: 'every server in this step has exited',

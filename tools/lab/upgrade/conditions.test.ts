@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { ConditionContext } from './condition-context.ts';
 import { checkCondition } from './conditions.ts';
 
-test('a learner is one in whatever case its file says so', async () => {
+test('the value of asyncLearner is case-insensitive', async () => {
   for (const [asyncLearner, holds] of [
     ['TRUE', false],
     [true, false],

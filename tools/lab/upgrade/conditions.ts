@@ -17,9 +17,9 @@ import { isRunning, processOf, type SiteMember } from './site.ts';
 import { copyingOffsets, logEnd, readFromSlaves, slavesOf } from './slave-conditions.ts';
 import { epochFiles, hasDledgerLog, namesInStore } from './stores.ts';
 
-/** Acknowledgements that show that a group takes writes. */
+/** The number of new acknowledgements that prove that a group accepts writes. */
 const proofAcknowledgements = 5;
-/** Longer than clients of the lab keep a route, so that no late write follows. */
+/** Longer than the lab's clients cache a route, so that no late write can follow. */
 const quietMs = 700;
 
 /** Evaluates a condition once. If it throws, the condition does not hold yet. */
@@ -29,7 +29,7 @@ export async function checkCondition(condition: Condition, context: ConditionCon
 
 type Check = (context: ConditionContext) => CheckResult | Promise<CheckResult>;
 
-/** A row of the shared table, on a snapshot from the lab's observer. */
+/** Evaluates a cluster condition that the operator's tools also use, on a snapshot from the lab's observer. */
 const shared =
   (condition: ClusterCondition): Check =>
   async ({ site, load, members, groups }) => {
@@ -37,7 +37,10 @@ const shared =
     return resultOf(condition, snapshot, { servers: members.map(({ name }) => name), groups });
   };
 
-/** A check that neither is `shared` nor ends in `resultOf` needs what only the lab has: its traffic, its processes, or their files. */
+/**
+ * Checks that use neither `shared` nor `resultOf` need something that only the lab has: its traffic, its processes or
+ * their files.
+ */
 const checks: Record<Condition, Check> = {
   serves,
   stopped: shared('stopped'),
@@ -92,7 +95,7 @@ const checks: Record<Condition, Check> = {
   led: shared('led'),
   'led by it': async ({ site, members }) => {
     const snapshot = await site.observer.snapshot(sourcesOf('led by it'));
-    // A controller inside a NameServer has another name than its member.
+    // An embedded controller has a different name than its member, so match it by address.
     const own = snapshot.controllers.filter(({ address }) => members.some((one) => one.controllerAddress === address));
     return resultOf('led by it', snapshot, { servers: own.map(({ name }) => name) });
   },
@@ -116,7 +119,7 @@ const checks: Record<Condition, Check> = {
   'no epoch file': ({ members }) => all(members, (member) => epochFiles(member).length === 0, 'has an epoch file'),
 };
 
-/** Attempts of a group that were acknowledged so far. */
+/** The number of attempts that a group has acknowledged so far. */
 export function acknowledgedIn(load: Load, group: string): number {
   return load.attempts.reduce(
     (sum, { brokerName, outcome }) => sum + Number(brokerName === group && outcome === 'SEND_OK'),
@@ -152,7 +155,10 @@ async function serves({ site, members }: ConditionContext): Promise<CheckResult>
   return resultOf('serves', snapshot, { servers: members.map(({ name }) => name) });
 }
 
-/** The master keeps the log end of the first poll: while messages come in, the logs never end at one offset for long. */
+/**
+ * Compares the slaves with the master's log end at the first poll, because the logs rarely end at the same offset under
+ * traffic.
+ */
 async function caughtUp({ site, groups, memory }: ConditionContext): Promise<CheckResult> {
   const snapshot = await site.observer.snapshot([]);
   const { atMs } = snapshot;

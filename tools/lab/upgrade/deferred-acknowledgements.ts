@@ -3,16 +3,17 @@ import type { Condition } from './condition.ts';
 /** The conditions after a step or after its rollback. */
 export interface Checkpoint {
   readonly after: readonly Condition[];
-  /** The one group that the step is about; null for a step on several. */
+  /** The group that the step applies to, or null if it applies to several. */
   readonly group: string | null;
-  /** At this point too few replicas of the group run for its master to acknowledge a message. */
+  /** At this point, too few replicas are running for the master to acknowledge a message. */
   readonly lacksReplicas: boolean;
 }
 
 /**
- * Plans expect acknowledgements as soon as a master runs, but a synchronous master gives none until enough of its slaves run.
- * Returns the conditions of each checkpoint, with `acknowledged` moved to the first one at which it can hold. If there is none, it stays.
- * @param checkpoints in the order of execution
+ * Plans expect acknowledgements as soon as a master runs, but a synchronous master sends none until enough slaves are
+ * running. Returns the conditions of each checkpoint, with `acknowledged` moved to the first later checkpoint at which
+ * it can hold, if there is one.
+ * @param checkpoints in execution order
  */
 export function withDeferredAcknowledgements(checkpoints: readonly Checkpoint[]): (readonly Condition[])[] {
   const conditions = checkpoints.map(({ after }) => after);

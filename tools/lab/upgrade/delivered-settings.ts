@@ -1,5 +1,6 @@
-// A server reads its configuration only at start. Plans edit it between a stop and a start, which is too late on a platform that
-// restarts a stopped server at once, as Kubernetes does with a pod of a StatefulSet. There, the edits move in front of the stop.
+// A server reads its configuration only at startup. Plans edit it between a stop and a start, which is too late on a
+// platform that restarts a stopped server immediately, as Kubernetes does in a StatefulSet. On such platforms, the
+// edits are moved before the stop.
 
 import { distinct, type Instruction, type Part, prose } from './instruction.ts';
 import type { HandContext } from './hand.ts';
@@ -19,7 +20,10 @@ interface Use {
   readonly context: HandContext;
 }
 
-/** The same steps, with instructions by which every edit of a configuration reaches its server. @param contexts of each step */
+/**
+ * Rewrites the instructions of the steps so that every configuration edit reaches its server.
+ * @param contexts one entry per step
+ */
 export function withDeliveredSettings<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
   const steps = [...script];
   const uses = contexts.flatMap((own, index) => [...own].map(([member, context]) => ({ member, index, context })));
@@ -47,7 +51,9 @@ export function withDeliveredSettings<S extends Step>(script: readonly S[], cont
 const isVerb = (verb: HandContext['verb']) => (use: Use) => use.context.verb === verb;
 const isEdit = ({ verb, changes }: HandContext) => (verb === 'set' || verb === 'unset') && changes.length > 0;
 
-/** The rollback of the start is a stop too, so it gets the reverse edits. */
+/**
+ * Moves the edits before the stop. Rolling back the start is also a stop, so the reverse edits are moved before that.
+ */
 function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], start: number): void {
   const edits = between.flatMap(({ index, context }) => (isEdit(context) ? [index] : []));
   const why = prose('The server is restarted as soon as it stops, so change its configuration first.');

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { must } from '../../base/input/mistakes.ts';
 
-/** What a plan leaves to the platform of each server. */
+/** The operations that each server's platform implements. */
 const operation = z.enum([
   'stop',
   'start',
@@ -20,13 +20,13 @@ const handPart = z.union(
     text,
     z.strictObject({ use: operation }),
     z.strictObject({ run: argv, output: text.optional() }),
-    /** A command that changes nothing. */
+    /** A read-only command. */
     z.strictObject({ read: argv }),
   ],
   { error: must('a string, or a mapping with use, run or read') },
 );
 
-/** The instruction of a step, with placeholders: see `placeholders.ts`. A single text is the older form. */
+/** The operator's instruction for a step, with the placeholders of `valuesOf`. A single string is the legacy form. */
 export const hand = z.union([text, z.array(handPart).min(1)], { error: must('a string or a list') });
 
 export type HandPart = z.infer<typeof handPart> | { readonly shell: string };

@@ -16,11 +16,11 @@ export interface HandContext {
   readonly state: ServerState;
   /** The plan upgrades this server at some step. */
   readonly isUpgraded: boolean;
-  /** What the forward step does to its configuration. */
+  /** The changes that the forward step makes to the server's configuration. */
   readonly changes: readonly KeyChange[];
 }
 
-/** What an operator does for one server. */
+/** Expands a plan's instruction template into what an operator does for one server. */
 export function instructionOf(written: Hand, context: HandContext): Instruction {
   const parts = typeof written === 'string' ? handOfSentence(written, context.verb) : written;
   return { host: context.operations.host, parts: parts.flatMap((part) => partsOf(part, context)) };
@@ -36,7 +36,7 @@ function partsOf(part: HandPart, context: HandContext): Part[] {
   const outside = store.path === null ? '' : ` On the host, it is ${store.description}.`;
   const where = ` ${values.store} is a path in the container.${outside}`;
   const text = fill(part, values);
-  // A text that ends with a colon introduces a command, which has the host's path itself.
+  // A text that ends with a colon introduces a command, which already shows the host path.
   return [prose(paths!.includes('{store}') && !text.endsWith(':') ? text + where : text)];
 }
 
@@ -44,7 +44,7 @@ const pathPlaceholders = /\{(?:master\.)?(?:store|conf)\}/g;
 
 type Written = Exclude<HandPart, { readonly use: OperationName }>;
 
-/** A command on the files of a container runs on its host. If a path there is unknown, it becomes manual work. */
+/** A command on a container's files runs on the host. If a host path is unknown, the command becomes a manual step. */
 function onHost(
   part: Exclude<Written, string>,
   paths: readonly string[],
@@ -52,7 +52,7 @@ function onHost(
   context: HandContext,
 ): Part[] {
   const { values } = context;
-  // A shell line cannot name the folder that it runs in.
+  // A shell line cannot specify its working folder.
   const isKnown = store.path !== null && (store.beside === undefined || !('shell' in part));
   if (isKnown && paths.every((one) => one === '{store}'))
     return filledParts(part, { ...context, values: { ...values, store: store.path } }).map((one) =>
@@ -117,7 +117,10 @@ function operationParts(name: OperationName, { operations, state, changes, value
   }
 }
 
-/** A broker rewrites its file after `updateBrokerConfig`, unless it is part of another file, such as a ConfigMap. */
+/**
+ * Backs up or restores a configuration file, which a broker rewrites after `updateBrokerConfig`. Not needed if the
+ * configuration is part of another file, such as a ConfigMap.
+ */
 function confCopy(isRestored: boolean, { file, within, pathOnHost }: ConfPlace, host: string | null): Part[] {
   if (within !== null) return [];
   const own = pathOnHost ?? `./${path.basename(file)}`;

@@ -1,4 +1,5 @@
-// What an operator does, as values. Nothing here is quoted or formatted: see `runbook/instruction-text.ts` of the operator's tools.
+// An operator's instructions as structured data. Quoting and formatting are done by the runbook code of the operator's
+// tools.
 
 import { z } from 'zod';
 
@@ -7,44 +8,51 @@ const argv = z.array(z.string()).min(1);
 const commandPart = z.strictObject({
   kind: z.literal('command'),
   argv,
-  /** Where it runs; null: wherever the operator is, as with `kubectl`. */
+  /** The host to run the command on. Null if it runs on the operator's own machine, like `kubectl`. */
   host: z.string().nullable(),
   /** Working folder, as a path on the host. */
   folder: z.string().optional(),
-  /** Where that path is unknown: a file, as it was given to the rehearsal, whose folder on the host it is. */
+  /**
+   * If `folder` is unknown: the command runs in the host folder of this file, named as it was given to the rehearsal.
+   */
   beside: z.string().optional(),
   env: z.record(z.string(), z.string()).optional(),
-  /** Variables that it needs from the operator's shell. Their values may be secret, so they are not recorded. */
+  /**
+   * Environment variables that the command needs from the operator's shell. Their values may be secret, so they are not
+   * recorded.
+   */
   inherits: z.array(z.string()).optional(),
-  /** File that takes its standard output. */
+  /** The file that receives the command's standard output. */
   output: z.string().optional(),
-  /** Commands that must follow without delay, whatever its exit code. */
+  /** Commands that must run immediately afterwards, regardless of the exit code. */
   followedBy: z.array(argv).optional(),
-  /** It changes nothing. */
   readOnly: z.boolean().optional(),
 });
 
 const editPart = z.strictObject({
   kind: z.literal('edit'),
-  /** As it was given to the rehearsal; of a new file, its path on the host. */
+  /** The path as given to the rehearsal or, for a new file, its path on the host. */
   file: z.string(),
-  /** Numbered as in the given file. `…` stands for unchanged text that is left out. `before` is null in a new file. */
+  /** Line numbers refer to the given file. `…` stands for omitted, unchanged text. `before` is null in a new file. */
   lines: z.array(z.strictObject({ line: z.number().int(), before: z.string().nullable(), after: z.string() })),
 });
 
 const settingsPart = z.strictObject({
   kind: z.literal('settings'),
-  /** As it was given to the rehearsal. */
+  /** The path as given to the rehearsal. */
   file: z.string(),
-  /** Name of the configuration inside of that file, such as an entry of a ConfigMap. */
+  /** The name of the configuration within that file, such as an entry of a ConfigMap. */
   within: z.string().nullable(),
-  /** Null where the user's files do not show it. */
+  /** Null if it cannot be derived from the user's files. */
   pathOnHost: z.string().nullable(),
-  /** By key, not by line: a broker may have rewritten its file. Null: the key is absent. */
+  /**
+   * Changes are by key instead of by line, because a broker may have rewritten its file. Null means that the key is
+   * absent.
+   */
   changes: z.array(z.strictObject({ key: z.string(), from: z.string().nullable(), to: z.string().nullable() })),
 });
 
-/** Work for which the user's files show no exact command or edit. */
+/** Work for which no exact command or edit can be derived from the user's files. */
 const manualPart = z.strictObject({
   kind: z.literal('manual'),
   task: z.enum(['install', 'use new release', 'use old release', 'start', 'stop', 'edit', 'copy']),
@@ -59,7 +67,7 @@ export const part = z.discriminatedUnion('kind', [
   editPart,
   settingsPart,
   manualPart,
-  /** A command line that is quoted already. Only `legacy-sentences.ts` makes these. */
+  /** A command line that is already quoted. Only legacy instructions produce these. */
   z.strictObject({ kind: z.literal('shell'), line: z.string() }),
 ]);
 
@@ -71,7 +79,7 @@ export type ManualWork = z.infer<typeof manualPart>;
 
 /** What an operator does on one host, in order. */
 export interface Instruction {
-  /** Null: there is one place for all servers. */
+  /** Null if all servers are managed from one place. */
   readonly host: string | null;
   readonly parts: readonly Part[];
 }
@@ -90,7 +98,7 @@ export function command(
   return { kind: 'command', argv: [...args], host, ...more };
 }
 
-/** Without repetitions: servers that share a file or a command have the same instruction. */
+/** Removes duplicates. Servers that share a file or a command get identical instructions. */
 export function distinct<T>(values: readonly T[]): T[] {
   return [...new Map(values.map((value) => [JSON.stringify(value), value])).values()];
 }

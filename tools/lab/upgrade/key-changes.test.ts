@@ -12,7 +12,7 @@ const keysText = (changes: readonly KeyChange[]) =>
 
 const before = { brokerId: '0', brokerRole: 'SYNC_MASTER', controllerAddr: 'old:9878' };
 
-test('a way back restores each key that a step changed, and names its value', () => {
+test('a rollback restores each key that a step changed to its previous value', () => {
   const steps: [Action, forward: string, back: string][] = [
     [
       { verb: 'set', of: { enableControllerMode: true, controllerAddr: '{controllers}' } },
@@ -35,19 +35,19 @@ test('a way back restores each key that a step changed, and names its value', ()
   }
 });
 
-test('a permission is written although mqadmin has set it: a broker may not have written it into its file', () => {
+test('brokerPermission is written even if mqadmin has set it, because the broker may not have saved it', () => {
   const forbidden = changedSettings(before, keyChanges({ verb: 'forbid writes', of: null }, before));
   const changes = keyChanges({ verb: 'set', of: { brokerPermission: 4 } }, forbidden);
   assert.equal(keysText(changes), 'brokerPermission=4');
   assert.equal(keysText(undone(changes)), 'brokerPermission=4');
 });
 
-test('a switch with a blank at its end, which makes it false, is written anew', () => {
+test('a boolean with a trailing space, which reads as false, is rewritten', () => {
   const changes = keyChanges({ verb: 'set', of: { slaveReadEnable: true } }, { slaveReadEnable: 'true ' });
   assert.equal(keysText(changes), 'slaveReadEnable=true');
 });
 
-test('secrets are not in an instruction', () => {
+test('secrets are masked in instructions', () => {
   const key = 'innerClientAuthenticationCredentials';
   const changes = keyChanges(
     { verb: 'set', of: { [key]: '{credentials}' } },
@@ -57,7 +57,7 @@ test('secrets are not in an instruction', () => {
   assert.equal(keysText(undone(changes)), `${key}={"accessKey":"***","secretKey":"***"}`);
 });
 
-test('every plan says both ways of a change by the same description', () => {
+test('in every plan, a change and its rollback use matching operations', () => {
   const pairs = [
     ['change', 'undo'],
     ['new release', 'old release'],

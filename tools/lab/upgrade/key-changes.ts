@@ -4,12 +4,15 @@ import type { Action } from './action.ts';
 import type { Replaced } from './undone.ts';
 import { fill, type Values } from './placeholders.ts';
 
-/** A key of a configuration file that a step changes; null where the file does not have it. */
+/** A change to one key of a configuration file. Null means that the key is absent. */
 export interface KeyChange extends Replaced {
   readonly key: string;
 }
 
-/** What an action changes in a configuration. Brokers write the permission into it themselves, where they can. */
+/**
+ * The configuration changes of an action. This includes `brokerPermission`, which brokers save themselves if their file
+ * is writable.
+ */
 export function keyChanges(action: Action, before: Settings): KeyChange[] {
   return Object.entries(keysAfter(action))
     .filter(([key, to]) => textOf(before[key]) !== to || (action.verb === 'set' && key === 'brokerPermission'))
@@ -23,7 +26,7 @@ function keysAfter({ verb, of }: Action): Readonly<Record<string, string | null>
   return verb === 'allow writes' ? { brokerPermission: '6' } : {};
 }
 
-/** The configuration with its changes. */
+/** Applies changes to a configuration. */
 export function changedSettings(before: Settings, changes: readonly KeyChange[]): Settings {
   const keys = new Set(changes.map(({ key }) => key));
   const kept = Object.entries(before).filter(([key]) => !keys.has(key));
@@ -33,7 +36,7 @@ export function changedSettings(before: Settings, changes: readonly KeyChange[])
   ]) as Settings;
 }
 
-/** The changes as an operator sees them: with placeholders filled, and without secrets of the user or of the rehearsal. */
+/** The changes as shown to an operator, with placeholders filled in and secrets masked. */
 export function shownChanges(changes: readonly KeyChange[], values: Values): KeyChange[] {
   const shown = (key: string, value: string | null) => {
     if (value === '{credentials}') return '{"accessKey":"…","secretKey":"…"}';

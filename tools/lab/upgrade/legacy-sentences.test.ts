@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { fillCommandLine, handOfSentence, partsOfSentence } from './legacy-sentences.ts';
 import { prose } from './instruction.ts';
 
-test('the sentence of an older plan becomes text, operations and commands', () => {
+test('a legacy instruction is split into text, operations and commands', () => {
   const sentence =
     "On {host}, start {name}: {start}. Go on when mqadmin clusterList -n '{namesrvs}' lists it. Then mv {store} {store}.old.";
   assert.deepEqual(handOfSentence(sentence, 'start'), [
@@ -16,7 +16,7 @@ test('the sentence of an older plan becomes text, operations and commands', () =
   ]);
 });
 
-test('the release is switched by the step that upgrades, not by the one that stops', () => {
+test('the release is switched in the upgrade step, not in the stop step', () => {
   assert.deepEqual(handOfSentence('{install}. Then stop it: sh bin/mqshutdown broker', 'stop'), [
     'Then stop it:',
     { use: 'stop' },
@@ -24,7 +24,7 @@ test('the release is switched by the step that upgrades, not by the one that sto
   assert.deepEqual(handOfSentence('On {host}, {install}.', 'upgrade'), [{ use: 'new release' }]);
 });
 
-test('a value is one argument of an older command line', () => {
+test('each value in a legacy command line is quoted as one argument', () => {
   const line = fillCommandLine("mkdir -p {store}.kept && cp -a '{store}'/. {home}/", {
     store: '/my store;x',
     home: '$ROCKETMQ_HOME',
@@ -32,7 +32,7 @@ test('a value is one argument of an older command line', () => {
   assert.equal(line, "mkdir -p '/my store;x'.kept && cp -a '/my store;x'/. $ROCKETMQ_HOME/");
 });
 
-test('an instruction of an older steps.json is split at the commands that it lists', () => {
+test('an instruction from a version 1 steps.json is split at its listed commands', () => {
   const start = 'nohup sh bin/mqbroker -c a.conf &';
   assert.deepEqual(
     partsOfSentence(`On mq1, start a: ${start}. Go on when mqadmin clusterList lists it.`, [start], 'mq1'),

@@ -1,4 +1,5 @@
-// The only reader of sentences: `hand` texts of plans that are a single text, and instructions in version 1 of steps.json.
+// Parses legacy free-text instructions: a plan's `hand` that is a single string, and the instructions in version 1 of
+// steps.json.
 
 import { type Part, prose } from './instruction.ts';
 import type { Values } from './placeholders.ts';
@@ -12,11 +13,11 @@ const outside = String.raw`(?!"\$\(printf ')`;
 const piece = String.raw`${inQuotes}|\\'|${outside}[^\s']`;
 /** A word of a command, with its quoted parts. */
 const word = String.raw`(?:${piece})+`;
-/** One that may be the last, before the punctuation of the sentence around it. */
+/** A word that may be the last of a command, excluding the punctuation of the surrounding sentence. */
 const last = String.raw`(?:${piece})*(?:${inQuotes}|${outside}[^\s'.,;:])`;
 const commandPattern = new RegExp(
   [
-    // A quoted value in the prose is no command, whatever it contains.
+    // A quoted value in prose is never a command.
     String.raw`(?<value>(?<=^|\s)(?:'[^']*'|\\')+)`,
     String.raw`mqadmin \w+(?: -\w ${last})*`,
     String.raw`(?:nohup )?sh bin/\w+(?: -\w ${last})*(?: broker| namesrv| controller)?(?: &)?`,
@@ -41,7 +42,7 @@ const operations = {
   undo: 'undo',
 } as const;
 
-/** The parts of a plan's sentence. */
+/** Splits a plan's free-text instruction into parts. */
 export function handOfSentence(sentence: string, verb: Verb): HandPart[] {
   const pieces = sentence
     .replace(/^On \{host\}, /, '')
@@ -67,7 +68,7 @@ function withCommands(text: string): HandPart[] {
   return [...parts, ...asSentence(text.slice(at))];
 }
 
-/** Commands that depend on the platform are left to it. */
+/** Platform-dependent commands become operations. */
 function commandPart(line: string): HandPart {
   if (line.startsWith('sh bin/mqshutdown ')) return { use: 'stop' };
   if (/^nohup sh bin\/mq\w+ -c \{conf\} &$/.test(line)) return { use: 'start' };
@@ -84,7 +85,10 @@ function asSentence(text: string): string[] {
   return own === '' ? [] : [own.charAt(0).toUpperCase() + own.slice(1)];
 }
 
-/** A command line of a plan's sentence, with each value quoted, in place of any quotes that the plan put around it. */
+/**
+ * Fills the placeholders of a legacy command line. Each value is quoted, replacing any quotes that the plan put around
+ * it.
+ */
 export function fillCommandLine(line: string, values: Values): string {
   const filled = line.replaceAll(/(['"]?)\{([\w.]+)\}\1/g, (whole, _, name: string) => {
     const value = values[name];
@@ -94,7 +98,7 @@ export function fillCommandLine(line: string, values: Values): string {
   return filled.replace(/^switchlab convert /, () => ownCommand('convert', '…').slice(0, -1));
 }
 
-/** The parts of an instruction of steps.json version 1, which lists the commands that its sentence contains. */
+/** Splits an instruction from version 1 of steps.json, which also lists the commands that the sentence contains. */
 export function partsOfSentence(sentence: string, commands: readonly string[], host: string | null): Part[] {
   const parts: Part[] = [];
   let rest = host !== null && sentence.startsWith(`On ${host}, `) ? sentence.slice(`On ${host}, `.length) : sentence;

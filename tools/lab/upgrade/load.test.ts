@@ -9,7 +9,7 @@ import { nextMaster } from './upgrade-load.ts';
 const row = (brokerName: string, answeredMs: number, outcome: OutcomeKind = 'SEND_OK') =>
   ({ brokerName, answeredMs, outcome }) as Attempt;
 
-test('the downtime of a group is its longest time without an acknowledgement, inside the play', () => {
+test('the downtime of a group is its longest gap between acknowledgements during the run', () => {
   const attempts = [
     ...[0, 100, 200, 900, 1000].map((ms) => row('broker-a', ms)),
     row('broker-a', 500, 'refused'),
@@ -23,7 +23,7 @@ test('the downtime of a group is its longest time without an acknowledgement, in
   assert.deepEqual(downtimes([], 0, 1000), []);
 });
 
-test('a group that should serve and is down at the end was down until then', () => {
+test('an expected group that is still down at the end has downtime until the end', () => {
   const attempts = [100, 200, 900].map((ms) => row('broker-a', ms));
   assert.deepEqual(downtimes(attempts, 0, 2000, ['broker-a', 'broker-b']), [
     { group: 'broker-a', ms: 1100, sinceMs: 900, ended: false },
@@ -34,14 +34,14 @@ test('a group that should serve and is down at the end was down until then', () 
   ]);
 });
 
-test('the verdict waits for the next master of a group that has none', async () => {
+test('`nextMaster` waits while a group has no master', async () => {
   const master = { name: 'broker-a-1' } as SiteMember;
   const looks = [null, null, master];
   const servingMaster = async () => (await Promise.resolve(looks.shift())) ?? Promise.reject(new NotYet('none'));
   assert.equal(await nextMaster({ servingMaster }, 'broker-a', { deadlineMs: 5_000, pollMs: 1 }), master);
 });
 
-test('rows need not be in the order of their answers', () => {
+test('attempts need not be sorted by response time', () => {
   const attempts = [row('broker-a', 300), row('broker-a', 100), row('broker-a', 200)];
   assert.deepEqual(downtimes(attempts, 0, 1000), [{ group: 'broker-a', ms: 100, sinceMs: 200, ended: true }]);
 });

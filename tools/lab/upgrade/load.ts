@@ -1,47 +1,50 @@
 import type { Attempt } from '../check/ledger.ts';
 
-/** Pairs whose lag says whether everything was consumed. */
+/** A topic and consumer group whose lag shows whether everything was consumed. */
 export interface LoadConsumer {
   readonly topic: string;
   readonly consumerGroup: string;
 }
 
-/** What was sent and read so far. */
+/** The message counts so far. */
 export interface LoadFigures {
   readonly sent: number;
   readonly acknowledged: number;
   readonly refused: number;
-  /** Without an answer: neither promised nor forbidden to be stored. */
+  /** Sends without a response, which may or may not have been stored. */
   readonly unknown: number;
   readonly delivered: number;
 }
 
-/** Traffic that runs through an upgrade: what the runner needs of it. */
+/** The traffic that runs during an upgrade, as the plan runner sees it. */
 export interface Load {
   readonly topics: readonly string[];
   readonly consumers: readonly LoadConsumer[];
   readonly attempts: readonly Attempt[];
   readonly figures: LoadFigures;
-  /** Producers send, again after `off`. */
+  /** Starts or restarts the producers. */
   on(): Promise<void>;
-  /** Producers send no more; resolves when nothing is in flight. Consumers go on. */
+  /** Stops the producers and resolves when no send is in flight. Consumers keep running. */
   off(): Promise<void>;
-  /** The store of a group is about to be given up: what it holds counts as kept from now on when it was delivered. */
+  /**
+   * Announces that a group's store is about to be discarded. From then on, its messages count as kept if they were
+   * delivered.
+   */
   giveUp(group: string): void;
 }
 
-/** Longest time without an acknowledgement in a group, ms, and when it began. */
+/** A group's longest time without an acknowledgement, in ms, and when it began. */
 export interface Downtime {
   readonly group: string;
   readonly ms: number;
   readonly sinceMs: number;
-  /** False: it had not ended at the end. */
+  /** False if the group was still down at the end of the period. */
   readonly ended: boolean;
 }
 
 /**
- * How long producers went without an acknowledgement in each group, at the longest, between two instants. A group that
- * never acknowledged anything is not listed, unless it is one of the `expected`: for these the time up to the end counts too.
+ * The longest time without an acknowledgement in each group, between `fromMs` and `toMs`. For `expected` groups, the
+ * time up to `toMs` counts too. Other groups are listed only if they acknowledged something.
  */
 export function downtimes(
   attempts: readonly Attempt[],

@@ -1,10 +1,10 @@
 import { parseAddress } from '../../../reference-impl/base/address.ts';
 import type { SiteMember } from './site.ts';
 
-/** Keys of a NameServer that a controller of its own has no use for. */
+/** NameServer keys that a standalone controller does not need. */
 const namesrvKeys = ['listenPort', 'kvConfigPath', 'enableControllerInNamesrv'];
 
-/** The process that the controller of a NameServer can become, with the same address and the same data. */
+/** The standalone process that an embedded controller can become, with the same address and data. */
 export function apartFrom(namesrv: SiteMember, name: string): SiteMember {
   const own = Object.entries(namesrv.prepared.config).filter(([key]) => !namesrvKeys.includes(key));
   const address = namesrv.controllerAddress!;
@@ -13,7 +13,7 @@ export function apartFrom(namesrv: SiteMember, name: string): SiteMember {
   return { ...namesrv, name, role: 'controller', joins: true, address, prepared };
 }
 
-/** A NameServer with the keys of the controller that it can take in; it does so only with enableControllerInNamesrv. */
+/** Adds a standalone controller's keys to a NameServer. They take effect only with enableControllerInNamesrv. */
 export function roomFor({ address, storeFolder, prepared }: SiteMember, namesrv: SiteMember): SiteMember {
   namesrv.prepared.reconfigure({
     config: { ...prepared.config, ...namesrv.prepared.config },
@@ -25,7 +25,7 @@ export function roomFor({ address, storeFolder, prepared }: SiteMember, namesrv:
   return { ...namesrv, controllerAddress: address, storeFolder };
 }
 
-/** Every server of the lab listens on loopback, whatever name it is known by. */
+/** Every server of the lab listens on loopback, regardless of its announced host name. */
 function listenAddress(address: string): string {
   return `127.0.0.1:${parseAddress(address).port}`;
 }

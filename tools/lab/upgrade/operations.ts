@@ -2,11 +2,11 @@ import { command, type Command, manual, type Part, prose, type SettingsEdit } fr
 import type { Role } from '../settings/role.ts';
 import { parseAddress } from '../../../reference-impl/base/address.ts';
 
-/** How far an upgrade has come for one server. */
+/** The state of one server during an upgrade. */
 export interface ServerState {
-  /** The files that start it name the new release. */
+  /** The server's start files point to the new release. */
   readonly isSwitched: boolean;
-  /** The step is for all replicas together, not for one after another. */
+  /** The step applies to all replicas at once instead of one at a time. */
   readonly isWholeGroup: boolean;
 }
 
@@ -14,32 +14,32 @@ export type ConfPlace = Pick<SettingsEdit, 'file' | 'within' | 'pathOnHost'>;
 
 /** A folder of a container, as seen from its host. */
 export interface HostPath {
-  /** Null: the user's files do not show it. */
+  /** Null if it cannot be derived from the user's files. */
   readonly path: string | null;
-  /** The file to whose folder `path` is relative. */
+  /** `path` is relative to the folder of this file. */
   readonly beside?: string;
-  /** For messages: the path with its place, or else what is known of it. */
+  /** For messages: the path and its base folder, or whatever is known about it. */
   readonly description: string;
 }
 
 /** How an operator handles one server. Each platform implements it. */
 export interface Operations {
-  /** Null: there is one place for all servers. */
+  /** Null if all servers are managed from one place. */
   readonly host: string | null;
   stop(state: ServerState): Part[];
   start(state: ServerState): Part[];
   /** Makes the next start use that release. */
   switchTo(release: 'old' | 'new', state: ServerState): Part[];
-  /** @param isUpgraded the plan upgrades this server, so its host has the new release from the preparation on */
+  /** @param isUpgraded the plan upgrades this server, so the preparation installs the new release on its host */
   mqadmin(args: readonly string[], isUpgraded: boolean): Command;
   conf(isSwitched: boolean): ConfPlace;
-  /** Follows each edit of the configuration, where the server reads a copy of that file. */
+  /** Runs after each configuration edit, on platforms where the server reads a copy of the file. */
   readonly publishConf?: readonly Part[];
-  /** Delivers edits of the configuration when no restart follows them. */
+  /** Applies configuration edits that no restart follows. */
   readonly applyConf?: readonly Part[];
-  /** Whether the platform starts the server again as soon as `stop` has ended it. */
+  /** Whether the platform restarts the server as soon as `stop` has stopped it. */
   restartsAtOnce?(state: ServerState): boolean;
-  /** Absent: the server runs on the host itself, and its paths are those of the host. */
+  /** Absent if the server runs directly on the host and uses host paths. */
   hostPath?(folder: string): HostPath;
 }
 
@@ -47,13 +47,16 @@ export interface HostServer {
   readonly host: string;
   readonly role: Role;
   readonly address: string;
-  /** Its configuration, as it was given. */
+  /** The configuration file, as the user gave it. */
   readonly file: string;
-  /** Names of other servers of its role on its host. */
+  /** The names of other servers with the same role on the same host. */
   readonly neighbours: readonly string[];
 }
 
-/** A server of which only the configuration is known. Its start command is asked for, since a guess would drop options. */
+/**
+ * The operations for a server of which only the configuration is known. The operator is told to use the usual start
+ * command, because a guess would drop options.
+ */
 export function withoutStartFile(server: HostServer): Operations {
   const { host, file } = server;
   return {
@@ -71,7 +74,7 @@ export function withoutStartFile(server: HostServer): Operations {
   };
 }
 
-/** Stops one server. `mqshutdown` stops all of a role on its host, so it is used only where there is one. */
+/** Stops one server. `mqshutdown` stops every server of a role on the host, so it is used only if there is just one. */
 export function shutdown({ host, role, address, file, neighbours }: HostServer, mqshutdown: string): Part[] {
   if (neighbours.length === 0)
     return [

@@ -8,10 +8,12 @@ const placeholder = /\{([\w.]+)\}/g;
 export type Values = Readonly<Record<string, string>>;
 
 /**
- * Values that placeholders stand for, of one member at its site:
- * `{name} {host} {address} {group} {conf} {store} {home}` of the member, the same with `master.` before them of the master of
- * its group, `{replicas}` and `{majority}` of them, and `{namesrvs} {controllers} {controller} {peers} {cluster}` of the site.
- * `{credentials}`, with a secret in it, is for settings alone.
+ * The placeholder values for one member:
+ * - `{name} {host} {address} {group} {conf} {store} {home}` of the member, or with the prefix `master.` of its group's
+ * master
+ * - `{replicas} {majority}` of its group
+ * - `{namesrvs} {controllers} {controller} {peers} {cluster}` of the site
+ * - `{credentials}`, which contains a secret and is only for settings
  */
 export function valuesOf(site: Site, member: SiteMember, masters: ReadonlyMap<string, SiteMember>): Values {
   const controllers = site.withControllerAddress.filter(isController);
@@ -30,12 +32,12 @@ export function valuesOf(site: Site, member: SiteMember, masters: ReadonlyMap<st
   };
 }
 
-/** `{replicas}` of a group, and `{majority}` of them. */
+/** The values of `{replicas}` and `{majority}` for a group of this size. */
 export function replicaCounts(replicas: number): Values {
   return { replicas: String(replicas), majority: String(Math.floor(replicas / 2) + 1) };
 }
 
-/** The same for instructions: the labels of the site's owner take precedence. */
+/** The placeholder values for instructions: like `valuesOf`, but the user's labels take precedence. */
 export function labelsOf(site: Site, member: SiteMember, masters: ReadonlyMap<string, SiteMember>): Values {
   const master = masters.get(member.replaces ?? member.group ?? '');
   const ofMaster = Object.entries(master?.labels ?? {}).map(([name, label]) => [`master.${name}`, label] as const);
@@ -54,12 +56,12 @@ function ownValues(member: SiteMember): Values {
   };
 }
 
-/** The text with every known placeholder filled. */
+/** Replaces every known placeholder in a text. */
 export function fill(text: string, values: Values): string {
   return text.replaceAll(placeholder, (whole, name: string) => values[name] ?? whole);
 }
 
-/** Values of a configuration with their placeholders filled. */
+/** Replaces the placeholders in the values of a configuration. */
 export function fillSettings(settings: Settings, values: Values): Settings {
   const filled = Object.entries(settings).map(([key, value]) => [
     key,
@@ -68,12 +70,12 @@ export function fillSettings(settings: Settings, values: Values): Settings {
   return Object.fromEntries(filled) as Settings;
 }
 
-/** A controller as `controllerDLegerPeers` names it. */
+/** A controller's entry in `controllerDLegerPeers`. */
 function peerOf({ controllerAddress, prepared }: SiteMember, i: number): string {
   return `${prepared.config.controllerDLegerSelfId ?? `n${i}`}-${controllerAddress}`;
 }
 
-/** Whether a member is or carries a controller now, or joins to be one; two that share an address count once. */
+/** Selects one member per controller address, since an embedded and a standalone controller may share one. */
 function isController(member: SiteMember, _: number, all: readonly SiteMember[]): boolean {
   return all.find(({ controllerAddress }) => controllerAddress === member.controllerAddress) === member;
 }

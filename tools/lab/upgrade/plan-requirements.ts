@@ -5,7 +5,7 @@ import type { Role } from '../settings/role.ts';
 import type { UpgradePlan } from './plan-file.ts';
 import { carriesController, rolesBy, type Site, type SiteMember } from './site.ts';
 
-/** First release in which `aclEnable` protects nothing, and the first with another default folder for the data of controllers. */
+/** The first release that ignores `aclEnable`, and the first with a different default folder for controller data. */
 const withoutAccounts = '5.3.3';
 const withOtherFolder = '5.2.0';
 
@@ -16,12 +16,12 @@ const controllerLabels = {
   anywhere: 'controllers',
 };
 
-/** What a plan asks of a cluster before its first step. */
+/** The facts about a cluster that decide whether a plan applies to it. */
 export interface ClusterFacts {
   readonly from: Target;
   readonly to: Target;
   readonly namesrvs: number;
-  /** Controllers that run before the upgrade, by their place, and those that join. */
+  /** The numbers of standalone and embedded controllers before the upgrade, and of those that join. */
   readonly controllers: { readonly apart: number; readonly within: number; readonly joining: number };
   /** Brokers that run before the upgrade, by group. */
   readonly groups: ReadonlyMap<string, readonly BrokerFacts[]>;
@@ -32,23 +32,26 @@ export interface ClusterFacts {
 export interface BrokerFacts {
   readonly name: string;
   readonly roles: UpgradePlan['start']['roles'];
-  /** It has `aclEnable`. */
+  /** The broker sets `aclEnable`. */
   readonly accounts: boolean;
-  /** It has `authenticationEnabled`. */
+  /** The broker sets `authenticationEnabled`. */
   readonly users: boolean;
 }
 
-/** The facts of one broker that its configuration shows. */
+/** Derives a broker's facts from its configuration. */
 export function brokerFacts(name: string, config: Settings): BrokerFacts {
   return { name, roles: rolesBy(config), accounts: isOn(config.aclEnable), users: isOn(config.authenticationEnabled) };
 }
 
-/** Whether a target lies in a range such as `>=5.1.1 <5.2.0`; one of which nobody said the release lies in every one. */
+/**
+ * Whether a target's release is in a range such as `>=5.1.1 <5.2.0`. A target without a declared release is in every
+ * range.
+ */
 export function lies({ rocketmq }: Target, range: string): boolean {
   return rocketmq === null || satisfies(rocketmq, range);
 }
 
-/** A controller keeps its data in the default folder, and the new release looks for it in another one. */
+/** Whether a controller keeps its data in the default folder, and the new release has a different default. */
 export function isFolderRenamed(member: SiteMember, { from, to }: Site): boolean {
   const { controllerStorePath } = member.settings ?? member.prepared.config;
   if (!carriesController(member) || controllerStorePath !== undefined) return false;
@@ -60,7 +63,7 @@ function isFrom(release: string, { rocketmq }: Target): boolean {
   return rocketmq !== null && gte(rocketmq, release);
 }
 
-/** Processes to which the steps of a plan bring the new release. */
+/** The roles that a plan upgrades to the new release. */
 export function upgradedRoles({ stages }: Pick<UpgradePlan, 'stages'>): Set<Role> {
   return new Set(
     stages.flatMap(({ for: place, steps }) =>
@@ -82,7 +85,7 @@ export function unmetRequirement(plan: UpgradePlan, facts: ClusterFacts): string
   return unmetRequirements(plan, facts)[0] ?? null;
 }
 
-/** Everything that keeps a plan from being run on a cluster, each as a sentence that begins with "it". */
+/** All reasons why a plan cannot run on a cluster, each as a sentence that begins with "it". */
 export function unmetRequirements(plan: UpgradePlan, facts: ClusterFacts): string[] {
   const { from, to, start } = plan;
   const { namesrvs, groups } = facts;
@@ -108,7 +111,7 @@ function groupMisfit({ start }: UpgradePlan, group: string, replicas: readonly B
   return open === undefined ? null : `it is for brokers with aclEnable=true, but ${open.name} does not set it.`;
 }
 
-/** Brokers with access control must not become open. */
+/** An upgrade must not silently disable the brokers' access control. */
 function accessMisfit(plan: UpgradePlan, { to, groups, joining }: ClusterFacts): string | null {
   const setsUsers = plan.stages.some(({ steps }) =>
     steps.some(({ do: { verb, of } }) => verb === 'set' && Object.hasOwn(of, 'authenticationEnabled')),

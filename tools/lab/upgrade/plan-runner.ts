@@ -19,32 +19,35 @@ import { convertStores } from './store-conversion.ts';
 import { untilHolds } from './until-holds.ts';
 import type { Instruction } from './instruction.ts';
 
-/** What happens while a plan is run, as it happens. `number` is that of the step. */
+/** A progress event of a running plan. `number` is the step number. */
 export type PlanEvent = { readonly atMs: number; readonly number: number; readonly load: LoadFigures } & (
   | {
       readonly kind: 'step started' | 'rollback started';
       readonly title: string;
       readonly hand: readonly Instruction[];
     }
-  /** Something was done to one member, or a condition came to hold. */
+  /** An action was applied to one member, or a condition was met. */
   | { readonly kind: 'progress'; readonly text: string }
   | { readonly kind: 'step held' | 'rollback held'; readonly ms: number }
   | { readonly kind: 'step failed' | 'rollback failed'; readonly ms: number; readonly reason: string }
-  /** The step would do harm and was not run. */
+  /** The step would cause damage and was not run. */
   | { readonly kind: 'stopped before harm'; readonly reason: string }
-  /** The step does harm and is run because the harm is to be shown. */
+  /** The step causes damage, and is run to demonstrate it. */
   | { readonly kind: 'harm shown'; readonly reason: string }
 );
 
-/** `held`: run, and what must hold after it did. `refused`: not run, to prevent harm or for want of its precondition. */
+/**
+ * `held`: the step ran and its postconditions hold. `refused`: it was not run, because of possible damage or an unmet
+ * precondition.
+ */
 export interface StepResult {
   readonly step: ScriptStep;
   readonly outcome: 'held' | 'failed' | 'refused';
   readonly ms: number;
-  /** Why it failed or was refused, null when it held. */
+  /** Why the step failed or was refused, otherwise null. */
   readonly reason: string | null;
   readonly seen: readonly string[];
-  /** Of a conversion: what was compared afterwards. */
+  /** For a store conversion: what was verified afterwards. */
   readonly verified?: string;
   readonly failure?: FailureDetails;
 }
@@ -53,11 +56,11 @@ export interface PlanResult {
   /** `stopped`: `mayGoOn` or `upTo` ended the run between two steps. */
   readonly outcome: 'completed' | 'stopped' | 'refused' | 'failed';
   readonly steps: readonly StepResult[];
-  /** Harms that were shown. */
+  /** The damage that the run demonstrated. */
   readonly harms: readonly PlanHarm[];
-  /** Of every group that acknowledged anything, from the first to the last step. */
+  /** The downtime of every group that acknowledged anything, between the first and the last step. */
   readonly downtimes: readonly Downtime[];
-  /** Sends that were refused while the plan kept a group from taking messages. */
+  /** The number of sends that were rejected during planned write outages. */
   readonly refusedOnPurpose: number;
 }
 
@@ -67,9 +70,9 @@ export interface PlanRunnerOptions {
   readonly load: Load;
   readonly deadlines: Profile['deadlines'];
   readonly onEvent: (event: PlanEvent) => void;
-  /** Asked before each step; false ends the run there. A rehearsal waits for its user here. */
+  /** Called before each step. Returning false stops the run. A rehearsal waits for its user here. */
   readonly mayGoOn?: (step: ScriptStep) => Promise<boolean>;
-  /** Runs harmful steps too, and those that lack what they need, so that the harm can be counted. */
+  /** Also runs harmful steps and steps with unmet preconditions, so that the damage can be measured. */
   readonly showTheLoss?: boolean;
 }
 
@@ -78,20 +81,20 @@ interface Objection {
   readonly reason: string;
 }
 
-/** For facts that a former step has brought about already, but that somebody may still be hearing of. */
+/** A grace period for preconditions, because the effect of an earlier step may still be propagating. */
 const preconditionMs = 2_000;
 
-/** Runs an upgrade plan step by step on a running site, and takes steps back. The owner of the site ends its processes. */
+/** Runs an upgrade plan step by step on a running site, and rolls it back. The site's owner stops the processes. */
 export class PlanRunner {
   readonly script: readonly ScriptStep[];
-  /** Of each group, before the upgrade. */
+  /** The master of each group before the upgrade. */
   readonly masters: Masters;
   /** Configuration of each member before the upgrade. */
   readonly originally: ReadonlyMap<SiteMember, Settings>;
   readonly #options: PlanRunnerOptions;
   readonly #results: StepResult[] = [];
   readonly #harms: PlanHarm[] = [];
-  /** Steps that were begun and not taken back. */
+  /** The steps that were started and not rolled back. */
   readonly #done: ScriptStep[] = [];
   readonly #times: StepTime[] = [];
   #startedMs = 0;
@@ -103,14 +106,14 @@ export class PlanRunner {
     this.script = scriptOf(options.plan, options.site, masters);
   }
 
-  /** Finds out who is master and what the plan comes to. Throws `SetupError` when it does not fit the site. */
+  /** Finds the masters and expands the plan for the site. Throws `SetupError` if the plan does not fit it. */
   static async prepare(options: PlanRunnerOptions): Promise<PlanRunner> {
     return new PlanRunner(options, await mastersOf(options.site));
   }
 
   /**
-   * Runs on from where it is. A step that fails or is refused ends the run; what was done stays done.
-   * @param upTo number of the last step to run
+   * Continues with the next step. A step that fails or is refused stops the run, without a rollback.
+   * @param upTo the number of the last step to run
    */
   async run(upTo: number = this.script.length): Promise<PlanResult> {
     this.#startedMs ||= Date.now();
@@ -122,12 +125,12 @@ export class PlanRunner {
     return this.#result(this.#done.length === this.script.length ? 'completed' : 'stopped');
   }
 
-  /** Why steps that were run cannot be taken back, null when they can. */
+  /** Why the steps that have run cannot be rolled back, or null if they can. */
   get noReturn(): string | null {
     return this.#done.find(({ noReturn }) => noReturn !== null)?.noReturn ?? null;
   }
 
-  /** Takes back every step that was begun, the last one first. Throws `ConditionFailure` when one cannot be. */
+  /** Rolls back every started step, in reverse order. Throws `ConditionFailure` if that fails. */
   async rollBack(): Promise<void> {
     if (this.noReturn !== null) throw new ConditionFailure(`Rollback is not possible: ${this.noReturn}`);
     for (let step = this.#done.at(-1); step !== undefined; step = this.#done.at(-1)) {
@@ -233,12 +236,15 @@ export class PlanRunner {
     for (const condition of after) report(await this.#waitFor(step, condition, inTime(condition)));
   }
 
-  /** For what must hold already. A poll that times out does not count against it. */
+  /** The deadline for a condition that must already hold. A poll that times out does not count against it. */
   get #atOnce(): Deadline {
     return { deadlineMs: preconditionMs, unseenDeadlineMs: this.#options.deadlines.online };
   }
 
-  /** Resolves with what was seen when the condition holds. Throws `ConditionFailure` at the deadline, or the exit of a process. */
+  /**
+   * Waits for a condition and returns the observation. Throws `ConditionFailure` at the deadline, or the error of a
+   * process that exited unexpectedly.
+   */
   async #waitFor({ members, groups }: ScriptStep, condition: Condition, deadline: Deadline): Promise<string> {
     const { site, load } = this.#options;
     const context: ConditionContext = { site, load, members, groups, memory: new Map() };
@@ -252,7 +258,7 @@ export class PlanRunner {
     return `${condition}: ${await untilHolds(condition, poll, deadline)}`;
   }
 
-  /** What the step lacks, or the harm that it would do; null when nothing is wrong with it. */
+  /** The step's unmet precondition or the damage that it would cause. Null if the step is safe. */
   async #objection(step: ScriptStep): Promise<Objection | null> {
     for (const unless of step.before) {
       const reason = await this.#whyNot(step, unless);
@@ -260,12 +266,12 @@ export class PlanRunner {
       if (reason !== null) return { harm: { unless, what, counted: 'nothing' }, reason };
     }
     const { harm } = step;
-    // A busy machine excuses nothing here: a step is not run until it is known to be harmless.
+    // An inconclusive check also refuses the step, because it must be known to be harmless.
     const reason = harm === null ? null : await this.#whyNot(step, harm.unless, [ConditionFailure, Inconclusive]);
     return harm === null || reason === null ? null : { harm, reason: `${harm.what} ${reason}` };
   }
 
-  /** Why the step is not run; null when it is, also because its harm is to be shown. */
+  /** Why the step must not run. Null if it is safe, or if its damage is to be demonstrated. */
   async #refusal(step: ScriptStep): Promise<string | null> {
     const objection = await this.#objection(step);
     if (objection === null || !this.#options.showTheLoss) return objection?.reason ?? null;
@@ -296,7 +302,7 @@ export class PlanRunner {
       refusedOnPurpose: refusedOnPurpose(load.attempts, this.#times, this.masters),
       steps,
       harms: [...this.#harms],
-      // After a whole run its conditions say that everything serves; before that a group may be down in the end.
+      // A completed plan has verified that every group serves. After an incomplete run, a group may still be down.
       downtimes: downtimes(
         load.attempts,
         this.#startedMs,
@@ -317,7 +323,7 @@ export class PlanRunner {
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 
-/** `stop`, `wait: aligned`, `set: enableControllerMode, controllerAddr`. */
+/** For example, `stop`, `wait: aligned` or `set: enableControllerMode, controllerAddr`. */
 export function actionText({ verb, of }: Action): string {
   if (of === null) return verb;
   if (typeof of === 'string') return `${verb}: ${of}`;

@@ -10,11 +10,11 @@ interface MemberState {
   readonly settings: Settings;
   readonly target: Target;
   readonly runs: boolean;
-  /** A step has given it the new release. */
+  /** A step has switched the member to the new release. */
   readonly isSwitched: boolean;
 }
 
-/** The configuration, release and run state of every member, as the steps of a plan change them on paper. */
+/** Simulates how the steps of a plan change the configuration, release and run state of every member. */
 export class PlannedState {
   readonly #site: Site;
   readonly #initial: ReadonlyMap<SiteMember, MemberState>;
@@ -45,12 +45,14 @@ export class PlannedState {
     return changes;
   }
 
-  /** Whether the files that start a member name the new release by now. */
+  /** Whether a member's start files point to the new release at this point. */
   isSwitched(member: SiteMember): boolean {
     return this.#current.get(member)!.isSwitched;
   }
 
-  /** The settings that a broker lacks for its group to stay synchronous on the new release. A value that it has is kept. */
+  /**
+   * The settings that a broker lacks for its group to stay synchronous on the new release. Existing values are kept.
+   */
   missingForSynchronous(member: SiteMember): Settings {
     if (member.group === null) return {};
     const site = this.#site;

@@ -16,7 +16,7 @@ function time(fromMs: number, verb: Action['verb'], member: SiteMember, after: S
 
 const refusedAt = (sentMs: number, brokerName = 'a') => ({ outcome: 'refused', sentMs, brokerName }) as Attempt;
 
-test('what a group refuses counts as planned from its stop until it was seen to take messages', () => {
+test("rejected sends count as planned from a group's write stop until it acknowledges again", () => {
   const times = [
     time(10_000, 'stop', slave!),
     time(20_000, 'forbid writes', master!),
@@ -32,6 +32,6 @@ test('what a group refuses counts as planned from its stop until it was seen to 
   assert.equal(count({ ...refusedAt(25_000), outcome: 'unknown' }), 0);
 });
 
-test('a plan that never lets a group take messages again refuses them to the end', () => {
+test('a planned write stop that is never lifted lasts to the end of the run', () => {
   assert.equal(refusedOnPurpose([refusedAt(99_000)], [time(1_000, 'stop', master!)], masters), 1);
 });

@@ -1,19 +1,20 @@
 import type { Attempt } from '../check/ledger.ts';
 import type { Masters, ScriptStep } from './script.ts';
 
-/** When a step ran, ms since the epoch. */
+/** When a step ran, in ms since the epoch. */
 export interface StepTime {
   readonly step: ScriptStep;
   readonly fromMs: number;
   readonly untilMs: number;
 }
 
-/** Clients may have an old route for so long after a group takes messages again. */
+/** How long clients may keep a stale route after a group accepts writes again. */
 const routeMs = 1_000;
 
 /**
- * How many sends were refused while a plan kept a group from taking messages: from the step that forbids writes, or stops the
- * master, to the one that sees new acknowledgements. A client that knows no writable group names none.
+ * Counts the sends that were rejected during planned write outages. An outage lasts from the step that forbids writes
+ * or stops the master to the step that sees new acknowledgements. A send has an empty broker name if the client knew no
+ * writable group.
  */
 export function refusedOnPurpose(attempts: readonly Attempt[], times: readonly StepTime[], masters: Masters): number {
   const stops = times
@@ -31,13 +32,13 @@ export function refusedOnPurpose(attempts: readonly Attempt[], times: readonly S
   ).length;
 }
 
-/** Whether the groups of a step take no message after it. */
+/** Whether a step makes its groups reject writes. */
 export function stopsWrites({ action: { verb }, members }: ScriptStep, masters: Masters): boolean {
   if (verb === 'forbid writes') return true;
   return verb === 'stop' && members.some((member) => masters.get(member.group ?? '') === member);
 }
 
-/** When a group was seen to take messages again; Infinity while it was not. */
+/** When a group was seen to accept writes again, or Infinity if it was not. */
 function againFrom(group: string, fromMs: number, times: readonly StepTime[]): number {
   const again = times.find(
     (time) => time.fromMs > fromMs && time.step.groups.includes(group) && time.step.after.includes('acknowledged'),

@@ -28,15 +28,15 @@ export interface ActionContext {
   readonly deadlines: Profile['deadlines'];
   /** Configuration of each member before the upgrade. */
   readonly originally: ReadonlyMap<SiteMember, Settings>;
-  /** A process of this step may end by itself. */
+  /** A process of this step is allowed to exit by itself. */
   readonly mayEnd: boolean;
 }
 
 const permission = { forbid: 4, allow: 6 } as const;
 
 /**
- * Does what an action says to one member. `wait` and `check` do nothing here: the runner polls; nor does `convert`, which is for
- * all members at once. Resolves with what was done.
+ * Applies an action to one member and returns a description of what was done. The runner itself handles `wait`, `check`
+ * and `convert`.
  */
 export async function runAction(action: Action, member: SiteMember, context: ActionContext): Promise<string> {
   const { site, originally, deadlines } = context;
@@ -99,13 +99,13 @@ export async function runAction(action: Action, member: SiteMember, context: Act
   }
 }
 
-/** Its connections are those that its owner configured: nothing can be done to them. */
+/** A member's connections do not go through the lab's proxies, so link faults are unavailable. */
 function faultyMember({ name, prepared }: SiteMember, deadlines: Profile['deadlines']): FaultyServer {
   const { process, spec } = prepared;
   return { name, env: spec.env, links: [], process: faultyProcess(process, deadlines) };
 }
 
-/** The running broker hears it, and the file of its next start says it too, as a broker writes it there itself. */
+/** Sets the permission on the running broker and in the file for its next start, where a broker would also save it. */
 async function permit(member: SiteMember, brokerPermission: number, { site }: ActionContext): Promise<string> {
   const { prepared, address, name } = member;
   if (isRunning(member))
@@ -121,14 +121,14 @@ async function copy(
 ): Promise<number> {
   const to = placeOfStopped(member);
   if (from === 'kept') {
-    // What was written since then does not belong to it.
+    // Remove the files that were written after the backup.
     if (only === undefined) await clearStore(member, []);
     return await copyFiles(keptStore(member), to, only);
   }
   const group = from === 'master' ? member.group : member.replaces;
   const source = context.masters.get(group ?? '');
   assert(source !== undefined && source !== member, `${member.name} has no ${from} to copy from`);
-  // Small configuration files may be taken from a running broker; a log may not.
+  // Configuration files may be copied from a running broker, but a log may not.
   const place = only?.every((pattern) => pattern.startsWith('config/')) ? placeOf(source) : placeOfStopped(source);
   return await copyFiles(place, to, only);
 }

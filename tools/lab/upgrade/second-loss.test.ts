@@ -18,7 +18,7 @@ function lossOf(heldByMaster: readonly string[], heldByOther: readonly string[])
   return { lacked: lacked.map(({ key }) => key), violations: violations.map(({ text }) => text.split(':')[0]) };
 }
 
-test('an old master may lack what the new one acknowledged, and nothing that was there before', () => {
+test('an old master may lack messages that the new one acknowledged, but no earlier ones', () => {
   assert.deepEqual(lossOf(keys, keys), { lacked: [], violations: [] });
   assert.deepEqual(lossOf(keys, keys.slice(0, 2)), { lacked: ['after-0', 'after-1'], violations: [] });
   const { lacked, violations } = lossOf(keys, ['before-1', 'after-0']);
@@ -26,7 +26,7 @@ test('an old master may lack what the new one acknowledged, and nothing that was
   assert.match(violations[0]!, /^1 acknowledged messages are missing in member 1 \(127\.0\.0\.1/);
 });
 
-test('the master itself may lack nothing', () => {
+test("a message that is missing from the master's own log is a violation", () => {
   const { lacked, violations } = lossOf(keys.slice(0, 3), keys);
   assert.deepEqual([lacked, violations.length], [[], 1]);
 });

@@ -1,18 +1,19 @@
 import type { Delivery, ReplicaLog, Violation } from '../check/ledger.ts';
 import { acknowledgedInEverySyncReplica } from '../check/replicas.ts';
 
-/** The logs of replicas in sync, and what has to be in them. */
+/** The logs of the in-sync replicas, and the messages that they must contain. */
 export interface InSync {
-  /** Acknowledged messages that the masters give out. */
+  /** The acknowledged messages that the masters return. */
   readonly confirmed: readonly Delivery[];
-  /** Those of them that every replica must have, whatever the plan did. */
+  /** The subset of `confirmed` that every replica must have, whatever the plan did. */
   readonly owed: readonly Delivery[];
   readonly replicas: readonly ReplicaLog[];
 }
 
 /**
- * What replicas in sync lack after a slave with a shorter log became master. Where the old master joins with its longer log as it is,
- * it counts as having what the new one acknowledged: that may be `lacked`.
+ * Finds the messages that in-sync replicas lack after a slave with a shorter log became master. An old master that
+ * rejoins without truncating its longer log counts as in sync but lacks the new master's messages. These are returned
+ * as `lacked`, not as violations.
  */
 export function secondLoss({ confirmed, owed, replicas }: InSync): {
   readonly lacked: readonly Delivery[];

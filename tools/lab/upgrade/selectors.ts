@@ -1,4 +1,7 @@
-/** What a stage is run for, one after another. A NameServer that carries a controller is a controller, and no plain NameServer. */
+/**
+ * What a stage iterates over. A NameServer with an embedded controller counts as a controller, not as a plain
+ * NameServer.
+ */
 export const stageSelectors = [
   'once',
   'each NameServer',
@@ -14,9 +17,9 @@ export const stageSelectors = [
 export type StageSelector = (typeof stageSelectors)[number];
 
 /**
- * Members that a step is on. In a stage for a group, those of that group; in a stage for one process, `it` is that one;
- * otherwise those of the whole site. The data folder of a controller is renamed when its file does not name one and the upgrade
- * leads across 5.2.0. `joining` members did not run before the upgrade; the first of them becomes master.
+ * The members that a step applies to. In a stage for a group they are limited to that group, and in a stage for one
+ * process `it` is that process. A controller's data folder is renamed if its configuration names none and the upgrade
+ * crosses 5.2.0. `joining` members did not run before the upgrade, and the first of them becomes master.
  */
 export const stepSelectors = [
   'it',

@@ -4,8 +4,8 @@ import { isConfiguredMaster, isRunning, rolesBy, type Site, type SiteMember } fr
 import { logEndsOnDisk } from './stores.ts';
 
 /**
- * Whether every running slave has the progress of consumers that its master had at the first poll. It copies topics and groups in
- * the same way, and needs to be let in for that; its log is copied without.
+ * Whether every running slave has the consumer offsets that its master had at the first poll. Slaves copy topics and
+ * groups the same way. Unlike log replication, this is subject to access control.
  */
 export async function copyingOffsets({ site, groups, load, memory }: ConditionContext): Promise<CheckResult> {
   const behind: string[] = [];
@@ -22,14 +22,15 @@ export async function copyingOffsets({ site, groups, load, memory }: ConditionCo
 }
 
 /**
- * How long these brokers may take to copy consumer offsets, beyond the deadlines of a profile. From 5.0.0 on, a slave with a fixed
- * role copies them once a minute, the first time a minute after its start, and no setting shortens that (`BrokerController`, 5.3.3).
+ * The extra time, beyond a profile's deadlines, that these brokers may need to copy consumer offsets. Since 5.0.0, a
+ * fixed-role slave copies them once a minute, starting a minute after it boots, and this is not configurable
+ * (`BrokerController`, 5.3.3).
  */
 export function offsetsCopyPeriodMs(members: readonly SiteMember[]): number {
   return members.some(({ role, prepared }) => role === 'broker' && rolesBy(prepared.config) === 'fixed') ? 60_000 : 0;
 }
 
-/** Messages that the consumers of the load have behind them, as a broker knows it. */
+/** The sum of the load's consumer offsets on one broker. */
 async function progressOn(
   { operator }: Site,
   { address }: SiteMember,
@@ -41,7 +42,7 @@ async function progressOn(
   return all.flatMap(({ queues }) => queues).reduce((sum, { consumerOffset }) => sum + consumerOffset, 0);
 }
 
-/** Whether every running slave gives out messages of the load. */
+/** Whether every running slave serves messages of the load. */
 export async function readFromSlaves({ site, groups, load }: ConditionContext): Promise<CheckResult> {
   const slaves = groups.flatMap((group) => slavesOf(site, group));
   const reasons = await Promise.all(slaves.map((slave) => whyUnread(site, slave, load.topics)));
@@ -49,7 +50,7 @@ export async function readFromSlaves({ site, groups, load }: ConditionContext): 
   return resultWith(problems.join('; '));
 }
 
-/** Where the commit log of a member ends: as it says while it runs, as its disk says otherwise. */
+/** The end offset of a member's commit log, from the broker if it is running and otherwise from its disk. */
 export async function logEnd(site: Site, member: SiteMember): Promise<number> {
   if (!isRunning(member)) return logEndsOnDisk(member).maxOffset;
   return Number((await site.operator.brokerRuntimeInfo(member.address)).commitLogMaxOffset);
@@ -61,7 +62,7 @@ export function slavesOf(site: Site, group: string): SiteMember[] {
     .filter((member) => isRunning(member) && !member.joins && !isConfiguredMaster(member.prepared.config));
 }
 
-/** Why a slave gives out no message, null when it does. */
+/** Why a slave returns no message, or null if it returns one. */
 async function whyUnread({ operator }: Site, { address }: SiteMember, topics: readonly string[]) {
   try {
     for (const topic of topics)

@@ -10,18 +10,21 @@ export interface SlaveLogsOptions {
   readonly site: Site;
   readonly groups: readonly string[];
   readonly topic: string;
-  /** Acknowledged messages that the masters give out. */
+  /** The acknowledged messages that the masters return. */
   readonly confirmed: readonly Delivery[];
   readonly deadline: Deadline;
 }
 
 export interface SlaveLogs {
   readonly replicas: readonly ReplicaLog[];
-  /** Why there are none although controllers elect, in words that go on a sentence; '' otherwise. */
+  /** Why the logs could not be read in controller mode, as a clause to append to a sentence. Otherwise ''. */
   readonly unread: string;
 }
 
-/** Logs of the replicas in the SyncStateSets of a site, once they have what was confirmed. Without controllers there is no set. */
+/**
+ * Reads the logs of the replicas in a site's SyncStateSets, once they have the confirmed messages. Empty without
+ * controllers.
+ */
 export async function slaveLogs({ site, groups, topic, confirmed, deadline }: SlaveLogsOptions): Promise<SlaveLogs> {
   const elected = groups.filter((group) =>
     site.replicas(group).every(({ prepared: { config } }) => rolesBy(config) === 'elected'),

@@ -10,22 +10,22 @@ import { placeOfStopped } from './store-files.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
 
 const program = path.join(projectRoot, `tools/cli/convert${moduleExtension}`);
-/** Ends the name of an old store that made way for its new one. */
+/** The suffix of an old store that has been replaced by its conversion. */
 const oldMark = '-dledger';
-/** The same of a new store, as the command names it. */
+/** The suffix that the `convert` command gives a new store. */
 const newMark = '-converted';
 
 /** What `convert` sends to the process that started it. */
 export interface ConversionSummary {
   /** Which member's log is kept, and why. */
   readonly choice: readonly string[];
-  /** What was compared afterwards: `120 records, each in its queue at its offset`. */
+  /** What was verified afterwards, such as `120 records, each in its queue at its offset`. */
   readonly verified: string;
 }
 
 /**
- * Converts the stores of a stopped DLedger group with `switchlab convert`, all of them at once, and puts each new one in the
- * place of its old one. A process of its own does it: traffic goes on meanwhile.
+ * Converts all stores of a stopped DLedger group with `switchlab convert`, and replaces each old store with the new
+ * one. The command runs in a subprocess, so that traffic continues.
  */
 export async function convertStores(members: readonly SiteMember[]): Promise<ConversionSummary> {
   for (const member of members) await linkLog(member);
@@ -64,14 +64,19 @@ async function takeNewStore(member: SiteMember): Promise<void> {
   await rename(path.join(root, 'commitlog'), log);
 }
 
-/** Messages from before DLedger are in the plain log: the command looks for it in the store. */
+/**
+ * Links an external commit log into the store, where the command looks for messages from before DLedger was enabled.
+ */
 async function linkLog(member: SiteMember): Promise<void> {
   const log = logApart(member);
   const own = path.join(placeOfStopped(member).root, 'commitlog');
   if (log !== null && existsSync(log) && !existsSync(own)) await symlink(log, own);
 }
 
-/** The folder of the commit log, null when it is in the store. Segments may be in any of several: a broker finds them all. */
+/**
+ * The folder of an external commit log, or null if the log is in the store. Of several folders the first is used, since
+ * a broker searches them all.
+ */
 function logApart(member: SiteMember): string | null {
   const { root, logs } = placeOfStopped(member);
   return logs[0] === path.join(root, 'commitlog') ? null : logs[0]!;

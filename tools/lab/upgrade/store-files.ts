@@ -6,22 +6,21 @@ import { copyTree } from '../machine/sparse-copy.ts';
 import { isRunning, type SiteMember } from './site.ts';
 import { commitLogFolders } from './stores.ts';
 
-/** Where the files of a store are. */
 export interface StorePlace {
   readonly root: string;
-  /** Folders of its commit log, below the root or apart. */
+  /** The commit log folders, inside or outside the root. */
   readonly logs: readonly string[];
 }
 
 interface StoreFile {
-  /** Path below the root, as it is when the commit log is there, too. */
+  /** The path relative to the root, as if the commit log were inside it. */
   readonly name: string;
   readonly file: string;
 }
 
 const logName = 'commitlog';
 
-/** Removes every file of the store but those that match, and folders left empty. */
+/** Removes every file of the store that does not match `except`, and then the empty folders. */
 export async function clearStore(member: SiteMember, except: readonly string[]): Promise<number> {
   const place = placeOfStopped(member);
   const files = (await filesOf(place)).filter(({ name }) => !matchesAny(name, except));
@@ -30,32 +29,32 @@ export async function clearStore(member: SiteMember, except: readonly string[]):
   return files.length;
 }
 
-/** Removes the files of the store that match. */
+/** Removes the store's files that match `patterns`. */
 export async function deleteFiles(member: SiteMember, patterns: readonly string[]): Promise<number> {
   const files = (await filesOf(placeOfStopped(member))).filter(({ name }) => matchesAny(name, patterns));
   for (const { file } of files) await rm(file);
   return files.length;
 }
 
-/** Copies files of one store into another, all or those that match; what is there of the same name is replaced. */
+/** Copies all files of a store, or those that match `only`, into another store. Existing files are overwritten. */
 export async function copyFiles(from: StorePlace, to: StorePlace, only?: readonly string[]): Promise<number> {
   const files = (await filesOf(from)).filter(({ name }) => only === undefined || matchesAny(name, only));
   await copyTree(files.map(({ name, file }) => [file, fileIn(to, name)]));
   return files.length;
 }
 
-/** A whole store in one folder. */
+/** A store whose commit log is inside its root folder. */
 export function placeIn(root: string): StorePlace {
   return { root, logs: [path.join(root, logName)] };
 }
 
-/** Throws `Inconclusive` when it keeps no store. */
+/** Throws `Inconclusive` if the member has no store. */
 export function placeOf(member: SiteMember): StorePlace {
   if (member.storeFolder === null) throw new Inconclusive(`${member.name} has no store.`);
   return { root: member.storeFolder, logs: commitLogFolders(member) };
 }
 
-/** The store of a process that does not run: a running one would lose what is done to its files. */
+/** The store of a stopped member. Throws if it is running, because it would overwrite changes to its files. */
 export function placeOfStopped(member: SiteMember): StorePlace {
   if (isRunning(member)) throw new Inconclusive(`${member.name} is running, so its store cannot be changed.`);
   return placeOf(member);
@@ -70,7 +69,7 @@ async function filesOf({ root, logs }: StorePlace): Promise<StoreFile[]> {
   });
 }
 
-/** Files below a folder; none when it is missing. */
+/** All files below a folder. Empty if the folder is missing. */
 async function filesBelow(folder: string): Promise<string[]> {
   if (!existsSync(folder)) return [];
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
@@ -79,7 +78,7 @@ async function filesBelow(folder: string): Promise<string[]> {
 
 function fileIn({ root, logs }: StorePlace, name: string): string {
   const inLog = name.startsWith(`${logName}/`);
-  // Segments may be in any of several folders: a broker finds them all.
+  // A broker searches all of its log folders, so every segment can go into the first.
   return inLog ? path.join(logs[0]!, name.slice(logName.length)) : path.join(root, name);
 }
 

@@ -6,17 +6,17 @@ import type { SiteMember } from './site.ts';
 /** Where a commit log begins and ends. */
 export interface LogEnds {
   readonly minOffset: number;
-  /** Behind the last whole message; equal to `minOffset` in a log without any. */
+  /** The end of the last complete message. Equal to `minOffset` in an empty log. */
   readonly maxOffset: number;
 }
 
-/** Ends of the commit log on the disk of a broker that does not run. 0 and 0 when there is no log. */
+/** The offsets of a stopped broker's commit log, read from disk. Both are 0 if there is no log. */
 export function logEndsOnDisk(member: SiteMember): LogEnds {
   const files = segmentFiles(...commitLogFolders(member).filter((folder) => existsSync(folder)));
   return { minOffset: files[0]?.startOffset ?? 0, maxOffset: logEnd(files) };
 }
 
-/** Folders of the segments of a plain commit log: one, or those that take turns. */
+/** The folders of a plain commit log. `storePathCommitLog` may list several, which the broker uses in rotation. */
 export function commitLogFolders({ prepared: { config, folder }, storeFolder }: SiteMember): string[] {
   const { storePathCommitLog } = config;
   if (storePathCommitLog === undefined) return [path.join(storeFolder!, 'commitlog')];
@@ -30,7 +30,7 @@ export function hasDledgerLog({ storeFolder }: SiteMember): boolean {
   return globSync('dledger-*/data/*', { cwd: storeFolder! }).length > 0;
 }
 
-/** Names that a configuration file of the store has on its disk: topics, or consumer groups. */
+/** The names of the topics or consumer groups in the store's configuration file on disk. */
 export function namesInStore({ storeFolder }: SiteMember, what: 'topics' | 'subscriptionGroup'): string[] {
   const table = what === 'topics' ? 'topicConfigTable' : 'subscriptionGroupTable';
   const file = path.join(storeFolder!, 'config', `${what}.json`);
@@ -39,7 +39,7 @@ export function namesInStore({ storeFolder }: SiteMember, what: 'topics' | 'subs
   return Object.keys(entries ?? {});
 }
 
-/** Epoch files of the store, with their backups, that exist. */
+/** The store's existing epoch file and its backup. */
 export function epochFiles({ storeFolder, prepared: { config } }: SiteMember): string[] {
   const file = String(config.storePathEpochFile ?? path.join(storeFolder!, 'epochFileCheckpoint'));
   const folder = path.dirname(file);

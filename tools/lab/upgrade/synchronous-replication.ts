@@ -46,8 +46,9 @@ export function replicasNeeded(config: Settings, { release }: Pick<Target, 'rele
 }
 
 /**
- * How many replicas have a message at least when it is acknowledged. In controller mode, `minInSyncReplicas` counts the members of
- * the SyncStateSet, and only `allAckInSyncStateSet` makes the master wait for them (CommitLog#asyncPutMessage).
+ * The minimum number of replicas that have a message when it is acknowledged. In controller mode, `minInSyncReplicas`
+ * counts the members of the SyncStateSet, and only `allAckInSyncStateSet` makes the master wait for them
+ * (CommitLog#asyncPutMessage).
  */
 export function copiesGuaranteed(config: Settings, target: Pick<Target, 'release'>, size: number): number {
   if (rolesBy(config) !== 'elected') return replicasNeeded(config, target, size);
@@ -55,9 +56,9 @@ export function copiesGuaranteed(config: Settings, target: Pick<Target, 'release
 }
 
 /**
- * The settings that keep a synchronous group synchronous in its new mode and release; none for an asynchronous group. The caller
- * leaves out those that a broker has a value for.
- * @param before the group before the upgrade, or the one that it replaces
+ * The settings that keep a synchronous group synchronous in its new mode and release. Empty for an asynchronous group.
+ * The caller omits keys that a broker already sets.
+ * @param before the group before the upgrade, or the group that it replaces
  */
 export function synchronousSettings(before: GroupSettings, after: GroupSettings): Settings {
   const size = electable(after.replicas).length;
@@ -66,11 +67,12 @@ export function synchronousSettings(before: GroupSettings, after: GroupSettings)
   if (newMode === 'dledger') return {};
   if (newMode === 'fixed')
     return before.target.release === 'old' ? { inSyncReplicas: 2, totalReplicas: after.replicas.length } : {};
-  // A group that is in controller mode already, or whose files turn the setting off, keeps its way of waiting.
+  // A group that is already in controller mode, or that disables the setting explicitly, keeps its acknowledgement
+  // mode.
   const waitsForAll = ({ allAckInSyncStateSet = oldMode !== 'elected' }: Settings) => isOn(allAckInSyncStateSet);
   if (!electable(after.replicas).some(waitsForAll)) return {};
   if (oldMode === 'elected' && !electable(after.replicas).every(waitsForAll)) return {};
-  // With a minimum of 2, a pair accepts no writes after a failover: that is left to the user.
+  // With a minimum of 2, a pair accepts no writes after a failover, so that choice is left to the user.
   const minimum =
     size < 3 ? 1 : Math.max(oldMode === 'dledger' ? majorityOf(size) : 1, minimumInSync(after.target)?.replicas ?? 1);
   return { allAckInSyncStateSet: true, ...(minimum > 1 ? { minInSyncReplicas: minimum } : {}) };
@@ -89,7 +91,9 @@ export function minimumInSync({ rocketmq }: Target): { readonly replicas: number
   return issue === undefined ? null : { replicas: Number(issue.avoid!.settings!.minInSyncReplicas), issue };
 }
 
-/** Such a master waits only for the slaves that are in sync, down to `minInSyncReplicas` brokers (CommitLog#calcNeedAckNums). */
+/**
+ * Whether a master waits only for its in-sync slaves, down to `minInSyncReplicas` brokers (CommitLog#calcNeedAckNums).
+ */
 function adaptsToSlaves(config: Settings, { release }: Pick<Target, 'release'>): boolean {
   const isSyncMaster = release === 'new' && rolesBy(config) === 'fixed' && roleOf(config) === 'SYNC_MASTER';
   return isSyncMaster && isOn(config.enableSlaveActingMaster) && isOn(config.enableAutoInSyncReplicas);

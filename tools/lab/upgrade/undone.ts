@@ -1,10 +1,10 @@
-/** What was there, and what takes its place. */
+/** An old and a new value. Null means absent. */
 export interface Replaced {
   readonly from: string | null;
   readonly to: string | null;
 }
 
-/** The changes of the way back. */
+/** The changes that undo these changes in a rollback. */
 export function undone<R extends Replaced>(changes: readonly R[]): R[] {
   return changes.map((change) => ({ ...change, from: change.to, to: change.from }));
 }

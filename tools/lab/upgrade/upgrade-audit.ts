@@ -9,7 +9,10 @@ import type { UpgradePlan } from './plan-file.ts';
 import { isRunning, rolesBy, type Site } from './site.ts';
 import { commitLogFolders } from './stores.ts';
 
-/** What is true of every upgrade: nobody forgets what an operator had changed, or throws its log away to copy it again. */
+/**
+ * Checks the invariants of every upgrade: no broker loses an operator's changes, and none discards its log and copies
+ * it again.
+ */
 export class UpgradeAudit {
   readonly #site: Site;
   readonly #plan: UpgradePlan;
@@ -36,15 +39,15 @@ export class UpgradeAudit {
     this.#changes = site.groups(false).map((group) => new OperatorChanges({ ...shared, group }));
   }
 
-  /** Called when every group has messages, before the first step. */
+  /** Call this when every group has messages, before the first step. */
   async begin(): Promise<void> {
     this.#logs.look(this.#logOwners);
     await Promise.all(this.#changes.map((changes) => changes.begin()));
   }
 
-  /** Notes what is broken now. */
+  /** Records the current violations. */
   async check(): Promise<void> {
-    // Such a plan says itself what it keeps.
+    // A plan that replaces stores specifies its own guarantees.
     if (this.#plan.stages.some(({ steps }) => steps.some((step) => exchangesStore(step.do)))) return;
     const serving = this.#changes.filter(({ group }) => this.#site.replicas(group).some(isRunning));
     const forgotten = await Promise.all(serving.map((changes) => changes.forgotten()));
@@ -57,8 +60,8 @@ export class UpgradeAudit {
   }
 
   /**
-   * A master that enters controller mode begins its first epoch at the end of its log. Where it begins at 0, slaves find nothing in common
-   * with it, and copy everything again.
+   * A master that enters controller mode should start its first epoch at the end of its log. If the epoch starts at 0,
+   * slaves find no common prefix and copy the whole log again.
    */
   async #emptiedLogs(): Promise<Violation[]> {
     if (this.#plan.start.roles !== 'fixed') return [];
@@ -86,7 +89,7 @@ export class UpgradeAudit {
   }
 }
 
-/** Whether it puts another log in the place of one; small files may be copied at any time. */
+/** Whether an action replaces a commit log. Copying selected files does not. */
 function exchangesStore({ verb, of }: Action): boolean {
   if (verb === 'copy') return of.only === undefined;
   return verb === 'clear' || verb === 'convert' || verb === 'unconvert';

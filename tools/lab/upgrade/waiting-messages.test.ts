@@ -9,7 +9,10 @@ import { waitingIn, type WaitingKind } from './waiting-messages.ts';
 
 const golden = new URL('../../../golden/', import.meta.url);
 
-/** What the messages of `expected.json` come to: those that an op record settles, and delivered or recalled ones, left out. */
+/**
+ * The pending messages of `expected.json`, excluding those that an op record settles and those that were delivered or
+ * recalled.
+ */
 const waiting: Readonly<Record<string, Readonly<Partial<Record<WaitingKind, number>>>>> = {
   'pending/old-4.9.7': { transaction: 5 },
   'pending/new-5.3.3': { transaction: 5, timer: 6 },
@@ -19,7 +22,7 @@ const waiting: Readonly<Record<string, Readonly<Partial<Record<WaitingKind, numb
 };
 
 for (const [archive, counts] of Object.entries(waiting)) {
-  test(`${archive}: what waits is found in the files`, async () => {
+  test(`${archive}: pending messages are found in the store's files`, async () => {
     await using folder = await temporaryFolder();
     execFileSync('tar', ['-xzf', new URL(`${archive}.tar.gz`, golden).pathname, '-C', folder.path]);
     const root = path.join(folder.path, 'store');

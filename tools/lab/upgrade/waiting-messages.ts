@@ -6,30 +6,30 @@ import { decodeProperties, PropertyName } from '../../../reference-impl/message/
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { readPendingSource } from './closed-store.ts';
 
-/** What a broker holds a message back for. */
+/** The reason why a broker holds a message back. */
 export type WaitingKind = 'transaction' | 'timer' | 'pop';
 
-/** A message that no consumer can have yet, or that one has in hand. */
+/** A message that is not yet visible to consumers, or that was popped and is not yet acknowledged. */
 export interface WaitingMessage {
   readonly kind: WaitingKind;
   /** UNIQ_KEY. */
   readonly key: string;
-  /** Topics of which one has the message when it has waited. */
+  /** The message will arrive in one of these topics. */
   readonly topics: readonly string[];
-  /** When that is, ms since the epoch; Infinity: when its producer decides. */
+  /** When the message is due, in ms since the epoch. Infinity if its producer decides. */
   readonly dueMs: number;
 }
 
 export interface WaitingInStore {
   readonly messages: readonly WaitingMessage[];
-  /** False when the store has more than were read. */
+  /** False if the store has more records than were read. */
   readonly isAll: boolean;
 }
 
-/** Of each queue: more are not read, so that it takes seconds at most. */
+/** The limit of records to read per queue, which keeps the scan to a few seconds. */
 const recordsMax = 20_000;
 
-/** Everything that waits in a store. Its files are only read; a broker may have it open. */
+/** Finds all pending messages in a store. The files are only read, so a broker may have the store open. */
 export function waitingIn(root: string): WaitingInStore {
   using source = readPendingSource(root);
   const halves = openHalfMessages(source, recordsMax);
@@ -55,7 +55,7 @@ function dueMsOf({ properties }: StoredMessage): number {
 
 type CheckPoint = ReturnType<typeof openCheckPoints>['open'][number];
 
-/** Messages come again in a topic of their group, of which there are two forms. */
+/** Unacknowledged POP messages are redelivered in their group's retry topic, whose name has two possible forms. */
 function takenByPop({ store }: PendingSource, { topic, consumerGroup, queueId, queueOffsets, untilMs }: CheckPoint) {
   const retry = `%RETRY%${consumerGroup}`;
   const topics = topic.startsWith(retry) ? [topic] : [`${retry}_${topic}`, `${retry}+${topic}`];
