@@ -1,4 +1,4 @@
-# The compatibility table of the deployment page (part "compatibility"): NameServer set-up by column, broker by row.
+# The compatibility table of RocketMQ's deployment page (section "compatibility"). Columns are NameServer setups, and rows are brokers.
 # online: the group registers and serves. switches: a slave takes over when the master dies.
 nameservers:
   old: old NameServer

@@ -1,6 +1,6 @@
-# Step texts of former versions, and what is played for them today: features that were written with them go on working.
-# values: what stood for {…} in a step, and what stands there today. steps: the sentence that is played for a former text, or
-# several in their order.
+# Maps the step texts of earlier versions to current steps, so that features written with them keep working.
+# values: an earlier parameter value for {…} and its current wording. steps: an earlier step text and the current step that
+# replaces it, or a list of steps in order.
 values:
   an old NameServer and a controller apart: an old NameServer and a standalone controller
   a new NameServer with its controller: a new NameServer with an embedded controller

@@ -1,5 +1,5 @@
-# Reports written before scenarios had ids name them by feature file and title. This table gives their ids. It is complete: renaming
-# or adding a scenario needs no entry. Equal titles in one file are numbered in the order of their lines.
+# Older reports identify scenarios by feature file and title. This table maps those titles to ids. Renaming or adding a scenario
+# needs no new entry. Identical titles in one file are numbered in line order.
 features/access/failover.feature:
   topics of a master with access control survive a failover: acl-topics-survive
   consumer groups of a master with access control survive a failover: acl-groups-survive

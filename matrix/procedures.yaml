@@ -1,4 +1,4 @@
-# The only advice that changes files of a store or a controller. Signatures, known issues and the doctor's rules refer to it by name.
+# The only advice that changes a store's or a controller's files. Signatures, known issues and the doctor's rules refer to it by name.
 # tools/model/procedures/procedure.ts documents the keys. procedures.long.test.ts runs each procedure on everything in `testedOn`.
 
 rebuild-queues:
@@ -29,7 +29,7 @@ resync-replica:
     controller: [5.3.3, 5.5.1]
     dledger: [4.9.7, 5.3.3, 5.5.1]
   variables:
-    # An empty slave with a fixed role copies only the master's newest file. One that has the oldest file continues from there.
+    # An empty slave with a fixed role copies only the master's newest file. If it has the oldest file, it continues from there.
     OLDEST: { text: "a copy of the oldest file in the master's commitlog folder, under its own name", modes: [fixed-roles] }
   before:
     - text: Check that another broker is master and has every message that you need. Messages that only this replica has remain only in the backup.
@@ -41,7 +41,7 @@ resync-replica:
     - { run: ls -d "$STORE/lock" "$STORE/commitlog", modes: [controller] }
     - { run: ls -d "$STORE/lock" "$STORE"/dledger-*/data, modes: [dledger] }
     - run: find "$STORE/" -mindepth 1 -maxdepth 1 ! -name config ! -name brokerIdentity ! -name lost+found -exec rm -r {} +
-    # These describe the timer log, which the previous command deletes.
+    # These files describe the timer log, which the previous command deletes.
     - run: rm -f "$STORE"/config/timercheck "$STORE"/config/timermetrics*
     - { run: mkdir "$STORE/commitlog" && cp "$OLDEST" "$STORE/commitlog/" && touch "$STORE/abort", modes: [fixed-roles] }
   settings:

@@ -1,4 +1,4 @@
-# Releases of Apache RocketMQ from 4.9.0 on. It serves when Maven cannot be asked which there are: a newer one needs no entry.
+# The releases of Apache RocketMQ since 4.9.0. This list is a fallback for when Maven cannot be queried, so a newer release needs no entry.
 - 4.9.0
 - 4.9.1
 - 4.9.2

@@ -1,6 +1,6 @@
-# What the documentation of Apache RocketMQ 5.3 says of controller mode, in our words: a statement per id, by family.
-# Features name the ids as tags, and `npm run requirements` says which have a scenario. `none` is the reason of an id that
-# has none. Pages: docs/{cn,en}/controller/*.md; "site" is the deployment page of the project site.
+# The statements of the Apache RocketMQ 5.3 documentation about controller mode, paraphrased: one statement per id, grouped by family.
+# Features use the ids as tags, and `npm run requirements` lists which have a scenario. `none` gives the reason why an id has no
+# scenario. Sources: docs/{cn,en}/controller/*.md, and "site" for the deployment page of the project's website.
 
 - family: CTL-DEP
   about: where controllers run

@@ -1,4 +1,4 @@
-# The first release that a requirement, or a family of them, is about: an older target does not support it.
+# The first release to which a requirement or requirement family applies. Its scenarios are unsupported on older targets.
 CTL-ID: 5.1.1
 CTL-ACC-02: 5.3.0
 CTL-ACC-03: 5.3.0

@@ -15,14 +15,14 @@ keys:
     haMaxTimeSlaveNotCatchup: 1500 # documented: 15000
     haSendHeartbeatInterval: 500 # documented: 5000
     haHousekeepingInterval: 2000 # documented: 20000
-    registerNameServerPeriod: 10000 # documented: 30000, and the least that a broker takes
+    registerNameServerPeriod: 10000 # documented: 30000. Brokers accept no less than 10000
     flushConsumerOffsetInterval: 1000 # documented: 5000
-    cleanResourceInterval: 1000 # documented: 10000. After so long a broker notices a full disk
+    cleanResourceInterval: 1000 # documented: 10000. A broker detects a full disk at this interval
     transactionCheckInterval: 1000 # documented: 30000
     transactionTimeOut: 1000 # documented: 6000
     transactionOpBatchInterval: 300 # documented: 3000
 environment:
-  # The Raft group of the controllers has no keys for its intervals. A follower votes after three heartbeats.
+  # The controllers' Raft intervals have no configuration keys. A follower starts an election after three missed heartbeats.
   SWITCHLAB_RAFT_HEARTBEAT_MS: 200 # DLedger: 2000
 deadlines:
   ready: 20 s

@@ -13,7 +13,7 @@ keys:
     checkSyncStateSetPeriod: 1000 # documented: 5000
     haSendHeartbeatInterval: 1000 # documented: 5000
     registerNameServerPeriod: 10000 # documented: 30000
-    waitTimeMillsInSendQueue: 5000 # documented: 200; a busy machine is not what is judged
+    waitTimeMillsInSendQueue: 5000 # documented: 200. Raised so that a busy test machine does not cause rejected sends
 deadlines:
   ready: 60 s
   online: 60 s

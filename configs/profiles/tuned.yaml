@@ -1,4 +1,4 @@
-# Faster failure detection for Apache releases, as short as observed runs on a small machine allow.
+# Faster failure detection for Apache releases. The times are the shortest that have worked on a small machine.
 keys:
   namesrv:
     scanNotActiveBrokerInterval: 500 # documented: 5000
@@ -19,11 +19,11 @@ keys:
     transactionCheckInterval: 4000 # documented: 30000
     transactionTimeOut: 4000 # documented: 6000
     transactionOpBatchInterval: 500 # documented: 3000
-    # These two spare the processor. From 5.2.0 on a broker keeps a core busy until its first metrics of transactions are written
-    # (TransactionMetricsFlushService#run), and from 5.0.0 on each flush of the timer wheel compares 38 MB (TimerWheel#flush).
+    # The next two keys save CPU time. Since 5.2.0, a broker keeps a core busy until it first writes its transaction metrics
+    # (TransactionMetricsFlushService#run). Since 5.0.0, each flush of the timer wheel compares 38 MB (TimerWheel#flush).
     transactionMetricFlushInterval: 300 # documented: 10000
     timerFlushIntervalMs: 3000 # documented: 1000
-    waitTimeMillsInSendQueue: 5000 # documented: 200; a busy machine is not what is judged
+    waitTimeMillsInSendQueue: 5000 # documented: 200. Raised so that a busy test machine does not cause rejected sends
 deadlines:
   ready: 60 s
   online: 60 s

@@ -18,5 +18,5 @@ lacks:
   rocksdb: its stores are files
   remote-escape: its slaves forward no messages
   CTL-REG-54: it refuses to change brokerRole on a running slave
-# Guarantees beyond RocketMQ's. Remove those that your server does not give.
+# Guarantees beyond those of RocketMQ. Remove any that your server does not provide.
 capabilities: [synchronous-metadata, no-redelivery, dledger-index-files]

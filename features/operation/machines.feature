@@ -30,7 +30,7 @@ Feature: Trouble with disk, clock and network
       And producers that send large messages as fast as they can
       And the master writes 2048 KiB
       And the large messages stop
-      # A broker that stops writes its checkpoint, and a recovery begins 3 seconds before that.
+      # A broker writes its checkpoint when it stops, and recovery starts 3 seconds before the checkpoint.
       And the SyncStateSet stays the same for 4000 ms
       And a slave is terminated
       And it leaves the SyncStateSet

@@ -9,7 +9,7 @@ Feature: Truncation of messages that a broker holds back
     Scenario Outline: a master that worked alone <returns> as a slave and is elected again
       Given brokers with the settings
         | recallMessageEnable | true |
-      # So the second failover may lose nothing.
+      # With this setting, the second failover must not lose any message.
       And the second replica with allAckInSyncStateSet=true
       And 2 replicas under an embedded controller, with traffic
       And delayed messages of two levels

@@ -48,7 +48,7 @@ Feature: Background tasks of a broker that are delayed or fail
       Given the second replica starts later
       And a group under one controller
       When the master is held before it probes a controller
-      # RocketMQ begins a probe every 3 s, and has room for 42.
+      # RocketMQ starts a probe every 3 s, and can hold 42 unfinished probes.
       And the SyncStateSet stays the same for 130000 ms
       And the controllers refuse connections from that master
       And that master comes back

@@ -17,7 +17,7 @@ Feature: Stores after a crash of the machine
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |
       And a group under one controller, with traffic
-      # Unless the queues are behind the commit log, recovery takes the first zeros of such a file for an entry.
+      # The queues must be behind the commit log. Otherwise, recovery mistakes the first zeros of an unwritten file for an entry.
       When a slave loses power
       And it comes back with an unwritten file in a consume queue
       Then every replica is in the SyncStateSet

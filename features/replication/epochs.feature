@@ -179,7 +179,7 @@ Feature: Master epochs and logs after a failover
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
       When the master and the leading controller lose power together
-      # The slave has messages that the master has lost. It returns only when the master has written others in their place.
+      # The slave has messages that the master has lost. It resumes only after the master has written others at the same offsets.
       And the second replica is paused
       And the controller comes back
       And that master comes back

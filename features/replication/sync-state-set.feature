@@ -159,7 +159,7 @@ Feature: Members of the SyncStateSet
       And the slave leaves the SyncStateSet
       When the slave comes back while the master receives nothing from the controllers
       And the network from that master to the slave is cut
-      # By then the master has given up waiting for the answer.
+      # By this time, the master's request to the controllers has timed out.
       And as soon as NameServers list another master
       And that master is killed
       Then another replica becomes master and accepts writes

@@ -17,6 +17,6 @@ note: >-
   deletion and kept the offsets as a slave.
 audit:
   findings:
-    # Only if a slave copies, or a master flushes, in the moment between the creation and the deletion of the group.
+    # This occurs only if a slave copies the offsets, or a master flushes them, between the creation and the deletion of the group.
     - check: [operator-changes]
       fields: { role: 'slave|new master', entry: deleted, seen: 'none, offset=[67]' }

@@ -15,7 +15,7 @@ cause: >-
 upstream: 9811
 references: [https://github.com/apache/rocketmq/issues/9811, https://github.com/apache/rocketmq/pull/9812]
 shows:
-  # Still waiting for the thread, or just done with that.
+  # The broker is still waiting for the dispatcher thread to stop, or has just given up after 90 s.
   - log: 'shutdown thread\[ReputMessageService\](?![^]*join thread\[ReputMessageService\])|join thread\[ReputMessageService\], elapsed time: 9\d{4}ms'
     failure:
       - kind: timeout

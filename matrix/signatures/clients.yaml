@@ -1,4 +1,4 @@
-# What producers, consumers, mqadmin and the proxy report.
+# Errors that producers, consumers, mqadmin and the proxy report.
 
 - id: send-timeout
   impact: outage
@@ -495,7 +495,7 @@
   fragments:
     - { text: 'illegal offset read', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Find prepared transaction message failed', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.0' }
-    # With NO_NEW_MSG, a broker logs this at every check, also if no transaction was ever sent.
+    # With NO_NEW_MSG, a broker logs this at every check, even if no transaction was ever sent.
     - text: 'The miss op offset='
       class: [TransactionalMessageServiceImpl]
       releases: '>=4.9.3 <=5.5.0'

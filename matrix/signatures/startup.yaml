@@ -1,4 +1,4 @@
-# A process that does not start: its environment, the JVM, and settings that are checked first.
+# Startup failures caused by the environment, the JVM, or settings that are validated at startup.
 
 - id: home-not-set
   impact: start
