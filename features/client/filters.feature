@@ -4,7 +4,7 @@ Feature: Consumers that ask for some messages only
   Rule: Consumers get every message that they ask for and no other, also from a new master
 
     @id:stock-client-filters @quick
-    Scenario: consumers with a tag and with an SQL expression go on after a failover
+    Scenario: consumers with a tag filter and with an SQL filter keep working after a failover
       Given brokers with the settings
         | allAckInSyncStateSet | true |
         | enablePropertyFilter | true |

@@ -4,7 +4,7 @@ Feature: Clients and NameServers work the same in controller mode
   Rule: Clients need no change for controller mode
 
     @id:old-client-failover @ending:planned
-    Scenario: an old client goes on after a failover
+    Scenario: an old client keeps working after a failover
       Given brokers that wait for every in-sync replica
       And a group of 2 controller-mode brokers with a new NameServer with an embedded controller
       And an old producer and an old consumer at work

@@ -26,7 +26,7 @@ Feature: Controller configuration
   Rule: A controller with a different controllerDLegerGroup never joins
 
     @id:controller-other-group
-    Scenario: a controller with a different controllerDLegerGroup stays alone
+    Scenario: a controller with a different controllerDLegerGroup does not join the others
       Given the third controller with controllerDLegerGroup=strangers
       When a group of 2 controller-mode brokers with a new NameServer and three standalone controllers
       Then the group is online
@@ -38,7 +38,7 @@ Feature: Controller configuration
   Rule: Each controller reports the peers of its own file, so that a wrong file can be found
 
     @id:controller-lacks-peer
-    Scenario: one of three controllers lacks a peer in its file
+    Scenario: a controller with a peer missing from its file reports fewer peers than the others
       Given a group under three controllers, with traffic
       When a following controller restarts with a peer missing in its file
       Then one controller reports fewer peers than the others
@@ -101,7 +101,7 @@ Feature: Controller configuration
   Rule: Controllers notify brokers of a new master
 
     @id:notifications-sent
-    Scenario: brokers that ask once a minute are notified of the new master
+    Scenario: brokers that poll once a minute are notified of the new master
       Given brokers that wait for every in-sync replica
       And brokers with the settings
         | syncBrokerMetadataPeriod | 60000 |
@@ -133,7 +133,7 @@ Feature: Controller configuration
   Rule: An operator can change settings of running controllers
 
     @id:controller-live-setting
-    Scenario: an operator sets notifyBrokerRoleChanged=false on running controllers
+    Scenario: an operator can set notifyBrokerRoleChanged=false on running controllers
       Given brokers that wait for every in-sync replica
       And a group under three controllers, with traffic
       When an operator sets notifyBrokerRoleChanged=false on every controller

@@ -28,7 +28,7 @@ Feature: Elections, and who may change the SyncStateSet
   Rule: An operator can elect another master
 
     @id:operator-elects
-    Scenario: an operator elects an in-sync slave with electMaster
+    Scenario: an operator can elect an in-sync slave with electMaster
       Given a group under one controller, with traffic
       When an operator elects a slave
       Then the controllers have recorded that replica as master
@@ -66,7 +66,7 @@ Feature: Elections, and who may change the SyncStateSet
   Rule: Only the current master can change the SyncStateSet
 
     @id:set-shrink-sender
-    Scenario Outline: <sender> requests a smaller SyncStateSet
+    Scenario Outline: the leading controller returns the documented code when <sender> requests a smaller SyncStateSet
       Given a group under one controller
       When <sender> requests a smaller SyncStateSet from the leading controller
       Then the request gets the documented response code
@@ -92,7 +92,7 @@ Feature: Elections, and who may change the SyncStateSet
   Rule: A controller votes once in a term, so that no term has two leaders
 
     @id:candidate-votes-once @quick
-    Scenario: a controller that asks for votes gives its own to no other one
+    Scenario: a controller that is a candidate does not vote for another one in the same term
       Given a group under three controllers, with traffic
       When every following controller is killed
       Then the controller that is left votes once in a term

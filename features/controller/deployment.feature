@@ -18,7 +18,7 @@ Feature: Controller deployment
   Rule: NameServers with and without an embedded controller work together
 
     @id:embedded-controllers-and-plain-namesrv
-    Scenario: three NameServers have an embedded controller and a fourth has none
+    Scenario: three NameServers with embedded controllers and one without return the same routes
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers and one without
       When producers and consumers work
       Then the controllers form one group with one leader
@@ -74,7 +74,7 @@ Feature: Controller deployment
       And no acknowledged message is lost
 
     @id:isolated-leader-steps-down @quick
-    Scenario: a controller that loses both others leads no longer
+    Scenario: a leading controller steps down when it loses both followers
       Given a group under three controllers, with traffic
       When every following controller is killed
       Then the controllers have no leader
@@ -97,7 +97,7 @@ Feature: Controller deployment
   Rule: Without its only controller a group goes on, but does not fail over
 
     @id:traffic-without-controller
-    Scenario: producers and consumers go on without the only controller
+    Scenario: producers and consumers keep working while the only controller is down
       Given a group under one controller, with traffic
       When every controller is killed
       And the controllers stay down until every broker has noticed

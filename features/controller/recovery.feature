@@ -45,7 +45,7 @@ Feature: Recovery of controller metadata
   Rule: A controller that lost its data gets it from the other controllers
 
     @id:controller-loses-data
-    Scenario: a controller that lost its data joins again and the leader is killed
+    Scenario: a controller that lost its data rejoins, and roles and epochs survive the loss of the leader
       Given a group under three controllers, with traffic
       And a following controller is killed
       And the killed controllers restart without their data
@@ -61,7 +61,7 @@ Feature: Recovery of controller metadata
   Rule: Data that every controller lost is gone
 
     @id:only-controller-loses-data
-    Scenario: the only controller restarts without its data
+    Scenario: traffic continues when the only controller restarts without its data and forgets the group
       Given a group under one controller, with traffic
       When every controller is killed
       And the killed controllers restart without their data

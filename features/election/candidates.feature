@@ -32,7 +32,7 @@ Feature: Which replica becomes master
       And the old master comes back and truncates its log to match the new master
 
     @id:unclean-election-live
-    Scenario: an operator sets enableElectUncleanMaster=true when no other replica is left
+    Scenario: an out-of-sync slave is elected once an operator sets enableElectUncleanMaster=true
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
       And messages that only the master has

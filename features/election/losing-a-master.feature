@@ -45,7 +45,7 @@ Feature: Loss of a master
   Rule: A group survives the loss of its master together with the leading controller
 
     @id:master-and-leader-killed
-    Scenario: the master and the leading controller are killed together
+    Scenario: a group fails over when the master and the leading controller are killed together
       Given a group under three controllers, with traffic
       When the master and the leading controller are killed together
       Then another replica becomes master and accepts writes
@@ -56,7 +56,7 @@ Feature: Loss of a master
       And no acknowledged message is lost
 
     @id:leader-killed-in-election
-    Scenario: the leading controller is killed as soon as an election begins
+    Scenario: an election completes although the leading controller is killed as it begins
       Given a group under three controllers, with traffic
       When the master is paused
       And as soon as an election begins
@@ -70,7 +70,7 @@ Feature: Loss of a master
   Rule: A master whose last messages no slave has is not replaced
 
     @id:master-killed-as-slave-joins
-    Scenario: the master is killed as soon as a slave is nearly in sync
+    Scenario: no message is lost when the master is killed while a slave is nearly in sync
       Given a group under one controller, with traffic
       And a slave is killed
       And the slave leaves the SyncStateSet
@@ -84,7 +84,7 @@ Feature: Loss of a master
       And no acknowledged message is lost
 
     @id:second-master-killed-early
-    Scenario: the new master is killed before the old one is in sync again
+    Scenario: an old master that is not yet in sync is not elected when the new master is killed
       Given a group under one controller, with traffic
       And the master is killed
       And another replica becomes master and accepts writes
@@ -99,7 +99,7 @@ Feature: Loss of a master
   Rule: A replaced master accepts no more writes
 
     @id:paused-master-resumes
-    Scenario: a paused master resumes after its replacement was elected
+    Scenario: a paused master that resumes after its replacement was elected refuses sends and becomes a slave
       Given brokers with the settings
         | slaveTimeout | 500 |
       And a group under one controller, with traffic
@@ -129,7 +129,7 @@ Feature: Loss of a master
   Rule: Epochs only grow, even when nothing is sent
 
     @id:idle-failovers
-    Scenario: the master changes 30 times without a message
+    Scenario: replicas have the same epochs and log after 30 master changes without a message
       Given a group under one controller, with traffic
       And producers stop
       When the master changes 30 times without a message

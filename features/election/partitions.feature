@@ -11,7 +11,7 @@ Feature: Network partitions
   Rule: A master that cannot reach the controllers is replaced
 
     @id:master-cut-from-controllers @ending:succession @quick
-    Scenario: the network from the master to the controllers is cut
+    Scenario: a master that cannot reach the controllers is replaced
       Given a group under three controllers, with traffic
       When the master cannot reach the controllers
       Then another replica becomes master and accepts writes
@@ -24,7 +24,7 @@ Feature: Network partitions
   Rule: Replicas that the controllers do not reach give out nothing that the others lack
 
     @id:master-and-slave-cut-from-controllers
-    Scenario: the master and a slave cannot reach the controllers, and the third replica takes over
+    Scenario: the third replica takes over when the master and a slave cannot reach the controllers
       Given 3 replicas under three controllers, with traffic
       When a slave cannot reach the controllers
       And the master cannot reach the controllers
@@ -37,7 +37,7 @@ Feature: Network partitions
   Rule: A master that receives nothing from the controllers goes on working
 
     @id:controllers-cut-from-master
-    Scenario: the network from the controllers to the master is cut
+    Scenario: traffic continues while the network from the controllers to the master is cut
       Given a group under three controllers, with traffic
       When the network from the controllers to the master is cut
       Then producers and consumers work
@@ -51,7 +51,7 @@ Feature: Network partitions
   Rule: A slave leaves the SyncStateSet when its link to the master fails in one direction, and returns with it
 
     @id:one-way-partition
-    Scenario Outline: the network from the <sender> to the <receiver> is cut
+    Scenario Outline: a slave leaves the SyncStateSet while the network from the <sender> to the <receiver> is cut
       Given a group under one controller, with traffic
       When the network from the <sender> to the <receiver> is cut
       Then the slave leaves the SyncStateSet
@@ -73,7 +73,7 @@ Feature: Network partitions
   Rule: A slave goes over to the new master, also when the NameServers have named the former one meanwhile
 
     @id:slave-returns-during-partition @ending:planned @quick
-    Scenario: a slave comes back when only the controllers know the new master
+    Scenario: a returning slave follows the new master although the NameServers still list the old one
       Given brokers with the settings
         | brokerNotActiveTimeoutMillis | 120000 |
       And 3 replicas under three controllers, with traffic
@@ -93,7 +93,7 @@ Feature: Network partitions
   Rule: Controllers elect a master while one of them receives nothing from the leader
 
     @id:leader-cut-from-follower
-    Scenario: the network from the leading controller to another one is cut
+    Scenario: a group fails over while the network from the leading controller to a follower is cut
       Given a group under three controllers, with traffic
       When the network from the leading controller to a following controller is cut
       Then producers and consumers work
@@ -110,7 +110,7 @@ Feature: Network partitions
   Rule: Controllers and brokers that reach only some of the others lose no message
 
     @id:ring-partition
-    Scenario: controllers and brokers form a ring and reach only their neighbours
+    Scenario: traffic continues while controllers and brokers form a ring and reach only their neighbours
       Given a group under three controllers, with traffic
       When controllers and brokers form a ring and reach only their neighbours
       Then producers and consumers work
@@ -121,7 +121,7 @@ Feature: Network partitions
       And no acknowledged message is lost
 
     @id:bridge-partition
-    Scenario: one controller is the only link between two halves of the cluster
+    Scenario: traffic continues while one controller is the only link between two halves of the cluster
       Given a group under three controllers, with traffic
       When controllers and brokers form two halves with one controller between them
       Then producers and consumers work

@@ -51,7 +51,7 @@ Feature: Broker identity
       And no acknowledged message is lost
 
     @id:master-moves-unnoticed
-    Scenario: a master moves to another address before the controller notices its loss
+    Scenario: a master that moves to another address before the controller notices its loss accepts writes again
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 10000 |
       And the second replica starts later
@@ -77,7 +77,7 @@ Feature: Broker identity
   Rule: An operator can remove the ids of dead brokers, but not of running ones
 
     @id:old-id-removed
-    Scenario: an operator removes the old id of a slave that got a new one
+    Scenario: an operator can remove the old id of a slave that got a new one
       Given a group under one controller, with traffic
       And a slave restarts without its identity files
       And the slave has a new broker id, and its old one counts as dead

@@ -28,7 +28,7 @@ Feature: Broker id registration
       And no acknowledged message is lost
 
     @id:taken-id-requested
-    Scenario: a new broker requests a broker id that is already assigned
+    Scenario: a request for a broker id that is already assigned is refused
       Given a group under one controller, with traffic
       When a broker id that is already assigned is requested with another check code
       Then the request is refused with CONTROLLER_BROKER_ID_INVALID
@@ -39,7 +39,7 @@ Feature: Broker id registration
   Rule: A broker that repeats its request gets the same broker id
 
     @id:id-requested-twice
-    Scenario: a broker id is requested twice with the same check code
+    Scenario: a broker id that is requested twice with the same check code is assigned once
       Given a group under one controller, with traffic
       When a broker id is requested twice with the same check code
       Then the request gets the documented response code
@@ -49,7 +49,7 @@ Feature: Broker id registration
   Rule: A broker that is killed during registration wastes no broker id
 
     @id:killed-during-registration
-    Scenario Outline: a new broker is killed before <moment>
+    Scenario Outline: no broker id is wasted when a new broker is killed before <moment>
       Given the second replica starts later
       And 2 replicas under an embedded controller, with traffic
       When the new broker is killed before <moment>

@@ -10,7 +10,7 @@ Feature: Two implementations in one cluster
   Rule: Controllers of both implementations form one group, which survives the loss of any of them
 
     @id:mixed-controllers
-    Scenario Outline: a leading controller of the <leader> is killed
+    Scenario Outline: a group still fails over after a leading controller of the <leader> is killed
       Given a group under two controllers of the implementation under test and one of the second, with traffic
       And a controller of the <leader> leads the others
       When the leading controller is killed
@@ -49,7 +49,7 @@ Feature: Two implementations in one cluster
   Rule: Replicas of both implementations follow each other after failovers without a message
 
     @id:mixed-idle-failover
-    Scenario Outline: a slave of the <slave> and a master of the <master> change roles without a message
+    Scenario Outline: a slave of the <slave> and a master of the <master> keep working after failovers without a message
       Given a slave of the <slave> and a master of the <master>
       When each replica in turn is killed as master and comes back
       Then producers and consumers work

@@ -5,7 +5,7 @@ Feature: Two implementations in one DLedger group
   Rule: Brokers of both implementations lead, follow and take over
 
     @id:mixed-dledger-failover
-    Scenario: the master of a DLedger group of two implementations is killed
+    Scenario: a DLedger group of two implementations replaces its killed master
       Given a DLedger group of two brokers of the implementation under test and one of the second, with traffic
       When the master is killed
       Then another replica becomes master and accepts writes

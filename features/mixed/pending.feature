@@ -6,7 +6,7 @@ Feature: Pending messages in a group of two implementations
   Rule: A new master goes on with the pending messages of a master of another implementation
 
     @id:mixed-pending-messages
-    Scenario: a slave of the implementation under test goes on with pending messages of the second implementation
+    Scenario: a slave of the implementation under test takes over the pending messages of the second implementation
       Given brokers with the settings
         | allAckInSyncStateSet | true |
         | recallMessageEnable  | true |

@@ -7,7 +7,7 @@ Feature: Trouble with disk, clock and network
   Rule: A broker takes no messages while its disk is full
 
     @id:full-disk
-    Scenario: a master with a full disk refuses messages until there is room
+    Scenario: a master with a full disk refuses messages until space is freed
       Given a group under one controller, with traffic
       When the master has a full disk
       Then sends are refused with code 14 and "the broker's disk is full"
@@ -23,7 +23,7 @@ Feature: Trouble with disk, clock and network
   Rule: Messages are found by their keys after a crash
 
     @id:slave-with-many-files-elected @ending:succession
-    Scenario: a slave with several files in its log is killed, and then elected
+    Scenario: a slave with several log files finds messages by key after it is killed and then elected
       Given brokers with the settings
         | mappedFileSizeCommitLog | 1048576 |
       And a group under one controller, with traffic
@@ -47,7 +47,7 @@ Feature: Trouble with disk, clock and network
   Rule: A slave is in sync by what it has, however unevenly that comes
 
     @id:jittery-replication
-    Scenario: a slave stays in sync while packets of the master come late and unevenly
+    Scenario: a slave stays in sync despite network jitter at the master
       Given a group under one controller, with traffic
       When the master has network jitter
       Then it acknowledges sends unevenly
@@ -57,7 +57,7 @@ Feature: Trouble with disk, clock and network
   Rule: Nobody loses a role or a message because a clock is wrong
 
     @id:master-clock-jumps
-    Scenario: the clock of the master jumps ahead, and back
+    Scenario: no message is lost when the master's clock jumps ahead and back
       Given a group under one controller, with traffic
       When the master has a clock that jumps
       Then it stores messages ahead of time
@@ -67,7 +67,7 @@ Feature: Trouble with disk, clock and network
       And no acknowledged message is lost
 
     @id:leader-clock-jumps
-    Scenario: the clock of the leading controller jumps ahead, and back
+    Scenario: the group stays online when the leading controller's clock jumps ahead and back
       Given a group under three controllers, with traffic
       When the leading controller has a clock that jumps
       And the leading controller comes back
@@ -78,7 +78,7 @@ Feature: Trouble with disk, clock and network
   Rule: Servers work whatever the pieces in which a connection delivers its data
 
     @id:sliced-traffic @ending:killed @quick
-    Scenario: replication, requests to controllers and sends arrive in small pieces
+    Scenario: replication, requests to controllers and sends work when their data arrives in small pieces
       Given brokers with the settings
         | haMaxTimeSlaveNotCatchup        | 15000 |
         | haHousekeepingInterval          | 20000 |

@@ -8,7 +8,7 @@ Feature: Changes to running brokers
   Rule: A changed setting counts after a restart
 
     @id:live-setting-survives-restart @quick
-    Scenario: a slave restarts with a setting that an operator has changed
+    Scenario: a setting that an operator has changed survives the restart of a slave
       Given a group under one controller, with traffic
       When an operator sets fileReservedTime=96 on every broker
       And a slave restarts
@@ -18,7 +18,7 @@ Feature: Changes to running brokers
   Rule: Writes stop and go on as an operator says, and consumers get what is there
 
     @id:operator-stops-and-resumes
-    Scenario Outline: an operator <stops> and <goes on>
+    Scenario Outline: sends are refused when an operator <stops>, and resume when the operator <goes on>
       Given a group under one controller, with traffic
       When an operator <stops>
       Then sends end with refused
@@ -42,7 +42,7 @@ Feature: Changes to running brokers
   Rule: Producers hear that a broker takes no messages, and go to others
 
     @id:writes-forbidden @ending:planned @quick
-    Scenario: an operator forbids writes, and producers find no queue
+    Scenario: producers find no queue while an operator forbids writes
       Given a group under one controller, with traffic
       When an operator sets brokerPermission=4 on every broker
       Then every NameServer has no queue for producers
@@ -51,7 +51,7 @@ Feature: Changes to running brokers
       And no acknowledged message is lost
 
     @id:group-out-of-service @quick
-    Scenario: an operator takes the group out of service, and its brokers register again
+    Scenario: a group whose write permission was wiped stays unwritable when its brokers register again
       Given brokers with the settings
         | registerNameServerPeriod | 10000 |
       And a group under one controller, with traffic
@@ -62,7 +62,7 @@ Feature: Changes to running brokers
   Rule: Of two lines with the same key in a configuration file the last one counts
 
     @id:duplicate-key-in-file @ending:succession @quick
-    Scenario: an operator adds a line to files that have its key already
+    Scenario: the last line wins when a configuration file has the same key twice
       Given a group under one controller, with traffic
       When every replica restarts with diskMaxUsedSpaceRatio=90 added to its file
       Then every broker has diskMaxUsedSpaceRatio=90

@@ -19,7 +19,7 @@ Feature: POP consumers in a failover
         | is terminated | terminated |
 
     @id:pop-unacknowledged-redelivered @quick
-    Scenario: a message that was never acknowledged is given out again after a failover
+    Scenario: a message that was never acknowledged is redelivered after a failover
       Given brokers with the settings
         | allAckInSyncStateSet | true |
         | reviveQueueNum       | 1    |

@@ -4,7 +4,7 @@ Feature: Messages on which a consumer fails, in a failover
   Rule: A new master gives out again what a consumer has sent back
 
     @id:retries-failover
-    Scenario Outline: failed messages come again when the master <is lost>
+    Scenario Outline: failed messages are redelivered when the master <is lost>
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
       And a consumer that fails at times

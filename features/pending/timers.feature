@@ -5,7 +5,7 @@ Feature: Timer messages in a failover
   Rule: A new master delivers each timer message once, and none that was recalled
 
     @id:timers-failover
-    Scenario Outline: timer messages come on time when the master <is lost>
+    Scenario Outline: timer messages are delivered once and not early when the master <is lost>
       Given brokers with the settings
         | allAckInSyncStateSet | true |
         | recallMessageEnable  | true |
@@ -36,7 +36,7 @@ Feature: Timer messages in a failover
   Rule: A delay level beyond the last one counts as the last
 
     @id:delay-level-out-of-range @ending:planned @quick
-    Scenario: a message with delay level 2 waits as long as one with level 1 where there is no other
+    Scenario: a message with delay level 2 gets the delay of level 1 if that is the only level
       Given brokers with the settings
         | messageDelayLevel | 5s |
       And a group of 2 classic master/slave brokers with a new NameServer without a controller

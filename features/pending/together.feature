@@ -16,7 +16,7 @@ Feature: Everything that a broker holds back, at once
   Rule: What waits comes to its end, also when replicas confirm it late
 
     @id:pending-slave-hangs @quick
-    Scenario: a slave hangs and leaves the SyncStateSet
+    Scenario: pending messages are completed when a slave hangs and leaves the SyncStateSet
       When a slave is paused
       Then the slave leaves the SyncStateSet
       And every transaction ends once, as its producer decided
@@ -25,7 +25,7 @@ Feature: Everything that a broker holds back, at once
       And failed messages come again in time
 
     @id:pending-master-hangs
-    Scenario: the master hangs and another replica takes over
+    Scenario: pending messages are completed when the master hangs and another replica takes over
       When the master is paused
       Then another replica becomes master and accepts writes
       And every transaction ends once, as its producer decided
@@ -37,7 +37,7 @@ Feature: Everything that a broker holds back, at once
   Rule: A request that a client repeats after a failover does no harm
 
     @id:pending-repeated-requests @ending:killed
-    Scenario: clients repeat commits, rollbacks, recalls, acknowledgements and send-backs after each of two failovers
+    Scenario: repeating commits, rollbacks, recalls, acknowledgements and send-backs after two failovers does no harm
       When the master is killed
       And clients repeat their successful requests to the new master
       And the old master comes back as a slave

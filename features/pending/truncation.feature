@@ -6,7 +6,7 @@ Feature: Truncation of messages that a broker holds back
   Rule: A broker forgets the work whose records it has truncated
 
     @id:pending-after-truncation @ending:succession
-    Scenario Outline: a master that worked alone <returns> as a slave and is elected again
+    Scenario Outline: pending messages are completed once when an isolated master <returns> as a slave and is elected again
       Given brokers with the settings
         | recallMessageEnable | true |
       # With this setting, the second failover must not lose any message.

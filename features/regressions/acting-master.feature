@@ -9,7 +9,7 @@ Feature: A slave that acts as master forwards timer messages to another group
   Rule: An acting master forwards each due message once
 
     @id:acting-master-timers
-    Scenario: timer messages become due while their master is down
+    Scenario: timer messages that become due while their master is down are forwarded once to another group
       When the master is killed
       And these timer messages become overdue
       Then the master of the other group gets each of these timer messages once
@@ -18,7 +18,7 @@ Feature: A slave that acts as master forwards timer messages to another group
   Rule: An acting master keeps a due message until another group takes it
 
     @id:acting-master-timers-no-target
-    Scenario: timer messages become due while the masters of both groups are down
+    Scenario: timer messages that become due while both groups' masters are down are forwarded once the other returns
       When the master of the other group is killed
       And the master is killed
       And these timer messages become overdue

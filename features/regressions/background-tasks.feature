@@ -4,7 +4,7 @@ Feature: Background tasks of a broker that are delayed or fail
   Rule: The master forgets a replication connection that closes before it is listed
 
     @id:ha-port-probes
-    Scenario: probes of the HA port close before the master has listed them
+    Scenario: the master does not count HA connections that close before it has listed them
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 10000 |
       And the second replica starts later
@@ -19,7 +19,7 @@ Feature: Background tasks of a broker that are delayed or fail
   Rule: A slave has its topics at every moment of a copy
 
     @id:slave-topics-during-copy
-    Scenario: a slave is asked for its topics in the middle of a copy
+    Scenario: a slave keeps its topics in the middle of a copy
       Given a group under one controller
       And topics and consumer groups are created
       And every replica has these topics and consumer groups
@@ -34,7 +34,7 @@ Feature: Background tasks of a broker that are delayed or fail
   Rule: A broker goes on dispatching after an error
 
     @id:dispatcher-out-of-memory
-    Scenario: the dispatcher of the master runs out of memory for a moment
+    Scenario: traffic continues after the master's dispatcher briefly runs out of memory
       Given the second replica starts later
       And a group under one controller, with traffic
       When the master gets an exception before it dispatches a message for 100 ms
@@ -44,7 +44,7 @@ Feature: Background tasks of a broker that are delayed or fail
   Rule: A broker finds its controllers again after connection attempts have hung
 
     @id:controller-probes-hang
-    Scenario: a master's probes of its controller hang for two minutes and then fail
+    Scenario: a master finds its controller again after its probes have hung for two minutes and failed
       Given the second replica starts later
       And a group under one controller
       When the master is held before it probes a controller
@@ -61,7 +61,7 @@ Feature: Background tasks of a broker that are delayed or fail
   Rule: A broker keeps its controllers when a lookup of their name fails
 
     @id:controller-lookup-fails
-    Scenario: the master's periodic lookup of controllerAddr fails
+    Scenario: a master keeps its role when the periodic lookup of controllerAddr fails
       Given brokers with the settings
         | fetchControllerAddrByDnsLookup | true |
       And the second replica starts later
@@ -73,7 +73,7 @@ Feature: Background tasks of a broker that are delayed or fail
   Rule: One copy gives a slave every topic that has attributes
 
     @id:typed-topics-copied
-    Scenario: a slave copies topics with a message type once
+    Scenario: a slave has the topics with a message type after a single copy
       Given a group under one controller
       And topics with a message type and consumer groups are created
       When from now on a slave is delayed before it stores copied topics

@@ -4,7 +4,7 @@ Feature: What a broker recovers and sets up when it starts
   Rule: A restarted master does not reuse the queue offsets of its unconfirmed messages
 
     @id:unconfirmed-messages-at-restart
-    Scenario: a master with unconfirmed messages restarts as master of the same epoch
+    Scenario: a master with unconfirmed messages loses nothing acknowledged when it restarts in the same epoch
       # An election would reduce the SyncStateSet to the master, which confirms its whole log.
       Given controllers with scanInactiveMasterInterval=600000
       And a group under one controller, with traffic
@@ -22,7 +22,7 @@ Feature: What a broker recovers and sets up when it starts
   Rule: Recovery drops a message whose properties were not written
 
     @id:half-written-message
-    Scenario: a slave is killed before it has copied the properties of a message, and is elected later
+    Scenario: no message is lost when a slave is killed before it has copied a message's properties and is elected later
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
       And producers stop
@@ -39,7 +39,7 @@ Feature: What a broker recovers and sets up when it starts
   Rule: A slow start does not deliver delayed messages again
 
     @id:slow-store-load
-    Scenario: a master needs more than 10 s to load its store
+    Scenario: delayed messages are not redelivered when a master needs more than 10 s to load its store
       Given the second replica starts later
       And a group of 2 classic master/slave brokers with a new NameServer without a controller
       And the first delayed message of a level
@@ -54,7 +54,7 @@ Feature: What a broker recovers and sets up when it starts
   Rule: A broker that starts as a slave can use the transient store pool as master
 
     @id:store-pool-slave-promoted
-    Scenario: a broker with brokerRole=SLAVE and transientStorePoolEnable=true becomes master
+    Scenario: a broker with brokerRole=SLAVE and transientStorePoolEnable=true accepts writes as master
       Given brokers with the settings
         | brokerRole               | SLAVE |
         | transientStorePoolEnable | true  |
@@ -67,7 +67,7 @@ Feature: What a broker recovers and sets up when it starts
   Rule: The only member of a SyncStateSet is master again at a new address
 
     @id:lone-master-moves
-    Scenario: a master without slaves restarts at another address
+    Scenario: a master without slaves is master again after it restarts at another address
       # With a shorter timeout, the heartbeat of a broker without a role can expire between its requests for an election.
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 10000 |

@@ -4,7 +4,7 @@ Feature: Stores after a crash of the machine
   Rule: A broker starts although its last commit log file was created and not yet sized
 
     @id:empty-log-file
-    Scenario: a slave restarts with a commit log file of length 0
+    Scenario: a slave rejoins after it restarts with a commit log file of length 0
       Given a group under one controller, with traffic
       When a slave restarts with an empty file at the end of its commit log
       Then every replica is in the SyncStateSet
@@ -13,7 +13,7 @@ Feature: Stores after a crash of the machine
   Rule: A broker starts although the last file of a consume queue has no entry
 
     @id:empty-queue-file
-    Scenario: a slave restarts with a consume queue file without entries
+    Scenario: a slave rejoins after it restarts with a consume queue file without entries
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |
       And a group under one controller, with traffic
@@ -26,7 +26,7 @@ Feature: Stores after a crash of the machine
   Rule: A broker reads version counters beyond 32 bits
 
     @id:large-version-counter
-    Scenario: a master restarts with a large version counter in its topic table
+    Scenario: a master comes online with a version counter above 32 bits in its topic table
       Given a group under one controller, with traffic
       When the master restarts with a version counter of 3000000000 in its topic table
       Then the group is online
@@ -35,7 +35,7 @@ Feature: Stores after a crash of the machine
   Rule: With SYNC_FLUSH consumers get only flushed messages
 
     @id:power-loss-after-stall
-    Scenario: a master loses power after its disk has stalled
+    Scenario: a master that loses power after its disk has stalled still has every delivered message
       Given brokers with the settings
         | flushDiskType    | SYNC_FLUSH |
         | syncFlushTimeout | 500        |
@@ -59,7 +59,7 @@ Feature: Stores after a crash of the machine
   Rule: A master that cannot flush is replaced
 
     @id:flush-never-completes
-    Scenario: the flushes of a master with SYNC_FLUSH never complete
+    Scenario: a master with SYNC_FLUSH is replaced when its flushes never complete
       Given brokers with the settings
         | flushDiskType | SYNC_FLUSH |
       And a group under one controller, with traffic

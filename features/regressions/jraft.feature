@@ -5,7 +5,7 @@ Feature: Controllers that use jRaft
   Rule: jRaft controllers notice a broker that sends no heartbeats
 
     @id:jraft-paused-master
-    Scenario: a master under jRaft controllers is paused
+    Scenario: jRaft controllers replace a paused master
       Given a group under three jRaft controllers
       When the master is paused
       Then the second replica is elected
@@ -14,7 +14,7 @@ Feature: Controllers that use jRaft
   Rule: jRaft controllers make up for an election that did not take place
 
     @id:jraft-no-majority
-    Scenario: a master is killed while jRaft controllers have no majority
+    Scenario: a master killed while jRaft controllers have no majority is replaced when they are back
       Given a group under three jRaft controllers
       When every following controller and the master are killed together
       And the controllers have no leader

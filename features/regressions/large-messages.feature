@@ -4,7 +4,7 @@ Feature: Messages that do not fit into a commit log file
   Rule: A message that cannot be stored is not acknowledged
 
     @id:oversized-message
-    Scenario: a producer sends a message that is larger than a commit log file
+    Scenario: a message that is larger than a commit log file is refused
       Given brokers with the settings
         | mappedFileSizeCommitLog | 262144 |
       And a group under one controller, with traffic

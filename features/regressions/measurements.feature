@@ -4,7 +4,7 @@ Feature: Metrics, threads and latency of a healthy group
   Rule: The controller's metrics count every active broker
 
     @id:active-broker-metric
-    Scenario: the metrics of a controller with two replicas are read
+    Scenario: the metrics of a controller count both running replicas
       Given a single controller that exports metrics
       And a group under one controller
       Then the controller counts every running replica in its metrics
@@ -13,7 +13,7 @@ Feature: Metrics, threads and latency of a healthy group
   Rule: A closed HA connection leaves no thread
 
     @id:ha-connection-threads
-    Scenario: many connections to the HA port are opened and closed
+    Scenario: connections to the HA port leave no threads behind when they close
       Given 2 replicas under an embedded controller
       Then the master keeps no threads for closed HA connections
 
@@ -21,7 +21,7 @@ Feature: Metrics, threads and latency of a healthy group
   Rule: A send is acknowledged as soon as the last slave has the message
 
     @id:slow-third-replica
-    Scenario: one of two slaves acknowledges later than the other
+    Scenario: sends are acknowledged within a second when one of two slaves responds later than the other
       Given brokers that wait for every in-sync replica
       And 3 replicas under an embedded controller
       When a slave has a slow network

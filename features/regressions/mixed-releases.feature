@@ -5,7 +5,7 @@ Feature: Replicas on different releases
   Rule: An upgraded slave copies topics from a master that is not upgraded yet
 
     @id:topics-on-upgraded-slave
-    Scenario: topics are created while only the slave is upgraded
+    Scenario: an upgraded slave copies new topics from a master that is not upgraded
       Given servers that begin on "apache:5.3.3"
       And a group under one controller, with traffic
       When a slave is upgraded

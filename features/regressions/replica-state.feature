@@ -4,7 +4,7 @@ Feature: What a slave needs in order to take over
   Rule: A slave that an operator promotes continues its queues
 
     @id:fixed-slave-promoted
-    Scenario: a running slave with fixed roles is made master by updateBrokerConfig
+    Scenario: a fixed-role slave that is made master by updateBrokerConfig continues its queues
       Given a group of 2 classic master/slave brokers with a new NameServer without a controller
       And the group is online
       And a queue whose messages the slave has copied
@@ -17,7 +17,7 @@ Feature: What a slave needs in order to take over
   Rule: Slaves copy the offsets of light message queues
 
     @id:light-queue-offset
-    Scenario: an offset of a light message queue is committed on the master
+    Scenario: a slave copies the committed offset of a light message queue
       Given brokers with the settings
         | enableLmq           | true |
         | enableMultiDispatch | true |
@@ -29,7 +29,7 @@ Feature: What a slave needs in order to take over
   Rule: A former master that unregisters removes only itself from the routes
 
     @id:replaced-master-terminated
-    Scenario: a replaced master that missed the election is terminated
+    Scenario: the new master stays listed when a replaced master that missed the election is terminated
       Given brokers with the settings
         | registerNameServerPeriod | 60000 |
       And 2 replicas under an embedded controller

@@ -5,7 +5,7 @@ Feature: Brokers that keep their tables in RocksDB
   Rule: A slave stores the topics and consumer groups that it copies
 
     @id:rocksdb-slave-restarts
-    Scenario: a slave with RocksDB becomes master and restarts
+    Scenario: a slave with RocksDB keeps its topics and consumer groups when it becomes master and restarts
       Given a group with RocksDB stores
       And topics and consumer groups are created
       And every slave has these topics and consumer groups
@@ -18,7 +18,7 @@ Feature: Brokers that keep their tables in RocksDB
   Rule: A slave copies every page of the topic table
 
     @id:rocksdb-many-topics
-    Scenario: a master with RocksDB gets more than 2,000 topics
+    Scenario: a slave with RocksDB copies more than 2,000 topics
       Given a group with RocksDB stores
       When 2100 topics are created
       Then the slave has all of those topics

@@ -4,7 +4,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   Rule: A master waits for a slave from the moment it asks to add it to the SyncStateSet
 
     @id:killed-before-set-grows
-    Scenario: the master is killed before it applies a larger SyncStateSet
+    Scenario: no message is lost when the master is killed before it applies a larger SyncStateSet
       Given brokers with the settings
         | allAckInSyncStateSet | true |
         | slaveTimeout         | 500  |
@@ -26,7 +26,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   Rule: A master removes both slaves whose connections close during one change
 
     @id:second-slave-lost-during-shrink
-    Scenario: a second slave is lost before the master applies the removal of the first
+    Scenario: both slaves leave the SyncStateSet when the second is lost during the removal of the first
       # The periodic check would remove the second slave, too.
       Given brokers with the settings
         | allAckInSyncStateSet     | true   |
@@ -45,7 +45,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   Rule: The periodic check removes a slave whose loss the controllers did not hear of
 
     @id:slave-killed-without-controller
-    Scenario: a slave is killed while the controller is down
+    Scenario: a slave that is killed while the controller is down leaves the SyncStateSet afterwards
       # An election would remove the slave, too.
       Given controllers with scanInactiveMasterInterval=600000
       And brokers with the settings
@@ -63,7 +63,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
   Rule: A master delivers nothing that a disconnected member of the SyncStateSet lacks
 
     @id:member-killed-while-master-cut-off
-    Scenario: a member of the SyncStateSet is killed while its master cannot reach the controllers
+    Scenario: a master that cannot reach the controllers delivers nothing that a killed in-sync slave lacks
       Given brokers with the settings
         | allAckInSyncStateSet            | true   |
         | slaveTimeout                    | 500    |

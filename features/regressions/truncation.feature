@@ -4,7 +4,7 @@ Feature: Crashes while a replica truncates its log
   Rule: Truncated messages do not come back after a crash before the first copied bytes
 
     @id:killed-between-truncation-and-copy
-    Scenario: an old master is killed between truncating its log and copying, and is elected later
+    Scenario: no message is lost when an old master is killed between truncating and copying, and is elected later
       Given brokers with the settings
         | allAckInSyncStateSet     | true  |
         | slaveTimeout             | 500   |
@@ -33,7 +33,7 @@ Feature: Crashes while a replica truncates its log
   Rule: A master that is replaced while it runs truncates its unconfirmed messages without delay
 
     @id:slow-master-replaced
-    Scenario: a master with a slow network is replaced by an operator and catches up
+    Scenario: a master with a slow network catches up after an operator replaces it
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
       And every replica has the topic of the producers

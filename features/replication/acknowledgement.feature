@@ -43,7 +43,7 @@ Feature: Acknowledgement of sends
   Rule: Sends succeed as long as minInSyncReplicas are left
 
     @id:min-in-sync-of-three
-    Scenario Outline: <lost> of 3 replicas killed, minInSyncReplicas=2
+    Scenario Outline: minInSyncReplicas=2 decides whether sends succeed after the loss of <lost> of 3 replicas
       Given brokers with the settings
         | minInSyncReplicas    | 2    |
         | allAckInSyncStateSet | true |

@@ -21,7 +21,7 @@ Feature: Replication of topic and consumer-group configuration
   Rule: Acknowledged messages of a new topic have a route after a failover
 
     @id:new-topics-after-failover
-    Scenario: the master is killed right after topics were created
+    Scenario: messages of new topics survive when the master is killed right after the topics were created
       Given a group under one controller, with traffic
       When topics are created and get a message each
       And the master is killed

@@ -5,7 +5,7 @@ Feature: DLedger groups of old brokers
   Rule: A DLedger group of three brokers works with two of them
 
     @id:dledger-failover
-    Scenario: the master of a three-broker DLedger group is killed
+    Scenario: a three-broker DLedger group replaces its killed master
       Given three old brokers in a DLedger group, with traffic
       When the master is killed
       Then another replica becomes master and accepts writes
@@ -14,7 +14,7 @@ Feature: DLedger groups of old brokers
       And no acknowledged message is lost
 
     @id:dledger-no-majority
-    Scenario: two brokers of a three-broker DLedger group are killed
+    Scenario: a three-broker DLedger group acknowledges nothing while two brokers are down
       Given three old brokers in a DLedger group, with traffic
       When 2 slaves are killed
       Then no send is acknowledged
@@ -23,7 +23,7 @@ Feature: DLedger groups of old brokers
       And no acknowledged message is lost
 
     @id:dledger-lone-restart
-    Scenario: a master that restarts alone keeps back what no other broker has
+    Scenario: a DLedger master that restarts alone does not deliver messages that no other broker has
       Given three old brokers in a DLedger group, with traffic
       When 2 slaves are killed
       Then no send is acknowledged

@@ -5,7 +5,7 @@ Feature: Master epochs and logs after a failover
   Rule: Each new master has a larger epoch that starts at its log end, and all replicas store the same list
 
     @id:five-failovers
-    Scenario: the master changes 5 times under traffic
+    Scenario: each new master starts a larger epoch when the master changes 5 times under traffic
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
       When the master changes 5 times under traffic
@@ -14,7 +14,7 @@ Feature: Master epochs and logs after a failover
       And no acknowledged message is lost
 
     @id:two-idle-failovers
-    Scenario: the master changes twice without a message
+    Scenario: replicas have the same epochs and log after two master changes without a message
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
       And producers stop
@@ -27,7 +27,7 @@ Feature: Master epochs and logs after a failover
   Rule: A replaced master truncates its log to match the new master
 
     @id:old-master-truncates @quick
-    Scenario: an old master returns with a longer log than the new one
+    Scenario: an old master that returns with a longer log truncates it to match the new master
       Given brokers with the settings
         | allAckInSyncStateSet | true |
         | slaveTimeout         | 500  |
@@ -47,7 +47,7 @@ Feature: Master epochs and logs after a failover
   Rule: No half-written message is served after a failover
 
     @id:killed-mid-write @quick
-    Scenario: the master is killed while it writes a message
+    Scenario: no half-written message remains when the master is killed during a write
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
       And producers that send large messages as fast as they can
@@ -78,7 +78,7 @@ Feature: Master epochs and logs after a failover
       Then the slave has an epoch list that begins as before
 
     @id:epochs-survive-restart
-    Scenario: every broker restarts and keeps its epoch list
+    Scenario: every broker keeps its epoch list through a restart
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
       And the master changes 2 times under traffic
@@ -97,7 +97,7 @@ Feature: Master epochs and logs after a failover
   Rule: With allAckInSyncStateSet and without unclean election no acknowledged message is lost
 
     @id:three-masters-killed @ending:planned
-    Scenario: three masters are killed one after the other
+    Scenario: no message is lost when three masters are killed one after the other
       Given brokers that wait for every in-sync replica
       And 3 replicas under an embedded controller, with traffic
       When 3 masters are killed one after the other, and each comes back
@@ -105,7 +105,7 @@ Feature: Master epochs and logs after a failover
       And no acknowledged message is lost
 
     @id:master-returns-while-sends-wait
-    Scenario: a master is replaced while sends wait, and is master again before they time out
+    Scenario: no message is lost when a master is replaced while sends wait and is elected again before they time out
       Given brokers with the settings
         | allAckInSyncStateSet     | true  |
         | haMaxTimeSlaveNotCatchup | 60000 |
@@ -121,7 +121,7 @@ Feature: Master epochs and logs after a failover
   Rule: The transient store pool works in controller mode
 
     @id:store-pool-failover
-    Scenario: a master with transientStorePoolEnable=true is killed and replaced
+    Scenario: a killed master with transientStorePoolEnable=true is replaced without message loss
       Given brokers with the settings
         | allAckInSyncStateSet     | true |
         | transientStorePoolEnable | true |
@@ -134,7 +134,7 @@ Feature: Master epochs and logs after a failover
   Rule: Replication goes on when the same master gets a new epoch
 
     @id:master-reelected
-    Scenario: the controllers lose their connection to the master and elect it again
+    Scenario: replication continues when the controllers lose their connection to the master and elect it again
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic
       When the network from the master to the controllers is cut
@@ -149,7 +149,7 @@ Feature: Master epochs and logs after a failover
   Rule: Messages that a replaced master truncated do not come back
 
     @id:killed-after-truncation
-    Scenario: an old master is killed right after it truncated its log
+    Scenario: replicas have the same log after an old master is killed right after truncating its log
       Given brokers with the settings
         | allAckInSyncStateSet | true |
         | slaveTimeout         | 500  |
@@ -175,7 +175,7 @@ Feature: Master epochs and logs after a failover
   Rule: Replicas have the same log again when a master goes on in its epoch without what it had not flushed
 
     @id:master-and-controller-lose-power @quick
-    Scenario: the master and the controller lose power together
+    Scenario: replicas have the same log after the master and the controller lose power together
       Given brokers that wait for every in-sync replica
       And 2 replicas under an embedded controller, with traffic
       When the master and the leading controller lose power together
@@ -192,7 +192,7 @@ Feature: Master epochs and logs after a failover
   Rule: With allAckInSyncStateSet and SYNC_FLUSH a power loss takes no acknowledged message
 
     @id:both-replicas-lose-power
-    Scenario: the master and then its slave lose power, flushDiskType=SYNC_FLUSH
+    Scenario: no message is lost when the master and then its slave lose power, flushDiskType=SYNC_FLUSH
       Given brokers with the settings
         | allAckInSyncStateSet | true       |
         | flushDiskType        | SYNC_FLUSH |
@@ -215,7 +215,7 @@ Feature: Master epochs and logs after a failover
   Rule: A restarted master waits for members of the SyncStateSet that have not come back
 
     @id:killed-twice-without-slave
-    Scenario: all servers are killed, and the master is killed again before its slave is back
+    Scenario: no message is lost when all servers are killed and the master is killed again before its slave is back
       Given brokers with the settings
         | allAckInSyncStateSet            | true  |
         | slaveTimeout                    | 500   |

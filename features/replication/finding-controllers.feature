@@ -39,7 +39,7 @@ Feature: How brokers find the controllers
   Rule: Every controller in controllerAddr gets the heartbeats, not only the leader
 
     @id:next-leader-knows-replicas
-    Scenario: the leading controller is killed and the next one knows every replica at once
+    Scenario: the next leading controller knows every replica at once when the leader is killed
       Given brokers that wait for every in-sync replica
       And brokers with the settings
         | syncControllerMetadataPeriod | 60000 |
@@ -52,7 +52,7 @@ Feature: How brokers find the controllers
   Rule: Brokers know every controller in controllerAddr and follow a new leader
 
     @id:leader-killed @quick
-    Scenario: the leader of three controllers is killed
+    Scenario: brokers follow the new leader when the leader of three controllers is killed
       Given brokers that wait for every in-sync replica
       And a group under three controllers, with traffic
       When the leading controller is killed

@@ -26,7 +26,7 @@ Feature: Classic master/slave replication
   Rule: An old SYNC_MASTER reports that its slave is missing
 
     @id:old-sync-master-loses-slave @ending:killed @quick
-    Scenario: the slave of an old SYNC_MASTER is killed
+    Scenario: sends end with SLAVE_NOT_AVAILABLE when the slave of an old SYNC_MASTER is killed
       Given a SYNC_MASTER with a slave, old brokers, with traffic
       When a slave is killed
       Then sends end with SLAVE_NOT_AVAILABLE
@@ -36,7 +36,7 @@ Feature: Classic master/slave replication
   Rule: A new SYNC_MASTER waits for inSyncReplicas, an ASYNC_MASTER for no slave
 
     @id:fixed-master-loses-slave
-    Scenario Outline: the slave of a new <role> is killed, inSyncReplicas=<count>
+    Scenario Outline: sends end with <outcome> when the slave of a new <role> is killed, inSyncReplicas=<count>
       Given brokers with the settings
         | inSyncReplicas | <count> |
         | slaveTimeout   | 500     |
@@ -77,7 +77,7 @@ Feature: Classic master/slave replication
   Rule: With enableSlaveActingMaster, enableAutoInSyncReplicas lowers inSyncReplicas down to minInSyncReplicas
 
     @id:fixed-auto-in-sync
-    Scenario Outline: a slave is killed, enableAutoInSyncReplicas=<auto> and minInSyncReplicas=<least>
+    Scenario Outline: enableAutoInSyncReplicas=<auto> and minInSyncReplicas=<least> decide whether sends succeed without the slave
       Given brokers with the settings
         | enableSlaveActingMaster  | true    |
         | inSyncReplicas           | 2       |
@@ -98,7 +98,7 @@ Feature: Classic master/slave replication
   Rule: With enableSlaveActingMaster, haMaxGapNotInSync decides which slaves count
 
     @id:fixed-max-gap
-    Scenario Outline: a slave is paused, haMaxGapNotInSync=<gap>
+    Scenario Outline: sends end with <outcome> when a slave is paused, haMaxGapNotInSync=<gap>
       Given brokers with the settings
         | enableSlaveActingMaster  | true  |
         | inSyncReplicas           | 2     |
@@ -120,7 +120,7 @@ Feature: Classic master/slave replication
   Rule: With enableSlaveActingMaster and supportActingMaster a slave stands in for an absent master
 
     @id:fixed-read-from-slave @quick
-    Scenario: consumers find a slave in the place of a killed master
+    Scenario: a slave acts as master for consumers while its master is down
       Given brokers with the settings
         | enableSlaveActingMaster | true |
       And the first NameServer with supportActingMaster=true

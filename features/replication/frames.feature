@@ -8,7 +8,7 @@ Feature: The HA replication protocol
   Rule: A slave introduces itself, and the master answers with its log end, its epoch and its epoch list
 
     @id:learner-handshake
-    Scenario: a learner introduces itself to the master
+    Scenario: the master answers a learner's handshake with its log end, epoch and epoch list
       Given 2 replicas under an embedded controller, with traffic
       And the master changes 2 times under traffic
       When a learner introduces itself with the documented handshake
@@ -20,7 +20,7 @@ Feature: The HA replication protocol
   Rule: Each frame of the log belongs to one epoch and names its offset, epoch, epoch start and confirm offset
 
     @id:learner-copies-epochs
-    Scenario: a learner copies a log with several epochs
+    Scenario: a learner gets a log with several epochs in frames that each belong to one epoch
       Given 2 replicas under an embedded controller, with traffic
       And the master changes 3 times under traffic
       When a learner copies the log in the documented frames
@@ -34,7 +34,7 @@ Feature: The HA replication protocol
   Rule: A slave acknowledges the end of its log
 
     @id:learner-acknowledges
-    Scenario: a learner acknowledges the log that it copied
+    Scenario: the master lists a learner with the log end that it acknowledged
       Given 2 replicas under an embedded controller, with traffic
       When a learner copies the log in the documented frames
       Then the master lists the learner with that log end

@@ -18,7 +18,7 @@ Feature: Replication of consumer offsets
   Rule: A consumer group that an operator set back stays there after a failover
 
     @id:offset-reset-survives-failover
-    Scenario: a consumer group is set back before the master is killed
+    Scenario: a consumer offset that an operator has set back survives a failover
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
       When an operator sets a consumer group back

@@ -4,7 +4,7 @@ Feature: Replication to an empty slave
   Rule: With syncFromLastFile an empty slave starts at the last file of the master's log, otherwise at the first
 
     @id:sync-from-last-file
-    Scenario Outline: an empty slave joins, syncFromLastFile=<setting>
+    Scenario Outline: an empty slave starts copying at the master's <file> file, syncFromLastFile=<setting>
       Given brokers with the settings
         | syncFromLastFile        | <setting> |
         | mappedFileSizeCommitLog | 1048576   |

@@ -37,7 +37,7 @@ Feature: Learners (asyncLearner)
       And no acknowledged message is lost
 
     @id:learner-registers-first
-    Scenario: a learner is the first broker to register in a new group
+    Scenario: a learner that registers first in a new group does not become master
       Given the second replica with asyncLearner=true
       And the first replica starts later
       When a group of 2 controller-mode brokers with a new NameServer with an embedded controller

@@ -5,7 +5,7 @@ Feature: Deletion of old messages
   Rule: A master keeps what a connected slave still has to copy
 
     @id:old-messages-deleted
-    Scenario: the master deletes old messages while a slave is paused
+    Scenario: the master does not delete old messages that a paused slave still has to copy
       Given brokers with the settings
         | mappedFileSizeCommitLog | 1048576 |
         | fileReservedTime        | 0       |

@@ -55,7 +55,7 @@ Feature: Members of the SyncStateSet
       And no acknowledged message is lost
 
     @id:slaves-catch-up-without-controller
-    Scenario: two slaves catch up while no controller answers their master
+    Scenario: two slaves that catch up while the controller is paused join the SyncStateSet when it resumes
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 60000 |
       And 3 replicas under an embedded controller, with traffic
@@ -85,7 +85,7 @@ Feature: Members of the SyncStateSet
   Rule: A slave is removed for the time it is behind, not for the distance in the log
 
     @id:slave-gap
-    Scenario Outline: a slave falls behind and catches up in time, haMaxGapNotInSync=<gap>
+    Scenario Outline: a slave that falls behind and catches up in time stays in sync, haMaxGapNotInSync=<gap>
       Given brokers with the settings
         | haMaxGapNotInSync        | <gap> |
         | haMaxTimeSlaveNotCatchup | 8000  |
@@ -108,7 +108,7 @@ Feature: Members of the SyncStateSet
   Rule: A short pause removes a slave with a low haMaxTimeSlaveNotCatchup, but not with a high one
 
     @id:slave-pause-limit
-    Scenario Outline: a slave is paused for 1.5 s, haMaxTimeSlaveNotCatchup=<limit>
+    Scenario Outline: haMaxTimeSlaveNotCatchup=<limit> decides whether a slave that is paused for 1.5 s leaves the SyncStateSet
       Given brokers with the settings
         | haMaxTimeSlaveNotCatchup | <limit> |
         | checkSyncStateSetPeriod  | 200     |
@@ -138,7 +138,7 @@ Feature: Members of the SyncStateSet
   Rule: The master goes on checking the SyncStateSet after the controller has changed it
 
     @id:set-changed-behind-master
-    Scenario: a slave is removed from the SyncStateSet without the master's knowledge
+    Scenario: a slave that is removed from the SyncStateSet without the master's knowledge is added again
       Given a group under one controller, with traffic
       When the master requests a smaller SyncStateSet from the leading controller
       Then the request gets the documented response code
@@ -152,7 +152,7 @@ Feature: Members of the SyncStateSet
   Rule: No message is lost when the SyncStateSet grew and the master did not hear of it
 
     @id:set-growth-response-lost @ending:succession
-    Scenario: the answer to a larger SyncStateSet is lost and the master is killed
+    Scenario: no message is lost when the master misses the response to a larger SyncStateSet and is killed
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
       And a slave is killed
@@ -169,7 +169,7 @@ Feature: Members of the SyncStateSet
   Rule: The master forgets clients that open its HA port and leave
 
     @id:ha-connections-without-handshake
-    Scenario: 50 connections to the HA port open and close without a handshake
+    Scenario: the master forgets 50 HA connections that open and close without a handshake
       Given 2 replicas under an embedded controller, with traffic
       When 50 connections to the master's HA port open and close without a handshake
       Then the master counts only the connections of its slaves

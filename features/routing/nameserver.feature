@@ -20,7 +20,7 @@ Feature: NameServers with and without controllers
   Rule: NameServers return routes without a majority of their embedded controllers
 
     @id:routes-from-last-namesrv
-    Scenario: two of three NameServers with embedded controllers are killed and the third returns routes
+    Scenario: the third NameServer returns routes while two of three with embedded controllers are down
       Given a group of 2 controller-mode brokers with three new NameServers with embedded controllers
       And producers and consumers work
       When 2 controllers are killed
@@ -44,7 +44,7 @@ Feature: NameServers with and without controllers
   Rule: A NameServer stores no routes: brokers register again
 
     @id:namesrvs-lose-data
-    Scenario: NameServers with and without an embedded controller restart without their data
+    Scenario: NameServers with and without an embedded controller return the same routes after a restart without data
       Given a group of 2 controller-mode brokers with a new NameServer with an embedded controller and one without
       And producers and consumers work
       When every NameServer restarts without its data

@@ -6,7 +6,7 @@ Feature: Upgrade of controller mode from 5.0.0 or 5.1.0 to 5.1.1 or later
   Rule: Controllers start without data while brokers work; then each group is upgraded, the old master first
 
     @id:upgrade-5.1.0-slave-behind
-    Scenario: upgrade from 5.1.0 with a slave that is behind
+    Scenario: an upgrade from 5.1.0 with a slave that is behind keeps every message
       Given brokers that wait for every in-sync replica
       And a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas on Apache 5.1.0, with traffic, before the upgrade plan "controller-mode-from-5.1.0"
       When the plan is run
@@ -14,7 +14,7 @@ Feature: Upgrade of controller mode from 5.0.0 or 5.1.0 to 5.1.1 or later
       And every acknowledged message is stored and was delivered
 
     @id:upgrade-5.1.0
-    Scenario: upgrade from 5.1.0 with slaves fully caught up
+    Scenario: an upgrade from 5.1.0 with slaves fully caught up keeps every message
       Given brokers that wait for every in-sync replica
       And a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas on Apache 5.1.0, with traffic, before the upgrade plan "controller-mode-from-5.1.0-aligned"
       When the plan is run
@@ -26,7 +26,7 @@ Feature: Upgrade of controller mode from 5.0.0 or 5.1.0 to 5.1.1 or later
   Rule: Messages that only the old master has are lost when a slave is upgraded first
 
     @id:upgrade-5.1.0-slave-first
-    Scenario: upgrade from 5.1.0 with a slave first loses the messages it lacks
+    Scenario: an upgrade from 5.1.0 that starts a slave first loses the messages that the slave lacks
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas on Apache 5.1.0, with traffic, before the upgrade plan "controller-mode-from-5.1.0-roles-changed" with its harmful steps
       When the plan is run, with messages that only the old master has
       Then every step of the plan succeeds
@@ -36,7 +36,7 @@ Feature: Upgrade of controller mode from 5.0.0 or 5.1.0 to 5.1.1 or later
   Rule: A controller of 5.1.x keeps its data when 5.2 or later is given its old folder
 
     @id:upgrade-5.1.4-controller
-    Scenario: upgrade of a 5.1.4 controller with its old folder
+    Scenario: an upgrade of a 5.1.4 controller that keeps its old folder loses no message
       Given brokers that wait for every in-sync replica
       And a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas on Apache 5.1.4, with traffic, before the upgrade plan "controllers-past-5.2"
       When the plan is run

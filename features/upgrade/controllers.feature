@@ -24,7 +24,7 @@ Feature: Moving and adding controllers
   Rule: One controller becomes three that keep its data
 
     @id:one-to-three-controllers
-    Scenario: one controller is extended to three
+    Scenario: extending one controller to three keeps every message
       Given a cluster of 1 NameServer, 3 controllers, 1 group of 2 replicas, with traffic, before the upgrade plan "controllers-one-to-three"
       When the plan is run
       Then every step of the plan succeeds

@@ -9,7 +9,7 @@ Feature: Upgrade from DLedger to controller mode
   Rule: DLedger groups can be upgraded and stay what they are
 
     @id:dledger-rolling-upgrade
-    Scenario: a DLedger group is upgraded replica by replica
+    Scenario: upgrading a DLedger group replica by replica keeps every message
       Given a cluster of 1 NameServer, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-one-by-one"
       When the plan is run
       Then every step of the plan succeeds
@@ -29,7 +29,7 @@ Feature: Upgrade from DLedger to controller mode
   Rule: A drained DLedger group starts empty and keeps its topics and consumer groups
 
     @id:dledger-emptied
-    Scenario: a DLedger group is emptied while another group takes the traffic
+    Scenario: emptying a DLedger group while another group takes the traffic loses no message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 3 replicas, with traffic, before the upgrade plan "dledger-emptied"
       When the plan is run
       Then every step of the plan succeeds
@@ -39,7 +39,7 @@ Feature: Upgrade from DLedger to controller mode
   Rule: A new group replaces a drained DLedger group
 
     @id:dledger-beside
-    Scenario: a new group is added beside a DLedger group, which is drained and removed
+    Scenario: replacing a drained DLedger group with a new group loses no message
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-beside"
       When the plan is run
       Then every step of the plan succeeds
@@ -55,7 +55,7 @@ Feature: Upgrade from DLedger to controller mode
       Then the rehearsal stops before the step that would lose data
 
     @id:dledger-in-place-forced
-    Scenario: a DLedger store is opened in place although the plan forbids it
+    Scenario: a broker in controller mode does not start on a DLedger store that is opened in place
       Given a cluster of 1 NameServer, 1 controller, 1 group of 3 replicas, with traffic, before the upgrade plan "dledger-in-place" with its harmful steps
       When the plan is run
       Then every step of the plan succeeds

@@ -7,7 +7,7 @@ Feature: Upgrade of clusters that are in controller mode
   Rule: NameServers, controllers, slaves and masters are upgraded one after another, and another replica replaces each master
 
     @id:upgrade-controller-mode
-    Scenario: a group under three controllers is upgraded
+    Scenario: upgrading a group under three controllers keeps every message
       Given a cluster of 2 NameServers, 3 controllers, 1 group of 2 replicas, with traffic, before the upgrade plan "elected-roles"
       When the plan is run
       Then every step of the plan succeeds

@@ -8,7 +8,7 @@ Feature: Upgrade from classic master/slave to controller mode
   Rule: Replicas that stopped with equal logs enter controller mode with all their messages
 
     @id:upgrade-two-groups @quick
-    Scenario: two master/slave groups are upgraded one after the other
+    Scenario: upgrading two master/slave groups one after the other keeps every message
       Given a cluster of 1 NameServer, 1 controller, 2 groups of 2 replicas, with traffic, before the upgrade plan "master-slave-aligned"
       When the plan is run
       Then every step of the plan succeeds
@@ -16,7 +16,7 @@ Feature: Upgrade from classic master/slave to controller mode
       And every acknowledged message is stored and was delivered
 
     @id:upgrade-copies-log
-    Scenario: a slave gets a copy of the stopped master's log
+    Scenario: an upgrade that copies the stopped master's log to the slave keeps every message
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-by-copy"
       When the plan is run
       Then every step of the plan succeeds
@@ -38,7 +38,7 @@ Feature: Upgrade from classic master/slave to controller mode
   Rule: With unequal logs the old master must start first, or messages that only it has are lost
 
     @id:upgrade-master-first
-    Scenario: the old master starts first and no message is lost
+    Scenario: no message is lost when the old master starts first after an upgrade
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-master-first"
       When the plan is run
       Then every step of the plan succeeds
@@ -52,7 +52,7 @@ Feature: Upgrade from classic master/slave to controller mode
       Then the rehearsal stops before the step that would lose data
 
     @id:upgrade-slave-first-forced
-    Scenario: a slave that lacks messages starts first and they are lost
+    Scenario: messages that a slave lacks are lost when it starts first after an upgrade
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-slave-first" with its harmful steps
       When the plan is run, with messages that only the old master has
       Then every step of the plan succeeds

@@ -4,7 +4,7 @@ Feature: Upgrade of NameServers
   Rule: NameServers are replaced one after the other, without an interruption for clients
 
     @id:upgrade-namesrvs
-    Scenario: two NameServers are replaced under load
+    Scenario: two NameServers are replaced under load without message loss
       Given a cluster of 2 NameServers, 2 groups of 2 replicas, with traffic, before the upgrade plan "nameservers-one-by-one"
       When the plan is run
       Then every step of the plan succeeds

@@ -8,7 +8,7 @@ Feature: Rollback of upgrades
   Rule: A group in controller mode goes back to classic master/slave with all its messages
 
     @id:rollback-after-step
-    Scenario Outline: rollback after step <step>, when <state>
+    Scenario Outline: a rollback after step <step>, when <state>, restores the cluster
       Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-aligned"
       When the plan is run up to step <step>
       And the plan is rolled back
@@ -26,7 +26,7 @@ Feature: Rollback of upgrades
   Rule: Other plans without a point of no return can be rolled back after their last step
 
     @id:rollback-of-plan
-    Scenario Outline: rollback of the plan <plan>
+    Scenario Outline: a rollback of the plan <plan> restores the cluster
       Given a cluster of <site>, with traffic, before the upgrade plan "<plan>"
       When the plan is run
       And the plan is rolled back
