@@ -6,10 +6,10 @@ Feature: Truncation of messages that a broker holds back
   Rule: A broker forgets the work whose records it has truncated
 
     @id:pending-after-truncation @ending:succession
-    Scenario Outline: a master that worked alone <returns> as a slave and is elected again
+    Scenario Outline: pending messages are completed once when an isolated master <returns> as a slave and is elected again
       Given brokers with the settings
         | recallMessageEnable | true |
-      # So the second failover may lose nothing.
+      # With this setting, the second failover must not lose any message.
       And the second replica with allAckInSyncStateSet=true
       And 2 replicas under an embedded controller, with traffic
       And delayed messages of two levels
