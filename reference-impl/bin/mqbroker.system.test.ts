@@ -17,7 +17,7 @@ import { BrokerProcess, configFile } from './broker-process.fixture.ts';
 const killAfterAnswers = 400;
 const sends = 5000;
 
-/** Sends until the broker is killed, which happens in the middle of it; returns body by offset msgId. */
+/** Sends messages and calls `kill` midway. Returns the acknowledged bodies, keyed by offset msgId. */
 async function sendUntilKilled(
   client: RemotingClient,
   address: string,
@@ -39,11 +39,11 @@ async function sendUntilKilled(
         acknowledged.set(answer.extFields!.msgId!, body);
         if (acknowledged.size === killAfterAnswers) kill();
       },
-      // The answer that never came: nobody promised that message.
+      // A send without a response was not acknowledged, so its message may be lost.
       () => {},
     );
     finished.push(answered);
-    // Let the broker write in many turns, not in one.
+    // Yield, so that the broker writes many small batches instead of one.
     if (i % 20 === 0) await new Promise((resolve) => setImmediate(resolve));
   }
   await Promise.all(finished);
@@ -55,7 +55,7 @@ for (const [release, flushDiskType] of variants([
   ['new', 'SYNC_FLUSH'],
   ['old', 'ASYNC_FLUSH'],
 ] as const)) {
-  test(`${release}, ${flushDiskType}: what was acknowledged before SIGKILL is there afterwards`, async () => {
+  test(`${release}, ${flushDiskType}: acknowledged messages survive SIGKILL`, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
     const client = createRemotingClient({ release, log: silentLog, addressBook: directDial });
     try {
@@ -87,7 +87,7 @@ for (const [release, flushDiskType] of variants([
   });
 }
 
-/** Messages in the four queues of T. */
+/** Counts the messages in the four queues of topic T. */
 async function queued(client: RemotingClient, address: string): Promise<number> {
   let count = 0;
   for (let queueId = 0; queueId < 4; queueId++) {
@@ -97,7 +97,7 @@ async function queued(client: RemotingClient, address: string): Promise<number> 
   return count;
 }
 
-/** Sends one after the other until one is refused; returns the answers. */
+/** Sends sequentially until the broker rejects a message. Returns all responses. */
 async function sendUntilRefused(client: RemotingClient, address: string): Promise<RemotingCommand[]> {
   const answers: RemotingCommand[] = [];
   do {
@@ -108,7 +108,7 @@ async function sendUntilRefused(client: RemotingClient, address: string): Promis
 }
 
 for (const flushDiskType of variants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)) {
-  test(`${flushDiskType}: a broker whose store vanishes says so once, refuses sends at once, and leaves in time`, async () => {
+  test(`${flushDiskType}: a broker whose store is deleted logs one error, rejects sends and exits cleanly`, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
     const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
     try {
@@ -137,7 +137,7 @@ for (const flushDiskType of variants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)) {
   });
 }
 
-test('it prints what RocketMQ prints, and exits with 0 on SIGTERM', async () => {
+test("mqbroker prints Apache RocketMQ's boot message, and exits with 0 on SIGTERM", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
   try {
     await using broker = new BrokerProcess('new', await configFile(folder, { namesrvAddr: '127.0.0.1:1' }));

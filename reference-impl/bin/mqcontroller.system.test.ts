@@ -43,7 +43,7 @@ async function start(t: TestContext, file: string, home: string): Promise<ChildP
   throw new Error(`not ready: ${seen}`);
 }
 
-test('a killed controller comes back with what it answered, and with the settings of its file', async (t) => {
+test('a killed controller recovers its committed state, and takes its settings from its file again', async (t) => {
   const { address, file, folder } = await setUp(t);
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   t.after(() => client.close());
@@ -74,7 +74,7 @@ test('a killed controller comes back with what it answered, and with the setting
   assert.equal(code, 0);
 });
 
-test('a wrong self id is named, and the exit code is that of RocketMQ', async (t) => {
+test('mqcontroller reports an unknown self id and exits with 255, like Apache RocketMQ', async (t) => {
   const { file, folder } = await setUp(t);
   writeFileSync(file, 'controllerDLegerGroup=g\ncontrollerDLegerPeers=n0-127.0.0.1:1\ncontrollerDLegerSelfId=n7\n');
   const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program, '-c', file], {

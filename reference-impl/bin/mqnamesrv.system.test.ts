@@ -47,7 +47,7 @@ class Process {
     return { code: this.#child.exitCode, out: this.out, err: this.err };
   }
 
-  /** Resolves with the addresses of the ready line; rejects when the process ends without one. */
+  /** Resolves with the addresses in the ready line. Rejects if the process exits before printing it. */
   async ready(): Promise<Record<string, string>> {
     for (;;) {
       const line = /^ready (.*)$/m.exec(this.out);
@@ -77,7 +77,7 @@ function confFile(name: string, text: string): string {
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: prints the texts of RocketMQ, then the ready line, and ends cleanly at SIGTERM`, async () => {
+  test(`${release}: mqnamesrv prints Apache RocketMQ's boot messages and the ready line, and exits with 0 on SIGTERM`, async () => {
     const file = confFile(`${release}.conf`, `listenPort=0\nkvConfigPath=${folder}/kv.json\n`);
     const namesrv = new Process(['-c', file, '--release', release], home);
     const { remoting } = await namesrv.ready();
@@ -99,27 +99,27 @@ test('-h prints the usage', async () => {
   assert.match(out, /^usage: mqnamesrv .*--configFile/s);
 });
 
-test('an unknown option: exit 1, usage on standard output, reason on standard error', async () => {
+test('an unknown option exits with 1, and prints the usage to stdout and the reason to stderr', async () => {
   const { code, out, err } = await run(['--nonsense']);
   assert.equal(code, 1);
   assert.match(out, /^usage: mqnamesrv/);
   assert.match(err, /--nonsense.*\[COMMAND_LINE_INVALID\]/s);
 });
 
-test('an unknown release: exit 1', async () => {
+test('an unknown release exits with 1', async () => {
   const { code, err } = await run(['--release', 'newest']);
   assert.equal(code, 1);
   assert.match(err, /--release newest is none of old, new/);
 });
 
-test('a missing file: exit 255, named', async () => {
+test('a missing configuration file exits with 255, and the error names the file', async () => {
   const { code, out, err } = await run(['-c', '/nonexistent/ns.conf']);
   assert.equal(code, 255);
   assert.equal(out, '');
   assert.match(err, /\/nonexistent\/ns\.conf.*\[CONFIG_FILE_MISSING\]/);
 });
 
-test('no ROCKETMQ_HOME: exit 254, but -p prints', async () => {
+test('without ROCKETMQ_HOME, mqnamesrv exits with 254, but -p still works', async () => {
   const { ROCKETMQ_HOME: _, ...homeless } = home;
   const refused = await run([], homeless);
   assert.equal(refused.code, 254);
@@ -129,7 +129,7 @@ test('no ROCKETMQ_HOME: exit 254, but -p prints', async () => {
   assert.match(printed.out, /^listenPort=9876$/m);
 });
 
-test('-p prints what the file set, of the keys that the release knows', async () => {
+test("-p prints the file's settings, but only for keys that the release supports", async () => {
   const file = confFile('p.conf', 'listenPort=1234\nscanNotActiveBrokerInterval=77\n');
   const printed = await run(['-p', '-c', file]);
   assert.match(printed.out, /^listenPort=1234$/m);
@@ -138,7 +138,7 @@ test('-p prints what the file set, of the keys that the release knows', async ()
   assert.doesNotMatch(old.out, /scanNotActiveBrokerInterval/);
 });
 
-test('the file of a NameServer is not that of the controller in it', async () => {
+test('a NameServer and its embedded controller have separate configStorePath values', async () => {
   const text = 'enableControllerInNamesrv=true\ncontrollerDLegerPeers=n0-127.0.0.1:1\ncontrollerDLegerSelfId=n0\n';
   const file = confFile('embedded.conf', text);
   const { out } = await run(['-p', '-c', file]);
@@ -151,14 +151,14 @@ test('a long option may be shortened', async () => {
   assert.match(out, /^listenPort=9876$/m);
 });
 
-test('oddities of the file are logged with file, line and the nearest key', async () => {
+test('unknown keys and invalid values are logged with file, line and the closest known key', async () => {
   const file = confFile('odd.conf', 'listenPort=0\n\nsupportActingMastr=true\nwaitSecondsForService=4x\n');
   const { err } = await run(['-p', '-c', file]);
   assert.match(err, /odd\.conf, line 3: supportActingMastr: unknown key; did you mean supportActingMaster\?/);
   assert.match(err, /odd\.conf, line 4: waitSecondsForService: not of type int: the default is used/);
 });
 
-test('a port in use: exit 255, named', async () => {
+test('a port in use exits with 255, and the error names the address', async () => {
   const holder = createServer();
   await new Promise<void>((resolve) => holder.listen(0, '127.0.0.1', resolve));
   const { port } = holder.address() as { port: number };
@@ -169,7 +169,7 @@ test('a port in use: exit 255, named', async () => {
   assert.match(err, new RegExp(`127\\.0\\.0\\.1:${port}.*\\[PORT_IN_USE\\]`, 's'));
 });
 
-test('a controller in the same process: its text and its address are in the output', async () => {
+test('the output includes the boot message and address of an embedded controller', async () => {
   const holder = createServer();
   await new Promise<void>((resolve) => holder.listen(0, '127.0.0.1', resolve));
   const { port } = holder.address() as { port: number };
@@ -184,7 +184,7 @@ controllerDLegerPeers=n0-127.0.0.1:${port}\ncontrollerStorePath=${folder}/contro
   assert.equal((await namesrv.finished()).code, 0);
 });
 
-test('-D options in JAVA_OPT_EXT say how it speaks TLS', async () => {
+test('-D options in JAVA_OPT_EXT configure TLS', async () => {
   const file = confFile('secure.conf', 'listenPort=0\n');
   const process = new Process(['-c', file], { ...home, JAVA_OPT_EXT: '-Xmx1g -Dtls.server.mode=enforcing' });
   const { remoting } = await process.ready();

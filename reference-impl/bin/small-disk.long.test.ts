@@ -1,5 +1,7 @@
-// A broker on a disk that is really small: the test runs itself again in a mount namespace, with TMPDIR on a tmpfs. Sharing a large
-// disk by `replicasPerDiskPartition` is no substitute. That share starts deletion but refuses no send, so fast producers exceed it.
+// Tests a broker on a small disk. The test reruns itself in a mount namespace, with TMPDIR on a tmpfs.
+// `replicasPerDiskPartition` cannot simulate this: its quota triggers deletion but rejects no sends, so fast producers
+// exceed it.
+// To use other sizes:
 //   SWITCHLAB_STORED_MIB=20480 SWITCHLAB_DISK_MIB=1024 npm run unit -- reference-impl/bin/small-disk.long.test.ts
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -25,9 +27,12 @@ const bodyBytes = segmentBytes / 32;
 const queueIds = [0, 1, 2, 3];
 const inFlight = 8;
 const timerEvery = 20;
-/** The garbage collector alone moves the resident size by 50 MiB. A broker that kept its messages would grow by 256 MiB or more. */
+/**
+ * Tolerated memory growth. Garbage collection alone varies the RSS by 50 MiB; leaking messages would add 256 MiB or
+ * more.
+ */
 const memoryNoiseMib = 100;
-/** One disk full of segments. A broker that deleted none would get 256 more. */
+/** Tolerated growth in file count: one disk's worth of segments. A broker that deleted none would add 256. */
 const filesNoise = 64;
 
 interface Sample {
@@ -37,13 +42,13 @@ interface Sample {
   readonly files: number;
 }
 
-/** Files below a folder, and what they take of the disk. */
+/** Returns the number of files under a folder and their disk usage. */
 function filesIn(folder: string): { readonly count: number; readonly bytes: number } {
   let count = 0;
   let bytes = 0;
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
-    // One can be deleted meanwhile.
+    // The broker may have deleted the file since the listing.
     const found = statSync(join(entry.parentPath, entry.name), { throwIfNoEntry: false });
     count++;
     bytes += (found?.blocks ?? 0) * 512;
@@ -57,16 +62,16 @@ const largest = (values: readonly number[]) => Math.max(...values);
 
 type Ask = (code: number, extFields: ExtFields, body?: Buffer) => Promise<RemotingCommand>;
 
-/** What goes through a broker that runs for long, and what its consumers see. */
+/** Produces and consumes the test's messages, and verifies what consumers receive. */
 class Traffic {
   readonly #ask: Ask;
-  /** Number of each acknowledged message by queue and offset. */
+  /** Sequence number of each acknowledged message, by queue and offset. */
   readonly #acknowledged = queueIds.map(() => new Map<number, number>());
   readonly #count = Math.ceil(storedBytes / bodyBytes);
   sent = 0;
   timers = 0;
   refusals = 0;
-  /** Pulls that were told to go on further ahead. */
+  /** Number of pulls that the broker redirected to a later offset. */
   movedOn = 0;
 
   constructor(ask: Ask) {
@@ -91,7 +96,7 @@ class Traffic {
     }
   }
 
-  /** A full disk refuses messages until old ones are deleted. */
+  /** Retries until the send succeeds: with a full disk, the broker rejects sends until it has deleted old segments. */
   async #send(topic: string, properties: string, queueId: number, body: Buffer): Promise<RemotingCommand> {
     for (;;) {
       const answer = await this.#ask(RequestCode.SEND_MESSAGE_V2, sendFields(topic, properties, { queueId }), body);
@@ -102,7 +107,7 @@ class Traffic {
     }
   }
 
-  /** A consumer that is too slow: it sees the first messages that are left, again and again. */
+  /** Consumes more slowly than the broker deletes, so the consumer keeps falling behind the queue's minimum offset. */
   async consumeSlowly(queueId: number): Promise<void> {
     for (let offset = 0; !this.isOver; ) {
       const next = await this.#pull(queueId, offset);
@@ -112,7 +117,7 @@ class Traffic {
     }
   }
 
-  /** Returns where to go on. */
+  /** Returns the offset for the next pull. */
   async #pull(queueId: number, offset: number): Promise<number> {
     const { code, extFields, body } = await this.#ask(RequestCode.PULL_MESSAGE, pullFields('T', queueId, offset));
     const next = Number(extFields!.nextBeginOffset);
@@ -126,12 +131,12 @@ class Traffic {
     for (const record of decodeRecords(body)) {
       const number = Buffer.from(record.body).readUInt32BE();
       const acknowledged = this.#acknowledged[queueId]!.get(record.queueOffset);
-      // The answer to a send can come after the message was consumed.
+      // A message can be consumed before the response to its send arrives.
       assert.ok(acknowledged === undefined || acknowledged === number);
     }
   }
 
-  /** Reads what is left of a queue; returns how many messages. */
+  /** Reads and verifies the messages remaining in a queue, and returns their count. */
   async readAll(queueId: number): Promise<number> {
     const found = await this.#ask(RequestCode.GET_MIN_OFFSET, { topic: 'T', queueId: String(queueId) });
     const first = Number(found.extFields!.offset);
@@ -139,7 +144,7 @@ class Traffic {
     for (let offset = first; offset <= largest(left); ) {
       const { code, extFields, body } = await this.#ask(RequestCode.PULL_MESSAGE, pullFields('T', queueId, offset));
       if (code === ResponseCode.PULL_OFFSET_MOVED) {
-        // The broker still makes room.
+        // The broker is still deleting old segments.
         assert.ok(Number(extFields!.nextBeginOffset) > offset);
         offset = Number(extFields!.nextBeginOffset);
         continue;
@@ -171,7 +176,7 @@ function runOnSmallDisk(t: TestContext): void {
   t.diagnostic(stdout);
 }
 
-test(`${storedBytes / mib} MiB go through ${diskBytes / mib} MiB of disk, and memory stays as it is`, async (t) => {
+test(`a broker stores ${storedBytes / mib} MiB on a disk of ${diskBytes / mib} MiB without growing in memory`, async (t) => {
   if (systemDisk.totalBytes(tmpdir()) > diskBytes) return runOnSmallDisk(t);
   const folder = mkdtempSync(join(tmpdir(), 'small-disk-'));
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
@@ -218,7 +223,7 @@ test(`${storedBytes / mib} MiB go through ${diskBytes / mib} MiB of disk, and me
   t.diagnostic(JSON.stringify({ refusals, movedOn, left }));
   assert.ok(left * bodyBytes > diskBytes / 2, `${left} messages are left`);
   assert.ok(movedOn > 0);
-  // Where the disk holds less than two seconds of traffic, some are deleted before their time.
+  // If the disk holds less than two seconds of traffic, some timer messages are deleted before they are due.
   await until(
     async () => (await traffic.timersDelivered()) > 0,
     () => `none of ${traffic.timers} timer messages came`,
@@ -228,7 +233,7 @@ test(`${storedBytes / mib} MiB go through ${diskBytes / mib} MiB of disk, and me
     largest(late.map((sample) => sample[what])) - largest(early.map((sample) => sample[what]));
   const ends = JSON.stringify([early.at(-1), late.at(-1)]);
   assert.ok(growth('memoryMib') < memoryNoiseMib && growth('files') < filesNoise, ends);
-  // The broker refuses sends in time: no write fails.
+  // The broker must reject sends before the disk fills up, so the log shows no failed write.
   assert.deepEqual(
     broker.logged.split('\n').filter((line) => line !== '' && !line.includes('the disk is full')),
     [],

@@ -13,6 +13,7 @@ async function survive(damaged: readonly Role[], count: number, seed: number): P
   assert.ok(memoryMiB.end < 2 * memoryMiB.half, `memory grows: ${JSON.stringify(memoryMiB)}`);
 }
 
-test('damaged requests harm no server and nobody else', () => survive(roles, 400, 1));
+test('malformed requests neither crash a server nor affect other clients', () => survive(roles, 400, 1));
 
-for (const role of roles) test(`${role}: 100,000 damaged requests`, repeated, () => survive([role], 100_000, 2));
+for (const role of roles)
+  test(`${role} survives 100,000 malformed requests`, repeated, () => survive([role], 100_000, 2));
