@@ -21,11 +21,11 @@ import { ReplicasInfo } from './state/replicas.ts';
 
 const set = { clusterName: 'c', brokerName: 'b' };
 
-/** A controller that leads, without a network, whose time stands still; broker 1 is master, and 2 is there beside it. */
+/** A leader controller with no network and a manual clock. Brokers 1 and 2 are registered, and broker 1 is master. */
 class Leader implements AsyncDisposable {
   readonly clock = new HeldClock(Date.now());
   readonly replicas = new ReplicasInfo();
-  /** Codes that brokers were sent. */
+  /** Request codes that the controller sent to brokers. */
   readonly told: number[] = [];
   readonly #handlers = new Map<number, RequestHandler>();
   readonly #folder = mkdtempSync(join(tmpdir(), 'controller-'));
@@ -36,7 +36,10 @@ class Leader implements AsyncDisposable {
   });
   #stop: () => Promise<void> = () => Promise.resolve();
 
-  /** @param line an update that it gets before there is a master @param living who sends heartbeats */
+  /**
+   * @param line a configuration update, applied before the first election
+   * @param living ids of the brokers that send heartbeats
+   */
   static async start(line: string, living: readonly string[] = ['1', '2']): Promise<Leader> {
     const leader = new Leader();
     const config = controllerConfig({
@@ -71,7 +74,7 @@ class Leader implements AsyncDisposable {
       await leader.pass(100);
     }
     await leader.set(line);
-    // The scans that were due by another setting.
+    // Let the scans that were scheduled under the previous setting run.
     await leader.pass(6000);
     for (const brokerId of ['1', '2']) {
       const applied = { appliedBrokerId: brokerId, registerCheckCode: brokerId };
@@ -88,12 +91,12 @@ class Leader implements AsyncDisposable {
     rmSync(this.#folder, { recursive: true });
   }
 
-  /** Index of the newest entry of its log. */
+  /** Index of the last entry in the Raft log. */
   get logEnd(): number {
     return this.#store.endIndex;
   }
 
-  /** In small steps: a leader that was held up for long is none any more. */
+  /** Advances the clock in small steps, because a leader steps down after a long pause. */
   async pass(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= 500) {
       this.clock.pass(Math.min(left, 500));
@@ -123,7 +126,7 @@ class Leader implements AsyncDisposable {
   }
 }
 
-/** The master falls silent, and broker 2 lives. */
+/** Lets the master's heartbeats time out while broker 2 keeps sending its own. */
 async function loseMaster(leader: Leader): Promise<void> {
   for (let i = 0; i < 6; i++) {
     await leader.beat('2');
@@ -133,19 +136,22 @@ async function loseMaster(leader: Leader): Promise<void> {
 
 type Look = (leader: Leader) => Promise<unknown>;
 
-/** Whether brokers hear of a new master. */
+/** Returns whether the controller notified brokers of the new master. */
 const isTold: Look = (leader) => Promise.resolve(leader.told.length > 0);
 const successor: Look = async (leader) => {
   await loseMaster(leader);
   return leader.replicas.set('b')!.masterBrokerId;
 };
-/** Entries that a question costs. */
+/** Returns the number of Raft log entries that one read request appends. */
 const entriesOfRead: Look = async (leader) => {
   const { logEnd } = leader;
   assert.equal((await leader.ask(RequestCode.CONTROLLER_GET_REPLICA_INFO, set)).code, 0);
   return leader.logEnd - logEnd;
 };
-/** Elections until nobody is master, as broker 2 was never in sync: each begins an epoch. */
+/**
+ * Counts the election attempts after the master is lost. Each starts an epoch, and fails because broker 2 was never in
+ * sync.
+ */
 const elections: Look = async (leader) => {
   await loseMaster(leader);
   return leader.replicas.set('b')!.masterEpoch - 1;
@@ -157,12 +163,12 @@ const rows: readonly (readonly [set: string, look: Look, before: unknown, now: u
     ['enableElectUncleanMaster=true', successor, null, 2],
     ['processReadEvent=true', entriesOfRead, 0, 1],
     ['electMasterMaxRetryCount=1', elections, 3, 1],
-    // Nobody saw a master go that never came.
+    // The master never sends a heartbeat, so only the periodic scan can detect that it is inactive.
     ['scanInactiveMasterInterval=900000', successor, null, 1, ['2']],
   ];
 
 for (const [line, look, before, now, living] of rows) {
-  test(`${line} counts at once`, async () => {
+  test(`${line} takes effect without a restart`, async () => {
     await using leader = await Leader.start('', living);
     assert.deepEqual(await look(leader), before);
     await using changed = await Leader.start(line, living);
@@ -170,13 +176,13 @@ for (const [line, look, before, now, living] of rows) {
   });
 }
 
-test('every live key has a row', () => {
+test('the test table covers every key that can change at runtime', () => {
   const known = Object.entries(controllerServerKeys).filter(([, spec]) => knows(spec, 'new'));
   const live = known.map(([key]) => key).filter((key) => serverUseOf('controller', key) === 'live');
   assert.deepEqual(live.sort(), rows.map(([line]) => line.slice(0, line.indexOf('='))).sort());
 });
 
-test('a key that needs a restart is refused by name, and nothing beside it counts', async () => {
+test('an update with a key that needs a restart is rejected as a whole, and the error names the key', async () => {
   await using leader = await Leader.start('');
   const update = 'processReadEvent=true\ncontrollerStorePath=/elsewhere';
   const { code, remark } = await leader.ask(RequestCode.UPDATE_CONTROLLER_CONFIG, {}, update);
