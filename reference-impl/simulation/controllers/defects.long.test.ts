@@ -5,13 +5,13 @@ import { runSchedule } from './simulation.ts';
 
 const defectSchedulesMax = 1000;
 
-/** The promises that each defect breaks first. */
+/** For each planted defect, the invariants that it may violate first. */
 const found: Record<DefectName, RegExp> = {
   FORGETS_VOTE: /^election safety/,
   ACKNOWLEDGES_BEFORE_PERSISTING:
     /^(log matching|leader completeness|state-machine safety|answers|thrown: .* is committed)/,
   VOTES_FOR_SHORTER_LOG: /^(leader completeness|state-machine safety)/,
-  // A log that is never cut may also keep its group from going on.
+  // A log that is never truncated can also stop the Raft group from making progress.
   IGNORES_TRUNCATE: /^(log matching|leader completeness|state-machine safety|progress)/,
   APPLIES_BEFORE_COMMIT: /^(leader completeness|state-machine safety)/,
   ANSWERS_BEFORE_COMMIT: /^(answers|identity)/,
@@ -24,7 +24,7 @@ const found: Record<DefectName, RegExp> = {
 };
 
 for (const defect of Object.keys(defects) as DefectName[]) {
-  test(`the schedules find ${defect}, and its seed finds it again`, async (t) => {
+  test(`the simulation detects ${defect}, and the same seed reproduces it`, async (t) => {
     for (let seed = 1; seed <= defectSchedulesMax; seed++) {
       const outcome = await runSchedule(seed, defect);
       if (outcome.violation === null) continue;

@@ -6,7 +6,10 @@ import { variants } from '../../base/repeated.fixture.ts';
 
 const schedules = variants([10, 25]).at(-1)!;
 
-/** Else the faults stopped everything or hurt nothing, and the run proved nothing: at least so many in a schedule. */
+/**
+ * Minimum average count of each event per schedule. With fewer, the faults stalled the group or had no effect, and a
+ * pass proves nothing.
+ */
 const expected: Partial<Record<CountName, number>> = {
   powerCrashes: 2,
   tornTails: 0.1,
@@ -24,7 +27,7 @@ const expected: Partial<Record<CountName, number>> = {
   readsThroughLog: 5,
 };
 
-test(`${schedules} schedules of faults break no promise of a controller group`, async () => {
+test(`a controller group keeps its invariants through ${schedules} fault schedules`, async () => {
   const counts = noCounts();
   for (let seed = 1; seed <= schedules; seed++) {
     const outcome = await runSchedule(seed);

@@ -5,14 +5,17 @@ import { runSchedule } from './simulation.ts';
 
 const defectSchedulesMax = 1000;
 
-/** Where the search begins for defects that few schedules find. A change of the simulation moves these; the diagnostics print the new ones. */
+/**
+ * First seed to try for defects that few schedules detect. After a change to the simulation, take new seeds from the
+ * test's diagnostics.
+ */
 const firstSeeds: Partial<Record<DefectName, number>> = {
   ACKNOWLEDGES_FOR_FORMER_ROLE: 56,
   SHRINKS_ALONE: 45,
   SKIPS_SLOTS: 110,
 };
 
-/** The promise that each defect breaks first. */
+/** For each planted defect, the invariants that it may violate first. */
 const found: Record<DefectName, RegExp> = {
   ACKNOWLEDGES_EARLY: /members: /,
   ACKNOWLEDGES_FOR_FORMER_ROLE: /history: .* acknowledges|masters: .* acknowledges|members: .* acknowledged by/,
@@ -35,7 +38,7 @@ const found: Record<DefectName, RegExp> = {
 };
 
 for (const defect of Object.keys(defects) as DefectName[]) {
-  test(`the schedules find ${defect}, and its seed finds it again`, async (t) => {
+  test(`the simulation detects ${defect}, and the same seed reproduces it`, async (t) => {
     for (let seed = firstSeeds[defect] ?? 1; seed <= defectSchedulesMax; seed++) {
       const outcome = await runSchedule(seed, defect);
       if (outcome.violation === null) continue;

@@ -6,7 +6,7 @@ import { variants } from '../../base/repeated.fixture.ts';
 const firstSeed = 57;
 const schedules = variants([5, 25]).at(-1)!;
 
-test(`${schedules} schedules of switches, crashes and cuts lose nothing, and all replicas end equal`, async () => {
+test(`${schedules} schedules of failovers, crashes and partitions lose no message, and all replicas converge`, async () => {
   const counts = {
     switches: 0,
     crashes: 0,
@@ -18,7 +18,8 @@ test(`${schedules} schedules of switches, crashes and cuts lose nothing, and all
     popped: 0,
   };
   const names = Object.keys(counts) as (keyof typeof counts)[];
-  // Any change of the server changes what a seed leads to, so more schedules follow until every kind of fault has occurred.
+  // Any change to the server changes what a seed does, so run up to 20 more schedules until every kind of fault has
+  // occurred.
   const isEnough = (done: number) =>
     done >= schedules + 20 || (done >= schedules && names.every((name) => counts[name] > 0));
   for (let seed = firstSeed; !isEnough(seed - firstSeed); seed++) {
@@ -26,7 +27,7 @@ test(`${schedules} schedules of switches, crashes and cuts lose nothing, and all
     assert.equal(violation, null, `npm run simulate:replication -- --schedules 1 --seed ${seed}`);
     for (const name of names) counts[name] += seen[name]!;
   }
-  // Else the faults stopped everything, or nothing, and the run proved nothing.
+  // Guard against a vacuous pass, in which the faults stalled the group or had no effect.
   assert.ok(counts.switches > schedules, JSON.stringify(counts));
   assert.ok(counts.acknowledged > schedules * 20, JSON.stringify(counts));
   for (const name of names) assert.ok(counts[name] > 0, `no ${name}`);
