@@ -11,12 +11,16 @@ import { openStore } from './open.ts';
 import { storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
-// SWITCHLAB_CRASHES: how often the writer is killed (the drill: 50). SWITCHLAB_SEED: when.
+// SWITCHLAB_CRASHES sets how often the writer is killed (50 for a thorough run). SWITCHLAB_SEED seeds the timing of the
+// kills.
 const crashes = Number(process.env.SWITCHLAB_CRASHES ?? variants([2, 4]).at(-1));
 const seed = Number(process.env.SWITCHLAB_SEED ?? 1);
 const writer = new URL('crash-writer.fixture.ts', import.meta.url).pathname;
 
-/** Runs the writer until it has acknowledged `count` more messages, kills it a moment later; returns what it acknowledged. */
+/**
+ * Runs the writer until it has acknowledged `count` more messages, then kills it after `extraMs`. Returns the total
+ * acknowledged.
+ */
 async function writeAndKill(
   root: string,
   first: number,
@@ -38,12 +42,12 @@ async function writeAndKill(
   return lastNumber(text);
 }
 
-/** The last line may be cut: it is not counted. */
+/** Returns the number on the last complete line. The kill may have truncated the line after it. */
 function lastNumber(text: string): number {
   return Number(text.split('\n').at(-2) ?? 0);
 }
 
-/** Numbers of all messages, in log order of each queue, merged; every queue must count up by 4. */
+/** Counts the messages in all four queues, and asserts that each one's sequence number matches its queue and offset. */
 function numbersIn(store: MessageStore): number {
   let total = 0;
   for (let queueId = 0; queueId < 4; queueId++) {
@@ -63,7 +67,7 @@ function numbersIn(store: MessageStore): number {
 }
 
 for (const flush of ['ASYNC_FLUSH', 'SYNC_FLUSH']) {
-  test(`${flush}: after SIGKILL every acknowledged message is there, once and in order`, async (t) => {
+  test(`${flush}: after SIGKILL the store has every acknowledged message, once and in order`, async (t) => {
     const root = temporaryFolder(t);
     const random = seededRandom(seed);
     let first = 0;

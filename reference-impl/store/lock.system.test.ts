@@ -21,7 +21,7 @@ async function holder(t: TestContext, root: string) {
   return child;
 }
 
-test('a second process is refused and told who holds the store; its death by SIGKILL frees it', async (t) => {
+test('a locked store rejects a second process and names the holder, and SIGKILL of the holder releases the lock', async (t) => {
   const root = temporaryFolder(t);
   const child = await holder(t, root);
   await assert.rejects(openStore(storeOptions(root)), (error: Error & { code: string }) => {
@@ -36,14 +36,14 @@ test('a second process is refused and told who holds the store; its death by SIG
   await store.close();
 });
 
-test('a frozen process keeps its store', async (t) => {
+test('a frozen process keeps its lock on the store', async (t) => {
   const root = temporaryFolder(t);
   const child = await holder(t, root);
   child.kill('SIGSTOP');
   await assert.rejects(lockFolder(root), { code: 'STORE_LOCKED', message: /a process that does not answer/ });
 });
 
-test('closing a store frees it, and one process cannot open it twice', async (t) => {
+test('a process cannot open a store twice, and closing the store releases the lock', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   await assert.rejects(openStore(storeOptions(root)), { code: 'STORE_LOCKED' });
