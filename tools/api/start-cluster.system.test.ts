@@ -16,7 +16,7 @@ async function areGone(addresses: readonly string[]): Promise<void> {
   await until('nobody listens', look, (seen) => seen.every(({ outcome }) => outcome === 'refused'), { deadlineMs });
 }
 
-/** What a test runner would complain about. */
+/** Captures the global state of the process, which the API must leave unchanged. */
 function processState() {
   const listeners = process.eventNames().map((name) => [name, process.listenerCount(name)]);
   return { listeners, env: { ...process.env }, folder: process.cwd() };
@@ -28,7 +28,7 @@ async function read(cluster: Pick<Cluster, 'consume'>, group: string): Promise<s
   return texts;
 }
 
-test('a message survives the master, its group goes on where it stopped, and nothing stays behind', async () => {
+test('a message survives a failover, its consumer group resumes at its offset, and disposal cleans up everything', async () => {
   const before = processState();
   const lines: string[] = [];
   const cluster = await startCluster({ log: (line) => lines.push(line), config: { broker: { minInSyncReplicas: 1 } } });
@@ -77,7 +77,7 @@ test('a message survives the master, its group goes on where it stopped, and not
   await assert.rejects(cluster.master(), /has stopped/);
 });
 
-test('a master with a slow disk answers late until it is mended', async () => {
+test('a master with the slow-disk fault responds slowly until mend() is called', async () => {
   await using cluster = await startCluster({ config: { broker: { flushDiskType: 'SYNC_FLUSH' } } });
   const slowestMs = async () => {
     let slowest = 0;
@@ -96,7 +96,7 @@ test('a master with a slow disk answers late until it is mended', async () => {
   await assert.rejects(cluster.hit('master', 'slow-disc'), /no fault "slow-disc"\. Did you mean slow-disk\?/);
 });
 
-test('a service survives the loss of its master, and start brings back what was killed', async () => {
+test('survives() measures the outage of a failover, and start() restarts killed servers', async () => {
   await using cluster = await startCluster({ config: { broker: { allAckInSyncStateSet: true } } });
   let killed = '';
   const lose = async () => (killed = await cluster.kill('master'));
@@ -116,7 +116,7 @@ test('a service survives the loss of its master, and start brings back what was 
   assert.equal((await cluster.syncStateSet()).length, 2);
 });
 
-test('a cluster ends with the process that started it, also when that is killed', async () => {
+test('a cluster stops when the process that started it is killed', async () => {
   const program = `
     const { startCluster } = await import(${JSON.stringify(path.join(import.meta.dirname, 'index.ts'))});
     const { servers } = await startCluster();
@@ -130,7 +130,7 @@ test('a cluster ends with the process that started it, also when that is killed'
   await areGone(JSON.parse(line.toString()) as string[]);
 });
 
-test('what cannot start says why and what to do', async () => {
+test('startCluster() rejects invalid options with the reason and a suggestion', async () => {
   const wrong = [
     [{ topology: 'pear' }, /topology "pear".*Did you mean pair\?/],
     [
