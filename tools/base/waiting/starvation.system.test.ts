@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { starvation } from './starvation.ts';
 
-test('a thread that stood still without computing was starved then, and not before', async () => {
+test('a thread that blocks without using CPU is reported as starved, for that period only', async () => {
   await delay(600);
   const stoodFromMs = Date.now();
   spawnSync(process.execPath, ['-e', 'setTimeout(() => {}, 1500)']);
@@ -15,7 +15,7 @@ test('a thread that stood still without computing was starved then, and not befo
   assert.equal(starvation.since(stoodFromMs + 3_600_000), null);
 });
 
-test('it keeps no process alive', () => {
+test('the starvation monitor does not keep the process alive', () => {
   const module = JSON.stringify(new URL('starvation.ts', import.meta.url).href);
   const { status } = spawnSync(process.execPath, ['-e', `import(${module})`], { timeout: 30_000 });
   assert.equal(status, 0);
