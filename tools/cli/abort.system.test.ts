@@ -26,7 +26,7 @@ function conformance(t: TestContext, name: string) {
   return run;
 }
 
-/** Homes and stores of its clusters. */
+/** Returns the temporary home and store folders of the run with this pid. */
 const foldersOf = (pid: number) => globSync(path.join(tmpdir(), `switchlab-${pid}-*`));
 
 async function serversOf(name: string): Promise<void> {
@@ -34,7 +34,7 @@ async function serversOf(name: string): Promise<void> {
   await until('NameServer, controller and brokers run', poll, (count) => count >= 4, { deadlineMs: 60_000 });
 }
 
-test('a run that is interrupted ends everything that it started', repeated, async (t) => {
+test('an interrupted run stops all its processes and removes its temporary folders', repeated, async (t) => {
   const name = `test-abort-${process.pid}`;
   const run = conformance(t, name);
   await serversOf(name);
@@ -45,7 +45,7 @@ test('a run that is interrupted ends everything that it started', repeated, asyn
   assert.deepEqual(foldersOf(run.pid!), []);
 });
 
-test('what a run started that is killed ends with it', async (t) => {
+test('a run killed with SIGKILL leaves no processes or temporary folders behind', async (t) => {
   const name = `test-killed-${process.pid}`;
   const run = conformance(t, name);
   await serversOf(name);

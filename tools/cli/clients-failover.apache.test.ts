@@ -7,7 +7,7 @@ import { skipWithout } from '../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'javac', 'mvn');
 
-test("Apache's client keeps popping, ending transactions and filtering by SQL92 when the master is killed", {
+test("POP, transactions and SQL92 filtering keep working in Apache's client when the master is killed", {
   skip,
 }, async () => {
   await using folder = await temporaryFolder();

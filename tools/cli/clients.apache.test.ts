@@ -7,7 +7,7 @@ import { installProxy } from '../lab/local-cluster/proxy.ts';
 import { type ClientFeature, clientFeatures, prepareFeatures } from '../lab/stock-clients/feature-run.ts';
 import { skipWithout } from '../lab/machine/needs.fixture.ts';
 
-/** The Proxy listens on all addresses: here there are no others. */
+/** The Proxy listens on all interfaces, so the test runs in a network namespace that has only loopback. */
 const ownNetwork = ['--net', '--map-root-user'];
 const node = `'${process.execPath}' --disable-warning=ExperimentalWarning`;
 
@@ -21,7 +21,10 @@ async function whyNot(): Promise<string | false> {
 const features = Object.keys(clientFeatures) as ClientFeature[];
 const skip = await whyNot();
 
-/** Runs all features against a cluster in a network of its own, where nothing can be fetched. @returns what was printed */
+/**
+ * Runs all client features against a cluster in its own network namespace, and returns the output. Dependencies are
+ * downloaded first.
+ */
 async function tryAll(...options: string[]): Promise<string> {
   await installProxy();
   await prepareFeatures();
@@ -44,11 +47,11 @@ function assertWork(printed: string): void {
   assert.deepEqual(working.sort(), [...features].sort(), printed);
 }
 
-test("every feature of Apache's clients works, and no message comes twice", { skip }, async () => {
+test("every feature of Apache's clients works, without duplicate messages", { skip }, async () => {
   assertWork(await tryAll('--messages', '60'));
 });
 
-test('every one goes on when the master is killed, and no message is lost', { skip }, async () => {
+test('every client feature keeps working when the master is killed, and no message is lost', { skip }, async () => {
   const printed = await tryAll('--messages', '150', '--failover');
   assert.match(printed, /^broker-a-\d was master, and was killed$/m);
   assertWork(printed);

@@ -13,7 +13,7 @@ interface Status {
   readonly groups: readonly GroupState[];
 }
 
-test('a server of a local cluster is killed at a failpoint, and runs past it once the fault is mended', async (t) => {
+test('hit kills a server of a local cluster at a failpoint, and mend clears the failpoint', async (t) => {
   const folder = await temporaryFolder();
   const cluster = (...args: string[]) =>
     execa(process.execPath, ['--disable-warning=ExperimentalWarning', 'tools/cli/cluster.ts', ...args], {
@@ -44,6 +44,6 @@ test('a server of a local cluster is killed at a failpoint, and runs past it onc
   await succeeds('mend', 'broker-a-1');
   const isInSync = ({ groups }: Status) => groups[0]!.syncStateSet?.includes('broker-a-1') === true;
   await until('the slave is in sync again', status, isInSync, { deadlineMs: 30_000 });
-  // Only a server that the first order no longer holds can reach the point again.
+  // The server can reach the failpoint again only if `mend` cleared the first fault.
   await succeeds('hit', 'broker-a-1', 'delayed@store-copied-topics');
 });

@@ -17,7 +17,7 @@ interface Status {
   readonly groups: readonly GroupState[];
 }
 
-/** The commands of a user who has nothing but this folder; whatever is up when the test ends is taken down. */
+/** Returns CLI runners that use a temporary state folder. Clusters still running when the test ends are stopped. */
 async function user(t: TestContext) {
   const folder: Folder = await temporaryFolder();
   const run = (script: string, ...args: string[]) =>
@@ -34,12 +34,12 @@ async function user(t: TestContext) {
     await cluster('down', '--all');
     await folder[Symbol.asyncDispose]();
   });
-  // The same state as the commands read, without a process for each look.
+  // Lets the test read the commands' state in-process, instead of spawning a command for each poll.
   process.env.XDG_STATE_HOME = folder.path;
   return { cluster, run, state: path.join(folder.path, 'rocketmq-switchlab') };
 }
 
-test('a cluster goes on without the command that started it, says how it is, and ends whole', async (t) => {
+test('a cluster outlives the up command, status reports its health, and down removes it completely', async (t) => {
   const { cluster, run, state } = await user(t);
   const up = await cluster('up', 'pair');
   assert.equal(up.exitCode, 0, up.stderr);
@@ -82,7 +82,7 @@ interface Document extends Status {
   readonly cluster: LocalCluster;
 }
 
-test('clusters with names stand side by side; their servers can be killed, frozen and started', async (t) => {
+test('named clusters run concurrently, and their servers can be killed, frozen and restarted', async (t) => {
   const { cluster, state } = await user(t);
   const ups = await Promise.all(['one', 'one', 'two'].map((name) => cluster('up', '--json', '--name', name)));
   const refused = ups.filter(({ exitCode }) => exitCode !== 0);
@@ -94,7 +94,7 @@ test('clusters with names stand side by side; their servers can be killed, froze
   const [one, two] = ups.flatMap(({ exitCode, stdout }) => (exitCode === 0 ? [JSON.parse(stdout) as Document] : []));
   assert.notEqual(one!.namesrvAddr, two!.namesrvAddr);
 
-  // What `status --json` prints, without a process for each look.
+  // Builds the output of `status --json` in-process, to avoid spawning a command for each poll.
   const poll = () => clusterDocument('one', readLocalCluster('one'));
   const statusOf = async (name: string) => (await poll()).servers.find((server) => server.name === name)!;
   assert.equal((await cluster('kill', 'master', '--name', 'one')).stdout, 'broker-a-0: killed');
@@ -129,7 +129,7 @@ test('a failed start keeps its logs', async (t) => {
   assert.match(readFileSync(path.join(state, 'failed-starts/x/a-0.log'), 'utf8'), /DLe/);
 });
 
-test('an interrupted start leaves nothing', async (t) => {
+test('an interrupted start leaves no processes or state behind', async (t) => {
   const { cluster, state } = await user(t);
   const starting = cluster('up', 'production');
   const poll = () => readLocalCluster()?.processes ?? [];
@@ -141,7 +141,7 @@ test('an interrupted start leaves nothing', async (t) => {
   assert.deepEqual(readdirSync(state), []);
 });
 
-test('what a killed start leaves is not healthy, and the next start replaces it', async (t) => {
+test('a cluster whose start was killed is reported as unhealthy, and the next start replaces it', async (t) => {
   const { cluster } = await user(t);
   const starting = cluster('up', '--name', 'x');
   const poll = () => readLocalCluster('x')?.processes ?? [];
@@ -158,7 +158,7 @@ test('what a killed start leaves is not healthy, and the next start replaces it'
   assert.deepEqual(some.filter(isAlive), []);
 });
 
-test('what cannot start says why', async (t) => {
+test('up explains an unknown topology or a missing --guest, and exits with 3', async (t) => {
   const { cluster, state } = await user(t);
   const unknown = await cluster('up', 'pear');
   assert.equal(unknown.exitCode, 3);

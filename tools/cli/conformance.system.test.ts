@@ -9,11 +9,11 @@ import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import type { RunReport } from '../suite/report/types.ts';
 
-/** Tests the reference by one scenario of these steps. */
+/** Runs `conformance` against the reference server, with one scenario made of `steps`. */
 const conformance = (t: TestContext, name: string, ...steps: readonly string[]) =>
   conformanceUntil(t, name, steps, null);
 
-/** The same; a line of its output that has this text interrupts it. */
+/** Like `conformance`, but sends SIGTERM as soon as an output line contains `text`. */
 async function conformanceUntil(t: TestContext, name: string, steps: readonly string[], text: string | null) {
   await using folder = await temporaryFolder();
   const feature = path.join(folder.path, 'own.feature');
@@ -27,7 +27,7 @@ async function conformanceUntil(t: TestContext, name: string, steps: readonly st
   return await run;
 }
 
-test('a misspelt step ends a run with exit code 3 before anything starts', async (t) => {
+test('a misspelt step makes the run exit with 3 before any server starts', async (t) => {
   const name = `test-typo-${process.pid}`;
   const { exitCode, stderr } = await conformance(t, name, 'Given a group under one controller, with trafic');
   assert.equal(exitCode, 3, stderr);
@@ -37,7 +37,7 @@ test('a misspelt step ends a run with exit code 3 before anything starts', async
   assert.equal(existsSync(path.join(projectRoot, 'test-results', name, 'scenarios')), false);
 });
 
-test('steps that do not fit together are a mistake of the feature, not of the target', async (t) => {
+test('a step with an unmet precondition is reported as an error in the feature, not in the target', async (t) => {
   const name = `test-mistake-${process.pid}`;
   const { exitCode, stdout } = await conformance(t, name, 'When the master is killed');
   assert.equal(exitCode, 3, stdout);
@@ -49,9 +49,9 @@ test('steps that do not fit together are a mistake of the feature, not of the ta
   );
 });
 
-test('a run that is interrupted reports what had ended, and says how to run the rest', async (t) => {
+test('an interrupted run reports the finished scenarios, and prints the command to run the rest', async (t) => {
   const name = `test-rest-${process.pid}`;
-  // They end at once, and start nothing.
+  // Each of these scenarios finishes immediately, without starting a server.
   const rows = Array.from({ length: 1_000 }, (_, i) => `| ${i} |`);
   const steps = ['When the master is killed', 'Examples:', '| n |', ...rows];
   const { exitCode, stdout, stderr } = await conformanceUntil(t, name, steps, 'own.feature:7');
@@ -68,7 +68,7 @@ test('a run that is interrupted reports what had ended, and says how to run the 
   );
 });
 
-test('a second run of a name that is in use says so and touches nothing', async (t) => {
+test("a run whose name is in use fails, and leaves the other run's folder untouched", async (t) => {
   const name = `test-held-${process.pid}`;
   await using held = await holdRunFolder(name);
   const file = path.join(held.path, 'report.json');

@@ -12,7 +12,7 @@ async function convert(folder: string, ...args: string[]) {
   return execa(process.execPath, ['--disable-warning=ExperimentalWarning', script, ...args], { env, reject: false });
 }
 
-test('members on separate machines exchange a line, and become the same store', async (t) => {
+test('members on separate machines exchange summary lines and convert to identical stores', async (t) => {
   const folder = temporaryFolder(t);
   const stores = unpack('5.5.0-killed', folder);
   const conf = newConf(folder);
@@ -38,14 +38,14 @@ test('members on separate machines exchange a line, and become the same store', 
   );
 });
 
-test('what is typed wrongly is exit code 3 and one sentence', async (t) => {
+test('invalid arguments exit with 3 and a one-line error', async (t) => {
   const folder = temporaryFolder(t);
   for (const [args, why] of [
     [[], /Specify one or more of the group's store folders/],
     [['nowhere'], /nowhere is not a folder\. Specify the storePathRootDir/],
     [['nowhere', '--version', '4.9.7'], /controller mode was added in 5\.0\.0/],
     [['nowhere', '--lines', 'n0 begin=0'], /is not a complete summary/],
-    // Longer than the name of a file can be.
+    // The value of `--lines` may be a file name, and this one exceeds the length limit for file names.
     [['nowhere', '--lines', `n0 begin=0 ${'x'.repeat(300)}`], /is not a complete summary/],
   ] as const) {
     const { exitCode, stderr } = await convert(folder, ...args);

@@ -15,12 +15,12 @@ import { cacheFolder } from '../lab/machine/folders.ts';
 import { until } from '../base/waiting/until.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 
-// The doctor warns of stores below /tmp.
+// The doctor warns about stores under /tmp, so the test uses the cache folder.
 const folder = await cacheFolder('live-tests', String(process.pid));
 process.env.TMPDIR = folder;
 after(() => rmSync(folder, { recursive: true, force: true }));
 
-/** What the profiles of the lab set otherwise than an operator would. */
+/** Production values for the settings that the lab's profiles change. */
 const sound = { allAckInSyncStateSet: true, deleteWhen: '04', diskMaxUsedSpaceRatio: 75 };
 const site = `namesrvs: [{ release: new }]
 controllers: [{}, {}]
@@ -30,7 +30,7 @@ brokers:
 `;
 const deadlineMs = 15_000;
 
-/** What the doctor says of files. */
+/** Returns the doctor's findings for the files in a folder. */
 function foundIn(saved: string): string[] {
   const { clusters } = readDeployment({ base: saved, paths: ['.'] });
   return diagnose(...clusters).map(({ text }) => text);
@@ -41,7 +41,7 @@ async function doctor(...args: string[]) {
   return await execa(process.execPath, command, { cwd: folder, env: { INIT_CWD: folder }, reject: false });
 }
 
-/** `watch`, whose output goes to a pipe. */
+/** Starts `watch` with its output piped. */
 function watched(...args: string[]) {
   const script = path.join(projectRoot, 'tools/cli/watch.ts');
   const run = execa(process.execPath, ['--disable-warning=ExperimentalWarning', script, ...args], { reject: false });
@@ -62,7 +62,7 @@ function watched(...args: string[]) {
 }
 
 describe('doctor --live and watch', { concurrency: true }, () => {
-  test('a healthy cluster has no finding, and each fault is the first one', async () => {
+  test('a healthy cluster has no findings, and each injected fault becomes the top finding', async () => {
     const topology = path.join(folder, 'site.yaml');
     writeFileSync(topology, site);
     const { allAckInSyncStateSet, ...ofAll } = sound;
@@ -145,8 +145,8 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     await assert.rejects(findings(cluster), /^SetupError: No NameServer answers: .* is not running/);
   });
 
-  test('a slave that may not copy lacks topics and offsets; without an account nobody learns that', async () => {
-    // Each knows its own account alone, whoever is master.
+  test('the doctor reports missing topics and offsets on a slave that ACLs block, and needs an account to do so', async () => {
+    // Each broker has a different account, so the slave cannot authenticate, whichever one is master.
     const signingAs = (accessKey: string) => ({
       innerClientAuthenticationCredentials: JSON.stringify({ accessKey, secretKey: 'secret-of-one' }),
     });

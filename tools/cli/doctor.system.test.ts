@@ -16,14 +16,14 @@ async function doctor(...args: string[]) {
   });
 }
 
-test('exit 0 without problems, with what was assumed and what was not looked at', async () => {
+test('doctor exits with 0 on a sound configuration, and lists its assumptions and what it did not check', async () => {
   const { exitCode, stdout } = await doctor('configs/samples/production', '--strict');
   assert.match(stdout, /^11 files: no problems found\.\nChecked: .*3 controllers.* as release 5\.3\.3/);
   assert.match(stdout, /^Not checked: stores \(--store\)\.$/m);
   assert.equal(exitCode, 0);
 });
 
-test('exit 1 for an error, with place, consequence, remedy, source and scenario', async () => {
+test('doctor exits with 1 on an error, and prints its location, effect, remedy, source and scenario', async () => {
   const { exitCode, stdout } = await doctor(`${samples}/D04-controller-addr/bad`);
   assert.equal(exitCode, 1);
   const places = [
@@ -38,13 +38,13 @@ test('exit 1 for an error, with place, consequence, remedy, source and scenario'
   assert.ok(!stdout.includes('\u001B'));
 });
 
-test('warnings count under --strict', async () => {
+test('warnings fail the check only with --strict', async () => {
   const sample = `${samples}/D22-learners/bad`;
   assert.equal((await doctor(sample)).exitCode, 0);
   assert.equal((await doctor(sample, '--strict')).exitCode, 1);
 });
 
-test('each format is written whole', async () => {
+test('the json, sarif and github formats produce complete output', async () => {
   const sample = `${samples}/D04-controller-addr/bad`;
   const [json, sarif, github] = await Promise.all(
     ['json', 'sarif', 'github'].map((format) => doctor(sample, '--format', format)),
@@ -57,13 +57,13 @@ test('each format is written whole', async () => {
   );
 });
 
-test('a folder that is not there is answered with a command that works', async () => {
+test('the error for a missing folder suggests a sample command that works', async () => {
   const { stderr } = await doctor('conf/');
   const [, sample] = /^To try it on sample files: .* -- (\S+)$/m.exec(stderr)!;
   assert.equal((await doctor(sample!)).exitCode, 0);
 });
 
-test('exit 3 for usage, with the reason on standard error', async () => {
+test('a usage error exits with 3, and prints the reason to stderr', async () => {
   for (const args of [[], ['nowhere.conf'], ['configs/samples', '--format', 'xml'], ['--colour']]) {
     const { exitCode, stderr, stdout } = await doctor(...args);
     assert.equal(exitCode, 3);

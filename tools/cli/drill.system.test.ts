@@ -8,10 +8,10 @@ import { temporaryFolder } from '../lab/machine/folders.ts';
 import { until } from '../base/waiting/until.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 
-test('a drill that is interrupted leaves no store', async (t) => {
+test('an interrupted drill removes its temporary stores', async (t) => {
   await using folder = await temporaryFolder();
   const target = path.join(folder.path, 'silent.yaml');
-  // It never serves: the drill waits.
+  // This target never becomes ready, so the drill is still waiting when the signal arrives.
   writeFileSync(target, 'name: silent\nrelease: new\ncommands: { namesrv: [sleep, 600], broker: [sleep, 600] }\n');
   const args = ['--disable-warning=ExperimentalWarning', 'tools/cli/drill.ts', '--target', target];
   const run = execa(process.execPath, args, { cwd: projectRoot, reject: false, all: true });

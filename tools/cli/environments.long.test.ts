@@ -14,7 +14,7 @@ function run([command, ...args]: readonly string[], env: NodeJS.ProcessEnv = {})
   return execa(command!, args, { cwd: projectRoot, env, reject: false });
 }
 
-/** With a file system of 8 KiB at `folder`, which no other process sees. */
+/** Returns a command prefix that mounts an 8 KiB tmpfs at `folder`, in a private mount namespace. */
 const onSmallDisk = (folder: string) => [
   'unshare',
   '--mount',
@@ -43,7 +43,9 @@ test('output to a full disk is reported', {
   assert.deepEqual([exitCode, stderr], [3, 'The disk of standard output is full: free some space.']);
 });
 
-test('a full --output is one sentence', { skip: !canMount && 'run as root, to mount a small disk' }, async () => {
+test('a full disk under --output is reported in one sentence', {
+  skip: !canMount && 'run as root, to mount a small disk',
+}, async () => {
   await using output = await temporaryFolder();
   const { exitCode, stderr } = await run([
     ...onSmallDisk(output.path),

@@ -11,13 +11,13 @@ const run = (...args: string[]) =>
   });
 const logs = path.join('golden/logs/5.5.0');
 
-test('explain prints causes and the timeline, as JSON too, with the known issues of the release that is named', async () => {
+test('explain prints causes and the timeline as text or JSON, with the known issues of the given release', async () => {
   const of = (version: string) => run(logs, '--version', version);
   const [text, json, own, other] = await Promise.all([run(logs), run(logs, '--json'), of('5.5.0'), of('5.3.3')]);
   assert.match(text.stdout, /^broker-a had 2 failovers, /m);
   assert.match(text.stdout, /^Likely cause: Slaves never copy consumer offsets/);
   assert.doesNotMatch(other.stdout, /Slaves never copy consumer offsets/);
-  // Healthy releases write that line, too.
+  // Unaffected releases log the same line, so this issue is reported only if `--version` names an affected release.
   const lone = /: A master that loses its last slave keeps acknowledging messages/;
   assert.match(own.stdout, lone);
   for (const { stdout } of [text, other]) assert.doesNotMatch(stdout, lone);
@@ -40,7 +40,7 @@ test('explain reads lines from a pipe', async () => {
   assert.match(stdout, /^Likely cause: Another broker holds the lock[^]*stdin:1 /);
 });
 
-test('explain says what it cannot read', async () => {
+test('explain reports missing or invalid input and exits with 3', async () => {
   const wrong: [args: string[], said: RegExp][] = [
     [['no-such-folder'], /no-such-folder: no such file or folder\./],
     [['golden/config'], /^There is no log in .*golden\/config\. /],

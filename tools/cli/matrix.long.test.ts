@@ -22,8 +22,8 @@ function matrix(t: TestContext, name: string, ...args: string[]) {
 
 const from = (found: Matrix, source: string) => found.lineUps[0]!.cells.filter((cell) => cell.source === source);
 
-test('an interrupted matrix keeps what it has played, and the next one goes on from there', async (t) => {
-  // Another run may have played these cells with this seed: they are played again.
+test('an interrupted matrix run caches its finished cells, and the next run reuses them', async (t) => {
+  // `--no-cache`, because an earlier run may have cached these cells under the same seed.
   const first = matrix(t, `test-matrix-${process.pid}`, '--no-cache');
   createInterface({ input: first.run.stdout }).on('line', (line) => {
     if (line.startsWith('  pass ')) first.run.kill('SIGINT');
@@ -38,7 +38,7 @@ test('an interrupted matrix keeps what it has played, and the next one goes on f
     assert.ok(existsSync(path.join(first.folder, evidence!.split('#')[0]!)));
   }
 
-  // Nothing more fits into a second.
+  // A budget of one second is too short to run any further cell.
   const next = matrix(t, `test-matrix-next-${process.pid}`, '--budget', '1s');
   const { exitCode: code, stdout } = await next.run;
   assert.equal(code, 0, stdout);

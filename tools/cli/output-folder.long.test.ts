@@ -25,7 +25,7 @@ function contentsOf(folder: string): string[][] {
   return filesBelow(folder).map((name) => [name, readFileSync(path.join(folder, name), 'utf8')]);
 }
 
-test("no command changes a user's folder that --output and --name lead to", async () => {
+test("commands refuse to write to a folder of the user's own files that --output and --name point to", async () => {
   await using output = await temporaryFolder();
   const prod = path.join(output.path, 'prod');
   cpSync(sample, prod, { recursive: true });
@@ -56,7 +56,7 @@ test('a rehearsal replaces its own results, unless they are in use or its input 
   assert.match((await rehearse(sample)).stderr, /^r is in use by process/);
 });
 
-test("report show overwrites no other program's report", async () => {
+test("report show does not overwrite another program's report", async () => {
   await using output = await temporaryFolder();
   const folder = path.join(output.path, 'ci');
   mkdirSync(folder);

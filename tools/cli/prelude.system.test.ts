@@ -11,7 +11,10 @@ import { until } from '../base/waiting/until.ts';
 
 const deadline = { deadlineMs: 30_000 };
 
-/** A project with this start script and two packages: `words`, which every command needs, and the pinned Node. */
+/**
+ * Creates a project with `prelude.mjs` and two dependencies: `words`, which every command needs, and the pinned
+ * Node.js.
+ */
 async function project(t: TestContext): Promise<string> {
   const folder = await temporaryFolder();
   t.after(() => folder[Symbol.asyncDispose]());
@@ -31,7 +34,7 @@ async function project(t: TestContext): Promise<string> {
   return root;
 }
 
-/** Packs a package of one program; returns it as a lock file names it. */
+/** Builds the tarball of a package with one executable, and returns its entry for `package-lock.json`. */
 async function packed(root: string, name: string, program: string, text: string) {
   const folder = path.join(root, 'packed', name);
   mkdirSync(path.dirname(path.join(folder, 'package', program)), { recursive: true });
@@ -49,7 +52,10 @@ const start = (root: string, env: Record<string, string> = {}, ...args: string[]
   return execa(process.execPath, [path.join(root, 'tools/cli/prelude.mjs'), ...line], { env, reject: false });
 };
 
-/** npm that notes its process in `started` and goes on when `gate` is there; it ends when the project is removed. */
+/**
+ * Creates an npm wrapper that appends its pid to `started`, then blocks until the file `gate` exists. It exits if the
+ * project is deleted.
+ */
 async function heldNpm(root: string) {
   const folder = path.join(root, 'held');
   const [started, gate] = [path.join(folder, 'started'), path.join(folder, 'gate')];
@@ -72,12 +78,12 @@ function isAlive(pid: number): boolean {
   }
 }
 
-test('what runs the lab is installed where NODE_ENV=production leaves development packages out', async (t) => {
+test('the prelude installs development dependencies even with NODE_ENV=production', async (t) => {
   const { exitCode, stdout, stderr } = await start(await project(t), { NODE_ENV: 'production' });
   assert.deepEqual([exitCode, stdout], [0, 'hello'], stderr);
 });
 
-test('a set-up that fails says what failed', async (t) => {
+test('a failed installation reports its cause', async (t) => {
   const root = await project(t);
   writeFileSync(path.join(root, 'package-lock.json'), '{"lockfileVersion": 3, "packages": {"": {}}}');
   const { exitCode, stderr } = await start(root);
@@ -88,7 +94,7 @@ test('a set-up that fails says what failed', async (t) => {
   assert.match(withoutNpm.stderr, /npm could not be started \(.*ENOENT\)/);
 });
 
-test('of two commands that start at once one installs, and the other says that it waits', async (t) => {
+test('when two commands start concurrently, one installs and the other reports that it is waiting', async (t) => {
   const root = await project(t);
   const npm = await heldNpm(root);
   const first = start(root, npm.env);
@@ -109,7 +115,7 @@ test('of two commands that start at once one installs, and the other says that i
 });
 
 for (const signal of ['SIGTERM', 'SIGKILL'] as const)
-  test(`nobody waits for an installation that was ended by ${signal}`, async (t) => {
+  test(`an installation killed by ${signal} does not block the next command`, async (t) => {
     const root = await project(t);
     const npm = await heldNpm(root);
     const first = start(root, npm.env);
@@ -133,7 +139,7 @@ for (const signal of ['SIGTERM', 'SIGKILL'] as const)
     assert.doesNotMatch(stderr, /waiting/);
   });
 
-test('what is missing in node_modules is installed again', async (t) => {
+test('packages with missing files in node_modules are reinstalled', async (t) => {
   const root = await project(t);
   await start(root);
   const damages = ['words', 'words/package.json', 'words/index.js', 'node/bin/node', '.package-lock.json'];
@@ -162,7 +168,7 @@ test('help and dry runs install only what they need', async (t) => {
     assert.ok(!existsSync(path.join(root, 'node_modules/node')), line);
   }
   rmSync(path.join(root, 'node_modules'), { recursive: true });
-  // What npm makes of `npm run rehearse conf/ --dry-run`.
+  // npm turns the `--dry-run` of `npm run rehearse conf/ --dry-run` into this variable.
   const { stdout, stderr } = await start(root, { npm_config_dry_run: 'true' }, 'rehearse', 'conf/');
   assert.equal(stdout, 'hello', stderr);
   assert.ok(!existsSync(path.join(root, 'node_modules/node')));
@@ -170,7 +176,7 @@ test('help and dry runs install only what they need', async (t) => {
   assert.ok(existsSync(path.join(root, 'node_modules/node')));
 });
 
-test('an installation leaves in place what running commands use', async (t) => {
+test('an installation does not replace intact packages, which running commands may be using', async (t) => {
   const root = await project(t);
   const birth = (name: string) => statSync(path.join(root, 'node_modules', name)).birthtimeMs;
   await start(root, {}, 'list');

@@ -8,7 +8,7 @@ import { rehearse } from './rehearse.fixture.ts';
 const clusters = { 'a Compose file': composeFiles, 'Kubernetes manifests': kubernetesFiles };
 
 for (const [what, files] of variants(Object.entries(clusters)))
-  test(`the cluster of ${what} is upgraded without a lost message`, async (t) => {
+  test(`a cluster defined by ${what} is upgraded without message loss`, async (t) => {
     await using folder = await temporaryFolder();
     writeFiles(folder.path, files);
     const { run } = rehearse(

@@ -34,7 +34,7 @@ test('the trial failover loses nothing after a plan that keeps the group synchro
   assert.deepEqual([group.wasSynchronous, group.acknowledged, group.lost], [true, 0, 0]);
 });
 
-test('the trial failover detects a plan that lacks the step for that', async (t) => {
+test('the trial failover detects message loss if the plan omits the "keep synchronous" step', async (t) => {
   await using folder = await temporaryFolder();
   const plan = parse(readFileSync(path.join(projectRoot, `matrix/plans/${intoControllerMode}.yaml`), 'utf8')) as {
     stages: { steps: { do: unknown }[] }[];

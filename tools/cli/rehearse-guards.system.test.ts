@@ -22,13 +22,13 @@ interface Guarded {
   readonly plan: string;
   readonly stores?: UsersCluster['stores'];
   readonly more?: readonly string[];
-  /** The master acknowledges without its slave, and so has messages to lose. */
+  /** Makes the master an ASYNC_MASTER, which acknowledges messages that its slave may not have. */
   readonly asyncMaster?: true;
   readonly exitCode: number;
   readonly says: readonly RegExp[];
 }
 
-/** What `--json` prints. */
+/** The output of `rehearse --json`. */
 interface Verdict {
   readonly plan: string;
   readonly exitCode: number;
@@ -36,7 +36,10 @@ interface Verdict {
   readonly steps: readonly { readonly action: string; readonly outcome: string; readonly hand: readonly string[] }[];
 }
 
-/** Runs it on real processes and expects how it ends; the originals stay as they were. Returns its standard output. */
+/**
+ * Runs a rehearsal, checks its exit code and output, and verifies that the user's files are unchanged. Returns its
+ * stdout.
+ */
 async function guarded(
   t: TestContext,
   { plan, stores = pair, more = [], asyncMaster, exitCode, says }: Guarded,
@@ -59,7 +62,7 @@ async function guarded(
 
 const slaveFirst = /A slave with a shorter log becomes master/;
 
-test('a slave that would come first with a shorter log is not started, which JSON says too', async (t) => {
+test('a rehearsal stops before starting a lagging slave ahead of its master, and reports that in JSON', async (t) => {
   const stdout = await guarded(t, {
     plan: 'master-slave-slave-first',
     more: ['--json'],
@@ -75,7 +78,7 @@ test('a slave that would come first with a shorter log is not started, which JSO
   );
 });
 
-test('the loss of a slave that comes first is shown and counted when that is asked for', repeated, async (t) => {
+test('--show-the-loss starts a lagging slave first anyway, and counts the lost messages', repeated, async (t) => {
   await guarded(t, {
     plan: 'master-slave-slave-first',
     more: ['--show-the-loss'],
@@ -90,7 +93,7 @@ test('the loss of a slave that comes first is shown and counted when that is ask
   });
 });
 
-test('a learner that would come first is not started', repeated, async (t) => {
+test("a rehearsal stops before starting a learner as the group's first broker", repeated, async (t) => {
   await guarded(t, {
     plan: 'master-slave-aligned',
     more: ['--set', 'asyncLearner=true'],
@@ -99,7 +102,7 @@ test('a learner that would come first is not started', repeated, async (t) => {
   });
 });
 
-test('nothing starts on a DLedger store below a plain broker', async (t) => {
+test('a rehearsal starts nothing if a non-DLedger broker has a DLedger store', async (t) => {
   await guarded(t, {
     plan: 'master-slave-aligned',
     stores: { ...pair, 'broker-a-0.conf': 'old-4.9.7-dledger' },
@@ -108,7 +111,7 @@ test('nothing starts on a DLedger store below a plain broker', async (t) => {
   });
 });
 
-test('a cluster that does not come up is reported with the end of the log, and no place in the code', async (t) => {
+test('a cluster that fails to start is reported with the tail of its log, and without a stack trace', async (t) => {
   await using folder = await temporaryFolder();
   const cluster: UsersCluster = { plan: 'rolling-restart', files: elected, stores: {} };
   await writeCluster(folder.path, cluster);
@@ -122,7 +125,7 @@ test('a cluster that does not come up is reported with the end of the log, and n
   assert.doesNotMatch(all, /^ +at /m);
 });
 
-test('a dry run has its steps as JSON', async (t) => {
+test("--dry-run --json prints the plan's steps", async (t) => {
   const says = [/^\[1\/12\] /m, /^runbook: /m];
   const stdout = await guarded(t, { plan: 'master-slave-aligned', more: ['--dry-run', '--json'], exitCode: 0, says });
   const { plan, steps } = JSON.parse(stdout) as Verdict;
@@ -131,7 +134,7 @@ test('a dry run has its steps as JSON', async (t) => {
   assert.ok(steps.every(({ action, hand }) => action !== '' && hand.length > 0));
 });
 
-test('a dry run looks at the stores, too', repeated, async (t) => {
+test('a dry run also checks the stores', repeated, async (t) => {
   await guarded(t, {
     plan: 'master-slave-aligned',
     stores: { ...pair, 'broker-a-0.conf': 'old-4.9.7-dledger' },

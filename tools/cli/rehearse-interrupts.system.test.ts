@@ -22,11 +22,11 @@ const largeSteps = 33;
 
 interface Interruption {
   readonly signal: 'SIGINT' | 'SIGTERM' | 'SIGKILL';
-  /** Text that has been printed when the signal comes. */
+  /** The signal is sent as soon as the output contains this text. */
   readonly at: string;
-  /** The start script gets it, and not the rehearsal itself. */
+  /** Sends the signal to `prelude.mjs` instead of the rehearsal process. */
   readonly toScript?: true;
-  /** The servers get it too, as they do when the user presses Ctrl-C. */
+  /** Sends the signal to the whole process group, as Ctrl-C does. */
   readonly toGroup?: true;
 }
 
@@ -51,7 +51,7 @@ async function interrupt(t: TestContext, cluster: UsersCluster, interruption: In
     ...processesThatName(path.join('test-results', name)),
     ...readdirSync(results).filter((entry) => entry.startsWith('site-')),
   ];
-  // Whoever is killed can wait for nothing: the watcher needs a moment.
+  // After SIGKILL the rehearsal cannot clean up. The watcher process does it, asynchronously.
   if (signal === 'SIGKILL') await until('nothing is left', left, (list) => list.length === 0, { deadlineMs: 10_000 });
   else {
     assert.equal(exitCode, signal === 'SIGINT' ? 130 : 143, printed);
@@ -78,11 +78,12 @@ const few: Interruption[] = [
   { signal: 'SIGKILL', at: '[3/' },
 ];
 for (const interruption of variants(few))
-  test(`${interruption.signal} at "${interruption.at.trim()}"${interruption.toScript ? ', to the start script,' : ''} leaves nothing running and the originals as they were`, (t) =>
+  test(`${interruption.signal} at "${interruption.at.trim()}"${interruption.toScript ? ', to the start script,' : ''} leaves no process running and the user's files unchanged`, (t) =>
     interrupt(t, small, interruption));
 
-// By hand, for it takes four minutes: SWITCHLAB_EVERY_STEP=SIGKILL interrupts a long plan at each of its steps.
+// Opt-in, because it takes four minutes: SWITCHLAB_EVERY_STEP=SIGKILL interrupts a long plan at each of its steps.
 const signal = process.env.SWITCHLAB_EVERY_STEP as Interruption['signal'] | undefined;
 if (signal !== undefined)
   for (let step = 1; step <= largeSteps; step++)
-    test(`${signal} at step ${step} of ${largeSteps}`, (t) => interrupt(t, large, { signal, at: `[${step}/` }));
+    test(`${signal} at step ${step} of ${largeSteps} leaves no process running and the user's files unchanged`, (t) =>
+      interrupt(t, large, { signal, at: `[${step}/` }));

@@ -8,12 +8,12 @@ import type { Settings } from '../base/input/settings-file.ts';
 import { type StepsFile, stepsFileName } from '../operate/upgrade/runbook/steps-file.ts';
 import { type RehearsalJson, rehearse, stateOf } from './rehearse.fixture.ts';
 
-/** Plans that add servers, or a second place for them, on a cluster of one group. */
+/** These tests rehearse the plans that add or relocate servers, on a cluster with one broker group. */
 const namesrvAddr = 'ns-1:9876;ns-2:9876';
 const controllersAt = (hosts: readonly string[]) => hosts.map((host) => `${host}:9878`).join(';');
 const peersAt = (hosts: readonly string[]) => hosts.map((host, i) => `id${i}-${host}:9878`).join(';');
 
-/** No absolute path: its data is where its release puts it. */
+/** Returns a controller's settings. They omit `controllerStorePath`, so the release's default location applies. */
 function controllerOn(hosts: readonly string[], host: string): Settings {
   return {
     controllerDLegerGroup: 'ctl',
@@ -49,13 +49,13 @@ interface Rehearsed {
   readonly plan: string;
   readonly files: Readonly<Record<string, Settings>>;
   readonly from?: string;
-  /** The runbook has an instruction for this host with all of these values. */
+  /** The runbook must have an instruction for `host` that contains all of `values`. */
   readonly instruction: { readonly host: string; readonly values: readonly string[] };
   /** The plan has a point of no return, so it is not rolled back. */
   readonly isIrreversible?: true;
 }
 
-/** Runs the plan on real processes: every step holds, nothing is lost, and the originals stay as they were. */
+/** Rehearses the plan, and asserts that every step succeeds, no message is lost and the user's files are unchanged. */
 async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
   const { plan, files, from = 'reference:new', instruction, isIrreversible = false } = options;
   await using folder = await temporaryFolder();
@@ -88,7 +88,7 @@ async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
   assert.deepEqual(stateOf(folder.path), before);
 }
 
-test('two controllers join the one that runs', (t) => {
+test('a rehearsal grows a controller group from one member to three', (t) => {
   const hosts = ['ctl-1', 'ctl-2', 'ctl-3'];
   return rehearsed(t, {
     plan: 'controllers-one-to-three',
@@ -103,7 +103,7 @@ test('two controllers join the one that runs', (t) => {
   });
 });
 
-test('a group under controllers takes the place of a DLedger group', (t) =>
+test('a rehearsal replaces a DLedger group with a group in controller mode', (t) =>
   rehearsed(t, {
     plan: 'dledger-beside',
     from: 'reference:old',
@@ -118,7 +118,7 @@ test('a group under controllers takes the place of a DLedger group', (t) =>
     instruction: { host: 'broker-n-0', values: ['new-0'] },
   }));
 
-test('controllers leave their NameServers', (t) => {
+test('a rehearsal moves embedded controllers out of their NameServers', (t) => {
   const hosts = ['ns-1', 'ns-2'];
   const within = (i: number) => ({ enableControllerInNamesrv: true, ...controllerOn(hosts, hosts[i]!) });
   return rehearsed(t, {
@@ -128,7 +128,7 @@ test('controllers leave their NameServers', (t) => {
   });
 });
 
-test('controllers move into NameServers', (t) => {
+test('a rehearsal moves standalone controllers into NameServers', (t) => {
   const hosts = ['ns-1', 'ns-2'];
   const apart = Object.fromEntries(hosts.map((host) => [`controller-${host}.conf`, controllerOn(hosts, host)]));
   return rehearsed(t, {

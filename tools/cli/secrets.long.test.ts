@@ -11,7 +11,6 @@ import { rehearse } from './rehearse.fixture.ts';
 
 const secret = 'unmistakable9secret';
 
-/** Files that have the secret. */
 function filesWithSecret(folder: string): string[] {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   return files
@@ -19,7 +18,7 @@ function filesWithSecret(folder: string): string[] {
     .filter((file) => readFileSync(file, 'latin1').includes(secret));
 }
 
-/** Command lines of everything that a process has started, now. */
+/** Returns the command lines of all current descendants of a process. */
 async function commandLinesBelow(pid: number): Promise<string[]> {
   const { stdout } = await execa('ps', ['-A', '-ww', '-o', 'pid=', '-o', 'ppid=', '-o', 'args=']);
   const all = stdout.split('\n').flatMap((line) => {
@@ -27,7 +26,7 @@ async function commandLinesBelow(pid: number): Promise<string[]> {
     return args === undefined ? [] : [{ own: Number(own), parent: Number(parent), args }];
   });
   const pids = new Set([pid]);
-  // Whoever was started later may have a smaller number.
+  // Repeat until no pid is added: pids wrap around, so `ps` may list a child before its parent.
   for (let known = 0; known < pids.size; ) {
     known = pids.size;
     for (const { own, parent } of all) if (pids.has(parent)) pids.add(own);
@@ -39,7 +38,7 @@ for (const [sample, plan, from] of [
   ['acl1-4.9.7', 'fixed-roles-to-users', 'reference:old'],
   ['acl2-5.3.3', 'rolling-restart', 'reference:new'],
 ] as const)
-  test(`${sample}: a rehearsal of a secured cluster succeeds, and writes, prints and passes on no secret`, async (t) => {
+  test(`${sample}: rehearsing a secured cluster succeeds, and leaks no secret into files, output or command lines`, async (t) => {
     await using folder = await temporaryFolder();
     cpSync(path.join(projectRoot, 'golden/acl/samples', sample), folder.path, { recursive: true });
     for (const name of readdirSync(folder.path)) {
@@ -73,7 +72,7 @@ for (const [sample, plan, from] of [
     assert.deepEqual(filesWithSecret(results), []);
   });
 
-test('a cluster with access control serves who signs, refuses who does not, and logs no secret', async () => {
+test('a cluster with access control accepts signed requests, rejects unsigned ones, and logs no secret', async () => {
   await using folder = await temporaryFolder();
   const initAuthenticationUser = JSON.stringify({ username: 'operator', password: secret });
   const lines: string[] = [];

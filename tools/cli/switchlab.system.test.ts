@@ -14,7 +14,7 @@ const switchlab = (...args: string[]) =>
     reject: false,
   });
 
-test('every command has an npm script of its name, and only commands are behind the entry', () => {
+test('the npm scripts that run switchlab.ts match its commands one to one', () => {
   const { scripts } = JSON.parse(readFileSync(path.join(projectRoot, 'package.json'), 'utf8')) as {
     scripts: Record<string, string>;
   };
@@ -41,14 +41,14 @@ test('the help of every command has examples and fits a terminal', async () => {
   }
 });
 
-test('examples name files that are there', () => {
+test('the files named in help examples exist', () => {
   const words = commands.flatMap(({ examples }) => examples.flatMap(([line]) => line.split(' ')));
   const files = words.filter((word) => /^(features|configs)\//.test(word)).map((word) => word.split(':')[0]!);
   assert.ok(files.length >= 4);
   for (const file of files) assert.ok(existsSync(path.join(projectRoot, file)), file);
 });
 
-test('without a command it says what there is; an unknown one gets the nearest name and exit code 3', async () => {
+test('switchlab without a command lists the commands; an unknown command gets a suggestion and exit code 3', async () => {
   const none = await switchlab();
   assert.equal(none.exitCode, 0);
   for (const { name } of commands) assert.match(none.stdout, new RegExp(`^  ${name} `, 'm'));
@@ -60,7 +60,7 @@ test('without a command it says what there is; an unknown one gets the nearest n
   assert.match(version.stdout, /^Switchlab \d+\.\d+\.\d+, Node\.js v\d+/);
 });
 
-/** What somebody mistypes, and the help that stands in the message. */
+/** Mistyped command lines, each with the hint that its error message must contain. */
 const mistyped: readonly (readonly [line: string, said: RegExp])[] = [
   ['list plan', /There is no list "plan"\. Did you mean plans\? Lists: plans, /],
   ['conformance features/typo', /^features\/typo: no such file, folder or scenario id\./],
@@ -74,14 +74,14 @@ const mistyped: readonly (readonly [line: string, said: RegExp])[] = [
 ];
 
 for (const [line, said] of mistyped)
-  test(`"${line}" is refused before anything starts, with what there is`, async () => {
+  test(`"${line}" is rejected with a hint before anything starts`, async () => {
     const { exitCode, stderr } = await switchlab(...line.split(' '));
     assert.equal(exitCode, 3, stderr);
     assert.match(stderr, said);
     assert.doesNotMatch(stderr, /ENOENT|^\s+at /m);
   });
 
-test('whoever reads only the beginning of the output gets no error', async () => {
+test('closing stdout early, as head does, causes no error', async () => {
   const files = ['configs/samples/production', '--plan', 'rolling-restart', '--from', 'reference:new'];
   const run = switchlab('rehearse', ...files, '--dry-run', '--name', `test-unread-${process.pid}`);
   run.stdout.destroy();
@@ -90,18 +90,18 @@ test('whoever reads only the beginning of the output gets no error', async () =>
   assert.deepEqual([exitCode, stderr], [0, '']);
 });
 
-test('arguments reach a command as they were given', async () => {
+test('arguments are passed to the command unchanged', async () => {
   const { stdout } = await switchlab('list', 'topologies', '--json');
   const listed = JSON.parse(stdout) as { name: string; about: string }[];
   assert.ok(listed.some(({ name, about }) => name === 'pair' && about.startsWith('A NameServer')));
   const unknown = await switchlab('list', 'colours');
   assert.equal(unknown.exitCode, 3);
   assert.match(unknown.stderr, /There is no list "colours"\. Lists: targets, features/);
-  // The option -h of an mqadmin command is its own.
+  // `-h` after an mqadmin command must reach mqadmin, instead of printing Switchlab's help.
   assert.match((await switchlab('mqadmin', 'clusterList', '-h')).stdout, /usage: mqadmin clusterList/);
 });
 
-test('--output takes the results of any command', async () => {
+test("the global --output option sets the folder for a command's results", async () => {
   await using folder = await temporaryFolder();
   const files = ['--plan', 'nameservers-one-by-one', 'configs/samples/production-4.9'];
   const output = ['--name', 'tried', '--output', folder.path];

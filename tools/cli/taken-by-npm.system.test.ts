@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 
-/** What somebody types behind `npm run`, with these lines in the user's .npmrc. */
+/** Runs `npm run <line>`, with `npmrc` as the contents of the user's .npmrc. */
 async function npmRun(line: string, npmrc = ''): Promise<{ exitCode?: number; stdout: string; stderr: string }> {
   await using folder = await temporaryFolder();
   const userconfig = path.join(folder.path, '.npmrc');
@@ -20,7 +20,7 @@ async function npmRun(line: string, npmrc = ''): Promise<{ exitCode?: number; st
   return await execa('npm', ['run', '-s', ...line.split(' ')], { cwd: projectRoot, env, reject: false });
 }
 
-/** What is typed without `--`, and the line that is right. */
+/** Command lines that lack `--`, each with the correction that the error message suggests. */
 const refused: readonly (readonly [line: string, right: string])[] = [
   [
     'conformance --access-control features/none --no-confirm',
@@ -28,20 +28,20 @@ const refused: readonly (readonly [line: string, right: string])[] = [
   ],
   ['cluster down --name none', 'cluster -- down --name none'],
   ['releases conf/ --from 5.3.3 --output=elsewhere', 'releases -- …'],
-  // npm 11 takes it for --token-description.
+  // npm 11 reads `--to` as an abbreviation of `--token-description`.
   ['rehearse conf/ --to=5.5.0', 'rehearse -- conf/ --to 5.5.0'],
   ['mqbroker -c none.conf', 'mqbroker -- …'],
 ];
 
 for (const [line, right] of refused)
-  test(`"npm run ${line}" starts nothing and says what to type`, async () => {
+  test(`"npm run ${line}" starts nothing and prints the corrected command`, async () => {
     const { exitCode, stdout, stderr } = await npmRun(line);
     assert.deepEqual([exitCode, stdout], [3, ''], stderr);
     assert.match(stderr, /^npm took these options as its own: -/);
     assert.ok(stderr.endsWith(`: npm run ${right}`), stderr);
   });
 
-test('what npm knows, too, is obeyed without --', async () => {
+test('options that npm shares with Switchlab, such as --dry-run, work without --', async () => {
   const steps = await npmRun('rehearse configs/samples/production-4.9 --dry-run');
   assert.equal(steps.exitCode, 0, steps.stderr);
   assert.match(steps.stdout, /^\[1\/\d+\] On mq-ns-1\.example\.com, stop the NameServer/m);
@@ -53,14 +53,14 @@ test('what npm knows, too, is obeyed without --', async () => {
   assert.deepEqual([drill.exitCode, drill.stderr], [3, "error: unknown option '--dry-run'"]);
 });
 
-test('what stands in .npmrc was not typed', async () => {
+test('settings in .npmrc are not mistaken for command-line options', async () => {
   const npmrc = 'host=example.com\nhosts-by-folder = true\nstrict\njson=true\noffline=true\n';
   const { exitCode, stdout, stderr } = await npmRun('doctor configs/samples/production', npmrc);
   assert.deepEqual([exitCode, stderr], [0, '']);
   assert.doesNotMatch(stdout, /^\{/);
 });
 
-test('what is typed behind -- wins over a variable of the environment', async () => {
+test('an option after -- overrides an npm_config environment variable', async () => {
   const env = { npm_config_from: '18.0.0', INIT_CWD: projectRoot };
   const args = ['run', '-s', 'releases', '--', 'configs/samples/production', '--from', '5.3.3'];
   const { exitCode, stderr } = await execa('npm', args, { cwd: projectRoot, env, reject: false });

@@ -42,7 +42,7 @@ const steps = [
   ...[...workflows.values()].flatMap(({ jobs }) => Object.values(jobs).flatMap((job) => job.steps)),
 ];
 
-test('workflows and actions run scripts that the project has', () => {
+test('workflows and actions run only npm scripts that exist', () => {
   const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
   const commands = [...actionFiles, ...workflowFiles].flatMap(
     (file) => read(file).match(/npm (?:run [\w:-]+|test)/g) ?? [],
@@ -59,7 +59,7 @@ test('workflows and actions run scripts that the project has', () => {
   for (const command of commands) assert.ok(scripts[command.replace(/^npm (run )?/, '')], command);
 });
 
-test('the options that they give are options of the command', async () => {
+test('workflows and actions pass only options that the commands support', async () => {
   const help = async (script: string, ...args: string[]) =>
     (await execa(process.execPath, [`tools/cli/${script}.ts`, ...args, '--help'], { cwd: projectRoot })).stdout;
   const known = `${await help('conformance')} ${await help('matrix')} ${await help('report', 'merge')}`;
@@ -69,12 +69,13 @@ test('the options that they give are options of the command', async () => {
   for (const option of used) assert.ok(known.includes(`${option} <`), option);
 });
 
-test('an action declares the inputs it reads, and gets no others', () => {
+test('each action declares exactly the inputs it reads, and workflows pass it no others', () => {
   for (const [file, { inputs, runs }] of actions) {
     assert.equal(runs.using, 'composite');
     const asked = [...read(file).matchAll(/inputs\.(\w+)/g)].map(([, name]) => name!);
     assert.deepEqual([...new Set(asked)].sort(), Object.keys(inputs).sort(), file);
-    // A composite action has no shell of its own, and an input inside a script would be run.
+    // Steps of a composite action must name their shell, and an input interpolated into a script would allow shell
+    // injection.
     for (const { run, shell } of runs.steps)
       assert.ok(run === undefined || (shell === 'bash' && !run.includes('inputs.')));
   }
@@ -86,7 +87,7 @@ test('an action declares the inputs it reads, and gets no others', () => {
   }
 });
 
-test('the jobs of a matrix are all shards of one run, and the report waits for them', () => {
+test('each job matrix covers all shards of one run, and the report job depends on it', () => {
   const { jobs } = workflows.get('.github/workflows/ci.yml')!;
   for (const sharded of ['conformance', 'matrix']) {
     const shards = jobs[sharded]!.strategy!.matrix.shard!.map(shardOf);
@@ -100,14 +101,14 @@ test('the jobs of a matrix are all shards of one run, and the report waits for t
   assert.deepEqual(jobs.report!.strategy!.matrix.target, jobs.conformance!.strategy!.matrix.target);
 });
 
-test('artifacts have paths that the platform takes', () => {
+test('artifact paths are valid for GitHub Actions', () => {
   const artifacts = steps.filter(({ uses }) => /^actions\/(up|down)load-artifact@/.test(uses ?? ''));
   assert.equal(artifacts.length, 7);
-  // It refuses `.` and `..`, and the folder of a local action has the former.
+  // The artifact actions reject `.` and `..` in paths, and the `action_path` of a local action contains `.`.
   for (const { with: given } of artifacts) assert.doesNotMatch(String(given!.path), /\.\.|\.\/|action_path/);
 });
 
-test('the merge action finds one downloaded shard, and several', async () => {
+test('the merge action works with one downloaded shard and with several', async () => {
   const { run } = actions
     .get('.github/actions/merge/action.yml')!
     .runs.steps.find((step) => step.run?.includes('npm'))!;
