@@ -7,10 +7,10 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { isGroupRunning } from '../../lab/machine/process-group.ts';
 import { until } from '../../base/waiting/until.ts';
 
-test('a test run that is told to end leaves nothing, not even what its tools have started', async (t) => {
+test('SIGTERM to a test run also kills the processes that its tools started', async (t) => {
   await using folder = await temporaryFolder();
   const note = path.join(folder.path, 'pid');
-  // Like a tool that is a script around the real program: that one never hears of the signal.
+  // Imitates a wrapper script whose child process does not receive the signal.
   const tool = `
     const { pid } = require('node:child_process').spawn('sleep', ['600'], { detached: true, stdio: 'ignore' });
     require('node:fs').writeFileSync(${JSON.stringify(note)}, String(pid));
