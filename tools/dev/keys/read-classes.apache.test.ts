@@ -34,7 +34,7 @@ async function makeCommon(folder: string, jar: string): Promise<void> {
   await execa('jar', ['--create', '--file', jar, '-C', classes, '.']);
 }
 
-test('of a release that is there in part, the classes that can be loaded are read', {
+test('readClasses skips classes that need a module missing from the release', {
   skip,
 }, async () => {
   await using folder = await temporaryFolder();
