@@ -54,11 +54,11 @@ const allowed: readonly Sample[] = [
   ['tools/operate/other/nested', "import '../own.ts';"],
 ];
 
-test('the linter refuses every import that the table does not list, and no other', async () => {
+test('the linter rejects exactly the imports that the layer table does not allow', async () => {
   assert.deepEqual(await refusedIn([...forbidden, ...allowed]), forbidden.map(([folder]) => folder).sort());
 });
 
-test('each row of the table is a folder, and lists only earlier rows', () => {
+test('each row of the layer table names an existing folder, and may import only earlier rows', () => {
   const rows = Object.keys(mayImport);
   for (const [index, row] of rows.entries()) {
     assert.ok(existsSync(path.join(projectRoot, row)), row);
