@@ -23,7 +23,10 @@ $switchlab cluster up
 timeout --preserve-status -s INT 15 $switchlab watch 127.0.0.1:9876 --json > watch.ndjson
 $switchlab conformance features/compatibility/table.feature --json > report.json`;
 
-/** The command that runs another one without a network and without root; null if this machine allows no namespaces. */
+/**
+ * Returns the `unshare` arguments that run a command without network access or root, or null if namespaces are
+ * unavailable.
+ */
 async function isolation(): Promise<string[] | null> {
   const isRoot = process.getuid?.() === 0;
   const asUser = isRoot
@@ -36,7 +39,7 @@ async function isolation(): Promise<string[] | null> {
 test('the archive runs read-only, without Node on the PATH, without a network and without root', async (t) => {
   const isolated = process.platform === 'linux' && process.arch === 'x64' ? await isolation() : null;
   if (isolated === null) return t.skip('run on Linux x64, and allow network namespaces');
-  // The lab's own temporary folders are closed to other users.
+  // `temporaryFolder` is not used, because its folders are not readable by other users.
   const scratch = await dir({ mode: 0o755, unsafeCleanup: true });
   const [unpacked, home, bin] = ['unpacked', 'home', 'bin'].map((name) => path.join(scratch.path, name)) as [
     string,

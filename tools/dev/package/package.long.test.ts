@@ -14,7 +14,7 @@ after(() => user[Symbol.asyncDispose]());
 
 const switchlab = (...args: string[]) => user.run('npx', ['--no-install', 'switchlab', ...args]);
 
-test('doctor and list answer at once, about files of the user', async () => {
+test("the installed package runs doctor on the user's files, and lists its plans", async () => {
   const doctor = await switchlab('doctor', 'conf/production', '--json');
   assert.equal(doctor.code, 0, doctor.all);
   assert.equal((JSON.parse(doctor.out) as { files: unknown[] }).files.length, 11);
@@ -22,7 +22,7 @@ test('doctor and list answer at once, about files of the user', async () => {
   assert.ok((JSON.parse(plans.out) as unknown[]).length > 3, plans.all);
 });
 
-test('a cell of the compatibility table passes, its links through the built-in server', async () => {
+test('the installed package passes a compatibility scenario, using the built-in link server', async () => {
   const { code, all } = await switchlab(
     'conformance',
     'features/compatibility',
@@ -41,7 +41,7 @@ test('a cell of the compatibility table passes, its links through the built-in s
   assert.ok(existsSync(path.join(user.folder, 'test-results/cell/report.html')));
 });
 
-test('a cluster goes up beside others, and mqadmin sees it', async () => {
+test('the installed package starts a named cluster, and mqadmin lists its brokers', async () => {
   const up = await switchlab('cluster', 'up', '--json', '--name', 'mine');
   try {
     assert.equal(up.code, 0, up.all);
@@ -61,16 +61,16 @@ test('the example for Node passes', async () => {
   assert.match(all, /pass 1\b/);
 });
 
-test('the test in the page passes as it is pasted', async () => {
+test('the node:test example in the documentation passes unmodified', async () => {
   assert.match(await runPasted(user, 'node'), /\bpass 1\b/);
 });
 
 for (const runner of ['vitest', 'jest'] as const)
-  test(`the example for ${runner} passes as it is pasted`, async () => {
+  test(`the ${runner} example in the documentation passes unmodified`, async () => {
     assert.match(await runPasted(user, runner), /Tests:? +1 passed/);
   });
 
-test('an upgrade of sample files is rehearsed', async () => {
+test('the installed package rehearses an upgrade of the sample files', async () => {
   const args = ['--plan', 'nameservers-one-by-one', 'conf/production-4.9', '--name', 'upgrade', '--no-way-back'];
   const { code, all } = await switchlab('rehearse', ...args);
   assert.equal(code, 0, all);
