@@ -7,14 +7,14 @@ import { createOperator, type Operator } from '../../../reference-impl/client/op
 import { changedTopic } from './changed-entries.ts';
 import { sleptOn } from './woken-consumers.ts';
 
-test('a consumer that waits for a message gets it at once, or the broker is told to be late', async () => {
+test('the held-pull check passes if the broker wakes a long poll at once, and fails if the response is late', async () => {
   await using broker = await brokerLab('new');
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const topic = { topicName: changedTopic, readQueueNums: 2, writeQueueNums: 2, perm: 6 };
   await operator.createTopic(broker.address, topic);
   assert.deepEqual(await sleptOn(operator, 'broker-a', broker.address), []);
-  // As from a broker that wakes nobody.
+  // Simulates a broker that does not wake suspended pulls when a message arrives.
   const late: Operator['pull'] = async (address, request) => {
     const answer = await operator.pull(address, { ...request, suspendTimeoutMillis: 0 });
     if (request.suspendTimeoutMillis > 0) await new Promise((resolve) => setTimeout(resolve, 1_500));
