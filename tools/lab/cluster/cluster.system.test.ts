@@ -36,7 +36,7 @@ const lonelyNamesrv = (release: 'old' | 'new'): Topology => ({
 });
 
 for (const release of ['new', 'old'] as const) {
-  test(`a NameServer of the ${release} release starts, leaves its evidence and is gone afterwards`, async () => {
+  test(`a NameServer of the ${release} release starts, writes its evidence files, and stops on disposal`, async () => {
     const { cluster, evidenceFolder: evidence } = await start(`reference:${release}`, lonelyNamesrv(release));
     const { pid } = cluster.process('namesrv-0');
     {
@@ -50,7 +50,7 @@ for (const release of ['new', 'old'] as const) {
   });
 }
 
-test('servers of the new release begin on the earlier one, and old ones stay as they are', async () => {
+test('beginsOn sets the initial target of new-release servers, and does not affect old-release ones', async () => {
   const beginsOn = parseOneTarget('reference:new');
   const namesrvs = [...lonelyNamesrv('new').namesrvs, ...lonelyNamesrv('old').namesrvs];
   await using cluster = await Cluster.prepare(
