@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execa } from 'execa';
 
-test('a program whose output nobody reads any more goes on to its end', async () => {
+test('outliveReaders lets a program finish after its stdout is closed', async () => {
   const program = `
     import { setTimeout as delay } from 'node:timers/promises';
     import { outliveReaders } from ${JSON.stringify(new URL('closed-output.ts', import.meta.url))};

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { until } from '../../base/waiting/until.ts';
 import { temporaryFolder } from './folders.ts';
 
-test('a program that npm has started by a shell is interrupted when that is killed', async (t) => {
+test('a program started by npm is interrupted when its parent shell is killed', async (t) => {
   await using folder = await temporaryFolder();
   const note = path.join(folder.path, 'note');
   const program = `
@@ -18,7 +18,7 @@ test('a program that npm has started by a shell is interrupted when that is kill
     });
     writeFileSync(${JSON.stringify(note)}, 'runs');`;
   const args = ['--disable-warning=ExperimentalWarning', '--input-type=module', '--eval', program];
-  // A shell with something left to do waits for the program in place of becoming it.
+  // The trailing `true` makes the shell fork the program instead of replacing itself with it.
   const shell = execa('sh', ['-c', '"$0" "$@"; true', process.execPath, ...args], {
     env: { npm_command: 'exec' },
     stdio: 'ignore',

@@ -8,7 +8,7 @@ import { lockFolder } from '../../../reference-impl/base/folder-lock.ts';
 import { temporaryFolder } from './folders.ts';
 import { withLock } from './lock.ts';
 
-test('one holder at a time, also after an error', async () => {
+test('withLock admits one holder at a time, and releases the lock after an error', async () => {
   await using folder = await temporaryFolder();
   let holders = 0;
   const work = async (fails: boolean) => {
@@ -23,7 +23,7 @@ test('one holder at a time, also after an error', async () => {
   assert.equal(results.filter(({ status }) => status === 'rejected').length, 1);
 });
 
-test('a file that a dead run left, or that names a process that lives by chance, holds nothing', async () => {
+test('a stale lock file does not block, even if its pid belongs to a live process', async () => {
   await using folder = await temporaryFolder();
   mkdirSync(path.join(folder.path, 'held'));
   for (const left of ['', '1', '999999999']) {
@@ -32,13 +32,13 @@ test('a file that a dead run left, or that names a process that lives by chance,
   }
 });
 
-test('what it leaves is no lock to the checkouts of before, which wait for a file of that name', async () => {
+test('withLock leaves no file named lock, which would block older versions of Switchlab', async () => {
   await using folder = await temporaryFolder();
   await withLock(folder.path, async () => undefined);
   assert.equal(existsSync(path.join(folder.path, 'lock')), false);
 });
 
-test('a holder that is killed lets go, and one of those who wait follows', async () => {
+test('killing the holder releases the lock to a waiting process', async () => {
   await using folder = await temporaryFolder();
   const lock = JSON.stringify(new URL('lock.ts', import.meta.url).href);
   const holding = `const { withLock } = await import(${lock});

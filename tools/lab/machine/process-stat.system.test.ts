@@ -11,7 +11,7 @@ const sources = [['ps', psStat, everyPsStat, everyPsVariable] as const];
 if (existsSync('/proc/self/stat')) sources.push(['/proc', processStat, everyProcessStat, pidsWithVariable] as never);
 
 for (const [source, one, every, marked] of sources) {
-  test(`${source} tells of a process what names it, its group, its state and its environment`, async () => {
+  test(`${source} reports a process's start time, group, state and environment`, async () => {
     const value = `of ${process.pid}`.replace(' ', '-');
     const env = { ...process.env, SWITCHLAB_STAT: value };
     const child = spawn('sleep', ['60'], { detached: true, stdio: 'ignore', env });
@@ -22,7 +22,7 @@ for (const [source, one, every, marked] of sources) {
       assert.match(stat.start, /^\d+$/);
       assert.equal(stat.cpuSeconds, 0);
       const listed = every().find(({ group }) => group === child.pid)!;
-      // On Linux `ps` reckons from the time of boot, which moves by a second.
+      // On Linux, `ps` derives the start time from the boot time, which can vary by a second.
       assert.ok(Math.abs(Number(listed.start) - Number(stat.start)) <= 1);
       assert.deepEqual(marked('SWITCHLAB_STAT', value), [child.pid]);
       child.kill('SIGSTOP');

@@ -32,7 +32,7 @@ const serve = "console.log(process.env.WORD); console.log('ready'); setInterval(
 const stateOf = (pid: number | undefined) => readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]![0];
 const gone = (pid: number | undefined) => !existsSync(`/proc/${pid}`) || stateOf(pid) === 'Z';
 
-test('starts, serves, stops and starts again, with one log', async () => {
+test('a process can be stopped and restarted, and appends to the same log', async () => {
   await using child = nodeProcess('again', serve);
   await child.start();
   await child.waitReady(5000);
@@ -51,7 +51,7 @@ test('starts, serves, stops and starts again, with one log', async () => {
   assert.deepEqual(child.events.slice(0, 4), ['started', 'serves', 'SIGTERM', 'ended, SIGTERM']);
 });
 
-test('pauses and resumes', async () => {
+test('a process can be paused and resumed', async () => {
   await using child = nodeProcess('pause', serve);
   await child.start();
   child.pause();
@@ -70,7 +70,7 @@ test('pauses and resumes', async () => {
   );
 });
 
-test('an exit that nobody asked for is remembered, with the end of the log', async () => {
+test('an unexpected exit is recorded with the tail of the log', async () => {
   await using child = nodeProcess('dies', "console.log('last words'); process.exit(7)");
   await child.start();
   await assert.rejects(child.waitReady(5000), (thrown) => {
@@ -81,7 +81,7 @@ test('an exit that nobody asked for is remembered, with the end of the log', asy
   assert.ok(child.unexpectedExit instanceof ProcessExit);
 });
 
-test('a process that ignores SIGTERM fails the stop and is killed', async () => {
+test('stop() fails and kills a process that ignores SIGTERM', async () => {
   await using child = nodeProcess('stubborn', `process.on('SIGTERM', () => {}); ${serve}`);
   await child.start();
   await child.waitReady(5000);
@@ -89,13 +89,13 @@ test('a process that ignores SIGTERM fails the stop and is killed', async () => 
   assert.ok(gone(child.pid));
 });
 
-test('a process that never serves fails at the deadline and says what was seen', async () => {
+test('waitReady() times out with the last probe result if a process never becomes ready', async () => {
   await using child = nodeProcess('mute', 'setInterval(() => {}, 1000)');
   await child.start();
   await assert.rejects(child.waitReady(200), /mute did not start: not within 0\.2 s.* Last seen: false/);
 });
 
-test('a start that is asked for twice at once starts one process', async () => {
+test('two concurrent start() calls start only one process', async () => {
   await using child = nodeProcess('twice', serve);
   const starts = await Promise.allSettled([child.start(), child.start()]);
   assert.deepEqual(
@@ -105,7 +105,7 @@ test('a start that is asked for twice at once starts one process', async () => {
   assert.equal(child.events.filter((what) => what === 'started').length, 1);
 });
 
-test('a process that is given up while it starts never runs', async () => {
+test('a process that is disposed of during start() is never spawned', async () => {
   const child = nodeProcess('given-up', serve);
   const starting = child.start();
   await child[Symbol.asyncDispose]();
@@ -113,7 +113,7 @@ test('a process that is given up while it starts never runs', async () => {
   assert.equal(child.pid, undefined);
 });
 
-test('a program that is not there, and a signal to an ended process, are inconclusive', async () => {
+test('starting a missing program, or killing a process that is not running, throws Inconclusive', async () => {
   const spec = { command: 'no-such-program', args: [], env: {}, workingFolder: folder.path };
   const logFile = path.join(folder.path, 'none.log');
   const child = createProcess({ name: 'none', ...spec, logFile, isReady: async () => true, note: () => undefined });
@@ -123,7 +123,10 @@ test('a program that is not there, and a signal to an ended process, are inconcl
 
 const moduleUrl = (file: string) => JSON.stringify(path.join(import.meta.dirname, file));
 
-/** A module that starts a child through the lab and hands its pid to `tell`. */
+/**
+ * Returns the source of a module that starts a child with `createProcess`, and passes its pid to the function named by
+ * `tell`.
+ */
 const startChild = (tell: string) => `
   import { createProcess } from ${moduleUrl('processes.ts')};
   const logFile = ${JSON.stringify(path.join(folder.path, 'orphan.log'))};
@@ -132,14 +135,14 @@ const startChild = (tell: string) => `
   await child.start();
   ${tell}(child.pid);`;
 
-/** Runs a module as a runner of its own; resolves with what it printed. */
+/** Runs module source in a separate Node.js process, and returns its stdout. */
 async function runner(module: string): Promise<string> {
   const args = ['--disable-warning=ExperimentalWarning', '--input-type=module', '-e', module];
   const { stdout } = await execa(process.execPath, args, { reject: false });
   return stdout;
 }
 
-test('children end with the runner that exits', async () => {
+test('child processes are killed when their runner exits', async () => {
   const pid = Number(await runner(`${startChild('console.log')} process.exit(0);`));
   await until(
     'the child is gone',
@@ -149,7 +152,7 @@ test('children end with the runner that exits', async () => {
   );
 });
 
-test('children of a killed runner are reaped by the next one', async () => {
+test('reapOrphans kills the children of a runner that was killed', async () => {
   const pid = Number(await runner(`${startChild('console.log')} process.kill(process.pid, 'SIGKILL');`));
   assert.equal(gone(pid), false);
   assert.ok((await reapOrphans()) >= 1);
@@ -161,14 +164,14 @@ test('children of a killed runner are reaped by the next one', async () => {
   );
 });
 
-test('a record that another run has just removed is passed over', async () => {
+test('reapOrphans tolerates a record that another run removes concurrently', async () => {
   const file = path.join(await cacheFolder('children'), '1-0-0');
   symlinkSync('gone', file);
   await reapOrphans();
   assert.equal(lstatSync(file, { throwIfNoEntry: false }), undefined);
 });
 
-test('children of a terminated worker thread end while its process still runs', async () => {
+test('children of a terminated worker thread are killed while its process keeps running', async () => {
   const post = "import { parentPort } from 'node:worker_threads'; const post = (pid) => parentPort.postMessage(pid);";
   const printed = await runner(`
     import { once } from 'node:events';

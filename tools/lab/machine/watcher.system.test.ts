@@ -8,7 +8,9 @@ import { until } from '../../base/waiting/until.ts';
 
 const moduleUrl = JSON.stringify(new URL('watcher.ts', import.meta.url));
 
-/** Runs a program that has a watcher for `folder` and a child in a session of its own; resolves with the child's pid. */
+/**
+ * Runs a program that starts a watcher for `folder` and a detached child, then executes `end`. Returns the child's pid.
+ */
 async function runner(folder: string, end: string): Promise<number> {
   const program = `
     import { spawn } from 'node:child_process';
@@ -26,7 +28,7 @@ async function runner(folder: string, end: string): Promise<number> {
   return Number(stdout);
 }
 
-/** Processes of the group that the child is the first of. */
+/** Lists the members of a process group, except zombies. */
 async function membersOf(group: number): Promise<string[]> {
   const { stdout } = await execa('ps', ['-e', '-o', 'pgid=,stat=,pid='], { stripFinalNewline: true });
   const rows = stdout.split('\n').map((line) => line.trim().split(/\s+/));
@@ -40,7 +42,7 @@ const ends: Record<string, string> = {
 };
 
 for (const [how, end] of Object.entries(ends))
-  test(`when a runner ${how}, its processes end and its folder is gone`, async () => {
+  test(`when a runner ${how}, the watcher kills its processes and removes its folder`, async () => {
     await using folder = await temporaryFolder();
     const copy = path.join(folder.path, 'copy');
     mkdirSync(path.join(copy, 'store'), { recursive: true });
@@ -50,7 +52,7 @@ for (const [how, end] of Object.entries(ends))
     await until('nothing is left', look, (left) => left.length === 0, { deadlineMs: 5_000 });
   });
 
-test('after disposal nothing has to be waited for', async () => {
+test('disposing of the watcher completes the cleanup before it returns', async () => {
   await using folder = await temporaryFolder();
   const copy = path.join(folder.path, 'copy');
   mkdirSync(copy);
