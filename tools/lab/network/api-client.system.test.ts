@@ -9,7 +9,7 @@ import { reservePort } from '../machine/ports.ts';
 
 const client = path.join(import.meta.dirname, 'api-client.ts');
 
-test('the proxy that Node takes from the environment is not asked for a server on loopback', async () => {
+test('requests to a loopback server bypass HTTP_PROXY', async () => {
   const server = createServer((_, response) => response.end('here')).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -18,7 +18,7 @@ onBothServers('the API', (url) => {
     const text = typeof body === 'string' ? body : JSON.stringify(body);
     const response = await fetch(`${url()}${path}`, { method, headers, ...(body === undefined ? {} : { body: text }) });
     const answer = await response.text();
-    // `Logger` is there by mistake, always empty.
+    // Toxiproxy's responses include a stray `Logger` field, which is always empty.
     const json = (): unknown => JSON.parse(answer, (key, value: unknown) => (key === 'Logger' ? undefined : value));
     return { status: response.status, body: /^[{[]/.test(answer) ? json() : null };
   }
@@ -26,7 +26,7 @@ onBothServers('the API', (url) => {
   const upstream = '127.0.0.1:1';
   const error = (status: number, text: string) => ({ status, body: { error: text, status } });
 
-  test('proxies are created, shown, changed and removed', async () => {
+  test('the API creates, lists, updates and deletes proxies', async () => {
     const proxy = { name: 'a', listen, upstream, enabled: true, toxics: [] };
     assert.deepEqual(await ask('POST', '/proxies', { name: 'a', listen, upstream }), { status: 201, body: proxy });
     assert.deepEqual(await ask('GET', '/proxies'), { status: 200, body: { a: proxy } });
@@ -56,7 +56,7 @@ onBothServers('the API', (url) => {
     assert.equal((await ask('DELETE', '/proxies/a')).status, 204);
   });
 
-  test('toxics are added, shown, changed and removed', async () => {
+  test('the API creates, lists, updates and deletes toxics', async () => {
     await ask('POST', '/proxies', { name: 't', listen, upstream });
     const slow = { name: 'latency_downstream', type: 'latency', stream: 'downstream', toxicity: 1 };
     const latency = { ...slow, attributes: { latency: 5, jitter: 0 } };
@@ -80,7 +80,7 @@ onBothServers('the API', (url) => {
     assert.equal((await ask('DELETE', '/proxies/t')).status, 204);
   });
 
-  test('what it cannot do it refuses', async () => {
+  test("the API rejects invalid requests with Toxiproxy's status codes", async () => {
     await ask('POST', '/proxies', { name: 'r', listen, upstream });
     assert.deepEqual(await ask('POST', '/proxies', { upstream }), error(400, 'missing required field: name'));
     assert.deepEqual(

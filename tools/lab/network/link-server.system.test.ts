@@ -8,13 +8,13 @@ import { SetupError } from '../../base/errors.ts';
 import { startLinkServer } from './link-server.ts';
 import { withEnv } from '../../base/with-env.fixture.ts';
 
-/** No Toxiproxy is there, and none is fetched. */
+/** Returns an environment in which Toxiproxy is neither installed nor downloadable. */
 function bare(folder: string): NodeJS.ProcessEnv {
   const nothing = { TOXIPROXY_BIN: '', TOXIPROXY_MIRROR: 'none', SWITCHLAB_OFFLINE: '', SWITCHLAB_LINKS: '' };
   return { ...nothing, PATH: folder, XDG_CACHE_HOME: folder };
 }
 
-test('without a Toxiproxy the built-in server serves, and says why it does', async () => {
+test('without Toxiproxy, the built-in link server is used and the reason is reported', async () => {
   await using folder = await temporaryFolder();
   await withEnv(bare(folder.path), async () => {
     await using server = await startLinkServer({ runFolder: folder.path });
@@ -27,7 +27,7 @@ test('without a Toxiproxy the built-in server serves, and says why it does', asy
   });
 });
 
-test('who asks for Toxiproxy where there is none is told how to get it', async () => {
+test('SWITCHLAB_LINKS=toxiproxy fails with installation instructions if Toxiproxy is missing', async () => {
   await using folder = await temporaryFolder();
   await withEnv({ ...bare(folder.path), SWITCHLAB_LINKS: 'toxiproxy' }, async () => {
     await assert.rejects(startLinkServer({ runFolder: folder.path }), (thrown) => {
@@ -38,7 +38,7 @@ test('who asks for Toxiproxy where there is none is told how to get it', async (
   });
 });
 
-test('another word than those two is refused', async () => {
+test('SWITCHLAB_LINKS accepts only builtin or toxiproxy', async () => {
   await withEnv({ SWITCHLAB_LINKS: 'toxi' }, async () => {
     await assert.rejects(
       startLinkServer({ runFolder: '/nowhere' }),
@@ -47,7 +47,7 @@ test('another word than those two is refused', async () => {
   });
 });
 
-test('TOXIPROXY_BIN that names no program is not passed over', async () => {
+test('a TOXIPROXY_BIN that cannot be executed is reported as the reason for using the built-in server', async () => {
   await using folder = await temporaryFolder();
   await withEnv({ ...bare(folder.path), TOXIPROXY_BIN: path.join(folder.path, 'none') }, async () => {
     await using server = await startLinkServer({ runFolder: folder.path });
@@ -55,7 +55,7 @@ test('TOXIPROXY_BIN that names no program is not passed over', async () => {
   });
 });
 
-test('a Toxiproxy that does not serve is replaced, and leaves nothing behind', async () => {
+test('the built-in server replaces a Toxiproxy that fails to start, and only the logs remain', async () => {
   await using folder = await temporaryFolder();
   const program = path.join(folder.path, 'broken');
   writeFileSync(program, '#!/bin/sh\necho no such flag\nexit 2\n', { mode: 0o755 });

@@ -14,7 +14,7 @@ const question = Buffer.from('anyone there?');
 
 onBothServers('links', (url) => {
   let proxies = 0;
-  /** Connections that the echo server has open. */
+  /** The echo server's open connections. */
   const accepted = new Set<Socket>();
   const echo = createServer((socket) => {
     accepted.add(socket);
@@ -47,7 +47,7 @@ onBothServers('links', (url) => {
     echo.close();
   });
 
-  /** A client with an open connection through the proxy. */
+  /** Connects through the proxy, and waits for a first echo. */
   async function openClient() {
     const [host, port] = proxy.listen.split(':');
     const socket = connect(Number(port), host);
@@ -55,7 +55,7 @@ onBothServers('links', (url) => {
     let closed = false;
     socket.on('data', (bytes) => (received += bytes.toString()));
     socket.on('close', () => (closed = true));
-    socket.on('error', () => undefined); // a cut may reset it: `closed` says so
+    socket.on('error', () => undefined); // a fault may reset the connection, which `closed` records
     socket.write('hello');
     await until(
       'the echo comes',
@@ -66,20 +66,20 @@ onBothServers('links', (url) => {
     return { socket, received: () => received, closed: () => closed };
   }
 
-  test('a port that is in use is waited for, but not for ever', async () => {
-    // Nobody else dials a reserved port: whoever did would keep the holder, and this process, from ending.
+  test('createProxy retries a port that is in use, and eventually gives up', async () => {
+    // Use a reserved port: a stray connection would keep `holder` open and prevent this process from exiting.
     const port = await reservePort();
     const holder = createServer().listen(port, '127.0.0.1').unref();
     await once(holder, 'listening');
     const listen = `127.0.0.1:${port}`;
     await assert.rejects(createProxy(url(), 'kept', listen, proxy.upstream), Inconclusive);
     const late = createProxy(url(), 'freed', listen, proxy.upstream);
-    // The first attempt is under way while the port is still taken.
+    // Free the port only after the first attempt has started.
     setImmediate(() => holder.close());
     await (await late).remove();
   });
 
-  test('refuse closes open connections and refuses new ones, until it heals', async () => {
+  test('refuse() closes open connections and refuses new ones until heal()', async () => {
     const client = await openClient();
     await link.refuse();
     assert.equal(link.fault, 'refused');
@@ -88,7 +88,7 @@ onBothServers('links', (url) => {
     (await openClient()).socket.destroy();
   });
 
-  test('blackhole swallows bytes and closes, and closes its connections when it heals', async () => {
+  test('blackhole() drops data and close events, and heal() closes the affected connections', async () => {
     const client = await openClient();
     const before = accepted.size;
     await link.blackhole();
@@ -114,7 +114,7 @@ onBothServers('links', (url) => {
     (await openClient()).socket.destroy();
   });
 
-  test('blackhole of one direction lets the other pass', async () => {
+  test('a blackhole in one direction lets data pass in the other', async () => {
     const client = await openClient();
     await link.blackhole(['downstream']);
     let arrived = '';
@@ -130,7 +130,7 @@ onBothServers('links', (url) => {
     await link.heal();
   });
 
-  test('freeze holds bytes and delivers them when it heals', async () => {
+  test('freeze() buffers data, and heal() delivers it', async () => {
     const client = await openClient();
     await link.freeze();
     client.socket.write(' again');
@@ -141,7 +141,7 @@ onBothServers('links', (url) => {
     client.socket.destroy();
   });
 
-  test('slow delays each direction', async () => {
+  test('slow() adds latency in both directions', async () => {
     const client = await openClient();
     await link.slow(150);
     const startMs = performance.now();
@@ -152,14 +152,14 @@ onBothServers('links', (url) => {
     client.socket.destroy();
   });
 
-  test('who heals it while somebody else does waits for the same end', async () => {
+  test('concurrent heal() calls both wait for the same recovery', async () => {
     await link.blackhole();
     await Promise.all([link.heal(), link.heal()]);
     assert.equal(link.fault, 'none');
     await assert.rejects(link.heal(), /no fault to heal/);
   });
 
-  test('a fault that does not bite is inconclusive', async () => {
+  test('a fault that has no effect is inconclusive', async () => {
     const toothless: Proxy = { ...proxy, addToxic: async () => undefined, setEnabled: async () => undefined };
     for (const verb of ['refuse', 'blackhole', 'freeze'] as const) {
       const useless = createLink({
@@ -181,7 +181,7 @@ onBothServers('links', (url) => {
     await assert.rejects(useless.slow(100), /had no effect/);
   });
 
-  test('silence proves nothing when the server itself is silent', async () => {
+  test('a fault cannot be verified if the server does not respond even without it', async () => {
     const mute = createServer((socket) => socket.unref()).unref();
     mute.listen(0, '127.0.0.1');
     await once(mute, 'listening');
@@ -197,7 +197,7 @@ onBothServers('links', (url) => {
     await assert.rejects(useless.freeze(), /could not be verified/);
   });
 
-  test('a link without proxies, a second fault and a heal without fault are inconclusive', async () => {
+  test('a fault on a link without proxies, a second fault, and heal() without a fault are rejected', async () => {
     const bare = createLink({ from: 'a', to: 'b', proxies: [], unbreakable: 'no proxy', note: unnoted });
     await assert.rejects(bare.refuse(), /cannot be refused: no proxy/);
     await assert.rejects(link.heal(), Inconclusive);
@@ -205,7 +205,7 @@ onBothServers('links', (url) => {
     await assert.rejects(link.freeze(), /already/);
   });
 
-  test('a Toxiproxy that is gone is inconclusive', async () => {
+  test('an unreachable Toxiproxy is inconclusive', async () => {
     const lost = createProxy(`http://127.0.0.1:${await reservePort()}`, 'x', '127.0.0.1:1', '127.0.0.1:2');
     await assert.rejects(lost, Inconclusive);
   });

@@ -8,11 +8,11 @@ import { reservePort } from '../machine/ports.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 import { onBothServers } from './both-servers.fixture.ts';
 
-/** One end of a connection, with what it has seen. */
+/** One end of a connection, with the data and events it has received. */
 interface End {
   readonly socket: Socket;
   readonly received: Buffer[];
-  /** The other side sends no more. */
+  /** True once the peer has sent FIN. */
   hasEnded: boolean;
   isClosed: boolean;
 }
@@ -22,7 +22,7 @@ function endOf(socket: Socket): End {
   socket.on('data', (bytes) => end.received.push(bytes));
   socket.on('end', () => (end.hasEnded = true));
   socket.on('close', () => (end.isClosed = true));
-  socket.on('error', () => undefined); // `isClosed` says it
+  socket.on('error', () => undefined); // `isClosed` records the failure
   return end;
 }
 
@@ -54,7 +54,7 @@ onBothServers('toxics', (url) => {
     return await api.createProxy({ name, listen, upstream: `127.0.0.1:${port}`, enabled: true });
   }
 
-  /** Both ends of a new connection through a proxy. */
+  /** Opens a connection through the proxy, and returns both ends. */
   async function openPair(proxy: Proxy): Promise<{ client: End; service: End }> {
     const before = accepted.length;
     const client = endOf(connect({ port: Number(proxy.listen.split(':')[1]), host: '127.0.0.1', allowHalfOpen: true }));
@@ -65,7 +65,7 @@ onBothServers('toxics', (url) => {
   const add = (proxy: Proxy, type: string, stream: string, attributes: object, toxicity = 1) =>
     proxy.addToxic({ name: `${type}_${stream}`, type, stream, toxicity, attributes } as never);
 
-  test('every byte arrives once and in order while toxics come and go', async () => {
+  test('every byte arrives once and in order while toxics are added, updated and removed', async () => {
     const proxy = await openProxy();
     const { client, service } = await openPair(proxy);
     const sent = randomBytes(6_000_000);
@@ -99,7 +99,7 @@ onBothServers('toxics', (url) => {
     assert.ok(service.received.length > 1);
   });
 
-  test('a side that says it sends no more is closed, both ways', async () => {
+  test('a half-close by one side closes the connection in both directions', async () => {
     const { client, service } = await openPair(await openProxy());
     client.socket.end('last words');
     await until('the service hears the end', () => service.hasEnded, is, deadline);
@@ -108,13 +108,13 @@ onBothServers('toxics', (url) => {
     assert.equal(textOf(client), '');
   });
 
-  test('a reset closes the other side', async () => {
+  test("a connection reset by the server closes the client's side", async () => {
     const { client, service } = await openPair(await openProxy());
     service.socket.resetAndDestroy();
     await until('the client hears the end', () => client.hasEnded || client.isClosed, is, deadline);
   });
 
-  test('a sender waits for a receiver that does not read', async () => {
+  test('the proxy applies backpressure when the receiver stops reading', async () => {
     const { client, service } = await openPair(await openProxy());
     service.socket.pause();
     const bytes = Buffer.alloc(1_000_000);
@@ -128,7 +128,7 @@ onBothServers('toxics', (url) => {
     await until('all is taken', () => taken === 60, is, { deadlineMs: 15_000 });
   });
 
-  test('slow_close keeps a connection open for its delay, and no longer than itself', async () => {
+  test('slow_close delays a close until its delay expires or the toxic is removed', async () => {
     const proxy = await openProxy();
     const first = await openPair(proxy);
     const toxic = await add(proxy, 'slow_close', 'upstream', { delay: 400 });
@@ -149,7 +149,7 @@ onBothServers('toxics', (url) => {
     await until('the service hears the end', () => second.service.hasEnded, is, deadline);
   });
 
-  test('timeout drops what comes, and closes after its time without anything', async () => {
+  test('the timeout toxic drops data, and closes the connection when it expires', async () => {
     const proxy = await openProxy();
     const { client, service } = await openPair(proxy);
     await add(proxy, 'timeout', 'upstream', { timeout: 300 });
@@ -158,7 +158,7 @@ onBothServers('toxics', (url) => {
     assert.equal(textOf(service), '');
   });
 
-  test('bandwidth lets through what its rate allows', async () => {
+  test('the bandwidth toxic limits throughput to its rate', async () => {
     const proxy = await openProxy();
     const { client, service } = await openPair(proxy);
     await add(proxy, 'bandwidth', 'upstream', { rate: 1_000 });
@@ -168,7 +168,7 @@ onBothServers('toxics', (url) => {
     assert.ok(performance.now() - fromMs >= 370);
   });
 
-  test('a toxic of toxicity 0 acts on no connection', async () => {
+  test('a toxic with toxicity 0 affects no connection', async () => {
     const proxy = await openProxy();
     const old = await openPair(proxy);
     await add(proxy, 'bandwidth', 'upstream', { rate: 0 }, 0);
@@ -183,7 +183,7 @@ onBothServers('toxics', (url) => {
     }
   });
 
-  test('a reset of all ends every fault', async () => {
+  test('reset removes all toxics and enables all proxies', async () => {
     const proxy = await openProxy();
     const { client, service } = await openPair(proxy);
     await add(proxy, 'bandwidth', 'upstream', { rate: 0 });
