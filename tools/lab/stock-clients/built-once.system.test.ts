@@ -21,7 +21,7 @@ const build = async (target: string) => {
   writeFileSync(target, 'program');
 };
 
-test('sources are built once for each state of them', async () => {
+test('builtOnce rebuilds only when the sources change', async () => {
   writeFileSync(path.join(sources.path, 'a.go'), 'one');
   const first = await builtOnce('x', sources.path, build);
   assert.equal(await builtOnce('x', sources.path, build), first);
@@ -30,7 +30,7 @@ test('sources are built once for each state of them', async () => {
   assert.equal(builds, 2);
 });
 
-test('a build that fails says what the tool said, and leaves nothing that would be taken for a program', async () => {
+test("a failed build reports the tool's output, and caches no partial program", async () => {
   writeFileSync(path.join(sources.path, 'a.go'), 'three');
   const before = readdirSync(path.join(cache.path, 'rocketmq-switchlab/stock-clients'));
   const failing = async (target: string) => {
