@@ -5,7 +5,7 @@ import { test, type TestContext } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../machine/folders.ts';
 
-// Stands for Maven: has what the file `repository.json` beside it says, and writes what Maven writes.
+// A fake `mvn`. It serves the repository described by `repository.json` in its folder, and imitates Maven's output.
 const mvn = `#!${process.execPath}
 const { appendFileSync, mkdirSync, readFileSync, writeFileSync } = require('node:fs');
 const path = require('node:path');
@@ -47,17 +47,17 @@ interface Repository {
   readonly version?: string;
   readonly url?: string;
   readonly releases?: readonly string[];
-  /** Artifacts that it does not have, such as `rocketmq-namesrv-5.6.0`. */
+  /** Artifacts missing from the repository, such as `rocketmq-namesrv-5.6.0`. */
   readonly refused?: readonly string[];
-  /** What every question ends with. */
+  /** If set, every Maven goal fails with this message. */
   readonly fails?: string;
 }
 
 interface Machine {
-  /** What `settleTargets` makes of a list in a process of its own, and what it says. */
+  /** Runs `settleTargets` on `list` in a child process, and returns its output. */
   settle(list: string, env?: Record<string, string>): Promise<{ stdout: string; stderr: string }>;
   has(repository: Repository): void;
-  /** Goals that Maven was run with since the last look. */
+  /** Returns the Maven goals run since the previous call. */
   calls(): string[];
   readonly cache: string;
 }
@@ -73,7 +73,7 @@ if (process.env.PREPARE) {
   console.log([...target.support.abilities].join(' '), target.support.whyNot ?? '');
 }`;
 
-/** With a Java and a Maven of its own on the PATH, and an empty cache. */
+/** Creates an environment with a fake `java` and `mvn` on the PATH, and an empty cache. */
 async function machine(context: TestContext, java = '17.0.1'): Promise<Machine> {
   const folder = await temporaryFolder();
   context.after(() => folder[Symbol.asyncDispose]());
@@ -119,7 +119,7 @@ test('latest is the newest release that can be downloaded completely, and a newe
   );
 });
 
-test('what a repository does not have is asked once a day, and of another repository at once', async (context) => {
+test('missing artifacts are cached per repository, and the cache holds no URL or credentials', async (context) => {
   const here = await machine(context);
   here.has({ refused: ['rocketmq-namesrv-5.6.0', 'rocketmq-tools-5.6.0'] });
   const partial = { PREPARE: '1' };
@@ -138,7 +138,7 @@ test('what a repository does not have is asked once a day, and of another reposi
   assert.doesNotMatch(readFileSync(answers, 'utf8'), /example|secret/);
 });
 
-test('an answer that is older than a day is asked again', async (context) => {
+test('a cached list of missing artifacts expires after a day', async (context) => {
   const here = await machine(context);
   const everything = ['namesrv', 'broker', 'controller', 'tools', 'client'];
   here.has({ refused: everything.map((part) => `rocketmq-${part}-5.6.0`) });
@@ -152,7 +152,7 @@ test('an answer that is older than a day is asked again', async (context) => {
   assert.match((await here.settle('apache:5.6.0', { PREPARE: '1' })).stdout, /^namesrv controller broker/m);
 });
 
-test('a failure of another kind is told as Maven told it, without credentials, and not kept', async (context) => {
+test('other Maven failures are reported without credentials, and are not cached', async (context) => {
   const here = await machine(context);
   here.has({ fails: 'Could not transfer artifact from (https://name:secret@one.example/maven): timed out' });
   const { stderr } = await here.settle('apache:5.5.0', { PREPARE: '1' });
@@ -161,7 +161,7 @@ test('a failure of another kind is told as Maven told it, without credentials, a
   assert.deepEqual(globSync('rocketmq-switchlab/registries/*.json', { cwd: here.cache }), []);
 });
 
-test('offline nobody is asked: the cache serves', async (context) => {
+test('in offline mode, targets resolve from the cache without running Maven', async (context) => {
   const here = await machine(context);
   here.has({ releases: ['5.5.0'] });
   const offline = { SWITCHLAB_OFFLINE: '1' };
@@ -177,7 +177,7 @@ test('offline nobody is asked: the cache serves', async (context) => {
   assert.deepEqual(here.calls(), []);
 });
 
-test('a release that the repository does not list is none, a younger one than this lab is', async (context) => {
+test('a release unknown to Switchlab is accepted only if the repository lists it', async (context) => {
   const here = await machine(context);
   here.has({ releases: ['5.5.0', '6.0.0'] });
   assert.match(
@@ -187,7 +187,7 @@ test('a release that the repository does not list is none, a younger one than th
   assert.equal((await here.settle('apache:6.0.0')).stdout, 'apache:6.0.0');
 });
 
-test('a Java or Maven that is missing or too old is named in one line, before anything is fetched', async (context) => {
+test('a missing or outdated Java or Maven is reported in one line, before any download', async (context) => {
   const old = await machine(context, '1.7.0_392');
   old.has({});
   assert.match((await old.settle('apache:5.5.0')).stdout, /^SetupError: .*`java` 8 or later.*1\.7\.0_392\.$/);
@@ -200,6 +200,6 @@ test('a Java or Maven that is missing or too old is named in one line, before an
     (await here.settle('apache:5.5.0', bare)).stdout,
     /^SetupError: .*`java` 8 or later.*none on the PATH\.$/,
   );
-  // What needs neither takes neither.
+  // The reference target needs neither Java nor Maven.
   assert.equal((await here.settle('reference', bare)).stdout, 'reference');
 });

@@ -28,9 +28,14 @@ function yamlFile(text: string): string {
 }
 
 const compressed = readProfile('compressed');
-/** For a program that never gets ready: nobody has to wait for it. One that does may take its time on a busy machine. */
+/**
+ * A short start deadline, for programs that never become ready. The others keep the normal one, since the machine may
+ * be busy.
+ */
 const impatient: Profile = { ...compressed, deadlines: { ...compressed.deadlines, ready: 1_500 } };
-/** Whether that condemns the target or the machine is for the tests of deadlines. */
+/**
+ * Matches whether the timeout is blamed on the target or on machine load. The deadline tests cover that distinction.
+ */
 const notReady = /namesrv-0 did not start: not within 1\.5 s/;
 const lonelyNamesrv: Topology = {
   namesrvs: [{ release: 'new', controller: false, guest: false, config: {} }],
@@ -49,7 +54,7 @@ async function start(program: string, more = '', topology = lonelyNamesrv, profi
   return await Cluster.start(topology, { targets, profile, seed: 1, evidenceFolder, toxiproxyUrl: null });
 }
 
-/** Answers whatever it is asked by the same bytes, which is an answer for the lab. */
+/** Source of an echo server. An echo is enough to pass the readiness probe. */
 const serve = `
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -58,7 +63,7 @@ createServer((socket) => socket.on('error', () => {}).on('data', (bytes) => sock
   .listen(port, '127.0.0.1', () => console.log('boot success'));
 `;
 
-test('an honest one starts, and stops by its own signal', async () => {
+test('a well-behaved server starts, and stops on the signal that its target file specifies', async () => {
   const honest = `${serve}\nprocess.on('SIGINT', () => { console.log('bye'); process.exit(0); });`;
   await using cluster = await start(honest, 'ready: { output: boot success }\nstop: { signal: SIGINT }');
   const namesrv = cluster.process('namesrv-0');
@@ -67,7 +72,7 @@ test('an honest one starts, and stops by its own signal', async () => {
   cluster.assertNoUnexpectedExit();
 });
 
-test('what a Java server logs below its home is kept, and who logs nothing leaves no folder', async () => {
+test("logs under a Java server's user.home are kept as evidence, and no empty log folder is created", async () => {
   const program = path.join(folder.path, 'server.mjs');
   const logging = `import { mkdirSync, writeFileSync } from 'node:fs';
 const home = process.argv.find((word) => word.startsWith('-Duser.home=')).slice('-Duser.home='.length);
@@ -87,30 +92,30 @@ writeFileSync(home + '/logs/rocketmqlogs/namesrv.log', 'a line');`;
   assert.deepEqual(kept.toSorted(), ['cluster.json', 'namesrv-0.conf', 'namesrv-0.log', 'timeline.ndjson']);
 });
 
-test('one that says it is ready and does not serve fails at the deadline', async () => {
+test('a server that prints its ready text but does not listen fails at the start deadline', async () => {
   const idle = "console.log('boot success'); setInterval(() => {}, 1000);";
   const lying = start(idle, 'ready: { output: boot success }', lonelyNamesrv, impatient);
   await assert.rejects(lying, notReady);
 });
 
-test('one that serves and never says that it is ready fails at the deadline', async () => {
+test('a server that listens but never prints its ready text fails at the start deadline', async () => {
   await assert.rejects(start(serve, 'ready: { output: never said }', lonelyNamesrv, impatient), notReady);
 });
 
-test('one that accepts connections and never answers fails at the deadline, unless its file says that this will do', async () => {
+test('a server that accepts connections but never responds is ready only with "probe: connect"', async () => {
   const mute = serve.replace('socket.write(bytes)', 'bytes');
   await assert.rejects(start(mute, '', lonelyNamesrv, impatient), notReady);
   await using cluster = await start(mute, 'ready: { probe: connect }');
   cluster.assertNoUnexpectedExit();
 });
 
-test('its output is that since its start, whatever lines it prints', async () => {
+test('the ready text is found even if the server then prints a line that looks like a log separator', async () => {
   const twice = serve.replace('boot success', 'boot success\\n--- after that');
   await using cluster = await start(twice, 'ready: { output: boot success }');
   cluster.assertNoUnexpectedExit();
 });
 
-test('one that ends early fails with its last words, or with none', async () => {
+test('a server that exits during startup is reported with its exit code and any final output', async () => {
   await assert.rejects(start("console.log('no disk'); process.exit(3);"), (thrown) => {
     assert.ok(thrown instanceof ProcessExit);
     assert.match(thrown.message, /namesrv-0 exited unexpectedly: exit code 3\.\n[^]*no disk$/);
@@ -119,7 +124,7 @@ test('one that ends early fails with its last words, or with none', async () => 
   await assert.rejects(start(''), /namesrv-0 exited unexpectedly: exit code 0/);
 });
 
-test('one that ends after it was ready fails the scenario that does not notice', async () => {
+test('assertNoUnexpectedExit reports a server that exits after becoming ready', async () => {
   await using cluster = await start(`${serve}\nprocess.on('SIGUSR2', () => process.exit(9));`);
   const namesrv = cluster.process('namesrv-0');
   process.kill(namesrv.pid!, 'SIGUSR2');
@@ -132,21 +137,21 @@ test('one that ends after it was ready fails the scenario that does not notice',
   assert.throws(() => cluster.assertNoUnexpectedExit(), /exited unexpectedly: exit code 9/);
 });
 
-test('one that ignores its stop signal fails the stop, and is gone', async () => {
+test('a server that ignores its stop signal is killed, and stop() fails', async () => {
   await using cluster = await start(`${serve}\nprocess.on('SIGTERM', () => {});`);
   const namesrv = cluster.process('namesrv-0');
   await assert.rejects(namesrv.stop(300), /was still running 0\.3 s after SIGTERM, and was killed/);
   assert.equal(namesrv.state, 'ended');
 });
 
-test('a command that is not there is inconclusive, with its name', async () => {
+test('the error for a missing command names the command', async () => {
   const target = yamlFile('name: x\nrelease: new\ncommands: { namesrv: [no-such-program] }');
   const evidenceFolder = path.join(folder.path, `evidence-${files++}`);
   const options = { targets: parseTargets(target), profile: impatient, seed: 1, evidenceFolder, toxiproxyUrl: null };
   await assert.rejects(Cluster.start(lonelyNamesrv, options), /namesrv-0:.*no-such-program/);
 });
 
-test('what it has no command for, or does not claim to do, is unsupported, with the ability', async () => {
+test('a topology that needs an ability or command that the target lacks is unsupported', async () => {
   const withController = { ...lonelyNamesrv, namesrvs: [{ ...lonelyNamesrv.namesrvs[0]!, controller: true }] };
   await assert.rejects(start(serve, 'supports: [namesrv]', withController), (thrown) => {
     assert.ok(thrown instanceof Unsupported);
@@ -158,7 +163,7 @@ test('what it has no command for, or does not claim to do, is unsupported, with 
   await assert.rejects(start(serve, 'supports: []'), /does not support namesrv/);
 });
 
-test('scenarios with a tag that its file lists are unsupported, with the reason', () => {
+test('scenarios with a tag listed under "lacks" are unsupported, with the given reason', () => {
   const text = "name: x\nrelease: new\ncommands: { broker: [x] }\nlacks: { '@CTL-RIP-04': it has no pool }";
   const targets = parseTargets(yamlFile(text));
   assertSupported(targets, ['@CTL-RIP-03']);
@@ -167,7 +172,7 @@ test('scenarios with a tag that its file lists are unsupported, with the reason'
   assert.throws(() => assertSupported(bare, ['@CTL-RIP-04']), Unsupported);
 });
 
-test('keys are renamed, dropped and set, and a template takes them by name', () => {
+test('a target file can rename, drop and set configuration keys, and fill templates with them', () => {
   writeFileSync(
     path.join(folder.path, 'broker.tmpl'),
     'port = {{port}}\nstore = "{{storePathRootDir}}"\nnone = {{x}}\n',
@@ -180,7 +185,7 @@ test('keys are renamed, dropped and set, and a template takes them by name', () 
   assert.equal(target.configText!('broker', keys), 'port = 7\nstore = "/s"\nnone = \n');
 });
 
-test('the command line says how it is led through proxies', () => {
+test('the {hosts} and {dials} placeholders determine how a server is routed through proxies', () => {
   const dialling = (argument: string) =>
     commandTarget(yamlFile(`name: x\nrelease: new\ncommands: { broker: [x, '${argument}'] }`)).dialling;
   assert.deepEqual(
@@ -191,7 +196,7 @@ test('the command line says how it is led through proxies', () => {
   assert.equal(commandTarget(yamlFile(`${both}environment: { BOOK: '{dials}' }`)).dialling, 'address-book');
 });
 
-test('a file that means nothing is refused with its place', () => {
+test('an invalid target file is rejected with the location of the error', () => {
   const whole = 'name: x\nrelease: new\ncommands: { broker: [x] }\n';
   const wrong: readonly (readonly [string, RegExp])[] = [
     ['release: new\ncommands: {}', /name: must be a text/],
@@ -224,7 +229,7 @@ test('a file that means nothing is refused with its place', () => {
   assert.throws(() => commandTarget(path.join(folder.path, 'nowhere.yaml')), SetupError);
 });
 
-test('a file reads the same as people save it, with what may be left out left empty', () => {
+test('a target file may have a BOM, CRLF, UTF-16, trailing whitespace and empty optional keys', () => {
   const clean = "name: x\nrelease: new\nversion: 2\ncommands:\n  broker: [x, 9876, '{config}']\nconfig:\nlacks:\n";
   const saved = [clean, `\uFEFF${clean.replaceAll('\n', '\r\n')}`, clean.replaceAll('\n', ' \t\n')];
   const spec = {

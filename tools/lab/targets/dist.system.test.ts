@@ -32,7 +32,7 @@ const servingPid = (cluster: Cluster) => Number(/^pid (\d+)$/m.exec(logOf(cluste
 const runs = (pid: number) =>
   existsSync(`/proc/${pid}`) && !/\) [ZX] /.test(readFileSync(`/proc/${pid}/stat`, 'latin1'));
 
-test('a folder is what its libraries say, and plays the roles that it has scripts for', () => {
+test("a distribution's version comes from its jars, and its roles from its scripts", () => {
   const whole = distTarget(distribution({ version: '5.3.3', roles: everyRole, runserver: javaScript }));
   assert.deepEqual([whole.release, whole.rocketmq, whole.dialling], ['new', '5.3.3', 'hosts']);
   assert.ok(whole.support.abilities.has('controller'));
@@ -44,14 +44,14 @@ test('a folder is what its libraries say, and plays the roles that it has script
   assert.equal(parseTargets(home).of('broker', 'new').name, `dist:${home}`);
 });
 
-test('a folder that is no distribution is refused with what it lacks', () => {
+test('a folder that is not a distribution is rejected, and the error names the missing files', () => {
   assert.throws(() => distTarget(path.join(folder.path, 'nowhere')), /no bin\/mqbroker or no lib/);
   const unversioned = distribution({ version: '', roles: everyRole, runserver: javaScript });
   assert.throws(() => distTarget(unversioned), /no rocketmq-broker-<version>\.jar/);
   assert.throws(() => parseTargets('dist:'), SetupError);
 });
 
-test('signals pass both scripts: it stops cleanly, freezes, and is gone when it is killed', async () => {
+test("stop, pause and kill signals reach the server behind a distribution's two wrapper scripts", async () => {
   const home = distribution({ version: '5.3.3', roles: everyRole, runserver: nodeScript });
   await using cluster = await startDistribution(home);
   const namesrv = cluster.process('namesrv-0');

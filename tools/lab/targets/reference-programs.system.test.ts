@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { referencePrograms } from './reference-programs.ts';
 
-/** As the first process of a run starts them, without coverage. */
+/** Returns the programs as the first process of a run would get them: freshly bundled, and with coverage off. */
 function bundled() {
   delete process.env.SWITCHLAB_PROGRAMS;
   return programs();
@@ -21,7 +21,7 @@ function programs() {
   }
 }
 
-test('each program is one file that runs without its sources, the same one as long as they are the same', async () => {
+test('each program is bundled into one self-contained file, which is reused while the sources are unchanged', async () => {
   const programs = bundled();
   assert.deepEqual(bundled(), programs);
   for (const program of Object.values(programs)) {
@@ -31,7 +31,7 @@ test('each program is one file that runs without its sources, the same one as lo
   }
 });
 
-test('programs of other sources are kept for a day', (t) => {
+test('bundles of other source versions are deleted after a day', (t) => {
   const inUse = path.dirname(bundled().broker);
   const [young, old] = [`${inUse}-young`, `${inUse}-old`];
   t.after(() => rmSync(young, { recursive: true, force: true }));
@@ -42,7 +42,7 @@ test('programs of other sources are kept for a day', (t) => {
   assert.deepEqual([inUse, young, old].map(existsSync), [true, true, false]);
 });
 
-test('the other processes of a run take the programs that its first one put together', (t) => {
+test('child processes of a run reuse the bundles that its first process built', (t) => {
   t.after(() => delete process.env.SWITCHLAB_PROGRAMS);
   const first = bundled();
   const folder = path.dirname(first.broker);
