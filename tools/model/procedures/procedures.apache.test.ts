@@ -31,7 +31,7 @@ describe('every message is readable after the procedures', { skip }, () => {
   }
 });
 
-/** The trials of these procedures. Those of one round share a restart. */
+/** Groups the procedures' trials into rounds. The trials of a round share one restart. */
 function roundsOf(ids: readonly ProcedureId[], mode: BrokerMode): NamedTrial[][] {
   const all = ids.flatMap((id) => {
     const own = trials[id].filter(({ only = mode }) => only === mode);
@@ -79,17 +79,17 @@ async function repair(
     await group.stop(server);
     const { config } = group.cluster.prepared(server);
     const store = String(trial.on === 'controller' ? config.controllerStorePath : config.storePathRootDir);
-    // The space shows whether the commands quote their variables.
+    // The space in the folder name tests that the commands quote their variables.
     const scratch = mkdtempSync(path.join(folder, `${trial.id} `));
     await follow(trial, release, { group, server, store, peer: server === master ? slave : master, scratch });
     if (trial.on === 'controller') await group.start(server);
   }
   await group.start(...group.brokers);
-  // As resync-replica says, an idle DLedger leader does not notice an empty follower.
+  // An idle DLedger leader does not notice an empty follower, as the `resync-replica` procedure warns.
   if (group.mode === 'dledger') await group.send(1);
 }
 
-/** Does what the operator is told to do. */
+/** Runs the procedure's script and applies its settings, as an operator would. */
 async function follow(trial: NamedTrial, release: string, subject: Subject): Promise<void> {
   const { group, server, store, scratch } = subject;
   const { variables, scripts, settings } = instructionsFor(trial.id, { mode: group.mode, release })!;
