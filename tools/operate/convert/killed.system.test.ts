@@ -20,7 +20,10 @@ function run(options: ConvertOptions, killAt: number): { readonly changes: numbe
   return { changes: Number(stdout), isKilled: signal === 'SIGKILL' };
 }
 
-/** As if the machine had been started again since: what was not made durable is gone. */
+/**
+ * Simulates a power failure: marks the progress file as written before a reboot, and deletes the unsynced consume
+ * queues.
+ */
 function losePower(folder: string): void {
   for (const file of globSync('**/converting/progress.json', { cwd: folder })) {
     const kept = JSON.parse(readFileSync(path.join(folder, file), 'utf8')) as { phase: string };
@@ -31,7 +34,7 @@ function losePower(folder: string): void {
 }
 
 for (const inPlace of variants([true, false])) {
-  test(`killed at ${moments} moments${inPlace ? ' in place' : ''}, a conversion goes on and ends with the same bytes`, (t) => {
+  test(`a conversion killed at ${moments} random points${inPlace ? ' in place' : ''} resumes and produces identical files`, (t) => {
     const folder = temporaryFolder(t);
     const originals = unpack(group, path.join(folder));
     const conf = newConf(folder);
@@ -54,7 +57,7 @@ for (const inPlace of variants([true, false])) {
       const killAt = 1 + random.int(changes);
       assert.ok(run(options, killAt).isKilled);
       if (random.next() < 0.5) losePower(work);
-      // Sometimes it is killed once more on its way.
+      // Half of the time, the resumed conversion is killed too.
       const again = run(options, random.next() < 0.5 ? 1 + random.int(changes) : 0);
       if (again.isKilled) run(options, 0);
       assert.deepEqual(result(), expected, `killed at change ${killAt} of ${changes}`);

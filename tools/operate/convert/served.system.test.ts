@@ -11,10 +11,13 @@ import { reserveBrokerPort, reservePort } from '../../lab/machine/ports.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { expected, temporaryFolder, unpack } from './convert.fixture.ts';
 
-/** Sends whose answer names no place in the topic: that of a delayed message is in the schedule, that of a batch of its first one. */
+/**
+ * True for sends whose response does not locate the message: a delayed message gets an offset in the schedule topic,
+ * and a batch only its first offset.
+ */
 const isElsewhere = (key: string) => key.startsWith('key-delay') || key.startsWith('batch of');
 
-/** A process of ours; what it logs goes to `logged`. */
+/** A child process, with its output collected in `logged`. */
 interface Server {
   readonly child: ChildProcess;
   readonly logged: string[];
@@ -46,7 +49,7 @@ function settings(folder: string, name: string, pairs: Readonly<Record<string, s
 }
 
 for (const group of variants(['4.9.7-killed', '5.3.3-clean'])) {
-  test(`${group}: converted, served in controller mode, and every acknowledged message is there after a switch`, async (t) => {
+  test(`${group}: the converted stores serve every acknowledged message in controller mode, also after a failover`, async (t) => {
     const folder = temporaryFolder(t);
     const [namesrv, controller] = [await reservePort(), await reservePort()];
     const namesrvAddr = `127.0.0.1:${namesrv}`;
