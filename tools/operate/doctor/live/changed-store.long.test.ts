@@ -9,7 +9,7 @@ import { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
 import { broker } from '../testing/cluster.fixture.ts';
 import { examine } from './examine.ts';
 
-test('a master with a new broker id is recognized, and is elected again with its former brokerIdentity', async () => {
+test('the doctor detects a master with a new broker id, and restoring brokerIdentity gets it re-elected', async () => {
   await using folder = await temporaryFolder();
   const at = (name: string) => path.join(folder.path, name);
   writeFileSync(
