@@ -10,7 +10,7 @@ import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'mvn');
 
-test('explain reconstructs from the logs of a real failover what the lab observed', { skip }, async (t) => {
+test("explain's timeline from the logs of a real failover matches what the lab observed", { skip }, async (t) => {
   const name = `test-explain-${process.pid}`;
   const runFolder = path.join(projectRoot, 'test-results', name);
   t.after(() => rmSync(runFolder, { recursive: true, force: true }));

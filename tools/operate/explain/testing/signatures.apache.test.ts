@@ -15,7 +15,10 @@ const verified = ['4.9.3', '4.9.7', '5.1.4', '5.3.3', '5.5.0'];
 /** The only release whose proxy is checked. */
 const withProxy = '5.3.3';
 
-/** The bytes of the named classes and their inner classes. A class file has each string constant in one piece. */
+/**
+ * Reads the class files of the named classes and their inner classes. String constants are contiguous there, so a byte
+ * search finds them.
+ */
 async function classFiles(jars: readonly string[], names: ReadonlySet<string>): Promise<Map<string, Buffer[]>> {
   const found = new Map<string, Buffer[]>();
   for (const jar of jars)
@@ -29,7 +32,7 @@ async function classFiles(jars: readonly string[], names: ReadonlySet<string>): 
 const skip = await skipWithout('java', 'mvn');
 
 for (const version of verified) {
-  test(`each fragment is a constant of its class in ${version}`, { skip }, async (t) => {
+  test(`each log signature fragment is a string constant of its class in ${version}`, { skip }, async (t) => {
     const { lib, missing } = await installApache(version, version.startsWith('4.') ? 'old' : 'new');
     if (missing.length > 0) return t.skip(`give Maven a repository that has all of ${version}`);
     const jars = globSync([`rocketmq-*-${version}.jar`, 'dledger*.jar'].map((name) => path.join(lib, name)));
@@ -42,7 +45,7 @@ for (const version of verified) {
       .filter(({ releases }) => releases !== undefined && satisfies(version, releases));
     const files = await classFiles(jars, new Set(fragments.flatMap((fragment) => fragment.class!)));
     const isIn = (name: string, text: string) => {
-      // A stack frame is the name of the class and of one of its methods.
+      // For a stack frame (`Class.method`), search for the method name alone.
       const constant = text.startsWith(`${name}.`) ? text.slice(name.length + 1) : text;
       return files.get(name)?.some((bytes) => bytes.includes(constant)) ?? false;
     };
