@@ -26,7 +26,7 @@ interface Upgrade {
   readonly from: string;
 }
 
-/** One group of a sample, started on this machine, and the runbook of its upgrade. */
+/** Prepares one broker group of a sample configuration to run locally, and builds the runbook for its upgrade. */
 async function running({ sample, plan, from }: Upgrade, scratch: string) {
   const folder = path.join(scratch, 'user');
   copySamples(`${sample}/{namesrv,controller,broker-a}-*.conf`, folder);
@@ -47,7 +47,7 @@ async function doStep(machines: Machines, { verb, hand }: StepsFile['steps'][num
   await execute(hand, machines);
 }
 
-test('a whole upgrade is followed, with an interruption and a master that dies', async () => {
+test('follow tracks a complete upgrade, across its own restart and a master crash', async () => {
   await using temporary = await temporaryFolder();
   const upgrade = { sample: 'production', plan: 'elected-roles', from: 'reference:new' };
   const { machines, runbook } = await running(upgrade, temporary.path);
@@ -88,7 +88,7 @@ test('a whole upgrade is followed, with an interruption and a master that dies',
   assert.equal(events.length, 1, again.lines.join('\n'));
 });
 
-test('a release that was not put in place is noticed, and a pipe gets plain lines', async () => {
+test('follow detects a skipped installation step, and prints plain lines to a pipe', async () => {
   await using temporary = await temporaryFolder();
   const upgrade = { sample: 'production-4.9', plan: 'fixed-roles', from: 'reference:old' };
   const { machines, runbook } = await running(upgrade, temporary.path);

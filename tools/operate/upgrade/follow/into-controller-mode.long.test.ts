@@ -11,7 +11,7 @@ import type { Progress } from './progress.ts';
 import { readRunbook } from './read-runbook.ts';
 import { instructionBlock } from './instruction.ts';
 
-/** Somebody at the machines who does nothing but what `follow` says. */
+/** A simulated operator who executes the instructions that `follow` prints. */
 class Follower {
   readonly following: ReturnType<typeof followed>;
   readonly #operator: Operator;
@@ -21,7 +21,7 @@ class Follower {
     this.following = followed(machines, onThisMachine(readRunbook(printed, printed), machines));
   }
 
-  /** Does these steps, each when it is said. */
+  /** Executes steps `from` to `to`, each once `follow` has announced it. */
   async typeInTurn(from: number, to: number): Promise<void> {
     for (let number = from; number <= to; number++) {
       await this.following.says(new RegExp(`^Step ${number} (?:of|is done)`, 'm'));
@@ -29,7 +29,10 @@ class Follower {
     }
   }
 
-  /** Does a step as it is printed, also out of turn. */
+  /**
+   * Executes a step without waiting for `follow` to announce it, then waits for its election and SyncStateSet
+   * conditions.
+   */
   async type(number: number): Promise<void> {
     const { hand, after, condition: awaited } = this.#operator.steps[number - 1]!;
     await this.#operator.waitFor(number, awaited === null ? [] : [awaited]);
@@ -40,12 +43,12 @@ class Follower {
     );
   }
 
-  /** The same without waiting for what comes of it. */
+  /** Executes a step without waiting for any of its conditions. */
   async typeBlindly(number: number): Promise<void> {
     await this.#operator.execute(this.#operator.steps[number - 1]!.hand);
   }
 
-  /** Waits for a warning, and does what it says comes before everything else. */
+  /** Waits for a warning from `follow`, and executes the remedy that it prints. */
   async applyRemedy(warning: RegExp): Promise<void> {
     await this.following.says(warning);
     const printed = this.following.lines.findLast((line) => warning.test(line))!;
@@ -62,7 +65,7 @@ class Follower {
   }
 }
 
-/** An upgrade of a group of 4.9.7 beside which `follow` runs. Resolves with what it has noted. */
+/** Upgrades a 4.9.7 broker group while `follow` runs, and returns the progress that `follow` recorded. */
 async function followedUpgrade(plan: string, work: (follower: Follower, machines: Machines) => Promise<void>) {
   await using temporary = await temporaryFolder();
   const files = path.join(temporary.path, 'files');
@@ -86,14 +89,14 @@ async function followedUpgrade(plan: string, work: (follower: Follower, machines
   return progress!;
 }
 
-test('the whole way from 4.9.7 into controller mode is followed, and nothing is out of turn', async () => {
+test('follow tracks an upgrade from 4.9.7 to controller mode without false warnings', async () => {
   const { events, done } = await followedUpgrade('cluster-to-controller-mode', (follower) =>
     follower.typeInTurn(1, 20),
   );
   assert.deepEqual([events, done], [[], 20]);
 });
 
-test('a master that dies, a wrong step and skipped ones are noticed before the next one', async () => {
+test('follow warns about a crashed master, an out-of-order step and skipped steps before the next step', async () => {
   const [forbid, stopSlave, stopMaster, install, startMaster, allow, startSlave] = [3, 6, 7, 8, 12, 13, 14];
   const { events } = await followedUpgrade('master-slave-beside-old-nameservers', async (follower, { standIn }) => {
     await follower.typeInTurn(1, forbid - 1);

@@ -32,7 +32,9 @@ const [topic, consumerGroup] = ['Orders', 'CG_billing'];
 const stray = 'dledger-2';
 
 for (const release of releases)
-  test(`every check of a server on ${release} can be met, and can fail`, { skip }, async (context) => {
+  test(`every runbook check for ${release} passes and fails in the expected cluster states`, {
+    skip,
+  }, async (context) => {
     const checks = printed.filter((check) => check.release === release);
     await using folder = await temporaryFolder();
     await using links = await startLinkServer({ runFolder: folder.path });
@@ -41,7 +43,7 @@ for (const release of releases)
     const mqadmins = new Map<string, Mqadmin[]>();
     for (const version of new Set(checks.map(({ mqadmin }) => mqadmin))) {
       const launch = async () => tools.use(await stockMqadmin(version, cluster, folder.path));
-      // A 5.x command waits 3 s for its client to shut down, so two run side by side.
+      // A 5.x command waits 3 s for its client to shut down, so two instances run in parallel.
       mqadmins.set(version, version.startsWith('4.') ? [await launch()] : [await launch(), await launch()]);
     }
     const runner = new CheckRunner(cluster, checks, mqadmins);
@@ -53,7 +55,10 @@ for (const release of releases)
     runner.assertComplete();
   });
 
-/** A pair (in controller mode and with users, on 5.x), a DLedger group, and a NameServer of each release that a check asks. */
+/**
+ * Prepares a master-slave pair (in controller mode and with users on 5.x), a DLedger group, and a NameServer of each
+ * release that the checks query.
+ */
 async function prepareCluster(
   release: string,
   checks: readonly PrintedCheck[],
@@ -125,7 +130,10 @@ async function start(cluster: Cluster, runner: CheckRunner): Promise<Group[]> {
   return [await groupNamed('pair'), await groupNamed('dledger')];
 }
 
-/** Producers are sending, consumers have a backlog, and one running slave of each group replicates nothing. */
+/**
+ * Runs the checks while producers are sending, consumers have a backlog, and one running slave per group does not
+ * replicate.
+ */
 async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonly Group[]): Promise<void> {
   const { operator } = cluster.observer;
   const [pair, dledger] = groups as [Group, Group];
@@ -137,7 +145,7 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
   for (const { master } of groups) await commit(cluster, master, 1);
   const traffic = new AbortController();
   const sending = (async () => {
-    // A send that fails on a busy machine is followed by the next.
+    // Sends can fail on a busy machine, so failures are ignored.
     while (!traffic.signal.aborted) await Promise.allSettled([...groups.map(send), delay(200)]);
   })();
   try {
@@ -168,7 +176,7 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
   await cluster.link(pair.slave.name, pair.master.name).heal();
 }
 
-/** Writes are forbidden, and everything is consumed and replicated. */
+/** Runs the checks after writes are forbidden and all messages are consumed and replicated. */
 async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Group[]): Promise<void> {
   const { operator } = cluster.observer;
   const [pair] = groups as [Group];
@@ -222,7 +230,7 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Gr
   });
 }
 
-/** Offsets are lost, and then the servers end, role by role. */
+/** Runs the checks after resetting consumer offsets, and again after killing the servers of each role. */
 async function breakDown(cluster: Cluster, runner: CheckRunner, groups: readonly Group[]): Promise<void> {
   const [pair] = groups as [Group];
   const kill = (...servers: PlannedServer[]) => Promise.all(servers.map(({ name }) => cluster.process(name).kill()));
@@ -258,7 +266,7 @@ async function breakDown(cluster: Cluster, runner: CheckRunner, groups: readonly
   });
 }
 
-/** A request can time out on a busy machine. */
+/** Retries a request, because it can time out on a busy machine. */
 const retried = <T>(request: () => Promise<T>) => until('a request succeeds', request, () => true, deadline);
 
 const hasControllers = (cluster: Cluster) => cluster.addresses('controller').length > 0;
@@ -267,13 +275,13 @@ async function commit({ observer }: Cluster, broker: PlannedServer, offset: numb
   await retried(() => observer.operator.commitOffset(addressOf(broker), { topic, consumerGroup, queueId: 0, offset }));
 }
 
-/** The lab's own client establishes each state before mqadmin is asked. */
+/** Waits until the lab's own client confirms a condition, so that mqadmin is tested against a known state. */
 async function reaches({ observer }: Cluster, condition: ClusterCondition, scope: Scope = {}): Promise<void> {
   const answer = async () => evaluate(condition, await observer.snapshot(sourcesOf(condition), [topic]), scope);
   await until(condition, answer, ({ value }) => value === 'yes', deadline);
 }
 
-/** Brokers average their rate over 10 s. */
+/** Waits until each master's send rate satisfies `accept`. Brokers average the rate over 10 s. */
 async function sendRateIs(
   { observer }: Cluster,
   groups: readonly Group[],

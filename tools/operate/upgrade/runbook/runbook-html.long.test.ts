@@ -13,7 +13,9 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 const executablePath = await findChromium();
 const skip = executablePath === null && howToGetChromium;
 
-test('the page copies commands, keeps its ticks, and prints its rollback', { skip }, async (t) => {
+test('the HTML runbook copies commands, persists its checkboxes, and includes the rollback when printed', {
+  skip,
+}, async (t) => {
   await using folder = await temporaryFolder();
   const { runbook } = await runbookFor({
     paths: ['start-scripts', 'new-controllers'],
@@ -21,7 +23,7 @@ test('the page copies commands, keeps its ticks, and prints its rollback', { ski
   });
   const file = path.join(folder.path, 'runbook.html');
   writeFileSync(file, renderRunbookHtml(runbook));
-  // Root has no sandbox to put it in; the page is our own.
+  // Chromium's sandbox does not work as root, and the page is trusted.
   const browser = await chromium.launch({ executablePath: executablePath!, args: ['--no-sandbox', '--disable-gpu'] });
   t.after(() => browser.close());
   const page = await browser.newPage({

@@ -13,7 +13,7 @@ const misread = Buffer.from('订单-a').toString('latin1');
 const values = ['broker a', 'a;touch${IFS}G', "o'x`touch G`$(touch G)", 'b\x1b[2J\n::error::G', '-%s\\\t\n', misread];
 const controlCharacter = /(?!\n)\p{Cc}/u;
 
-/** The arguments that a real shell makes of each line. */
+/** Parses each line with a real shell, and returns its arguments. */
 async function argumentsOf(lines: readonly string[], cwd: string): Promise<string[][]> {
   const script = lines.map((line) => `printf '%s\\0' ${line}; printf '\\1'`).join('\n');
   const { stdout } = await execa('sh', ['-c', script], { cwd });
@@ -23,14 +23,14 @@ async function argumentsOf(lines: readonly string[], cwd: string): Promise<strin
     .map((words) => words.split('\0').slice(0, -1));
 }
 
-test('a shell reads a quoted value as that value, and the quoted form is printable', async () => {
+test('a quoted value survives shell parsing unchanged, and contains no control characters', async () => {
   await using folder = await temporaryFolder();
   const words = [...values, '', '订单', '~', '*'];
   assert.deepEqual(await argumentsOf([words.map(quoted).join(' ')], folder.path), [words]);
   assert.doesNotMatch(words.map(quoted).join(' '), /\p{Cc}/u);
 });
 
-test('no value of a file runs a command, controls the terminal or leaks a secret through a dry run', async (t) => {
+test('hostile configuration values cannot inject commands or terminal escapes into a dry run, and secrets do not leak', async (t) => {
   await using folder = await temporaryFolder();
   const brokers = values.flatMap((value, group) =>
     [0, 1, 2].map((id) => {

@@ -12,7 +12,7 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeFiles } from './containers.fixture.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
-// Real programs execute the commands and apply the diffs that a runbook prints.
+// These tests run a runbook's commands and diffs through the real Docker Compose, systemd-analyze, sh and patch.
 
 const succeeds = async (program: string, ...args: string[]) =>
   (await execa(program, args, { reject: false })).exitCode === 0;
@@ -27,7 +27,7 @@ async function applyDiffs(parts: readonly Part[], cwd: string): Promise<void> {
       await execa('patch', ['-p0', '--forward', '--batch'], { cwd, input: `${diffLines(part).join('\n')}\n` });
 }
 
-/** The project as Compose resolves it, with `config` in place of the verb of a call. */
+/** Returns the project as Compose resolves it, by running `call` with `config` instead of `up -d`. */
 async function resolved(call: string, cwd: string): Promise<{ services: Record<string, { image: string }> }> {
   const line = call.replace(/ up -d.*/, ' config').replace('docker compose', hasPlugin ? '$&' : 'docker-compose');
   return parse((await execa('sh', ['-c', line], { cwd })).stdout) as Awaited<ReturnType<typeof resolved>>;
@@ -53,7 +53,7 @@ for (const name of ['compose-two-files', 'compose-override-image', 'compose-proj
     assert.deepEqual(await resolved(start!, cwd), before);
   });
 
-/** A copy of a case whose paths below /opt and /home lead into `root`. */
+/** Copies a test case to `root`, and prefixes its /opt and /home paths with `root`. */
 function rooted(name: string, root: string): void {
   const from = path.join(casesFolder, name);
   const files = globSync('mq*/*', { cwd: from }).map((file) => [
@@ -63,7 +63,7 @@ function rooted(name: string, root: string): void {
   writeFiles(root, Object.fromEntries(files) as Files);
 }
 
-/** A release whose programs print how they were called. */
+/** Creates a fake release whose programs print their arguments and environment. */
 function release(home: string): void {
   for (const program of ['mqbroker', 'mqnamesrv', 'mqcontroller', 'mqshutdown']) {
     writeFiles(home, { [`bin/${program}`]: `#!/bin/sh\necho "${home} ${program} $* $ROCKETMQ_HOME $JAVA_OPT_EXT"\n` });
@@ -71,7 +71,7 @@ function release(home: string): void {
   }
 }
 
-test('systemd accepts the edited units and that of a new controller', {
+test("systemd accepts the edited units and the new controller's unit", {
   skip: await skipWithout('systemd-analyze', 'patch'),
 }, async () => {
   await using folder = await temporaryFolder();
@@ -101,7 +101,7 @@ test('systemd accepts the edited units and that of a new controller', {
     assert.deepEqual(await verify(unit), { exitCode: 0, complaints: [] });
 });
 
-test('a script of two servers starts only one, on the new release, with its options and accounts', {
+test('the start command taken from a two-server script starts only the broker, on the new release, with its options and ACLs', {
   skip: withoutPatch,
 }, async () => {
   await using folder = await temporaryFolder();
@@ -119,7 +119,7 @@ test('a script of two servers starts only one, on the new release, with its opti
   const { preparation, partsOf } = await runbookFor({ paths: ['mq1', 'mq2'], base: root, to: '5.3.2' });
   await applyDiffs(partsOf('upgrade', 'broker-a'), root);
   const carryOver = commandsAmong(preparation).filter((line) => /^(rm|cp -a|chown) /.test(line));
-  // The output pipe stays open until the background programs have ended.
+  // Background programs inherit descriptor 3, so `execa` waits until they have exited.
   for (const line of [...carryOver, ...commandsAmong(partsOf('start', 'broker-a'))])
     await execa('sh', ['-c', `exec 3>&1; ${line}`], { cwd: path.join(root, 'mq1'), reject: !line.startsWith('cp') });
   const contents = (cwd: string) =>

@@ -8,7 +8,7 @@ import { executeUpgrade } from './execution.fixture.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
 import { command } from '../../../../lab/upgrade/instruction.ts';
 
-test('the way back after a failover is executed as the runbook says, and no message is lost', async () => {
+test("the runbook's rollback works after a failover, without message loss", async () => {
   const profile = readProfile('compressed');
   const deadline = { deadlineMs: profile.deadlines.switch };
   const group = 'broker-a';

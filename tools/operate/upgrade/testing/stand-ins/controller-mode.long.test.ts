@@ -2,6 +2,6 @@ import { test } from 'node:test';
 import { composeToControllerMode } from './samples.fixture.ts';
 import { executeAndRollBack } from './execution.fixture.ts';
 
-test('the way to controller mode is executed forward and back, and no message is lost', async () => {
+test('the runbook migrates a cluster to controller mode and rolls it back, without message loss', async () => {
   await executeAndRollBack(composeToControllerMode);
 });

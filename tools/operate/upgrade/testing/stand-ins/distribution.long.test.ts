@@ -2,10 +2,10 @@ import { test } from 'node:test';
 import { distributionsInControllerMode, withDistributions } from './samples.fixture.ts';
 import { executeAndRollBack } from './execution.fixture.ts';
 
-test('distributions of fixed roles are upgraded and taken back by what the runbook says', async () => {
+test('the runbook upgrades and rolls back binary distributions with fixed roles', async () => {
   await executeAndRollBack(withDistributions);
 });
 
-test('distributions in controller mode are upgraded and taken back by what the runbook says', async () => {
+test('the runbook upgrades and rolls back binary distributions in controller mode', async () => {
   await executeAndRollBack(distributionsInControllerMode);
 });

@@ -4,15 +4,15 @@ import { withCompose, withDistributions, withKubernetes, withOperator, withSyste
 import { executeAndRollBack, executeUpgrade } from './execution.fixture.ts';
 import type { Part } from '../../../../lab/upgrade/instruction.ts';
 
-/** Leaves out the commands that have this argument. */
+/** Returns a runbook mutation that removes the commands containing `argument`. */
 const without = (argument: string) => (part: Part) =>
   part.kind === 'command' && part.argv.includes(argument) ? [] : [part];
-/** Leaves out the changed lines that match. */
+/** Returns a runbook mutation that removes the edited lines matching `pattern`. */
 const withoutLines = (pattern: RegExp) => (part: Part) => [
   part.kind === 'edit' ? { ...part, lines: part.lines.filter(({ after }) => !pattern.test(after)) } : part,
 ];
 
-test('a rollback without the mounts is detected: the broker becomes another one', async () => {
+test('a rollback that omits the volume mounts is detected, because the broker loses its identity', async () => {
   const executed = executeUpgrade({
     ...withCompose,
     misprint: withoutLines(/rocketmq-4\.9\.\d/),
@@ -25,7 +25,10 @@ test('a rollback without the mounts is detected: the broker becomes another one'
   await assert.rejects(executed, /^Error: Rollback of step 22: .* lists no running master of broker-b/);
 });
 
-/** What is left out of a runbook, and the first process that its steps are about. */
+/**
+ * Each row: a description, the sample deployment, the runbook mutation, and the first process that the runbook
+ * upgrades.
+ */
 const omissions = [
   [
     'the start command is not switched',
@@ -38,12 +41,12 @@ const omissions = [
 ] as const;
 
 for (const [what, sample, misprint, name] of omissions)
-  test(`${what}: the old release that starts again is detected`, async () => {
+  test(`a server that restarts on the old release is detected when ${what}`, async () => {
     const executed = executeAndRollBack({ ...sample, misprint }, { steps: 3, processes: [name] });
     await assert.rejects(executed, new RegExp(`${name} still runs the old release`));
   });
 
-test('a command for pods of another namespace is detected', async () => {
+test('a kubectl command that omits the namespace is detected', async () => {
   const misprint = (part: Part) => [
     part.kind === 'command' && part.argv.includes('delete') ? { ...part, argv: part.argv.toSpliced(1, 2) } : part,
   ];
@@ -51,7 +54,7 @@ test('a command for pods of another namespace is detected', async () => {
   await assert.rejects(executed, /^Error: Step 1: Error from server \(NotFound\): pods "namesrv-0" not found/);
 });
 
-test('an operator that still restarts brokers is detected', async () => {
+test("a runbook that leaves the operator's allowRestart enabled is detected", async () => {
   const executed = executeAndRollBack(
     { ...withOperator, misprint: withoutLines(/allowRestart/) },
     { steps: 1, processes: [] },

@@ -2,6 +2,6 @@ import { test } from 'node:test';
 import { withSystemd } from './samples.fixture.ts';
 import { executeAndRollBack } from './execution.fixture.ts';
 
-test('units of systemd are upgraded and taken back by what the runbook says', async () => {
+test('the runbook upgrades and rolls back systemd units', async () => {
   await executeAndRollBack(withSystemd);
 });
