@@ -10,7 +10,7 @@ import type { RunReport } from '../report/types.ts';
 import { report, scenario, schedule } from './draft.fixture.ts';
 import { writeDraft } from './draft.ts';
 
-test('the command in the draft of a report runs the scenario beside it as it is', async (t) => {
+test('the command in a draft bug report runs the accompanying scenario unmodified', async (t) => {
   await using folder = await temporaryFolder();
   const settings = { allAckInSyncStateSet: 'true' };
   const tested = { ...report, target: 'reference', versions: {} };

@@ -6,8 +6,8 @@ import { listSteps } from '../conformance/step-list.ts';
 import { generateSchedule } from './generate.ts';
 import { scenarioOf } from './schedule.ts';
 
-test('whatever is generated is written in steps that there are', async () => {
-  // Gives the steps the settings that they load.
+test('every step of a generated schedule matches exactly one step definition', async () => {
+  // Called for its side effect: it provides the settings that the step definitions read when loaded.
   await listSteps();
   const steps = [...stepTextsOf(await loadSteps()).values()].filter(({ former }) => !former);
   const scenarios = Array.from({ length: 1_000 }, (_, seed) =>

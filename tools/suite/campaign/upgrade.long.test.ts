@@ -4,7 +4,7 @@ import { Journal } from './journal.ts';
 import { runAndRecord } from './run-schedules.fixture.ts';
 import { fault, upgrade } from './action.fixture.ts';
 
-test('a schedule with an upgrade in its middle is run, and each process is upgraded once', async (t) => {
+test('a schedule that mixes upgrades with faults passes, and upgrades each process once', async (t) => {
   const actions = [
     upgrade('every controller'),
     upgrade('every NameServer'),
@@ -21,7 +21,7 @@ test('a schedule with an upgrade in its middle is run, and each process is upgra
   });
   const { observations, failure } = run.scenario;
   const count = (name: string) => observations.filter(({ what }) => what === name).length;
-  // The NameServer goes with its controller, and nobody terminates a broker that was killed.
+  // The NameServer is upgraded together with its embedded controller, and the killed broker needs no termination.
   assert.deepEqual(['upgraded', 'terminated', 'paused'].map(count), [3, 2, 2], JSON.stringify(observations));
   assert.equal(journal.entries[0]?.masters.length, 2);
   assert.deepEqual([run.scenario.verdict, journal.findings], ['pass', []], failure ?? '');
