@@ -20,7 +20,7 @@ function fitting(sentence: string, among: readonly StepText[]): string[] {
   return among.filter(({ fits }) => fits(sentence)).map(({ text }) => text);
 }
 
-test('features that come with Switchlab use no text of a former version', () => {
+test('the bundled features use no deprecated step text', () => {
   for (const sentence of sentencesOfFeatures())
     assert.ok(
       present.some(({ fits }) => fits(sentence)),
@@ -28,7 +28,7 @@ test('features that come with Switchlab use no text of a former version', () => 
     );
 });
 
-test('each former text fits one step, and stands for sentences of today', () => {
+test('each deprecated step text matches one definition, and expands to current steps', () => {
   const values: Readonly<Record<string, string>> = {
     '{int}': '2',
     '{word}': 'broker',
@@ -48,7 +48,7 @@ test('each former text fits one step, and stands for sentences of today', () => 
   assert.ok(formerTextsOf('no acknowledged message is lost').some((text) => text.includes('readable from the new')));
 });
 
-test('every word for servers goes with every fault, and every state with servers of its role', () => {
+test('every server selector combines with every fault, and every state with the servers of its role', () => {
   const servers = { broker: 'the master', controller: 'the controllers', namesrv: 'every NameServer' };
   const sentences = [
     ...whoWords.map((who) => `${who} is paused`),
@@ -58,12 +58,12 @@ test('every word for servers goes with every fault, and every state with servers
   for (const sentence of sentences) assert.equal(fitting(sentence, steps).length, 1, sentence);
 });
 
-test('each group of a smaller schedule is one that steps can start', async () => {
+test('every broker group used to shrink a schedule is one that a step can start', async () => {
   const groups = (await loadPlaces()).get('group')!;
   for (const name of Object.entries(smallerGroups).flat(2)) assert.ok(groups.includes(name), name);
 });
 
-test('titles are understood alone: each stands once, and none begins with "it"', async () => {
+test('scenario titles are unique, and none begins with a pronoun such as "it"', async () => {
   const titles = (await selectScenarios(['features'], null)).map(({ name }) => name);
   assert.deepEqual(
     titles.filter((title, i) => titles.indexOf(title) !== i),
@@ -75,7 +75,7 @@ test('titles are understood alone: each stands once, and none begins with "it"',
   );
 });
 
-test('steps are listed by keyword with examples and what must come before, and found by their words', async () => {
+test("listSteps gives each step's keyword, examples and prerequisites, and supports search by word", async () => {
   const replaced = listed.find(({ text }) => text === 'another replica becomes master and accepts writes');
   assert.equal(replaced?.keyword, 'Then');
   assert.match(replaced?.order ?? '', /^after: the master is killed/);
@@ -97,7 +97,7 @@ test('steps are listed by keyword with examples and what must come before, and f
   assert.deepEqual(await listSteps('nobody-wrote-this'), []);
 });
 
-test('the overview has every fault, and every step on a line of its own with its keyword', async () => {
+test('the step overview lists every fault, and every step on its own line with its keyword', async () => {
   const overview = renderOverview(listed, await loadPlaces());
   for (const name of faultNames) assert.ok(overview.includes(faults[name].what), name);
   for (const { name } of listed.filter(({ text }) => !text.includes('{')))

@@ -7,11 +7,11 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport } from '../report/types.ts';
 
-test('a scenario that fails only once is unsteady: exit code 2, both runs and their evidence in the report', async (t) => {
+test('a scenario that passes on retry is flaky: the exit code is 2, and the report has both runs with their evidence', async (t) => {
   await using folder = await temporaryFolder();
   const target = path.join(folder.path, 'once.yaml');
   const wrapped = readFileSync(path.join(projectRoot, 'configs/targets/wrapped-reference.yaml'), 'utf8');
-  // A broker that ends by itself when it is started for the first time, and never again.
+  // This broker wrapper exits on its first start only.
   const marker = path.join(folder.path, 'was-started');
   writeFileSync(
     path.join(folder.path, 'broker.mjs'),
@@ -49,7 +49,7 @@ await import(process.argv[1]);`,
   for (const { evidence } of runs) assert.ok(existsSync(path.join(run, evidence!, 'timeline.ndjson')), evidence!);
   const page = readFileSync(path.join(run, 'report.html'), 'utf8');
   assert.match(page, /It ran twice/);
-  // Its path is left to the commands that run it again.
+  // Reports name the target by its title. Its file path may appear only in the commands for a rerun.
   const message = [
     stdout,
     page,

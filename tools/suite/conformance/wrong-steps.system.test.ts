@@ -4,7 +4,7 @@ import { ownCommand } from '../../base/text/own-command.ts';
 import { loadSteps } from './step-library.ts';
 import { findWrongSteps, renderWrongStep } from './wrong-steps.ts';
 
-test('a step that nothing fits is reported with the nearest one, one that fits twice with both', async () => {
+test('an undefined step is reported with its closest match, and an ambiguous step with both definitions', async () => {
   const feature = 'tools/suite/conformance/fixture/wrong.feature';
   const steps = 'tools/suite/conformance/fixture/wrong.steps.ts';
   const wrong = await findWrongSteps({ paths: [feature], tags: '' }, await loadSteps(steps));
