@@ -12,11 +12,11 @@ import { renderMatrixHtml } from './html.ts';
 const executablePath = await findChromium();
 const skip = executablePath === null && howToGetChromium;
 
-test('the page reads well in both themes and on a phone', { skip }, async () => {
+test('the matrix page has no accessibility violations in either theme, and fits a phone screen', { skip }, async () => {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'matrix.html');
   writeFileSync(file, renderMatrixHtml(sample(), table));
-  // Root has no sandbox to put it in; the page is our own.
+  // Chromium's sandbox does not work as root, and the page is trusted.
   const browser = await chromium.launch({ executablePath: executablePath!, args: ['--no-sandbox', '--disable-gpu'] });
   try {
     for (const colorScheme of ['light', 'dark'] as const) {
@@ -24,7 +24,7 @@ test('the page reads well in both themes and on a phone', { skip }, async () => 
       const complaints: string[] = [];
       page.on('console', (message) => complaints.push(message.text()));
       await page.goto(`file://${file}`);
-      // The page's own policy keeps strangers out: axe comes through the debugger.
+      // The page's Content Security Policy blocks injected scripts, so axe is loaded through the DevTools protocol.
       const client = await page.context().newCDPSession(page);
       await client.send('Runtime.evaluate', { expression: axe.source });
       const expression =
