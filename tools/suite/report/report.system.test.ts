@@ -31,7 +31,7 @@ before(async () => {
 });
 after(() => folder[Symbol.asyncDispose]());
 
-test('each end of a scenario has its verdict, each outline row its requirement', () => {
+test('each scenario outcome maps to its verdict, and each outline row to its requirement', () => {
   assert.deepEqual(
     results.map(({ requirements, verdict }) => [requirements[0], verdict]),
     [
@@ -48,7 +48,7 @@ test('each end of a scenario has its verdict, each outline row its requirement',
   assert.match(results[1]!.failure!, /2 < 3 & "lost"/);
 });
 
-test('what a runner that broke down did not end, or never began, is there, and says why', () => {
+test('if the runner crashes, unfinished and unstarted scenarios are reported as inconclusive, with the reason', () => {
   const lines = readFileSync(path.join(folder.path, 'messages.ndjson'), 'utf8').split('\n');
   const ofCase = (n: number) => lines.filter((line) => line.startsWith('{"testCaseStarted"'))[n]!;
   const broken = lines.slice(0, lines.indexOf(ofCase(2)) + 1);
@@ -71,7 +71,7 @@ test('what a runner that broke down did not end, or never began, is there, and s
   );
 });
 
-test('a cell shows what its scenario observed, or nothing when it got nowhere', () => {
+test('a compatibility cell shows what its scenario observed, or null if it failed before observing anything', () => {
   assert.deepEqual(observeCell(cell('CTL-CMP-01'), report(results)), {
     documented: 'works, no switch',
     observed: 'works, no switch',
@@ -86,7 +86,7 @@ test('a cell shows what its scenario observed, or nothing when it got nowhere', 
   assert.equal(renderCompatibilityTable([report([])]), '');
 });
 
-test('the answer comes first, then each failure with its reason and the line that replays it, figures last', () => {
+test('the text report prints the result, then each failure with its reason and rerun command, then the totals', () => {
   const text = renderRun(report(results), []);
   assert.match(text, /^3 of 5 scenarios failed, the most serious one because /);
   assert.match(
@@ -108,7 +108,7 @@ test('JUnit keeps outline rows apart and escapes what XML cannot hold', () => {
   assert.match(xml, /tests="6" failures="3" errors="1" skipped="1"/);
 });
 
-test('evidence goes into the result: where it is, sends in numbers, the broken invariant, settings', async () => {
+test('a result includes its evidence path, send counts, violated invariant and settings', async () => {
   const [pass, fail] = await withFixtureEvidence(results, folder.path);
   assert.match(pass!.evidence!, /^scenarios\/verdicts-\d+-a-step-that-passes-\w{6}$/);
   const ledger = { attempts: 320, acknowledged: 287, stored: 0, refused: 27, unknown: 6, delivered: 0 };
@@ -120,7 +120,7 @@ test('evidence goes into the result: where it is, sends in numbers, the broken i
   assert.equal(withEvidence(results[0]!, path.join(folder.path, 'elsewhere')).evidence, null);
 });
 
-test('report.json is as its schema says', async () => {
+test('report.json conforms to its schema', async () => {
   const validate = new Ajv2020({ allErrors: true, allowUnionTypes: true }).compile(readSchema());
   const whole = JSON.parse(JSON.stringify(report(await withFixtureEvidence(results, folder.path)))) as RunReport;
   assert.equal(validate(whole), true, JSON.stringify(validate.errors));
@@ -128,11 +128,11 @@ test('report.json is as its schema says', async () => {
   assert.equal(validate({ ...whole, scenarios: [{ ...whole.scenarios[0], verdict: 'perhaps' }] }), false);
 });
 
-test('the schema in docs is the one that the types follow from', () => {
+test('the JSON schema in docs matches the one generated from the code', () => {
   assert.deepEqual(readSchema(), jsonSchema(), 'node tools/suite/report/write-schema.ts writes it anew');
 });
 
-test('SARIF names the requirement, the line of the feature and what is accepted', () => {
+test("SARIF results carry the requirement, the feature file's line, and suppressions for known issues", () => {
   const deviating = results.map((one) =>
     one.verdict === 'fail' ? Object.assign({}, one, { deviation: 'known (#1)' }) : one,
   );
@@ -153,7 +153,7 @@ test('SARIF names the requirement, the line of the feature and what is accepted'
   assert.ok(run!.tool.driver.rules.every(({ shortDescription }) => shortDescription.text.length > 10));
 });
 
-test('GitHub gets a summary and a mark at the line of each scenario that did not pass', () => {
+test('GitHub Actions gets a job summary, and an annotation for each scenario that did not pass', () => {
   const summary = path.join(folder.path, 'summary.md');
   const printed: string[] = [];
   reportToGitHub(report(results), { GITHUB_STEP_SUMMARY: summary, GITHUB_ACTIONS: 'true' }, (line) =>
@@ -169,7 +169,7 @@ test('GitHub gets a summary and a mark at the line of each scenario that did not
   reportToGitHub(report(results), {}, () => assert.fail('not on a GitHub runner'));
 });
 
-test('one sentence says what came out; what is unsupported is not among what passed', () => {
+test('the one-sentence summary does not count unsupported scenarios as passed', () => {
   const [passed, , , , lacking] = results;
   assert.equal(sentence(report([passed!])), 'The scenario passed.');
   assert.equal(sentence(report([passed!, lacking!])), 'The scenario passed.');
@@ -177,7 +177,7 @@ test('one sentence says what came out; what is unsupported is not among what pas
   assert.equal(overall(report([lacking!])), 'inconclusive');
 });
 
-test('a run whose roles or guest are of other targets has a name of its own', () => {
+test("a run's name includes any per-role targets, guest target or planted defect", () => {
   const run = { ...report(results), roles: { broker: 'apache:5.3.3' }, guest: 'apache:5.5.0' };
   assert.equal(reportName(run), 'reference, broker apache:5.3.3, beside apache:5.5.0');
   assert.match(
@@ -187,7 +187,7 @@ test('a run whose roles or guest are of other targets has a name of its own', ()
   assert.equal(reportName({ ...report(results), labDefect: 'X' }), 'reference, broken on purpose by X');
 });
 
-test('a run is replayed by one command, quoted for a shell', () => {
+test('the command that replays a run is quoted for a shell', () => {
   const selection = { features: ['features'], tags: "@a and not @b's" };
   const shard = { index: 2, of: 4 };
   assert.equal(
@@ -196,7 +196,7 @@ test('a run is replayed by one command, quoted for a shell', () => {
   );
 });
 
-/** The schema in the documentation. */
+/** Reads the JSON schema published in the documentation. */
 function readSchema(): object {
   return JSON.parse(readFileSync(schemaFile, 'utf8')) as object;
 }

@@ -25,7 +25,7 @@ const shard = (index: number, of: number, scenarios: readonly ScenarioResult[]):
   shard: { index, of },
 });
 
-test('the shards cover every scenario once, are even, and the same each time', () => {
+test('shards cover every scenario once, are balanced by duration, and are deterministic', () => {
   const planned = Array.from({ length: 50 }, (_, i) => ({ uri: `f${i % 3}.feature`, line: i, name: `s${i % 10}` }));
   const short = planned.map(({ uri, name }) => [`${uri}: ${name}`, 1] as const);
   const durations = { ...Object.fromEntries(short), 'f0.feature: s0': 9 };
@@ -34,12 +34,12 @@ test('the shards cover every scenario once, are even, and the same each time', (
   assert.equal(new Set(places).size, 50);
   assert.equal(places.length, 50);
   assert.deepEqual(parts[2], scenariosOfShard([...planned].reverse(), durations, { index: 3, of: 4 }));
-  // The longest takes as long as many others: its shard has fewer.
+  // The shard with the longest scenarios gets fewer of them.
   const sizes = parts.map((part) => part.length).sort((a, b) => a - b);
   assert.ok(sizes[0]! < sizes[1]! - 2, sizes.join());
 });
 
-test('a scenario that a profile never run counts by its time with other timings', () => {
+test('a scenario without a recorded duration for a profile is estimated from another profile', () => {
   const all = { compressed: { a: 1, b: 2, c: 5 }, tuned: { a: 3, b: 6 } };
   assert.deepEqual(durationsOf('tuned', all), { a: 3, b: 6, c: 15 });
   assert.deepEqual(durationsOf('compressed', all), all.compressed);
@@ -47,7 +47,7 @@ test('a scenario that a profile never run counts by its time with other timings'
   assert.deepEqual(durationsOf('mixed', {}), {});
 });
 
-test('the other runs in a table are whole ones, of other targets, on sound references', async () => {
+test('the comparison table includes only complete runs of other targets, without planted defects', async () => {
   await using folder = await temporaryFolder();
   const place = (run: string, changes: Partial<RunReport>) => {
     mkdirSync(path.join(folder.path, run));
@@ -67,7 +67,7 @@ test('the other runs in a table are whole ones, of other targets, on sound refer
   assert.deepEqual(others().sort(), ['mixed', 'whole']);
 });
 
-test('merged shards are the whole run, with their evidence', async () => {
+test('merging shards reproduces the whole run, with its evidence', async () => {
   const merged = mergeReports([shard(2, 2, results.slice(2)), shard(1, 2, results.slice(0, 2))], 'whole');
   assert.deepEqual(compareRuns(fixtureReport(results), merged).verdicts, []);
   assert.deepEqual(merged.scenarios, results);
@@ -78,7 +78,7 @@ test('merged shards are the whole run, with their evidence', async () => {
   assert.ok(existsSync(path.join(target.path, 'messages-1.ndjson')));
 });
 
-test('shards may have broken links with different servers, and the whole names them', () => {
+test('a merged report names every link server that its shards used', () => {
   const on = (index: number, links: string) => {
     const report = shard(index, 2, index === 1 ? results.slice(0, 2) : results.slice(2));
     return { ...report, versions: { ...report.versions, links } };
@@ -87,7 +87,7 @@ test('shards may have broken links with different servers, and the whole names t
   assert.equal(merged.versions.links, 'built-in and Toxiproxy 2.12.0');
 });
 
-test('what is not all shards of one run is not merged', () => {
+test('merging rejects reports that are not exactly the shards of one run', () => {
   const [one, two] = [shard(1, 2, results.slice(0, 2)), shard(2, 2, results.slice(2))];
   const refused = (reports: RunReport[], why: RegExp) =>
     assert.throws(
@@ -102,7 +102,7 @@ test('what is not all shards of one run is not merged', () => {
   refused([one, shard(2, 2, results)], /verdicts\.feature:\d+ is in two/);
 });
 
-test('a comparison names what changed, and worse is worse', () => {
+test('a comparison lists the changes between two runs, and flags regressions', () => {
   const a = fixtureReport(results);
   assert.equal(renderComparison(compareRuns(a, a)), 'The runs do not differ.');
   const changed = (index: number, change: Partial<ScenarioResult>) =>
@@ -126,7 +126,7 @@ test('a comparison names what changed, and worse is worse', () => {
   assert.match(renderComparison(compareRuns(a, changed(0, { observations }))), /fails over: false -> true/);
 });
 
-test('the command says it by its exit code', async () => {
+test('the report command exits with 0 if runs match, 1 on a regression, and 3 on invalid input', async () => {
   const cli = (...args: string[]) => execa(process.execPath, ['tools/cli/report.ts', ...args], { reject: false });
   const place = (name: string, report: RunReport) => {
     const run = path.join(folder.path, name);
@@ -146,9 +146,9 @@ test('the command says it by its exit code', async () => {
   assert.equal((await cli('merge', a, '--name', '../x')).exitCode, 3);
 });
 
-test('a run may be called by its name alone', async () => {
+test("report compare accepts a run's name instead of its path", async () => {
   const run = mkdtempSync('test-results/named-');
-  // Of a schema that nobody else takes for a run.
+  // An unsupported schema version keeps concurrent tests from treating this folder as a run.
   writeFileSync(path.join(run, 'report.json'), JSON.stringify({ schema: 1, scenarios: [] }));
   const name = path.basename(run);
   const { stderr } = await execa(process.execPath, ['tools/cli/report.ts', 'compare', name, name], { reject: false });
@@ -156,7 +156,7 @@ test('a run may be called by its name alone', async () => {
   assert.match(stderr, /schema 1/);
 });
 
-test('a report that was written is read back the same', () => {
+test('a written report reads back unchanged', () => {
   const report = fixtureReport(results);
   writeReports(report, [], folder.path);
   assert.deepEqual(readReport(folder.path).report, JSON.parse(JSON.stringify(report)));

@@ -25,7 +25,7 @@ before(async () => {
   const deviating = ran.map((one, i) => (i === 3 ? Object.assign({}, one, known) : one));
   results = await withFixtureEvidence(deviating, folder.path);
   writeReports(fixtureReport(results), [{ ...fixtureReport(results), target: 'apache:5.3.3' }], folder.path);
-  // Root has no sandbox to put it in; the page is our own.
+  // Chromium's sandbox does not work as root, and the page is trusted.
   browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
 });
 after(async () => {
@@ -35,7 +35,7 @@ after(async () => {
 
 interface Opened extends AsyncDisposable {
   readonly page: Page;
-  /** What the console said, and what went over a network. */
+  /** Console messages, page errors and network requests. The tests expect none. */
   readonly complaints: readonly string[];
 }
 
@@ -61,7 +61,7 @@ async function open({ colorScheme = 'light', width = 1280, javaScriptEnabled = t
 
 const ofVerdict = (verdict: string) => results.find((one) => one.verdict === verdict)!;
 
-test('the page says first what came out, of what, and how to run it again', { skip }, async () => {
+test("the report's header shows the result, the target and the command for a rerun", { skip }, async () => {
   await using opened = await open();
   const { page, complaints } = opened;
   assert.match(await page.title(), /^2 of 5 scenarios failed/);
@@ -76,14 +76,14 @@ test('the page says first what came out, of what, and how to run it again', { sk
   assert.deepEqual(complaints, []);
 });
 
-test('the table shows documented and observed for each target', { skip }, async () => {
+test('the compatibility table shows documented and observed behaviour for each target', { skip }, async () => {
   await using opened = await open();
   const [passed, failed] = await opened.page.locator('.mx td[data-h]').allInnerTexts();
   assert.match(passed!, /^works, no failover ✓ passed\s+Apache RocketMQ 5\.3\.3\s+works, no failover$/);
   assert.match(failed!, /^no result ✕ failed\s+documented\s+works, no failover\s+Apache/);
 });
 
-test('a failure shows invariant, ledger rows, settings, logs of all processes, and leads to its evidence', {
+test('a failure shows the violated invariant, ledger rows, settings and logs, and links to its evidence', {
   skip,
 }, async () => {
   await using opened = await open();
@@ -103,7 +103,7 @@ test('a failure shows invariant, ledger rows, settings, logs of all processes, a
   assert.deepEqual(complaints, []);
 });
 
-test('the timeline has roles, epochs, sets, cuts, processes and sends on one axis, and tells them as text', {
+test('the timeline shows roles, epochs, SyncStateSets, link faults, processes and sends on one axis, and as text', {
   skip,
 }, async () => {
   await using opened = await open();
@@ -132,7 +132,7 @@ test('the timeline has roles, epochs, sets, cuts, processes and sends on one axi
   assert.match(await scenario.locator('.ev').innerText(), /9\.00 s broker-a-0: SIGKILL/);
 });
 
-test('requirements carry their sentence and lead to their scenarios', { skip }, async () => {
+test('each requirement shows its result and links to its scenarios', { skip }, async () => {
   await using opened = await open();
   const family = opened.page.locator('details.fam', { hasText: 'CTL-CMP' });
   await family.locator('summary').click();
@@ -142,7 +142,7 @@ test('requirements carry their sentence and lead to their scenarios', { skip }, 
   assert.equal(await opened.page.locator('details[data-v=fail][open]').count(), 1);
 });
 
-test('closed parts are unpacked while nobody asks for anything, so that the search of the browser looks into them', {
+test("collapsed sections are rendered in idle time, so that the browser's search finds their text", {
   skip,
 }, async () => {
   await using opened = await open();
@@ -152,7 +152,7 @@ test('closed parts are unpacked while nobody asks for anything, so that the sear
   assert.deepEqual(complaints, []);
 });
 
-test('everything is done by keyboard: skip, find, filter, open, theme', { skip }, async () => {
+test('the skip link, search, filters, sections and theme switch all work by keyboard', { skip }, async () => {
   await using opened = await open();
   const { page, complaints } = opened;
   const focused = () => page.evaluate(() => (globalThis as never as Dom).document.activeElement.textContent);
@@ -178,7 +178,7 @@ test('everything is done by keyboard: skip, find, filter, open, theme', { skip }
   assert.deepEqual(complaints, []);
 });
 
-test('without scripts it is all there', { skip }, async () => {
+test('the report shows every scenario with JavaScript disabled', { skip }, async () => {
   await using opened = await open({ javaScriptEnabled: false });
   const scenarios = opened.page.locator('details.sc');
   assert.equal(await scenarios.count(), results.length);
@@ -188,14 +188,14 @@ test('without scripts it is all there', { skip }, async () => {
 });
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test(`${colorScheme}: no accessibility violation, everything open; nothing is wider than a phone`, {
+  test(`${colorScheme} theme: the fully expanded report has no accessibility violations, and fits a phone screen`, {
     skip,
   }, async () => {
     await using opened = await open({ colorScheme });
     const { page } = opened;
     await page.locator('#open').click();
     await page.locator('details.fam > summary', { hasText: 'CTL-CMP' }).click();
-    // The page's own policy keeps strangers out: axe comes through the debugger.
+    // The page's Content Security Policy blocks injected scripts, so axe is loaded through the DevTools protocol.
     const client = await page.context().newCDPSession(page);
     await client.send('Runtime.evaluate', { expression: axe.source });
     const scan =
@@ -225,7 +225,7 @@ interface Dom {
   };
 }
 
-/** Screenshots for people, where `SWITCHLAB_SCREENSHOTS` names a folder; and a page that is not one colour. */
+/** Asserts that a screenshot of the page is not blank. Saves screenshots if `SWITCHLAB_SCREENSHOTS` names a folder. */
 async function shoot(page: Page, name: string): Promise<void> {
   const shots = process.env.SWITCHLAB_SCREENSHOTS;
   const file = shots === undefined ? undefined : path.join(shots, `${name}-phone.png`);
@@ -236,7 +236,7 @@ async function shoot(page: Page, name: string): Promise<void> {
   assert.ok(picture.length > 50_000, `a page with all its parts, not ${picture.length} bytes of one colour`);
 }
 
-test('both themes look different', { skip }, async () => {
+test('the light and dark themes have different backgrounds', { skip }, async () => {
   const background = async (colorScheme: 'light' | 'dark') => {
     await using opened = await open({ colorScheme });
     return await opened.page.evaluate(() => {
@@ -251,7 +251,7 @@ test('both themes look different', { skip }, async () => {
   assert.equal(await background('dark'), 'rgb(20, 24, 29)');
 });
 
-test('on paper whatever did not pass is open', { skip }, async () => {
+test('printing expands every scenario that did not pass', { skip }, async () => {
   await using opened = await open();
   await opened.page.emulateMedia({ media: 'print' });
   await opened.page.evaluate('dispatchEvent(new Event("beforeprint"))');
@@ -261,7 +261,7 @@ test('on paper whatever did not pass is open', { skip }, async () => {
   assert.ok((await opened.page.pdf()).length > 10_000);
 });
 
-test('200 scenarios, half of them failed: at most 3 MiB, and opened without much to compute', {
+test('a report of 200 scenarios, half of them failed, is at most 3 MiB and opens within 1 s of CPU time', {
   skip,
   timeout: 300_000,
 }, async (t) => {
@@ -286,12 +286,12 @@ test('200 scenarios, half of them failed: at most 3 MiB, and opened without much
   for (let i = 0; i < 5; i++) opens.push(await measureOpening(file));
   const best = opens.sort((a, b) => a.wallMs - b.wallMs)[0]!;
   t.diagnostic(`opened in ${best.wallMs} ms, ${best.cpuMs} ms of it computing`);
-  // A second by the clock is the aim, and the line above is for it. The clock measures others on the machine too, so the limit
-  // is for time on the processor.
+  // The goal is one second of wall time, which the diagnostic above reports. The assertion uses CPU time, because wall
+  // time depends on machine load.
   assert.ok(Math.min(...opens.map(({ cpuMs }) => cpuMs)) <= 1000, `the page computes for ${best.cpuMs} ms`);
 });
 
-/** From navigation to the second frame after it. */
+/** Measures the time from navigation to the second animation frame after it. */
 async function measureOpening(file: string): Promise<{ readonly wallMs: number; readonly cpuMs: number }> {
   const context = await browser.newContext();
   const page = await context.newPage();
