@@ -28,7 +28,7 @@ runs:
     - id: judge
       shell: bash
       working-directory: ${{ github.action_path }}
-      # Inputs come through the environment: nothing in them is ever read as a command.
+      # Inputs are passed as environment variables to prevent shell injection.
       env:
         TARGET: ${{ inputs.target }}
         FEATURES: ${{ inputs.features }}
@@ -40,7 +40,7 @@ runs:
       run: |
         name="$(printf '%s' "${NAME:-$TARGET}" | tr -c 'A-Za-z0-9._-' '_')-shard-${SHARD/\//-of-}"
         echo "name=$name" >> "$GITHUB_OUTPUT"
-        # The upload takes no path with `.` or `..` in it.
+        # The upload action rejects paths that contain `.` or `..`.
         echo "folder=$(pwd -P)/test-results/$name" >> "$GITHUB_OUTPUT"
         args=(--target "$TARGET" --seed "$SEED" --shard "$SHARD" --name "$name")
         if [ -n "$TAGS" ]; then args+=(--tags "$TAGS"); fi

@@ -69,7 +69,7 @@ jobs:
   report:
     name: report ${{ matrix.target }}
     needs: conformance
-    # Shards in which a requirement failed are joined like the others: their report is the one that is wanted.
+    # Merge even if a shard failed, because that is when the report matters most.
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     strategy:

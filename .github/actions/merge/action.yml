@@ -16,7 +16,7 @@ runs:
       env:
         TARGET: ${{ inputs.target }}
         NAME: ${{ inputs.name }}
-      # Downloads and uploads take no path with `.` or `..` in it.
+      # The artifact actions reject paths that contain `.` or `..`.
       run: |
         echo "name=$(printf '%s' "${NAME:-$TARGET}" | tr -c 'A-Za-z0-9._-' '_')" >> "$GITHUB_OUTPUT"
         echo "results=$(pwd -P)/test-results" >> "$GITHUB_OUTPUT"
@@ -30,7 +30,7 @@ runs:
         NAME: ${{ steps.run.outputs.name }}
       run: |
         shards=(test-results/shards/*)
-        # The download puts a single artifact into the folder itself.
+        # A single artifact is downloaded into the folder itself, not into a subfolder.
         if [ -e test-results/shards/report.json ]; then shards=(test-results/shards); fi
         npm run report -- merge "${shards[@]}" --name "$NAME"
     - if: ${{ !cancelled() }}

@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prints what the configuration classes of the release on the class path take from a file, one tab-separated line each:
- * class, key, type, default, whether code reads it, and the words of an enum. Arguments: the folder of its jars, and classes, each
- * with the names that it has had, separated by commas.
+ * Prints the configuration keys of the release on the class path, one tab-separated line each: class, key, type, default, whether any
+ * code reads it, and enum constants. Arguments: the folder of the release's jars, then one argument per class with its comma-separated
+ * alternative names.
  */
 public final class ReadKeys {
-  /** Getters that code of the release calls, as `owner.name`, and its text constants: it asks for some fields by their name. */
+  /** Getters that the release calls, as `owner.name`, and its string constants, because some fields are read by name. */
   private static final Set<String> called = new HashSet<>();
 
   public static void main(String[] args) throws Exception {
@@ -38,16 +38,16 @@ public final class ReadKeys {
           print(Class.forName(name));
           break;
         } catch (ClassNotFoundException | NoClassDefFoundError absent) {
-          // The next name, or a release that does not have the class, or not all that it needs.
+          // Try the next name. The release may also lack the class, or one of its dependencies.
         } catch (InvocationTargetException failed) {
-          // Its defaults need a class that is not there.
+          // Skip a class whose constructor needs a missing class.
           if (!(failed.getCause() instanceof NoClassDefFoundError)) throw failed;
         }
       }
     }
   }
 
-  /** As `MixAll.properties2Object` finds them: a setter with one argument of a simple type. */
+  /** Prints the keys of a class. As in `MixAll.properties2Object`, a key is a setter with one argument of a simple type. */
   private static void print(Class<?> type) throws Exception {
     Object defaults = type.getDeclaredConstructor().newInstance();
     TreeMap<String, String> keys = new TreeMap<>();
@@ -107,7 +107,7 @@ public final class ReadKeys {
     }
   }
 
-  /** The constant pool of a class names every method that it calls. */
+  /** Collects method calls from a class file's constant pool, which names every method that the class calls. */
   private static void readCalls(DataInputStream in) throws IOException {
     in.skipBytes(8);
     int count = in.readUnsignedShort();

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs Switchlab on the Node in this folder.
+# Runs Switchlab with the Node.js that is bundled in the archive.
 here=$(dirname "$(readlink -f "$0")")
 SWITCHLAB_LAUNCHER=$0
 export SWITCHLAB_LAUNCHER

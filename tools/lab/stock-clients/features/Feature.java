@@ -1,5 +1,5 @@
-/** One feature of a client at work: it sends messages, and gets back those that it should. */
+/** A test of one client feature: it sends messages, and records which ones are delivered. */
 interface Feature {
-  /** Returns when everything was sent and the consumer runs; the consumer goes on until the process ends. */
+  /** Returns once all messages are sent and the consumer is running. The consumer runs until the process exits. */
   void run(Site site, Tally tally) throws Exception;
 }

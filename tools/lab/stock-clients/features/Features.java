@@ -10,9 +10,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs features of published clients beside each other and prints what became of their messages. Ends with 0 when all work.
- * Arguments: NameServers, endpoint of the Proxy or "", messages of each feature, messages per second, whether a master may be
- * lost meanwhile, names of features. "half" is printed when each has sent half of its messages.
+ * Tests features of the published clients concurrently, prints a result for each, and exits with 0 if all work. Arguments:
+ * NameServers, Proxy endpoint or "", messages per feature, messages per second, whether a failover is expected, feature names. Prints
+ * "half" once every feature has sent half of its messages.
  */
 public final class Features {
   private static final long QUIET_MS = 2_000;
@@ -41,20 +41,20 @@ public final class Features {
     for (Future<?> one : running) {
       one.get();
     }
-    // Whatever comes twice, or should not come, has a moment for it.
+    // Allow time for duplicate or unexpected messages to arrive.
     TimeUnit.MILLISECONDS.sleep(QUIET_MS);
     boolean allWork = true;
     for (Map.Entry<String, Tally> entry : tallies.entrySet()) {
       allWork &= entry.getValue().report(entry.getKey(), site.mayFail);
     }
     System.out.flush();
-    Runtime.getRuntime().halt(allWork ? 0 : 1); // a clean shutdown takes seconds and tells nobody anything
+    Runtime.getRuntime().halt(allWork ? 0 : 1); // skip the clean shutdown, which takes seconds and affects no result
   }
 
   private static void run(String name, Site site, Tally tally) {
     try {
       featureOf(name).run(site, tally);
-      // A message in the hands of a consumer that lost its broker is invisible for up to a minute.
+      // After a failover, a message that was received but not acknowledged stays invisible for up to a minute.
       tally.await(site.mayFail ? 120_000 : 60_000);
     } catch (Throwable e) {
       tally.mistake("stopped by " + String.valueOf(e).replaceAll("\\s+", " "));

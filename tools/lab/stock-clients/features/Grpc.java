@@ -11,11 +11,11 @@ import org.apache.rocketmq.client.apis.message.MessageBuilder;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/** What the features of the gRPC client have in common. */
+/** Helpers shared by the gRPC client feature tests. */
 final class Grpc {
   static final ClientServiceProvider PROVIDER = ClientServiceProvider.loadService();
 
-  /** A busy machine takes longer than the 3 s that a client waits by itself. */
+  /** The client's default of 3 s is too short on a busy machine. */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
   private Grpc() {}

@@ -2,7 +2,7 @@ import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/** Messages for a certain time come no earlier. */
+/** Checks that delayed messages are not delivered early. */
 final class GrpcDelay implements Feature {
   private static final String TOPIC = "GrpcDelayTopic";
   private static final long DELAY_MS = 3_000;

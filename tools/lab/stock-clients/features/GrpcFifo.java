@@ -4,7 +4,7 @@ import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/** Messages of one message group come in their order. */
+/** Checks that the messages of a message group are delivered in order. */
 final class GrpcFifo implements Feature {
   private static final String TOPIC = "GrpcFifoTopic";
   private static final int GROUPS = 5;
@@ -19,7 +19,7 @@ final class GrpcFifo implements Feature {
       int n = Integer.parseInt(key.substring(key.indexOf('-') + 1));
       String group = message.getMessageGroup().orElse("none");
       int before = last.getOrDefault(group, n - GROUPS);
-      // What comes again after a failover goes back to where it was, and on from there.
+      // After a failover, delivery may rewind to an earlier message, but must never skip one.
       if (n > before + GROUPS || n <= before && !site.mayFail) {
         tally.mistake(key + " came after number " + before + " of group " + group);
       }

@@ -3,7 +3,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/** A push consumer with an SQL92 expression. One message in ten is refused once, and comes again. */
+/** Tests a push consumer with an SQL92 filter. It rejects one message in ten once, and expects redelivery. */
 final class GrpcPush implements Feature {
   private static final String TOPIC = "GrpcPushTopic";
 

@@ -5,7 +5,7 @@ import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/** A consumer that asks for messages and acknowledges each. One in ten it leaves alone once: that one comes again. */
+/** Tests receive and ack with a simple consumer. It leaves one message in ten unacknowledged once, and expects redelivery. */
 final class GrpcSimple implements Feature {
   private static final String TOPIC = "GrpcSimpleTopic";
   private static final Duration AWAIT = Duration.ofSeconds(5);

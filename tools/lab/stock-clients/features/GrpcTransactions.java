@@ -4,7 +4,7 @@ import org.apache.rocketmq.client.apis.producer.Producer;
 import org.apache.rocketmq.client.apis.producer.Transaction;
 import org.apache.rocketmq.client.apis.producer.TransactionResolution;
 
-/** The same as `Transactions`, through the Proxy. */
+/** The `Transactions` test for the gRPC client, through the Proxy. */
 final class GrpcTransactions implements Feature {
   private static final String TOPIC = "GrpcTransactionTopic";
 
@@ -33,7 +33,7 @@ final class GrpcTransactions implements Feature {
     });
   }
 
-  /** Every other pair is left open until the broker asks. What cannot be ended now, it asks about too. */
+  /** Commits or rolls back a transaction. Every other pair is left open for the broker's transaction check. */
   private static void end(Transaction transaction, int n) {
     try {
       if (n % 4 == 0) {
@@ -42,7 +42,7 @@ final class GrpcTransactions implements Feature {
         transaction.rollback();
       }
     } catch (Exception e) {
-      // The master is away: the next one asks.
+      // The master is down. The next master's transaction check resolves the transaction.
     }
   }
 }

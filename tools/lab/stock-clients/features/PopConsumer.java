@@ -2,7 +2,7 @@ import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.message.MessageRequestMode;
 
-/** A push consumer whose queues the broker shares out, and which pops. One message in ten is refused once, and comes again. */
+/** Tests a push consumer in POP mode, with broker-side assignment. It rejects one message in ten once, and expects redelivery. */
 final class PopConsumer implements Feature {
   private static final String TOPIC = "PopTopic";
   private static final String GROUP = "CG_POP";

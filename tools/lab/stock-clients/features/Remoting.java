@@ -9,14 +9,14 @@ import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 
-/** What the features of the remoting client have in common. */
+/** Helpers shared by the remoting client feature tests. */
 final class Remoting {
   static final int ROUTE_POLL_MS = 1_000;
 
   private Remoting() {}
 
   interface OnMessage {
-    /** @return whether it is done with */
+    /** @return true if the message was consumed, false to have it redelivered */
     boolean accept(String key, MessageExt message) throws Exception;
   }
 
@@ -28,7 +28,7 @@ final class Remoting {
     return producer;
   }
 
-  /** From the first message on; its listener and its subscription are still missing. */
+  /** Creates a consumer that starts at the first offset. The caller adds the listener and the subscription. */
   static DefaultMQPushConsumer consumer(Site site, String group) {
     DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(group, Signing.hook());
     consumer.setNamesrvAddr(site.namesrvAddr);
@@ -58,7 +58,7 @@ final class Remoting {
     return new Message(topic, "", key, key.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Throws unless the message was stored as safely as the broker promises. */
+  /** Throws unless the send status is SEND_OK. */
   static SendResult stored(SendResult result) {
     if (result.getSendStatus() != SendStatus.SEND_OK) {
       throw new IllegalStateException("the send ended with " + result.getSendStatus());

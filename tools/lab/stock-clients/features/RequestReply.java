@@ -8,8 +8,8 @@ import org.apache.rocketmq.client.utils.MessageUtil;
 import org.apache.rocketmq.common.message.Message;
 
 /**
- * Each request gets its own reply. Clients 5.3.1 to 5.3.3 report a time-out at once unless they have a callback, and call that twice: when
- * the request is sent, without a reply, and with it.
+ * Checks that each request gets its own reply. Clients 5.3.1 to 5.3.3 time out immediately unless given a callback, and call it twice:
+ * without a reply when the request is sent, and again with the reply.
  */
 final class RequestReply implements Feature {
   private static final String TOPIC = "RequestTopic";

@@ -5,16 +5,16 @@ import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
-/** The cluster that the features use, and how much they send. */
+/** The cluster under test, and the send count and rate for the feature tests. */
 final class Site {
   private static final long POLL_MS = 100;
 
   final String namesrvAddr;
-  /** Of the Proxy; empty without one. */
+  /** Address of the Proxy, or empty if there is none. */
   final String endpoint;
   final int messages;
   final int perSecond;
-  /** A master may be lost meanwhile. */
+  /** True if a failover may happen during the run. */
   final boolean mayFail;
   private final DefaultMQAdminExt admin = new DefaultMQAdminExt(Signing.hook());
 
@@ -33,7 +33,7 @@ final class Site {
     void run(DefaultMQAdminExt admin, String address) throws Exception;
   }
 
-  /** @param type as `message.type` has it, which the Proxy asks for; null for remoting clients */
+  /** @param type the topic's `message.type` attribute, which the Proxy requires; null for remoting clients */
   void createTopic(String topic, String type) throws Exception {
     TopicConfig config = new TopicConfig(topic, 4, 4, 6);
     if (type != null) {
@@ -41,7 +41,7 @@ final class Site {
     }
     onMasters((admin, address) -> admin.createAndUpdateTopicConfig(address, config));
     if (mayFail) {
-      // Its next master must know the topic.
+      // Wait until every replica has the topic, since any of them may become master.
       onAll((admin, address) -> until(() -> admin.examineTopicConfig(address, topic) != null));
     }
   }
@@ -71,7 +71,7 @@ final class Site {
     void run(int n, String key) throws Exception;
   }
 
-  /** Sends at an even pace, each message again until it is acknowledged. Keys begin with the name of the feature. */
+  /** Sends at a constant rate, and retries each message until it is acknowledged. Keys start with the feature's name. */
   void sendAll(String feature, Tally tally, Send send) throws Exception {
     long startNanos = System.nanoTime();
     for (int n = 0; n < messages; n++) {
@@ -87,7 +87,7 @@ final class Site {
     void run() throws Exception;
   }
 
-  /** Tries again until it succeeds, for as long as a master may be away. */
+  /** Retries `work` for up to 5 s, or 60 s if a failover is expected. */
   void persist(Tally tally, String key, Work work) throws Exception {
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(mayFail ? 60 : 5);
     for (;;) {

@@ -3,7 +3,7 @@ import org.apache.rocketmq.client.consumer.MessageSelector;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.message.Message;
 
-/** A push consumer gets the messages whose properties its SQL92 expression asks for, and no others. */
+/** Checks that a push consumer receives exactly the messages that match its SQL92 filter. */
 final class SqlSubscription implements Feature {
   static final String EXPRESSION = "(amount BETWEEN 3 AND 6 OR amount > 8) AND color IN ('red', 'blue') AND note IS NULL";
   private static final String TOPIC = "SqlTopic";
@@ -36,7 +36,7 @@ final class SqlSubscription implements Feature {
     return COLORS[n % COLORS.length];
   }
 
-  /** The expression, in Java. */
+  /** Evaluates `EXPRESSION` in Java, and records whether message `n` must be delivered. */
   static void judge(int n, String key, Tally tally) {
     boolean isAsked = amount(n) >= 3 && amount(n) <= 6 || amount(n) > 8;
     if (isAsked && !color(n).equals("green")) {

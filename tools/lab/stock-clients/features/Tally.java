@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What one feature sent and got back, by the keys of its messages. */
+/** Records the messages that one feature test sent and received, by key. */
 final class Tally {
   private static final int SHOWN_MAX = 5;
 
@@ -20,17 +20,17 @@ final class Tally {
   private volatile int sent;
   private volatile String lastFailure;
 
-  /** It was acknowledged, and so has to come. */
+  /** Records that a message was acknowledged, and so must be delivered. */
   void expect(String key) {
     expected.add(key);
   }
 
-  /** It must never come: rolled back, recalled, or not what the filter asks for. */
+  /** Records that a message must never be delivered, because it was rolled back, recalled or filtered out. */
   void forbid(String key) {
     forbidden.add(key);
   }
 
-  /** It may come twice: the client was not told what became of a first send. */
+  /** Records a failed send. The message may have been stored anyway, so its retry may cause a duplicate. */
   void sendFailed(String key, Exception failure) {
     repeatable.add(key);
     failedSends.incrementAndGet();
@@ -45,7 +45,7 @@ final class Tally {
     return sent;
   }
 
-  /** @return how often it came before */
+  /** Records a delivery, and returns the number of earlier deliveries of the same key. */
   int delivered(String key) {
     return delivered.merge(key, 1, Integer::sum) - 1;
   }
@@ -54,7 +54,7 @@ final class Tally {
     mistakes.add(text);
   }
 
-  /** Waits until everything came that has to, at most so long. */
+  /** Waits up to `deadlineMs` for all expected messages to be delivered. */
   void await(long deadlineMs) throws InterruptedException {
     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlineMs);
     while (!delivered.keySet().containsAll(expected) && System.nanoTime() < endNanos) {
@@ -62,7 +62,7 @@ final class Tally {
     }
   }
 
-  /** Prints what became of the messages. @param mayRepeat a master was lost, so some may come twice */
+  /** Prints the result. @param mayRepeat whether duplicates are allowed, as after a failover */
   boolean report(String feature, boolean mayRepeat) {
     Set<String> missing = new TreeSet<>(expected);
     missing.removeAll(delivered.keySet());

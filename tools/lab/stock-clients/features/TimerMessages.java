@@ -3,10 +3,10 @@ import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 
-/** Messages for a certain time come at that time and no earlier; one in ten is recalled and never comes. */
+/** Checks that timer messages are delivered on time. One in ten is recalled, and must never be delivered. */
 final class TimerMessages implements Feature {
   private static final String TOPIC = "TimerTopic";
-  /** Time enough to recall a message while a master is away. */
+  /** Delay of the messages to recall: long enough for the recall to succeed despite a failover. */
   private static final long RECALLED_AFTER_MS = 20_000;
   private static final long LATE_MS = 10_000;
 
@@ -37,11 +37,11 @@ final class TimerMessages implements Feature {
       site.persist(tally, key, () -> producer.recallMessage(TOPIC, sent.getRecallHandle()));
       tally.forbid(key);
     });
-    // Those that were recalled would come now.
+    // Wait until the recalled messages would have been due.
     Thread.sleep(RECALLED_AFTER_MS + 2_000);
   }
 
-  /** A client can name the time in three ways. */
+  /** Builds a timer message, using one of the client's three ways to set the delivery time. */
   private static Message timerMessage(String key, int n, long delayMs) {
     Message message = Remoting.message(TOPIC, key);
     long dueMs = System.currentTimeMillis() + delayMs;

@@ -5,7 +5,7 @@ import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 
-/** Committed messages come, rolled back ones do not, and the broker asks about those that nobody decided. */
+/** Checks that only committed messages are delivered, and that the broker checks back on undecided transactions. */
 final class Transactions implements Feature {
   private static final String TOPIC = "TransactionTopic";
 
@@ -33,7 +33,7 @@ final class Transactions implements Feature {
     });
   }
 
-  /** Even ones are committed. Every other pair is left open until the broker asks. */
+  /** Commits even-numbered messages and rolls back the others. Every other pair is left open for the broker's transaction check. */
   private static final class Decisions implements TransactionListener {
     @Override
     public LocalTransactionState executeLocalTransaction(Message message, Object n) {

@@ -1,4 +1,4 @@
-// Sends or consumes through the stock Go client. Rows go to standard output, what the client logs to standard error.
+// Sends or consumes through the stock Go client. Result rows go to stdout, and the client's log to stderr.
 //
 //	stock-client producer <NameServers> <topic> <number of messages> <messages per second>
 //	stock-client consumer <NameServers> <topic>
@@ -33,7 +33,7 @@ func main() {
 	}
 }
 
-// Whom the client signs as; empty: nobody. It is no argument, because everybody on a machine can read command lines.
+// Returns the credentials, empty if there are none. They come from the environment, because all users can read command lines.
 func account() primitive.Credentials {
 	return primitive.Credentials{AccessKey: os.Getenv("SWITCHLAB_ACCESS_KEY"), SecretKey: os.Getenv("SWITCHLAB_SECRET_KEY")}
 }
@@ -50,7 +50,7 @@ func wallMs() int64 {
 	return time.Now().UnixMilli()
 }
 
-// One call each: lines of concurrent callers must not mix.
+// Prints the rows with a single write, so that lines of concurrent callers do not interleave.
 func printRows(rows ...[]string) {
 	var lines strings.Builder
 	for _, row := range rows {

@@ -17,7 +17,7 @@ import (
 
 const (
 	workers = 32
-	// This client may look for a new master for half a minute.
+	// The Go client can take 30 s to discover a new master.
 	pauseAfterFailure = 200 * time.Millisecond
 )
 
@@ -28,14 +28,14 @@ var statusNames = map[primitive.SendStatus]string{
 	primitive.SendSlaveNotAvailable: "SLAVE_NOT_AVAILABLE",
 }
 
-// Sends messages with unique keys at an even pace, each again until it is acknowledged; key and body are the same text.
+// Sends messages with unique keys at a constant rate, retrying each until it is acknowledged. The body equals the key.
 // Prints one row per call of SendSync, as java/StockProducer.java does.
 func produce(nameServers []string, topic string, count, perSecond int) error {
 	client, err := rocketmq.NewProducer(
 		producer.WithCredentials(account()),
 		producer.WithNameServer(nameServers),
 		producer.WithGroupName("PG_STOCK"),
-		producer.WithRetry(2), // its own default is 3; the judge reckons with the 2 of Java
+		producer.WithRetry(2), // the Go default is 3, but the checker assumes the Java client's 2
 	)
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func produce(nameServers []string, topic string, count, perSecond int) error {
 	return nil
 }
 
-// One call of SendSync, with the retries of the stock client inside. Says whether the message was acknowledged.
+// Calls SendSync once, including the client's internal retries, and reports whether the message was acknowledged.
 func send(client rocketmq.Producer, topic, key string, attempt int) bool {
 	message := primitive.NewMessage(topic, []byte(key)).WithKeys([]string{key})
 	sentMs := wallMs()
@@ -82,7 +82,7 @@ func send(client rocketmq.Producer, topic, key string, attempt int) bool {
 	return outcome == "SEND_OK"
 }
 
-// The client has no error types for these: how it words an answer of the broker, and a message that it had nowhere to send.
+// The client has no error types for a broker rejection or a missing route, so these errors are matched by their text.
 var answered = regexp.MustCompile(`^CODE: (-?\d+), DESC: `)
 
 func codeOf(remark string) string {

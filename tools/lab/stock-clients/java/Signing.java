@@ -2,11 +2,11 @@ import org.apache.rocketmq.acl.common.AclClientRPCHook;
 import org.apache.rocketmq.acl.common.SessionCredentials;
 import org.apache.rocketmq.remoting.RPCHook;
 
-/** As whom clients sign. That comes by the environment: everybody on a machine can read command lines. */
+/** Provides the clients' ACL credentials. They come from the environment, because all users can read command lines. */
 final class Signing {
   private Signing() {}
 
-  /** Null without an account. */
+  /** Returns the hook that signs requests, or null if no account is set. */
   static RPCHook hook() {
     String accessKey = System.getenv("SWITCHLAB_ACCESS_KEY");
     String secretKey = System.getenv("SWITCHLAB_SECRET_KEY");

@@ -10,8 +10,8 @@ import org.apache.rocketmq.common.message.MessageExt;
 
 /**
  * Consumes a topic from its first message in a clustering group, until it is killed.
- * Prints one line per delivered message, its columns parted by tabs: key, brokerName, storeHost, queueId, queueOffset,
- * physicalOffset, readMs. A body that is not the key shows behind the key.
+ * Prints one tab-separated line per delivered message: key, brokerName, storeHost, queueId, queueOffset, physicalOffset, readMs. If
+ * the body differs from the key, it is appended to the key.
  * Arguments: NameServers, topic.
  */
 public final class StockConsumer {
@@ -26,7 +26,7 @@ public final class StockConsumer {
         consumer.start();
         return;
       } catch (IllegalStateException failure) {
-        // A busy NameServer answered the first question for a route too late. A service would be started again.
+        // The first route query can time out on a busy NameServer. Retry the start, as a service supervisor would.
         if (start == STARTS_MAX) {
           throw failure;
         }

@@ -12,9 +12,9 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 
 /**
- * Sends messages with unique keys at an even pace, each again until it is acknowledged; key and body are the same text.
- * Prints one line per call of send, its columns parted by tabs (an empty one has no value): key, attemptNo, brokerName,
- * queueId, sentMs, answeredMs, outcome, code, queueOffset, offsetMsgId, remark.
+ * Sends messages with unique keys at a constant rate, retrying each until it is acknowledged. The body equals the key. Prints one
+ * tab-separated line per call of send, with missing values left empty: key, attemptNo, brokerName, queueId, sentMs, answeredMs,
+ * outcome, code, queueOffset, offsetMsgId, remark.
  * Arguments: NameServers, topic, number of messages, messages per second.
  */
 public final class StockProducer {
@@ -49,15 +49,15 @@ public final class StockProducer {
     }
     threads.shutdown();
     threads.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS); // the runner sets the deadline
-    System.exit(0); // a clean shutdown takes seconds and tells nobody anything
+    System.exit(0); // skip the clean shutdown, which takes seconds and affects no result
   }
 
-  /** On a busy machine the classes that ask for a route take a cold JVM longer to load than a send may last. */
+  /** Warms up the route lookup. On a busy machine, loading its classes can take a cold JVM longer than the send timeout. */
   private void askForRoute() {
     try {
       producer.fetchPublishMessageQueues(topic);
     } catch (MQClientException e) {
-      // Nobody knows the topic: the sends say so.
+      // The topic has no route yet. The sends will report that.
     }
   }
 
@@ -75,7 +75,7 @@ public final class StockProducer {
     }
   }
 
-  /** One call of send, with the retries of the stock client inside. Says whether the message was acknowledged. */
+  /** Calls send once, including the client's internal retries, and returns whether the message was acknowledged. */
   private boolean send(String key, int attemptNo) throws InterruptedException {
     Message message = new Message(topic, "", key, key.getBytes(StandardCharsets.UTF_8));
     long sentMs = System.currentTimeMillis();
@@ -95,7 +95,7 @@ public final class StockProducer {
     }
   }
 
-  /** Refused: a broker answered with another code, or the client had nobody to send to. */
+  /** Classifies a failed send. It counts as refused if a broker responded with an error code, or the client had no route. */
   private static String outcomeOf(Integer code) {
     boolean unanswered = code == null || code == -1 || code == ClientErrorCode.CONNECT_BROKER_EXCEPTION
         || code == ClientErrorCode.ACCESS_BROKER_TIMEOUT;

@@ -14,13 +14,13 @@ import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 
 /**
- * Sends and consumes through the stock client, as the lines of its standard input say:
- * "send topic bodyBytes threads ms", or "consume topic group messages": fewer when it has not sent so many.
- * Answers each with the line "begin" when the measured part begins, and with "end messages ms" at its end.
+ * Generates load through the stock client. Reads commands from standard input, one per line: "send topic bodyBytes threads ms", or
+ * "consume topic group messages" (capped at the number sent). For each, prints "begin" when the measurement starts, and "end messages
+ * ms" when it finishes.
  * Argument: NameServers.
  */
 public final class ClientLoad {
-  /** A busy machine is not what is measured. */
+  /** Generous, so that a busy machine does not fail the benchmark. */
   private static final int SEND_TIMEOUT_MS = 60_000;
 
   private final String namesrvs;
@@ -45,10 +45,10 @@ public final class ClientLoad {
         load.consume(words[1], words[2], Integer.parseInt(words[3]));
       }
     }
-    System.exit(0); // a clean shutdown takes seconds and tells nobody anything
+    System.exit(0); // skip the clean shutdown, which takes seconds and affects no result
   }
 
-  /** Each thread sends the next message when the one before is acknowledged. */
+  /** Sends synchronously on each of `threads` threads, for `ms` milliseconds. */
   private void send(String topic, int bodyBytes, int threads, int ms) throws Exception {
     producer.fetchPublishMessageQueues(topic);
     AtomicInteger sent = new AtomicInteger();
@@ -75,7 +75,7 @@ public final class ClientLoad {
     sentTo.merge(topic, sent.get(), Integer::sum);
   }
 
-  /** From the first message of the topic on, as a group that is new. */
+  /** Consumes the topic from its first message, as a new consumer group. */
   private void consume(String topic, String group, int countMax) throws Exception {
     int count = Math.min(countMax, sentTo.get(topic));
     DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(group);

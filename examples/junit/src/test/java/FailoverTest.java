@@ -23,7 +23,7 @@ class FailoverTest {
   void everyOrderSurvivesTheLossOfTheMaster() throws Exception {
     DefaultMQProducer producer = new DefaultMQProducer("shop");
     producer.setNamesrvAddr(cluster.namesrvAddr());
-    producer.setPollNameServerInterval(1000); // by default a client looks for the new master every 30 s
+    producer.setPollNameServerInterval(1000); // by default a client refreshes its routes only every 30 s
     producer.start();
     Set<String> sent = new TreeSet<>();
     for (int i = 0; i < 20; i++) {
@@ -42,7 +42,7 @@ class FailoverTest {
         producer.send(message);
         return;
       } catch (MQClientException | MQBrokerException | RemotingException e) {
-        Thread.sleep(100); // no master at the moment
+        Thread.sleep(100); // retry until a new master is elected
       }
     }
   }

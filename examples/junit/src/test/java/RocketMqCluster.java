@@ -13,8 +13,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <pre>{@code @RegisterExtension static final RocketMqCluster cluster = new RocketMqCluster();}</pre>
  *
- * Switchlab is installed with npm, in the folder of the tests or above. If it is elsewhere, the environment variable SWITCHLAB has the
- * command that calls it.
+ * Install Switchlab with npm in the working directory of the tests or a parent of it, or set the environment variable SWITCHLAB to the
+ * command that runs it.
  */
 public final class RocketMqCluster implements BeforeAllCallback, AfterAllCallback {
   private static final String SWITCHLAB = System.getenv().getOrDefault("SWITCHLAB", "npx --no-install switchlab");
@@ -24,18 +24,18 @@ public final class RocketMqCluster implements BeforeAllCallback, AfterAllCallbac
   private volatile String name;
   private String namesrvAddr;
 
-  /** @param options of {@code cluster up}, such as {@code "--target", "apache:5.3.3"} */
+  /** @param options options for {@code cluster up}, such as {@code "--target", "apache:5.3.3"} */
   public RocketMqCluster(String... options) {
     this.options = List.of(options);
   }
 
-  /** For {@code setNamesrvAddr} of producers and consumers. */
+  /** Returns the address to pass to {@code setNamesrvAddr} of producers and consumers. */
   public String namesrvAddr() {
     if (namesrvAddr == null) throw new IllegalStateException("No cluster is up: its field must be static.");
     return namesrvAddr;
   }
 
-  /** Kills a server with SIGKILL: its name, or {@code master}. Returns its name, which {@link #start} takes. */
+  /** Kills the named server, or {@code master}, with SIGKILL. Returns its name, for use with {@link #start}. */
   public String kill(String server) throws IOException, InterruptedException {
     return run("kill", List.of(server)).split(":")[0];
   }
@@ -47,7 +47,7 @@ public final class RocketMqCluster implements BeforeAllCallback, AfterAllCallbac
 
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {
-    // The same in each run, so that it finds what a killed one has left; another one in each project.
+    // The name is unique per project and test class, but stable, so that a run finds the cluster that a killed run left behind.
     String place = System.getProperty("user.dir") + " " + context.getRequiredTestClass().getName();
     name = "junit-" + Integer.toHexString(place.hashCode());
     Runtime.getRuntime().addShutdownHook(new Thread(this::endAfterInterrupt));

@@ -28,7 +28,7 @@ public class MqadminLoop {
         System.exit(0);
     }
 
-    /** mqadmin keeps the value of -n, and its subcommands with their clients. */
+    /** Resets the global state that mqadmin keeps between calls: the value of -n, and its subcommands with their clients. */
     private static void reset() throws Exception {
         System.clearProperty("rocketmq.namesrv.addr");
         for (Field field : MQAdminStartup.class.getDeclaredFields()) {
