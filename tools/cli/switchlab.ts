@@ -8,23 +8,23 @@ import { refuseTaken } from './taken-by-npm.ts';
 import { versionText } from './version.ts';
 import { exitOnSystemErrors } from '../lab/machine/uncaught-errors.ts';
 
-/** The one entry behind the npm scripts: `npm run <command> -- …` and `switchlab <command> …` are the same. */
+/** Entry point of both `switchlab <command> …` and `npm run <command> -- …`. */
 outliveReaders();
 const typed = process.argv.slice(2);
-// What every command takes may stand before its name, too.
+// The global options `--offline` and `--output` may also precede the command name.
 const [first, ...others] = /^--(offline|output)\b/.test(typed[0] ?? '') ? withoutCommonOptions(typed) : typed;
-// `help conformance` is what others call `conformance --help`.
+// `help <command>` is an alias for `<command> --help`.
 const [name, ...rest] = first === 'help' ? [others[0], '--help'] : [first, ...others];
 const command = commands.find((candidate) => candidate.name === name);
 if (command === undefined) explain(name);
 else await dispatch(command, rest);
 
-/** Runs a command in this process, with the arguments that are its own. */
+/** Runs a command's script in this process, with `process.argv` rewritten to its arguments. */
 async function dispatch(command: SwitchlabCommand, args: readonly string[]): Promise<void> {
   const script = path.resolve(import.meta.dirname, command.script.replace(/\.ts$/, moduleExtension));
   const isHelp = (arg: string | undefined) => arg === '--help' || arg === '-h';
   const asksForHelp = args.some(isHelp);
-  // What comes behind a command of its own, that answers.
+  // A `mute` command has no help of its own. A `--help` after one of its subcommands is passed through.
   if (isHelp(args[0]) && command.mute) {
     console.log(`${command.name}: ${command.about}.\n${renderExamples(command)}`);
     return;
@@ -35,13 +35,16 @@ async function dispatch(command: SwitchlabCommand, args: readonly string[]): Pro
     });
   }
   if (command.script.includes('/reference-impl/bin/')) refuseTaken(command.name);
-  // The servers have exit codes of their own.
+  // The reference server's programs keep their own exit codes.
   else exitOnSystemErrors();
   process.argv.splice(1, process.argv.length, script, ...(command.mute ? args : withoutCommonOptions(args)));
   await import(script);
 }
 
-/** Every command takes `--offline` and `--output <folder>`; the processes that it starts are told by the environment too. */
+/**
+ * Removes `--offline` and `--output <folder>` from the arguments, and stores them in the environment so that child
+ * processes inherit them.
+ */
 function withoutCommonOptions(args: readonly string[]): string[] {
   const own: string[] = [];
   const left = args.values();
@@ -60,7 +63,7 @@ function missingFolder(): never {
   process.exit(3);
 }
 
-/** Lists the commands by what they are for; one that is unknown gets the nearest name, and exit code 3. */
+/** Prints the commands by group. For an unknown command, suggests the closest name and exits with 3. */
 function explain(typed: string | undefined): void {
   const program = new Command('switchlab')
     .description(
