@@ -24,7 +24,7 @@ const coverage: Part = {
   title: 'unit and golden tests, with the coverage thresholds of .c8rc.json',
   items: unit.items,
   jobs(files): Job[] {
-    // A rerun of some files cannot reach the thresholds.
+    // A rerun of only some files cannot reach the coverage thresholds, so it runs without coverage.
     if (files.length < unit.items.length) return [...unit.jobs(files)];
     const job = testJob('unit tests with coverage', files, { sharesProcess: true, minutes: 25 });
     // Code from the compile cache reports no coverage.

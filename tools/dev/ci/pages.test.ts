@@ -5,7 +5,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-// Pages go out of date silently when a file moves or a command is renamed. Everything that they name must exist.
+// Checks that every file, section and script named in the documentation exists, since moves and renames break them
+// silently.
 
 const pages = globSync(['*.md', 'docs/**/*.md'], { cwd: projectRoot });
 const sources = globSync(
@@ -28,19 +29,19 @@ const { scripts } = JSON.parse(readFileSync(path.join(projectRoot, 'package.json
   scripts: Readonly<Record<string, string>>;
 };
 
-/** Inline code of a page, blocks left out: those show output too. */
+/** Returns a page's inline code spans. Fenced blocks are skipped, because they also contain program output. */
 function codeIn(text: string): string[] {
   const inline = text.replaceAll(/^```[^]*?^```$/gm, '');
   return Array.from(inline.matchAll(/`([^`\n]+)`/g), ([, code]) => code!);
 }
 
-/** `file:line` without its line, or null when it is no path of this repository. */
+/** Returns the repository path in a code span, without any `:line` suffix, or null if the span is not such a path. */
 function pathIn(code: string): string | null {
   const name = code.replace(/:\d+$/, '').replace(/\/$/, '');
   return /^[\w./*-]+$/.test(name) && folders.includes(name.split('/')[0]!) && name.includes('/') ? name : null;
 }
 
-/** The anchors of a page: GitHub's for its headings, and explicit ones. */
+/** Returns a page's anchors: those GitHub generates for headings, and explicit `<a id>` ones. */
 function anchorsOf(file: string): string[] {
   const text = readFileSync(file, 'utf8');
   const headings = Array.from(text.matchAll(/^#+ (.+)$/gm), ([, title]) =>
@@ -95,8 +96,9 @@ for (const page of pages) {
   });
 }
 
-// Whoever takes a name that is free runs code where a command asks for it.
-test('no text has a command that fetches a name that is not ours', () => {
+// Anyone can register an unclaimed package or repository name, and a documented command that fetches it would run their
+// code.
+test('no file has a command that fetches a package or repository name that the project does not own', () => {
   const own = String.raw`(?<![\w/.-])(?:rocketmq-)?switchlab(?![\w/.-])`;
   const refused = [
     /\bOWNER\b/,

@@ -21,13 +21,13 @@ export interface Job {
   /** Added to the environment. `undefined` removes a variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;
   /**
-   * Its share of the cluster budget; `Infinity` runs it alone. Jobs with 0 have no deadlines, and run one at a time in the
-   * background, at low priority.
+   * The job's share of the cluster budget; `Infinity` makes it run alone. Use 0 for jobs that are not timing-sensitive:
+   * they run one at a time in the background, at low priority.
    */
   readonly clusters: number;
-  /** Time after which it is killed. Default: 15. */
+  /** Timeout after which the job is killed. Default: 15. */
   readonly minutes?: number;
-  /** Default: exit code 0 is a pass, and any other a failure. */
+  /** Derives the job's result. By default, exit code 0 passes and any other fails. */
   readonly evaluate?: (exitCode: number, resultFile: string) => JobResult;
 }
 

@@ -8,7 +8,10 @@ const read = (page: string) => readFileSync(path.join(projectRoot, page), 'utf8'
 const english = read('README.md');
 const chinese = read('README.zh-CN.md');
 
-/** Code blocks without their comments, which are translated, and inline commands and options. */
+/**
+ * Returns the lines of code blocks, and inline commands and options. Comments are stripped, because they are
+ * translated.
+ */
 function commandsIn(text: string): string[] {
   const code = text.matchAll(/^```\w*\n([^]*?)^```$|`((?:npm |npx |--)[^`\n]+)`/gm);
   return [...code].flatMap(([, block, inline]) =>

@@ -1,7 +1,7 @@
 import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-/** Runs a tool of the project on this process's terminal, with `env` added to its environment. @returns its exit code */
+/** Runs a locally installed tool with inherited stdio and `env` added to the environment. Returns its exit code. */
 export async function run(
   command: string,
   args: readonly string[],

@@ -6,7 +6,7 @@ import { type Job, type JobResult, type JobVerdict, nodeOptions, type Part } fro
 
 const conformance = [...nodeOptions, 'tools/cli/conformance.ts'];
 
-/** By the exit code of `conformance`. */
+/** Verdicts, indexed by the exit code of `conformance`. */
 const verdicts: readonly JobVerdict[] = ['passed', 'failed', 'inconclusive'];
 
 interface ScenarioPartOptions
@@ -19,7 +19,7 @@ interface ScenarioPartOptions
 /** A `conformance` run whose results go to `test-results/test-<name>`. Its items are features or scenario ids. */
 export function scenarioPart({ clusters, minutes, options = [], ...part }: ScenarioPartOptions): Part {
   const jobOf = (items: readonly string[]): Job => {
-    // A rerun keeps the evidence of the first run.
+    // A rerun gets its own folder, so that it does not overwrite the first run's evidence.
     const run = `test-${part.name}${items === part.items ? '' : '-rerun'}`;
     const parallel = Number.isFinite(clusters) ? ['--parallel', String(clusters)] : [];
     return {
@@ -47,7 +47,7 @@ function resultOf(exitCode: number, reportFile: string): JobResult {
   };
 }
 
-/** Passes if the scenarios that must detect a defect of `matrix/planted` do so. */
+/** Returns a job that passes if the scenarios assigned to a defect in `matrix/planted` detect it. */
 export function plantedJob(defect: string): Job {
   return {
     title: `planted defect ${defect}`,
@@ -58,7 +58,7 @@ export function plantedJob(defect: string): Job {
   };
 }
 
-/** Passes if the selected scenarios fail on a server with this `--lab-defect`. */
+/** Returns a job that passes if the selected scenarios fail on a server with this `--lab-defect`. */
 export function labDefectJob(defect: string, selection: readonly string[]): Job {
   const options = ['--lab-defect', defect, '--parallel', '1', '--no-confirm', '--name', `test-defect-${defect}`];
   const inverted: readonly JobVerdict[] = ['failed', 'passed', 'inconclusive'];

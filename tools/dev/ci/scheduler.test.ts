@@ -32,7 +32,7 @@ test('jobs run concurrently, but never exceed the cluster budget', async () => {
   assert.equal(Math.max(...changes.map((change) => (used += Number(change)))), 3);
 });
 
-test('a failure stops no other part, shows its output, and is all that --failed reruns', async () => {
+test('a failed part shows its output, does not stop other parts, and is the only thing that --failed reruns', async () => {
   await using folder = await temporaryFolder();
   const absent = commandPart('absent', 'absent', { command: 'no-such-tool', args: () => [], clusters: 1 });
   const parts = [shell('bad', 'echo why; exit 7'), absent, shell('good', 'true', { clusters: 0 })];
@@ -72,7 +72,7 @@ test('a part whose tools are missing is skipped, and the summary says what to in
   });
 });
 
-test('a job of test files reports which files failed, whether inconclusively, and why tests were skipped', async () => {
+test('a test job reports its failed files, whether the failures were inconclusive, and the reasons for skips', async () => {
   await using folder = await temporaryFolder();
   const file = (name: string, body: string) => {
     const place = path.relative(process.cwd(), path.join(folder.path, `${name}.test.mjs`));
@@ -92,7 +92,8 @@ test('a job of test files reports which files failed, whether inconclusively, an
     name,
     title: name,
     items,
-    // Without this variable, Node runs the files instead of reporting to the test runner around this test.
+    // If the child inherited this variable, it would act as a subprocess of the enclosing test runner instead of
+    // running the files.
     jobs: (files) => [{ ...testJob(name, files), env: { NODE_TEST_CONTEXT: undefined } }],
   });
   const results = await run([part('mixed', skips, fails, inconclusive), part('busy', inconclusive)]);

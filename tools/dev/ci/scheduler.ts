@@ -14,7 +14,7 @@ export interface PartResult {
 }
 
 export interface SchedulerOptions {
-  /** How many clusters the machine runs at a time, over all parts. */
+  /** Maximum number of concurrent clusters, across all parts. */
   readonly clusters: number;
   readonly interrupted: AbortSignal;
   readonly onFinished: (job: FinishedJob) => void;
@@ -31,7 +31,7 @@ interface QueuedJob {
  */
 export async function runParts(parts: readonly Part[], options: SchedulerOptions): Promise<PartResult[]> {
   const { clusters, interrupted, onFinished } = options;
-  // A tool may be a wrapper script, whose program would survive the signal.
+  // The watcher kills leftover processes: if a tool is a wrapper script, its child would survive the signal.
   await using _watcher = startWatcher([]);
   const results = new Map<Part, { skipped: string | null; jobs: FinishedJob[]; replaced: FinishedJob[] }>();
   for (const part of parts)

@@ -11,13 +11,15 @@ export function hasPassed(results: readonly PartResult[]): boolean {
   return results.every(({ jobs }) => jobs.every(({ verdict }) => verdict === 'passed'));
 }
 
-/** One line for a job that passed; otherwise also its output. */
+/** Formats a job's result line, followed by its output if the job did not pass or `isVerbose` is set. */
 export function jobText({ title, verdict, seconds, output }: FinishedJob, isVerbose: boolean): string {
   const line = `${secondsText(seconds).padStart(9)}  ${labelOf(verdict)}  ${title}`;
   return verdict === 'passed' && !isVerbose ? line : `${line}\n${output}\n`;
 }
 
-/** The table of parts, what did not pass, and what was skipped. A part's time is the sum over its jobs. */
+/**
+ * Formats the final summary: a table of parts, then failed and skipped items. A part's time is the sum over its jobs.
+ */
 export function summaryText(results: readonly PartResult[], seconds: number): string {
   const rows = results.map(({ name, skipped, jobs, replaced }) => [
     secondsText([...jobs, ...replaced].reduce((sum, job) => sum + job.seconds, 0)),

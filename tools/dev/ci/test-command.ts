@@ -16,7 +16,7 @@ interface Options {
   readonly clusters: string;
 }
 
-/** Runs the npm script `script`, which consists of these parts. @returns the exit code */
+/** Implements the npm script `script`: parses its options, runs the selected parts, and returns the exit code. */
 export async function testCommand(script: string, parts: readonly Part[], args: readonly string[]): Promise<number> {
   const partLines = tableLines(
     parts.map(({ name, title }) => [name, title]),
@@ -25,7 +25,7 @@ export async function testCommand(script: string, parts: readonly Part[], args: 
   const program = new Command(`npm run ${script} --`)
     .argument('[parts...]', 'run only these parts')
     .option('--failed', 'run only what did not pass last time')
-    // A cluster of Switchlab's own server waits for about half of its time.
+    // The default is two per core, because a cluster of Switchlab's own server is idle about half of the time.
     .option('--clusters <count>', 'clusters at a time, over all parts', String(2 * availableParallelism()))
     .option('--verbose', 'also print the output of what passed')
     .addHelpText('after', `\nParts:\n${partLines.join('\n')}`)

@@ -6,7 +6,7 @@ import { nodeOptions } from './part.ts';
 const slowKinds = ['system', 'long', 'apache'] as const;
 export type TestKind = 'unit' | (typeof slowKinds)[number];
 
-/** Limit for one test, so that a test that hangs is named before its job is killed. */
+/** Timeout for one test. It is shorter than the job's, so that a hanging test is reported by name. */
 const testMinutes = 8;
 
 export function testFiles(kind: TestKind): string[] {

@@ -12,7 +12,9 @@ interface TestJobOptions {
   readonly sharesProcess?: boolean;
 }
 
-/** Runs test files one after another. It is inconclusive if every test that did not pass threw `Inconclusive`. */
+/**
+ * Returns a job that runs test files sequentially. The job is inconclusive if every failed test threw `Inconclusive`.
+ */
 export function testJob(title: string, files: readonly string[], options: TestJobOptions = {}): Job {
   const { clusters = 1, minutes, sharesProcess = false } = options;
   return {
@@ -32,7 +34,6 @@ export function testJob(title: string, files: readonly string[], options: TestJo
   };
 }
 
-/** One job for each file. */
 export function fileJobs(files: readonly string[], options: TestJobOptions = {}): Job[] {
   return files.map((file) => testJob(file, [file], options));
 }
@@ -48,7 +49,8 @@ function resultOf(exitCode: number, records: readonly TestRecord[], files: reado
   if (exitCode === 0) return { verdict: 'passed', skipped };
   const failures = records.filter((record) => 'file' in record);
   const isInconclusive = failures.length > 0 && failures.every((failure) => failure.isInconclusive);
-  // Node names the file that calls `test`. If that is a fixture, any of the files may have failed.
+  // Node attributes a failure to the file that called `test`. If that is a fixture, the test file is unknown, so all
+  // count as failed.
   const areAllKnown = failures.every(({ file }) => file !== null && files.includes(file));
   const unpassed = areAllKnown ? [...new Set(failures.map(({ file }) => file!))] : files;
   return { verdict: isInconclusive ? 'inconclusive' : 'failed', unpassed, skipped };

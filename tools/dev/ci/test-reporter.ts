@@ -19,7 +19,7 @@ function recordOf({ type, data }: TestEvent): TestRecord | null {
     return { skipped: data.skip === true ? `no reason given: ${data.name}` : data.skip };
   if (type !== 'test:fail') return null;
   const { cause, failureType } = data.details.error as Error & { failureType?: string };
-  // The subtest has its own record.
+  // Skip a parent test's failure, because the failed subtest has its own record.
   if (failureType === 'subtestsFailed') return null;
   const file = data.file === undefined ? null : path.relative(process.cwd(), data.file);
   return { file, isInconclusive: (cause as Error | undefined)?.name === 'Inconclusive' };

@@ -1,4 +1,4 @@
-// The three test commands. The first argument is the name of the npm script.
+// Entry point of `npm test`, `test:all` and `test:apache`. The first argument is the name of the npm script.
 import { testCommands } from './all-parts.ts';
 import { testCommand } from './test-command.ts';
 import { testFiles } from './test-files.ts';
