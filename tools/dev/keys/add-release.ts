@@ -34,7 +34,7 @@ const files: Readonly<Record<ConfigClass, string>> = {
 };
 const otherWay = 'An unpacked binary distribution has them all: npm run keys -- dist:<folder>';
 
-/** @param lib the folder of its jars */
+/** @param lib the folder with the release's jars */
 async function addRelease(version: string, lib: string): Promise<void> {
   const classes = await readClasses(lib);
   if (classes.size === 0) throw new SetupError(`No configuration class of ${version} was found. ${otherWay}`);
@@ -58,7 +58,7 @@ async function addRelease(version: string, lib: string): Promise<void> {
   console.log(stdout === '' ? `The tables have had everything of ${version}.` : stdout);
 }
 
-/** Tables with keys of a release whose class was not there to read. */
+/** Returns the table files that have keys for `version`, but whose configuration class was not found in the jars. */
 function missingTables(version: string, classes: ReadClasses): string[] {
   const names = Object.keys(files) as ConfigClass[];
   const hasKeys = (name: ConfigClass) =>

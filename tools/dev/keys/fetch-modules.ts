@@ -5,7 +5,7 @@ import { requireMaven, runMaven } from '../../lab/targets/maven.ts';
 import { parentPomText, pomText } from '../../lab/targets/pom.ts';
 import { isOffline } from '../../base/offline.ts';
 
-/** Modules of RocketMQ that have configuration classes, or read them. */
+/** The RocketMQ modules that define or read configuration classes. */
 export const modules = [
   'common',
   'remoting',
@@ -25,8 +25,9 @@ export const modules = [
 const fetchMs = 600_000;
 
 /**
- * Fetches by Maven the modules of a release that can be had, and resolves with the folder of their jars. Each is a project of its own
- * and does without the others, so that one that is missing spoils none. Throws `SetupError` when Maven fails for another reason.
+ * Downloads the available modules of a release with Maven, and returns the folder of their jars. Each module is a
+ * separate Maven project that excludes the others, so a missing module does not fail the rest. Throws `SetupError` if
+ * Maven fails for another reason.
  */
 export async function fetchModules(version: string, folder: string): Promise<string> {
   await requireMaven();

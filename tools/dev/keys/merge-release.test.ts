@@ -14,7 +14,7 @@ const table = {
 } satisfies KeyTable;
 const releases = ['4.2.0', '5.0.0', '5.1.0', '5.2.0'];
 
-/** A key as a class has it: its default on the small machine and on the large one. */
+/** Builds a `ReadKey`. `few` and `many` are its defaults on machines with few and many cores. */
 function read(type: string, few: string, many = few, facts: Partial<ReadKey> = {}): ReadKey {
   const [small, large] = machines;
   return {
@@ -37,13 +37,13 @@ const found = new Map([
   ['isMode', read('written', '')],
 ]);
 
-/** The lines of a table with the newest release, or one in the middle. */
+/** Merges `found` into `table` as release `version`, and returns the lines of the printed table. */
 function lines(version: string): string[] {
   const source = "import { x } from '../key-table.ts';\nexport const t = {\n} satisfies KeyTable;\n";
   return replaceTable(source, mergeRelease(table, releases, version, found)).split('\n');
 }
 
-test('a new release changes what its class has otherwise, and leaves the rest as people wrote it', () => {
+test('merging a new release adds, ends and updates keys, and preserves units, effects and formulas', () => {
   assert.deepEqual(lines('5.2.0'), [
     "import { type KeyTable, int, bool, text, oneOf, unread } from '../key-table.ts';",
     'export const t = {',
@@ -60,21 +60,21 @@ test('a new release changes what its class has otherwise, and leaves the rest as
   ]);
 });
 
-test('a release between others changes nothing before and after it', () => {
+test('merging an intermediate release leaves earlier and later releases unchanged', () => {
   const between = lines('5.0.0');
   assert.ok(between.includes('ended: bool("4.2.0,5.1.0-", true),'));
   assert.ok(between.includes('other: int("4.2.0-", { "4.2.0": 1, "5.0.0": 3, "5.1.0": 2 }),'));
   assert.ok(between.includes('mode: oneOf("5.0.0", ["A","B"], "A"),'));
 });
 
-test('of a key that a missing module may read, the table has the last word', () => {
+test('a key keeps its unread status if a module that might read it is missing', () => {
   const idle = read('String', '', '', { isRead: null });
   const merged = mergeRelease(table, releases, '5.2.0', new Map([...found, ['idle', idle], ['added', idle]]));
   assert.equal(merged.idle!.unread, '5.1.0-');
   assert.equal(merged.added!.unread, undefined);
 });
 
-test('an enum keeps its words', () => {
+test('an enum key gets a separate default for the release that changes it', () => {
   const words = { role: oneOf('4.2.0-', ['X', 'Y'], 'X') } satisfies KeyTable;
   const merged = mergeRelease(
     words,

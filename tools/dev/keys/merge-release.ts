@@ -21,8 +21,8 @@ const kinds = {
 } as const;
 
 /**
- * A table with what the class of one release has. Everything that people wrote into it stays: order, units, effects, formulas.
- * @param releases all that the tables know, `version` among them, oldest first
+ * Merges the keys `found` in one release into a key table. Preserves the table's order, units, effects and formulas.
+ * @param releases all releases that the tables cover, including `version`, oldest first
  */
 export function mergeRelease(
   table: KeyTable,
@@ -56,7 +56,7 @@ function kindOf({ type, words }: ReadKey): KeySpec<unknown>['kind'] {
   return words.length > 0 ? 'enum' : kinds[type as keyof typeof kinds];
 }
 
-/** `4.9.8,5.2.0-`: a run up to the newest release goes on until a later one ends it. */
+/** Formats `some` as ranges, such as `4.9.8,5.2.0-`. A range that includes the newest release is left open. */
 function rangesOf(some: readonly string[], all: readonly string[]): Releases {
   const ranges: string[] = [];
   for (let i = 0; i < all.length; i++) {
@@ -75,7 +75,10 @@ function stepsOf(values: readonly (readonly [release: string, value: unknown])[]
   return steps.length === 1 ? steps[0]![1] : Object.fromEntries(steps);
 }
 
-/** The default of the new release: as the table has it when that gives the same, else a value, else a formula that fits. */
+/**
+ * Returns a key's default in the new release: the table's current one if it still matches, otherwise a literal or a
+ * formula that fits.
+ */
 function valueOf(read: ReadKey, spec: KeySpec<unknown> | undefined, version: string): unknown {
   const before = spec === undefined ? undefined : defaultAt(spec, version);
   if (before !== undefined && gives(before, read)) return before;
@@ -87,7 +90,7 @@ function valueOf(read: ReadKey, spec: KeySpec<unknown> | undefined, version: str
   return kind === 'string' || kind === 'enum' ? few : Number(few);
 }
 
-/** Every number in the tables that follows from the machine. */
+/** All existing formulas for integer defaults that depend on the machine, as candidates for reuse. */
 const formulas = Object.values<KeyTable>(configClasses)
   .flatMap((table) => Object.values<KeySpec<unknown>>(table))
   .filter(({ kind }) => kind === 'int')
@@ -97,7 +100,7 @@ const formulas = Object.values<KeyTable>(configClasses)
 function gives(value: Value<unknown>, { defaults }: ReadKey): boolean {
   return machines.every((cores) => {
     const unknown = '\0';
-    // A proxy reads its home folder after its class is made.
+    // `ProxyConfig` is read before its home folder is initialized, so its default paths contain "null".
     const env = { RMQ_PROXY_HOME: 'null' };
     const machine: Machine = { cores, home, hostName: unknown, address: unknown, env };
     const own = typeof value === 'function' ? (value as (machine: Machine) => unknown)(machine) : value;

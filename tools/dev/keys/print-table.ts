@@ -1,6 +1,6 @@
 import type { KeySpec } from '../../../reference-impl/config/key-table.ts';
 
-/** A piece of TypeScript that goes into a table as it is. */
+/** TypeScript source text that is printed into a key table verbatim. */
 export class Source {
   readonly text: string;
 
@@ -33,7 +33,7 @@ function printDefault(value: unknown): string {
   return `{ ${steps.join(', ')} }`;
 }
 
-/** `source` with the keys of its one table replaced, and the builders that they need imported. Not formatted. */
+/** Replaces the entries of the key table in `source`, and updates its import of builders. The result is unformatted. */
 export function replaceTable(source: string, table: Readonly<Record<string, PrintedKey>>): string {
   const entries = Object.entries(table).map(([name, spec]) => `${name}: ${printKey(spec)},\n`);
   const used = [...Object.values(builders), 'unread'].filter((name) =>

@@ -6,21 +6,21 @@ import { SetupError } from '../../base/errors.ts';
 import { requireJava } from '../../lab/targets/java.ts';
 import { modules } from './fetch-modules.ts';
 
-/** A key as the configuration class of one release has it. */
+/** A configuration key, as read from the Java class of one release. */
 export interface ReadKey {
-  /** As Java calls it, `written` for a field that no key sets. */
+  /** The Java type name, or `written` for a field that the server writes out but that no key can set. */
   readonly type: string;
-  /** Its default by the number of processors. */
+  /** The default value, by number of processors. */
   readonly defaults: ReadonlyMap<number, string>;
-  /** Null when no code reads it, and a module that may do so is missing. */
+  /** Whether any code reads the key. Null if no reader was found, but the jars of some modules are missing. */
   readonly isRead: boolean | null;
-  /** Of an enum. */
+  /** The constants of an enum key; empty for other types. */
   readonly words: readonly string[];
 }
 export type ReadClasses = ReadonlyMap<ConfigClass, ReadonlyMap<string, ReadKey>>;
 
 const rocketmq = 'org.apache.rocketmq';
-/** Where releases have each class. */
+/** The Java names of each class, relative to `org.apache.rocketmq`. Some differ between releases. */
 const names: Readonly<Record<ConfigClass, readonly string[]>> = {
   BrokerConfig: ['common.BrokerConfig'],
   NettyServerConfig: ['remoting.netty.NettyServerConfig'],
@@ -35,13 +35,16 @@ const names: Readonly<Record<ConfigClass, readonly string[]>> = {
   TieredMessageStoreConfig: ['tieredstore.MessageStoreConfig', 'tieredstore.common.TieredMessageStoreConfig'],
 };
 
-/** Two machines: a default that differs between them follows the processors. */
+/** Processor counts of two simulated machines. A default that differs between them depends on the processor count. */
 export const machines = [3, 40] as const;
-/** `user.home` of both. */
+/** The `user.home` under which defaults are read. */
 export const home = '/home/u';
 const runMs = 600_000;
 
-/** Reads the configuration classes that a folder of jars has. Throws `SetupError` when it has none, or there is no Java. */
+/**
+ * Reads the configuration classes from a folder of jars. Throws `SetupError` if Java is missing or `ReadKeys.java`
+ * fails.
+ */
 export async function readClasses(lib: string): Promise<ReadClasses> {
   await requireJava();
   const jars = await readdir(lib);
@@ -50,7 +53,7 @@ export async function readClasses(lib: string): Promise<ReadClasses> {
   for (const cores of machines) {
     for (const line of (await run(lib, cores)).split('\n')) {
       const [owner, key, type, value, isRead, words, ...more] = line.split('\t');
-      // Loggers write to standard output, too.
+      // Skip log lines, which RocketMQ's loggers also write to stdout.
       if (words === undefined || more.length > 0) continue;
       const configClass = (Object.keys(names) as ConfigClass[]).find((name) =>
         names[name].some((known) => owner === `${rocketmq}.${known}`),
