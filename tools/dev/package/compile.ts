@@ -5,12 +5,12 @@ import { bundlePrograms } from '../../lab/targets/bundle.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { removeOwned } from '../../lab/machine/ownership.ts';
 
-// dist/ is the project again, with JavaScript in place of TypeScript, and without what only its developers need:
-//   tools, steps, reference-impl   a module each, with the types of tools/api
-//   programs                       NameServer, controller and broker, each in one file
-//   features, configs, matrix …    as they are
+// dist/ mirrors the project, compiled to JavaScript and without development files:
+//   tools, steps, reference-impl   one module per source file, with type declarations for tools/api
+//   programs                       NameServer, controller and broker, each bundled into one file
+//   features, configs, matrix …    copied unchanged
 
-/** What the modules read, beside each other. */
+/** Data files that the compiled modules read at runtime. They keep their relative paths in `dist`. */
 const data = [
   'package.json',
   'features/**/*.feature',

@@ -4,20 +4,20 @@ import { execa, type Options } from 'execa';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-/** The oldest Node that the package works with, as npm serves it. */
+/** The oldest supported Node.js, as a version of the `node` npm package. */
 const oldestNode = '22.12.0';
 const hidden = ['go', 'toxiproxy-server'];
 
-/** The package as a user has it: packed, and installed in a folder of theirs. */
+/** The packed Switchlab package, installed in a temporary project. */
 export interface Installed extends AsyncDisposable {
   readonly folder: string;
-  /** Runs a program there, offline. Never throws. */
+  /** Runs a program in `folder`, with Switchlab in offline mode. Never throws. */
   run(command: string, args: readonly string[], options?: Options): Promise<{ code: number; out: string; all: string }>;
 }
 
 /**
- * Packs the checkout and installs it in a new folder, whose name has a blank, with the oldest Node and an empty cache. Programs that
- * cut links are not on the PATH.
+ * Packs the checkout and installs it in a new project, with the oldest supported Node.js and an empty cache. The folder
+ * name contains a space, and Go and Toxiproxy are removed from the PATH.
  */
 export async function installPackage(): Promise<Installed> {
   const scratch = await temporaryFolder();
@@ -39,7 +39,7 @@ export async function installPackage(): Promise<Installed> {
     XDG_CACHE_HOME: path.join(scratch.path, 'cache'),
     XDG_STATE_HOME: path.join(scratch.path, 'state'),
     SWITCHLAB_OFFLINE: '1',
-    // What npm told this process of itself is not the user's.
+    // Unset the variables inherited from npm and the test runner, which a user would not have.
     INIT_CWD: undefined,
     NODE_COMPILE_CACHE: undefined,
     NODE_V8_COVERAGE: undefined,

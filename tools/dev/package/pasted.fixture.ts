@@ -11,10 +11,13 @@ const sources = {
   jest: 'examples/jest/orders.test.mjs',
 };
 
-/** A test whose first line names its file and its command. It ends with its code block or its file. */
+/**
+ * Matches a documented test, from a first line that gives its file name and command to the end of the code block or
+ * file.
+ */
 const pastedForm = /\/\/ (\S+), run it with: (.+)\n[^]*?(?=```|$)/;
 
-/** Runs the documented test for this runner in a new project, as its first line says. @returns the output, without colours */
+/** Pastes the documented test for `runner` into a new project and runs it. Returns the output, without colours. */
 export async function runPasted(user: Installed, runner: keyof typeof sources): Promise<string> {
   const found = pastedForm.exec(readFileSync(path.join(projectRoot, sources[runner]), 'utf8'));
   assert.ok(found, `${sources[runner]} has no test`);

@@ -1,4 +1,4 @@
-// npm calls this when it has installed a checkout, and before it packs: builds `dist`, which is what the package runs.
+// npm's `prepare` and `prepack` script. Builds `dist`, the compiled code that the package runs.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +8,7 @@ const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../../.
 const node = path.join(root, 'node_modules/node/bin/node');
 const canBuild = existsSync(node) && existsSync(path.join(root, 'node_modules/typescript'));
 const { npm_lifecycle_event: event, npm_command: command } = process.env;
-/** `npm pack` and `npm publish` call both scripts, one after the other. */
+/** `npm pack` and `npm publish` run `prepack` before `prepare`, so `dist` is already built. */
 const isBuilt = event === 'prepare' && (command === 'pack' || command === 'publish');
 
 if (isBuilt) process.exitCode = 0;
