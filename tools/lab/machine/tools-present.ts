@@ -1,6 +1,6 @@
 import { whichCommand } from 'which-command';
 
-/** Those of `tools` that are not on PATH. */
+/** Returns the `tools` that are not on the PATH. */
 export async function missingTools(...tools: string[]): Promise<string[]> {
   const places = await Promise.all(tools.map((tool) => whichCommand(tool)));
   return tools.filter((_, index) => places[index] === undefined);
