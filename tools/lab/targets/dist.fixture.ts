@@ -5,12 +5,13 @@ import { readProfile } from '../settings/profile.ts';
 import type { Topology } from '../settings/topology.ts';
 import { parseTargets } from './targets.ts';
 
-// In the form of the scripts of a distribution: one for each role starts another one, which starts the program and waits.
+// These scripts imitate a distribution's: each role's script calls `runserver.sh`, which starts the server and waits
+// for it.
 const roleScript = (main: string) => `sh "$ROCKETMQ_HOME/bin/runserver.sh" -Drole=1 ${main} $@\n`;
 export const javaScript = `JAVA_OPT="\${JAVA_OPT} -server -Xms4g -Xmx4g -XX:+AlwaysPreTouch \${JAVA_OPT_EXT}"
 java \${JAVA_OPT} -cp "$ROCKETMQ_HOME/lib/*" $@
 `;
-/** Stands for the JVM: says what it is given, and serves. */
+/** A `runserver.sh` that prints its JVM options, and starts a Node.js echo server instead of Java. */
 export const nodeScript = `echo "options \${JAVA_OPT_EXT}"
 "${process.execPath}" "$ROCKETMQ_HOME/server.mjs" "$4"
 `;
@@ -29,7 +30,7 @@ export interface Distribution {
   readonly runserver: string;
 }
 
-/** Writes a distribution into a new folder below `parent`. @returns that folder */
+/** Writes a fake distribution into a new folder under `parent`, and returns that folder. */
 export function writeDistribution(parent: string, { version, roles, runserver }: Distribution): string {
   const home = mkdtempSync(path.join(parent, 'rocketmq-'));
   for (const name of ['bin', 'lib']) mkdirSync(path.join(home, name), { recursive: true });
