@@ -10,7 +10,7 @@ import { type Cluster, startCluster } from '../../../api/index.ts';
 import { cacheFolder } from '../../../lab/machine/folders.ts';
 import { findings, firstIs, isSound } from './found.fixture.ts';
 
-// The doctor warns of stores below /tmp.
+// The doctor warns about stores under /tmp, so the test uses the cache folder.
 const folder = await cacheFolder('live-tests', String(process.pid));
 process.env.TMPDIR = folder;
 after(() => rmSync(folder, { recursive: true, force: true }));
@@ -23,16 +23,16 @@ controllers: [{}, {}, {}]
 brokers: [{ group: broker-a, release: new, roles: elected, replicas: 2 }]
 `,
 );
-/** What the profiles of the lab set otherwise than an operator would. */
+/** Production values for the settings that the lab's profiles change. */
 const broker = { allAckInSyncStateSet: true, deleteWhen: '04', diskMaxUsedSpaceRatio: 75 };
 
-/** A busy cluster is looked at so often, while so many send one message after the other. */
+/** The load test runs the doctor `looks` times while `sendersBeside` producers send continuously. */
 const looks = 3;
 const sendersBeside = 16;
-/** As the command waits: busy servers answer late. */
+/** The same response timeout as `doctor --live`, because servers under load respond slowly. */
 const patientMs = 5_000;
 
-/** What happens, what the doctor says first, and how it ends. */
+/** A fault to inject, the doctor's expected top finding, and how to undo the fault. */
 interface Planted {
   readonly what: string;
   readonly plant: (cluster: Cluster) => Promise<void>;
@@ -113,13 +113,13 @@ async function setRatio({ brokers: [first] }: Cluster, percent: string): Promise
 }
 
 /**
- * Injects one fault after another into a cluster of `target`, and checks that the doctor names each of them first.
+ * Injects one fault after another into a cluster of `target`, and checks that each becomes the doctor's top finding.
  * @param usual findings that a healthy cluster of this target has
  */
 export async function diagnosePlantedFaults(t: TestContext, target: string, usual?: RegExp): Promise<void> {
   await using cluster = await startCluster({ topology, target, links: false, config: { broker } });
   await cluster.createTopic('Orders', { queues: 1 });
-  // Nobody has ever read it: no group is late.
+  // No consumer group ever reads this topic, so its traffic causes no consumer lag.
   await cluster.createTopic('Busy');
   await isSound(cluster, usual);
   for (const { what, plant, first, mend = mendAll } of planted)
@@ -129,7 +129,7 @@ export async function diagnosePlantedFaults(t: TestContext, target: string, usua
       await mend(cluster);
       await isSound(cluster, usual);
     });
-  await t.test('nothing is said of a busy one', async () => {
+  await t.test('a healthy cluster under load has no findings', async () => {
     // If the failovers lost the topic, the first send creates it again, and Apache's slaves copy it seconds later.
     await cluster.send('Busy', 'the first');
     await isSound(cluster, usual);
@@ -150,13 +150,14 @@ export async function diagnosePlantedFaults(t: TestContext, target: string, usua
       await Promise.all(senders);
     }
   });
-  // After the busy cluster: Apache's brokers report a timer message on and off until it is due.
-  await t.test('delayed messages wait', async () => {
+  // This test must follow the load test, because Apache's brokers report a timer message intermittently until it is
+  // due.
+  await t.test('the doctor reports pending delayed messages', async () => {
     await cluster.send('Orders', { body: 'later', properties: { TIMER_DELAY_SEC: '10' } });
     await firstIs(cluster, /^D58\/later /, usual);
     await isSound(cluster, usual);
   });
-  await t.test('a NameServer is asked that no broker names', async () => {
+  await t.test("the doctor reports a NameServer that is missing from the brokers' namesrvAddr", async () => {
     await using other = await namesrvLab('new');
     const namesrvAddr = `${cluster.namesrvAddr};${other.address}`;
     await firstIs({ account: null, namesrvAddr }, /^D55\/unlisted .*whose namesrvAddr does not include it/, usual);
