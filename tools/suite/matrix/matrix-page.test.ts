@@ -11,7 +11,7 @@ import { exitCodeOf, overallOf, sentenceOf } from './summary.ts';
 import { renderText } from './text.ts';
 import { reportMatrixToGitHub } from './write.ts';
 
-test('each cell says what is documented, what the reference did, what was seen, and where to look', () => {
+test('each matrix cell has the documented, reference and observed behaviour, and a link to its evidence', () => {
   const { lineUps } = sample();
   const [cell, leftOut, ofAnother, unreached] = lineUps[1]!.cells;
   assert.deepEqual(cell, {
@@ -38,7 +38,7 @@ test('each cell says what is documented, what the reference did, what was seen, 
   );
 });
 
-test('the table names what differs and what was left out', () => {
+test('the text report lists the combinations that differ from the documentation, and those that were skipped', () => {
   const text = renderText(sample(), table);
   assert.match(text, /old NameServer {2,}works, no failover {4}✓ {3}✕/);
   assert.match(
@@ -53,7 +53,7 @@ test('the table names what differs and what was left out', () => {
   );
 });
 
-test('on GitHub the table stands in the summary of the step', async () => {
+test('on GitHub Actions the table is written to the step summary', async () => {
   await using folder = await temporaryFolder();
   const summary = path.join(folder.path, 'summary.md');
   reportMatrixToGitHub(sample(), { GITHUB_STEP_SUMMARY: summary });
@@ -61,7 +61,7 @@ test('on GitHub the table stands in the summary of the step', async () => {
   reportMatrixToGitHub(sample(), {});
 });
 
-test('the verdict is the worst of what was run', () => {
+test('the overall verdict is the worst verdict of any cell', () => {
   const matrix = sample();
   const withVerdict = (verdict: Verdict | null): Matrix => {
     const [first, second] = matrix.lineUps;
@@ -76,7 +76,7 @@ test('the verdict is the worst of what was run', () => {
   assert.equal(overallOf({ ...matrix, lineUps: withVerdict('unsupported').lineUps.slice(1) }), 'inconclusive');
 });
 
-test('a line-up that could not start is set-up, unless a cell differs', () => {
+test('a line-up that cannot start gives exit code 3, and a failed cell gives 1', () => {
   const matrix = sample();
   const [first, second] = matrix.lineUps;
   const refused = second!.cells.map((cell) =>
@@ -87,7 +87,7 @@ test('a line-up that could not start is set-up, unless a cell differs', () => {
   assert.equal(sentenceOf(other), 'All 12 combinations work as documented. 12 more were not tested.');
 });
 
-test('the page is whole by itself, and no text of a target becomes markup', () => {
+test('the HTML page is self-contained, and escapes target names', () => {
   const matrix = sample();
   const [first, ...others] = matrix.lineUps;
   const html = renderMatrixHtml({ ...matrix, lineUps: [{ ...first!, target: '<img src=x>' }, ...others] }, table);
