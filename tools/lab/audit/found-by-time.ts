@@ -2,6 +2,7 @@ import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import { keyOf } from '../check/contents.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
+import { hadClockJump } from './clock-jump.ts';
 
 /** Only the newest deliveries are checked, to save time. */
 const lookedAtMost = 3;
@@ -10,7 +11,9 @@ const lookedAtMost = 3;
  * Checks that searching a queue for a message's store time does not skip the message, as a reset of consumer offsets
  * would.
  */
-export async function unfoundTimes({ operator, traffic }: Trial, address: string): Promise<Violation[]> {
+export async function unfoundTimes({ operator, traffic, cluster }: Trial, address: string): Promise<Violation[]> {
+  // The lookup is a binary search, which needs ascending store times.
+  if (hadClockJump(cluster.observer.history)) return [];
   const given = traffic.ledger.deliveries.filter((row) => row.address === address).slice(-lookedAtMost);
   const missed = await Promise.all(
     given.map(async ({ topic, queueId, queueOffset, key }) => {

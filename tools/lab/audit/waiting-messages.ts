@@ -3,6 +3,7 @@ import { type Violation, violationsOf } from '../check/ledger.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
+import { hadClockJump } from './clock-jump.ts';
 import { changedTopic } from './changed-entries.ts';
 import { canCheck } from './declared-capabilities.ts';
 
@@ -31,7 +32,7 @@ export class WaitingMessages {
   async send(): Promise<void> {
     const { operator, group, cluster } = this.#trial;
     // After a clock jump, the broker's timer continues from the later time, so delivery times are unpredictable.
-    if (cluster.observer.history.some((event) => event.kind === 'fault' && event.fault === 'clock-jump')) return;
+    if (hadClockJump(cluster.observer.history)) return;
     const { name, address } = await this.#trial.listedMaster();
     this.#first ??= { master: name, sentMs: Date.now() };
     const target = { topic: changedTopic, brokerName: group, queueId };

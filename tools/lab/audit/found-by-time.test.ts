@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Trial } from '../trial/trial.ts';
+import { unfoundTimes } from './found-by-time.ts';
+
+/** A scenario whose broker answers a lookup by store time with an offset beyond the message. */
+function scenarioAfter(fault: string): Trial {
+  const message = { properties: new Map([['KEYS', 'k']]), storeTimestamp: 1000 };
+  return {
+    cluster: { observer: { history: [{ kind: 'fault', fault }] } },
+    traffic: { ledger: { deliveries: [{ address: 'a:1', topic: 'T', queueId: 0, queueOffset: 52, key: 'k' }] } },
+    operator: { pull: async () => ({ messages: [message] }), searchOffset: async () => 54 },
+  } as unknown as Trial;
+}
+
+test('a lookup by store time that skips a message is a violation, unless a clock has jumped', async () => {
+  const idsAfter = async (fault: string) => (await unfoundTimes(scenarioAfter(fault), 'a:1')).map(({ id }) => id);
+  assert.deepEqual(await idsAfter('killed'), ['time-lookup']);
+  assert.deepEqual(await idsAfter('clock-jump'), []);
+});
