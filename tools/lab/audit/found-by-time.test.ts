@@ -5,7 +5,7 @@ import { unfoundTimes } from './found-by-time.ts';
 
 /** A scenario whose broker answers a lookup by store time with an offset beyond the message. */
 function scenarioAfter(fault: string): Trial {
-  const message = { properties: new Map([['KEYS', 'k']]), storeTimestamp: 1000 };
+  const message = { properties: 'KEYS\u0001k\u0002', storeTimestamp: 1000 };
   return {
     cluster: { observer: { history: [{ kind: 'fault', fault }] } },
     traffic: { ledger: { deliveries: [{ address: 'a:1', topic: 'T', queueId: 0, queueOffset: 52, key: 'k' }] } },
