@@ -7,21 +7,21 @@ import type { BrokerConfig } from '../config/broker.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 import type { Guard, RequestHandler } from '../remoting/types.ts';
 
-/** One kind of access control of a broker, with its accounts read. */
+/** One access control mechanism of a broker (ACL 1.0 or 2.0), with its accounts loaded. */
 export interface AccessControl {
-  /** Sees every request of both ports before its handler. Null: it has no questions. */
+  /** Checks each request on both ports before its handler runs. Null if there is nothing to check. */
   readonly guard: Guard | null;
-  /** Requests with which administrators read and change the accounts. The guard has seen them too. */
+  /** Handlers for the admin requests that read and change accounts. These also pass through the guard. */
   readonly handlers: Readonly<Record<number, RequestHandler>>;
-  /** Comes once the broker serves; requests may come before. */
+  /** Called once the broker is serving. Requests may arrive earlier. */
   start(): void;
-  /** Nothing of it runs afterwards but the guard, until the ports are closed. */
+  /** Stops background work. The guard stays active until the ports are closed. */
   stop(): void;
-  /** Comes last. Changes of accounts are on the disk before they are answered, so there may be nothing left to write. */
+  /** Called last at shutdown. Account changes are durable before their response, so there may be nothing to write. */
   persist(): void;
 }
 
-/** What access control is built on. The store is open, and so locked against other brokers. */
+/** Dependencies of access control. The store is already open, so its lock keeps other brokers out. */
 export interface AccessDependencies {
   readonly release: Release;
   readonly log: Log;
@@ -30,13 +30,13 @@ export interface AccessDependencies {
   readonly config: () => Readonly<BrokerConfig>;
   /** `brokerIP1:listenPort` */
   readonly brokerAddress: string;
-  /** The topic of the message at a place in the commit log; null when there is none. */
+  /** Returns the topic of the message at a commit log offset, or null if no message starts there. */
   readonly topicAt: (offset: number) => string | null;
 }
 
 /**
- * One guard for all of them: who is refused by one is refused, and the first refusal is said. A request that one cannot read
- * is refused too. Null: nothing is to be asked.
+ * Combines the guards into one that returns the first refusal. A request that makes a guard throw is refused too.
+ * Returns null if there are no guards.
  */
 export function guardOf(controls: readonly AccessControl[]): Guard | null {
   const guards = controls.flatMap(({ guard }) => guard ?? []);

@@ -8,7 +8,7 @@ function asked(code: number, extFields: ExtFields | null, body = ''): string[] |
   return trafficAsked(request)?.map(({ type, name, actions }) => `${type}:${name} ${actions.join(' or ')}`);
 }
 
-test('a send asks for its topic, one of retries for their group', () => {
+test('a send requires permission for its topic, or for the group if it is a retry topic', () => {
   assert.deepEqual(asked(10, { topic: 'orders', b: 'other' }), ['Topic:orders Pub']);
   for (const code of [310, 320, 325]) {
     assert.deepEqual(asked(code, { b: 'orders', topic: 'other' }), ['Topic:orders Pub']);
@@ -17,7 +17,7 @@ test('a send asks for its topic, one of retries for their group', () => {
   assert.deepEqual(asked(310, null), ['Topic: Pub']);
 });
 
-test('consumers ask for topic and group', () => {
+test('consumer requests require permission for both topic and group', () => {
   const consumer = { topic: 'orders', consumerGroup: 'g' };
   for (const code of [11, 200052]) assert.deepEqual(asked(code, consumer), ['Topic:orders Sub', 'Group:g Sub']);
   for (const code of [200050, 200051, 200053, 200054])
@@ -28,7 +28,7 @@ test('consumers ask for topic and group', () => {
   assert.equal(asked(26, {}), undefined);
 });
 
-test('a heartbeat asks for what its consumers subscribe to', () => {
+test("a heartbeat requires permission for its consumers' groups and subscribed topics", () => {
   const consumer = { groupName: 'g', subscriptionDataSet: [{ topic: 'orders' }, { topic: '%RETRY%g' }] };
   const body = JSON.stringify({ producerDataSet: [{ groupName: 'p' }], consumerDataSet: [consumer] });
   assert.deepEqual(asked(34, null, body), ['Group:g Sub', 'Topic:orders Sub', 'Group:g Sub']);

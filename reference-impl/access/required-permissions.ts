@@ -1,16 +1,16 @@
-// What requests of producers and consumers ask for, the same in both kinds of access control.
+// The permissions that producer and consumer requests require, shared by ACL 1.0 and 2.0.
 import { type Fields, fieldsOf, parseFields, textField } from '../remoting/bodies/fields.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
 
 export type Action = 'Pub' | 'Sub' | 'Create' | 'Update' | 'Delete' | 'Get' | 'List';
 
-/** One thing that a request may not touch without a right. */
+/** A resource that a request accesses, and the actions that permit the access. */
 export interface Asked {
   readonly type: 'Topic' | 'Group' | 'Cluster';
-  /** Empty when the request names none. */
+  /** Empty if the request omits the name. */
   readonly name: string;
-  /** One of them is enough. */
+  /** Permission for any one of these actions is sufficient. */
   readonly actions: readonly Action[];
 }
 
@@ -21,21 +21,21 @@ const subOrUpdate: readonly Action[] = ['Sub', 'Update'];
 
 const retryPrefix = '%RETRY%';
 
-/** A topic. That of a group's retries belongs to the group, and whoever may consume with the group may send there too. */
+/** The permission required for a topic. A retry topic maps to its group, whose Sub permission also allows sends. */
 export function topicAsked(topic: string | null | undefined, actions: readonly Action[]): Asked {
   if (!topic?.startsWith(retryPrefix)) return { type: 'Topic', name: topic ?? '', actions };
   return groupAsked(topic, actions.includes('Pub') ? sub : actions);
 }
 
-/** A group, named by itself or by its retry topic. */
+/** The permission required for a group, given its name or its retry topic. */
 export function groupAsked(group: string | null | undefined, actions: readonly Action[]): Asked {
   const name = group ?? '';
   return { type: 'Group', name: name.startsWith(retryPrefix) ? name.slice(retryPrefix.length) : name, actions };
 }
 
 /**
- * Everything that a request of a producer or consumer asks for, all of which must be allowed; null for other requests.
- * Names are read as the handlers read them. Throws BODY_MALFORMED.
+ * Returns all permissions that a producer or consumer request requires, or null for other requests. Reads the same
+ * fields as the handlers. Throws BODY_MALFORMED.
  */
 export function trafficAsked({ code, extFields, body }: RemotingCommand): readonly Asked[] | null {
   const fields: ExtFields = extFields ?? {};
@@ -74,7 +74,7 @@ export function trafficAsked({ code, extFields, body }: RemotingCommand): readon
   }
 }
 
-/** Producers of a heartbeat ask for nothing. */
+/** Only the consumers in a heartbeat require permissions. */
 function heartbeatAsked(body: Buffer | null): Asked[] {
   const asked: Asked[] = [];
   for (const consumer of membersOf(parseFields(body, 'HeartbeatData').consumerDataSet)) {

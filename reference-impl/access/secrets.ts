@@ -1,8 +1,8 @@
-/** Settings that hold passwords or tokens, misspelled ones too. */
+/** Matches settings that hold passwords or tokens, including misspelled keys. */
 const secretLine =
   /^([^=\n]*(?:password|secret|credential|authenticationUser|exporterHeader|socksProxy)[^=\n]*=)(?!\{\}$).*$/gim;
 
-/** `key=value` lines as they may be shown: without the values that are secrets. */
+/** Removes secret values from `key=value` lines. */
 export function withoutSecrets(lines: string): string {
   return lines.replaceAll(secretLine, '$1');
 }

@@ -3,11 +3,11 @@ import type { Release } from '../base/release.ts';
 import { signature } from '../remoting/signing.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
 
-/** Clients up to this version, 4.9.3, add a field to queries after they have signed them. */
+/** Clients up to this version (4.9.3) add a field to queries after signing them. */
 const addsAfterSigningMax = 399;
 const addedField = '_UNIQUE_KEY_QUERY';
 
-/** Whether a request was signed with the secret, its fields as received. */
+/** Verifies a request's signature over its fields as received. */
 export function isSignedWith(secretKey: string, request: RemotingCommand, release: Release): boolean {
   const { body, version } = request;
   const extFields = request.extFields ?? {};

@@ -2,14 +2,14 @@ import { Account } from './account.ts';
 import type { AccountsFile } from './accounts-file.ts';
 import { type HostTest, whiteAddress } from './white-address.ts';
 
-/** Accounts and white addresses of all files together. */
+/** The accounts and allow-listed addresses of all ACL files, merged. */
 export class AccountTable {
-  /** Access keys that another file has already. */
+  /** Access keys that appear in more than one file. */
   readonly repeated: readonly string[];
   readonly #accounts = new Map<string, { readonly account: Account; readonly path: string }>();
   readonly #white: readonly HostTest[];
 
-  /** @param files by their paths; of several with one account the first counts, and in a file the last account with an access key */
+  /** @param files keyed by path. For a duplicate access key, the first file wins, and within it the last entry. */
   constructor(files: ReadonlyMap<string, AccountsFile>) {
     const repeated: string[] = [];
     for (const [path, { accounts }] of files) {
@@ -32,12 +32,12 @@ export class AccountTable {
     return this.#accounts.get(accessKey)?.account ?? null;
   }
 
-  /** The file that an account stands in. */
+  /** The path of the file that defines an account. */
   pathOf(accessKey: string): string | null {
     return this.#accounts.get(accessKey)?.path ?? null;
   }
 
-  /** Whether requests from a host are not looked at. */
+  /** Whether a host is on the global allow list, which bypasses all checks. */
   isWhite(host: string): boolean {
     return this.#white.some((isWhite) => isWhite(host));
   }

@@ -3,14 +3,14 @@ import type { AccountEntry } from './accounts-file.ts';
 import { type Permission, permissionOf, permissionPair } from './permission.ts';
 import { type HostTest, whiteAddress } from './white-address.ts';
 
-/** An account as requests are judged by it. */
+/** An account, parsed for permission checks. */
 export class Account {
   readonly accessKey: string;
   readonly secretKey: string;
   readonly admin: boolean;
-  /** From these hosts the account needs neither signature nor rights. */
+  /** Matches the hosts from which this account needs neither a signature nor permissions. */
   readonly isWhite: HostTest;
-  /** By topic. A group counts as its topic of retries, and may stand among the topics like that. */
+  /** Keyed by topic. A group is keyed by its retry topic, so it may also be listed under `topicPerms`. */
   readonly #permissions: ReadonlyMap<string, Permission>;
   readonly #defaults: { readonly Topic: Permission; readonly Group: Permission };
 
@@ -24,7 +24,7 @@ export class Account {
     this.#defaults = { Topic: permissionOf(entry.defaultTopicPerm), Group: permissionOf(entry.defaultGroupPerm) };
   }
 
-  /** Whether any topic or group has an entry. */
+  /** Whether the account has any per-topic or per-group permission. */
   get hasEntries(): boolean {
     return this.#permissions.size > 0;
   }
@@ -33,7 +33,7 @@ export class Account {
     return this.#permissions.has(type === 'Group' ? retryTopic(name) : name);
   }
 
-  /** Accounts have rights to publish and to subscribe, and no others. */
+  /** ACL 1.0 grants only Pub and Sub; all other actions are denied. */
   allows({ type, name, actions }: Asked): boolean {
     if (type === 'Cluster') return false;
     const permission = this.#permissions.get(type === 'Group' ? retryTopic(name) : name) ?? this.#defaults[type];

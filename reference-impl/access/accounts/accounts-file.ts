@@ -7,7 +7,7 @@ import { readYaml } from '../../base/yaml.ts';
 import { permissionPair } from './permission.ts';
 import { whiteAddress } from './white-address.ts';
 
-/** One account as its file has it. */
+/** An account as written in an ACL file. */
 export interface AccountEntry {
   readonly accessKey: string;
   readonly secretKey: string;
@@ -26,7 +26,7 @@ export interface AccountsFile {
   readonly dataVersion: { readonly counter: number; readonly timestamp: number } | null;
 }
 
-/** Access keys and secrets of this length are refused. */
+/** Access keys and secrets must be longer than this. */
 export const keyLengthTooShort = 6;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -44,8 +44,8 @@ export const permissionKeys = ['topicPerms', 'groupPerms'] as const;
 export const accountKeys: readonly string[] = [...texts, ...permissionKeys];
 
 /**
- * Reads one file. Release 4.9 takes the value of an unquoted number for the secret, release 5 what is written.
- * Throws CONFIG_FILE_UNREADABLE with the place, and never with a secret.
+ * Parses one ACL file. For an unquoted numeric secret, release 4.9 uses the number's value and release 5 the literal
+ * text. Throws CONFIG_FILE_UNREADABLE with the location; the error never contains a secret.
  */
 export function readAccountsFile(path: string, text: string, release: Release): AccountsFile {
   const fields = mapOf(readYaml(path, text, { asValues: release === 'old' }), path);
@@ -88,7 +88,7 @@ function readAccount(value: unknown, i: number, path: string, release: Release):
   return account;
 }
 
-/** Throws CONFIG_FILE_UNREADABLE for what no account can have. */
+/** Throws CONFIG_FILE_UNREADABLE if the account is invalid. */
 export function requireLegal(account: AccountEntry, where: string): void {
   for (const name of ['accessKey', 'secretKey'] as const) {
     if (account[name].length > keyLengthTooShort) continue;
@@ -111,7 +111,7 @@ function readSwitch(text: string, where: string): boolean {
   throw illegal(`${where} must be true or false`);
 }
 
-/** Release 4.9 passes over keys that it does not know; release 5 does not start with them. */
+/** Release 4.9 ignores unknown keys; release 5 refuses to start. */
 function refuseUnknown(fields: Fields, known: readonly string[], where: string, release: Release): void {
   const unknown = Object.keys(fields).find((key) => !known.includes(key));
   if (unknown === undefined || release === 'old') return;

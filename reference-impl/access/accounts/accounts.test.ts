@@ -27,7 +27,7 @@ interface Asking {
   readonly body?: string;
 }
 
-/** Access control over the files of a test; `ask` answers what the broker would, null where its other handlers come next. */
+/** Opens access control on the given files. `ask` returns its response, or null if the request passes through. */
 function control(files: Readonly<Record<string, string>>, release: Release = 'new', log: Log = silentLog) {
   const home = homeWith(files);
   const clock = new HeldClock(1_700_000_000_000);
@@ -67,7 +67,7 @@ function openedOr<T>(cleanUp: () => void, open: () => T): T {
 const remark = (answer: ResponseInit | null) =>
   answer?.remark?.replace('org.apache.rocketmq.acl.common.AclException: ', '');
 
-test('a broker does not start with files that it cannot mean, and says where, without a secret', () => {
+test('an invalid ACL file prevents startup, and the error gives the location but no secret', () => {
   const key = 'accessKey: worker1\n  secretKey: hidden-worker\n  ';
   const errors: readonly (readonly [string, RegExp])[] = [
     [
@@ -93,7 +93,7 @@ test('a broker does not start with files that it cannot mean, and says where, wi
   assert.throws(() => control({}), { code: 'CONFIG_FILE_MISSING' });
 });
 
-test('a missing plain_acl.yml is made, and nobody is served', () => {
+test('a missing plain_acl.yml is created empty, and all requests are refused', () => {
   using broker = control({ 'conf/broker.conf': '' });
   assert.equal(broker.text(plain), '');
   assert.equal(statSync(path.join(broker.path, plain)).mode & 0o777, 0o600);
@@ -111,7 +111,7 @@ test('-Drocketmq.acl.plain.file names another file for new accounts', (t) => {
   assert.equal(broker.ask(17, {}, { as: admin }), null);
 });
 
-test('files that change count within 5 s, one with an error when it is corrected', () => {
+test('changed ACL files take effect within 5 s, and an invalid file only once it is corrected', () => {
   const lines: string[] = [];
   const log = {
     ...silentLog,
@@ -135,7 +135,7 @@ test('files that change count within 5 s, one with an error when it is corrected
   assert.equal(change(''), 'served');
 });
 
-test('white addresses that are taken out of a file are white no longer', () => {
+test('addresses removed from the allow list lose their access', () => {
   using broker = control({ [plain]: `accounts:\n${adminText}` });
   const ask = (more: Asking = {}) => remark(broker.ask(17, {}, more)) ?? 'served';
   const unsigned = 'No accessKey is configured';
@@ -149,7 +149,7 @@ test('white addresses that are taken out of a file are white no longer', () => {
   assert.equal(ask(), unsigned);
 });
 
-test('an administrator changes accounts: at once, in the file, and only what was sent', () => {
+test("an admin's account update takes effect at once, is saved, and changes only the fields sent", () => {
   for (const release of ['old', 'new'] as const) {
     using broker = control(
       {
@@ -194,7 +194,7 @@ test('an administrator changes accounts: at once, in the file, and only what was
   }
 });
 
-test('accounts may do with a topic what they may do with it by any request', () => {
+test('topic permissions apply equally to every request code', () => {
   using broker = control({
     [plain]: `accounts:\n${workerText('  topicPerms: [mine=PUB|SUB]\n  groupPerms: [g=SUB]\n')}`,
   });

@@ -16,12 +16,12 @@ interface KnownFile {
 
 const noAccounts: AccountsFile = { globalWhiteRemoteAddresses: [], accounts: [], dataVersion: null };
 
-/** The accounts of a broker, as the files of its home folder have them. */
+/** A broker's ACL 1.0 accounts, loaded from the files in its home folder. */
 export class Accounts {
-  /** Where new accounts go. */
+  /** The file to which new accounts are written. */
   readonly plainFile: string;
   table: AccountTable = new AccountTable(new Map());
-  /** Taken out of a file since all were read: RocketMQ has another text for them. */
+  /** Access keys removed from a file since the last full load. Apache RocketMQ refuses them with a different remark. */
   readonly takenOut = new Set<string>();
   readonly #home: string;
   readonly #release: Release;
@@ -29,8 +29,8 @@ export class Accounts {
   #files: ReadonlyMap<string, KnownFile> = new Map();
 
   /**
-   * Reads all files; `conf/plain_acl.yml` is made when it is missing.
-   * Throws CONFIG_FILE_MISSING without a folder `conf`, and CONFIG_FILE_UNREADABLE with the place of an error.
+   * Reads all ACL files, creating `conf/plain_acl.yml` if it is missing. Throws CONFIG_FILE_MISSING if there is no
+   * `conf` folder, and CONFIG_FILE_UNREADABLE with the location of an error.
    */
   constructor(home: string, release: Release, log: Log) {
     this.#home = home;
@@ -42,12 +42,12 @@ export class Accounts {
     this.#take(new Map(files));
   }
 
-  /** Contents by file, in the order in which they count. */
+  /** File contents by path, in order of precedence. */
   get contents(): ReadonlyMap<string, AccountsFile> {
     return new Map([...this.#files].map(([file, { content }]) => [file, content]));
   }
 
-  /** Reads what changed since the last look. A file with an error keeps its accounts until it changes again. */
+  /** Reloads changed files. An invalid file keeps its previous accounts until it changes again. */
   refresh(): void {
     const paths = accountFilesOf(this.#home);
     const isSameList = paths.length === this.#files.size && paths.every((file) => this.#files.has(file));
@@ -63,7 +63,7 @@ export class Accounts {
     else for (const key of before) if (this.table.find(key) === null) this.takenOut.add(key);
   }
 
-  /** Changes one of the files, and counts at once. Throws CONFIG_FILE_UNREADABLE, and what the system throws. */
+  /** Edits one file and applies the change immediately. Throws CONFIG_FILE_UNREADABLE and I/O errors. */
   change(file: string, edit: (content: AccountsFile) => Edit, nowMs: number): void {
     if (file === this.plainFile && !existsSync(file)) this.#makePlainFile();
     const before = readFileSync(file, 'utf8');
@@ -113,7 +113,7 @@ export class Accounts {
   }
 }
 
-/** NaN for a file that is gone: no time equals it. */
+/** Returns NaN for a missing file, so that it always compares as changed. */
 function modifiedMs(file: string): number {
   return statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Number.NaN;
 }

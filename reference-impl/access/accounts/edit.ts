@@ -1,10 +1,10 @@
 import { type Document, isMap, isSeq, parseDocument, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 import type { AccountEntry } from './accounts-file.ts';
 
-/** A change of a file's text. What it does not touch stays as it is written, comments included. */
+/** An edit of a YAML document. Everything else in the file is preserved, including comments. */
 export type Edit = (document: Document) => unknown;
 
-/** @param nowMs ms since the epoch, the time of the new version */
+/** Applies `edit` and sets `dataVersion` to `counter` and `nowMs` (ms since the epoch). */
 export function edited(text: string, edit: Edit, counter: number, nowMs: number): string {
   const document = parseDocument(text, { schema: 'failsafe', merge: true });
   edit(document);
@@ -16,7 +16,7 @@ export function edited(text: string, edit: Edit, counter: number, nowMs: number)
   return document.toString({ lineWidth: 0 });
 }
 
-/** @param place which account of the file it takes the place of; null for a new one */
+/** @param place index of the account to replace, or null to append */
 export function putAccount(account: AccountEntry, place: number | null): Edit {
   return (document) => {
     const accounts = accountsOf(document);
@@ -50,7 +50,7 @@ function accountsOf(document: Document): YAMLSeq {
   return added;
 }
 
-/** In quotes: 4.9.7 takes the values of numbers and switches otherwise. */
+/** Values are quoted because 4.9.7 would otherwise parse them as numbers or booleans. */
 function quoted(text: string): Scalar {
   return Object.assign(new Scalar(text), { type: Scalar.QUOTE_SINGLE });
 }

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-/** A ROCKETMQ_HOME of its own with the files of a test; removed in the end. */
+/** Creates a temporary ROCKETMQ_HOME with the given files, which is removed on dispose. */
 export function homeWith(files: Readonly<Record<string, string>>): Disposable & {
   readonly path: string;
   write(name: string, text: string): void;

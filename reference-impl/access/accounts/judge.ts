@@ -21,8 +21,8 @@ const traceTopic = 'RMQ_SYS_TRACE_TOPIC';
 const replyCodes: ReadonlySet<number> = new Set([RequestCode.SEND_REPLY_MESSAGE, RequestCode.SEND_REPLY_MESSAGE_V2]);
 
 /**
- * Why an account may not make a request that it has signed; null when it may. Every account may send its traces, and answer to
- * the reply topic of the cluster. Throws BODY_MALFORMED.
+ * Returns why an account may not make a request, or null if it may. Every account may send to the trace topic and reply
+ * to the cluster's reply topic. Throws BODY_MALFORMED.
  */
 export function missingRight(
   account: Account,
@@ -47,7 +47,7 @@ function isAdminCode(code: number, release: Release): boolean {
   return adminCodes.has(code) || (release === 'old' && code === RequestCode.GET_BROKER_CLUSTER_ACL_CONFIG);
 }
 
-/** In release 4.9 the group that sends to a topic of retries counts too. */
+/** In release 4.9, a send to a retry topic also requires permission for the sender's group. */
 function askedOf(request: RemotingCommand, release: Release): readonly Asked[] {
   const asked = trafficAsked(request) ?? [];
   const { code, extFields } = request;

@@ -8,12 +8,12 @@ import { Accounts } from './accounts.ts';
 import { missingRight } from './judge.ts';
 import { accountRequests } from './requests.ts';
 
-/** How often the files are looked at. */
+/** Interval at which the ACL files are polled for changes. */
 const lookMs = 5000;
 
 /**
- * Access control 1.0: accounts in YAML files, `aclEnable`. Release 5 keeps the rules of 5.3.2, the last one that has it.
- * Throws what `Accounts` throws, and ROCKETMQ_HOME_MISSING.
+ * Opens ACL 1.0 (`aclEnable`, accounts in YAML files). Release 5 behaves like 5.3.2, the last version with ACL 1.0.
+ * Throws ROCKETMQ_HOME_MISSING and the errors of `Accounts`.
  */
 export function openAccounts(dependencies: AccessDependencies): AccessControl {
   const { release, log, clock, config } = dependencies;
@@ -56,12 +56,12 @@ export function openAccounts(dependencies: AccessDependencies): AccessControl {
     },
     stop: () => timer?.cancel(),
     persist() {
-      // Each change was written before it was answered.
+      // Nothing to do: each change is written before its response.
     },
   };
 }
 
-/** Without the port; an IPv4 address that came by way of an IPv6 socket as itself. Empty where anybody could have said it. */
+/** The peer's IP address, with IPv4-mapped IPv6 unwrapped. Empty for a forwarded address, which can be forged. */
 function hostOf({ remoteAddress, isForwarded }: Connection): string {
   if (isForwarded) return '';
   return remoteAddress.slice(0, remoteAddress.lastIndexOf(':')).replace(/^::ffff:(?=\d+\.)/i, '');

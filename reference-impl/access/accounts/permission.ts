@@ -13,17 +13,17 @@ const permissions: ReadonlyMap<string, Permission> = new Map([
   ['DENY', deny],
 ]);
 
-/** The permission of a text; null for one that is none. */
+/** Parses a permission such as `PUB|SUB`. Returns null if it is unknown. */
 export function knownPermission(text: string): Permission | null {
   return permissions.get(text.trim()) ?? null;
 }
 
-/** A file may say anything: what is no permission allows nothing, and neither does nothing. */
+/** An unknown or missing permission means DENY. */
 export function permissionOf(text: string | null): Permission {
   return knownPermission(text ?? '') ?? deny;
 }
 
-/** `name=PERM` in its two parts; null for anything else. */
+/** Splits `name=PERM`. Returns null for any other form. */
 export function permissionPair(pair: string): readonly [name: string, permission: string] | null {
   const [name, permission, ...more] = pair.split('=').filter((part) => part !== '');
   if (name === undefined || permission === undefined || more.length > 0) return null;

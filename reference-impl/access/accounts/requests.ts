@@ -15,10 +15,10 @@ import { type AccountEntry, keyLengthTooShort, requireLegal, requirePattern } fr
 import { putAccount, putWhiteAddresses, removeAccounts } from './edit.ts';
 import { knownPermission, permissionPair } from './permission.ts';
 
-/** Response codes of these requests; others use the numbers too. */
+/** Failure codes of the ACL requests. Other requests use the same numbers with other meanings. */
 const failed = { update: 209, delete: 210, whiteAddresses: 211 };
 
-/** Requests with which administrators read and change accounts: each rewrites one file, and counts at once. */
+/** Admin requests that read and change accounts. Each change rewrites one file and takes effect immediately. */
 export function accountRequests(accounts: Accounts, { release, clock, config, brokerAddress }: AccessDependencies) {
   const handlers: Record<number, RequestHandler> = {
     [RequestCode.UPDATE_AND_CREATE_ACL_CONFIG]: answering(failed.update, (fields) => {
@@ -71,7 +71,7 @@ export function accountRequests(accounts: Accounts, { release, clock, config, br
   return handlers;
 }
 
-/** Answers what `change` refuses, and what it throws, with the code of the request. */
+/** Wraps `change` in a handler that responds with `code` if it returns a refusal or throws. */
 function answering(code: number, change: (fields: ExtFields) => string | null): RequestHandler {
   return ({ extFields }: RemotingCommand): ResponseInit => {
     try {
@@ -83,7 +83,7 @@ function answering(code: number, change: (fields: ExtFields) => string | null): 
   };
 }
 
-/** Fields that were not sent are null, and stay as they are; `admin` is false then. */
+/** Decodes the account in a request. Omitted fields are null and keep their value; `admin` defaults to false. */
 function sentAccount(fields: ExtFields, release: Release): AccountEntry {
   const sent = decodeHeader(updateAndCreateAclConfig.request, fields);
   return {
@@ -98,7 +98,7 @@ function sentAccount(fields: ExtFields, release: Release): AccountEntry {
   };
 }
 
-/** Why an account is not taken; the secret is left out. Throws CONFIG_FILE_UNREADABLE. */
+/** Returns why an account is invalid, with the secret masked, or null. Throws CONFIG_FILE_UNREADABLE. */
 function accountRefusal(account: AccountEntry): string | null {
   const { accessKey, secretKey, topicPerms, groupPerms } = account;
   if (accessKey.length <= keyLengthTooShort || secretKey.length <= keyLengthTooShort)
@@ -114,19 +114,19 @@ function accountRefusal(account: AccountEntry): string | null {
   return null;
 }
 
-/** A file can have an account several times. The last one counts. */
+/** Indexes of all entries with this access key. A file may repeat an account; the last entry wins. */
 function placesOf(accessKey: string, accounts: readonly AccountEntry[]): number[] {
   return accounts.flatMap((account, place) => (account.accessKey === accessKey ? [place] : []));
 }
 
-/** As Java splits: what is empty at the end does not count, elsewhere it is a part. Release 5 takes a blank list for an empty one. */
+/** Splits like Java's `String.split`, dropping trailing empty parts. In release 5 a blank list has no parts. */
 function partsOf(list: string, release: Release): string[] {
   if (release === 'new' && list.trim() === '') return [];
   const parts = list.split(',');
   return parts.slice(0, list === '' ? 1 : parts.findLastIndex((part) => part !== '') + 1);
 }
 
-/** With the secrets: the tool shows them to administrators. */
+/** The response includes the secrets, which mqadmin shows to administrators. */
 function allAccounts(accounts: Accounts): ResponseInit {
   const files = [...accounts.contents.values()];
   const byKey = new Map<string, AccountEntry>();
@@ -137,7 +137,7 @@ function allAccounts(accounts: Accounts): ResponseInit {
   return { code: ResponseCode.SUCCESS, extFields: {}, body: Buffer.from(body) };
 }
 
-/** As Java writes a bean. */
+/** Sorts the fields, as fastjson does for a Java bean. */
 function alphabetical(account: AccountEntry): object {
   return Object.fromEntries(Object.entries(account).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -7,7 +7,7 @@ interface Recorded {
   readonly pattern: string;
   readonly matches?: readonly string[];
   readonly error?: string;
-  /** Hosts with which a request fails. */
+  /** Hosts for which matching throws in Apache RocketMQ. */
   readonly throws?: readonly string[];
 }
 
@@ -15,7 +15,7 @@ const file = new URL('../../../golden/acl/white-addresses.json', import.meta.url
 const recorded = JSON.parse(readFileSync(file, 'utf8')) as readonly Recorded[];
 const hosts = recorded.find(({ pattern }) => pattern === '*')!.matches!;
 
-test('a pattern names the hosts that it names in RocketMQ, and one that would fail there is refused', () => {
+test('address patterns match the same hosts as in Apache RocketMQ, and those that throw there are rejected', () => {
   assert.equal(recorded.length, 38);
   for (const { pattern, matches, error, throws } of recorded) {
     const named = whiteAddress(pattern);
@@ -24,7 +24,7 @@ test('a pattern names the hosts that it names in RocketMQ, and one that would fa
   }
 });
 
-test('odd patterns are refused', () => {
+test('malformed address patterns are rejected', () => {
   for (const pattern of [
     '10.0.0.5-',
     '10.0.0.-5',

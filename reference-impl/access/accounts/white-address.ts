@@ -5,10 +5,10 @@ import { isIP } from 'node:net';
 
 const isRange = (part: string) => /[*-]/.test(part);
 
-/** Whether a host, an IP address, is on a list. */
+/** Tests whether an IP address matches a pattern. */
 export type HostTest = (host: string) => boolean;
 
-/** The hosts that a pattern names, none when it is blank; null for what is no pattern, or would fail with every host. */
+/** Compiles an address pattern. A blank one matches nothing. Returns null if the pattern is invalid. */
 export function whiteAddress(pattern: string): HostTest | null {
   if (pattern.trim() === '') return () => false;
   if (isForEverybody(pattern)) return () => true;
@@ -28,7 +28,7 @@ function oneOf(hosts: readonly string[]): HostTest | null {
   return (host) => known.has(canonical(host));
 }
 
-/** The first part with a range decides; what follows does not count. */
+/** Matches up to and including the first part that is a range, and ignores later parts. */
 function rangeOfHosts(pattern: string): HostTest | null {
   const parts = partsOf(pattern);
   const first = parts.findIndex(isRange);
@@ -52,12 +52,12 @@ function rangeOfHosts(pattern: string): HostTest | null {
   };
 }
 
-/** NaN for anything but digits. */
+/** Returns NaN unless the text consists of digits. */
 function numberOf(text: string, radix: number): number {
   return (radix === 10 ? /^\d{1,3}$/ : /^[\da-f]{1,4}$/i).test(text) ? Number.parseInt(text, radix) : Number.NaN;
 }
 
-/** Four parts, or eight with the zeros for which `::` stands. */
+/** Splits an address into four parts (IPv4) or eight (IPv6, with `::` expanded). */
 function partsOf(address: string): string[] {
   if (!address.includes(':')) return address.split('.');
   const [head, tail] = address.split('::').map((side) => side.split(':').filter((part) => part !== ''));
@@ -65,7 +65,7 @@ function partsOf(address: string): string[] {
   return [...head!, ...Array.from({ length: 8 - head!.length - tail.length }, () => '0'), ...tail];
 }
 
-/** The one text of an address that has several. */
+/** Normalizes an IPv6 address, so that different spellings compare equal. */
 function canonical(host: string): string {
   if (!host.includes(':')) return host;
   const parts = partsOf(host.toLowerCase());

@@ -10,10 +10,10 @@ import { parseResource, resourceText } from './resource.ts';
 import { isSourceAddress } from './source-addresses.ts';
 import type { User } from './user.ts';
 
-/** What a request says of a user. What it does not say, or says in words that nobody knows, is undefined. */
+/** The user fields of a request. Omitted or unrecognized values are undefined. */
 export type GivenUser = Partial<Omit<User, 'username'>>;
 
-/** Throws BODY_MALFORMED, also without a body. */
+/** Throws BODY_MALFORMED if the body is missing or invalid. */
 export function readUserInfo(body: Buffer | null): GivenUser {
   const fields = requiredFields(body, 'UserInfo');
   const password = textField(fields, 'password') ?? '';
@@ -30,7 +30,7 @@ export function userInfo({ password, userStatus, userType, username }: User) {
   return { password, userStatus, userType, username };
 }
 
-/** The policies of a request. Throws AccountRefusal and BODY_MALFORMED. */
+/** Parses the policies of a request. Throws `AccountRefusal` and BODY_MALFORMED. */
 export function readPolicies(given: readonly Fields[]): Policy[] {
   const policies = given
     .map((policy) => ({
@@ -56,7 +56,7 @@ function readEntry(fields: Fields): PolicyEntry {
   return { resource, actions, sourceIps, decision };
 }
 
-/** Java takes one text for a list of it. */
+/** Like fastjson, accepts a single string in place of a list. */
 function texts(fields: Fields, name: string): string[] {
   const value = fields[name];
   return typeof value === 'string' ? [value] : textList(value, name);

@@ -1,12 +1,12 @@
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 
-/** Why a request about users or rules is not carried out. Its text is the remark. */
+/** Rejects a user or ACL request. The message becomes the response's remark. */
 export class AccountRefusal extends Error {}
 
 export const success: ResponseInit = { code: ResponseCode.SUCCESS };
 
-/** Answers what the handler returns, or says why it refused. */
+/** Wraps a handler so that a thrown `AccountRefusal` becomes a NO_PERMISSION response. */
 export function refusing(handler: (extFields: ExtFields, request: RemotingCommand) => ResponseInit): RequestHandler {
   return (request) => {
     try {

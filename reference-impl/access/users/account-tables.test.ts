@@ -37,7 +37,7 @@ const acls = [
   { policies: [{ entries: [other], policyType: 'Custom' }], subject: 'User:user02' },
 ];
 
-test('users and rules of a real broker are all there, whether it was stopped or killed, and stay', (t) => {
+test('users and ACLs load from the databases of a stopped or killed Apache broker, and survive reopening', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'accounts-'));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   execFileSync('tar', ['-xzf', golden, '-C', folder]);

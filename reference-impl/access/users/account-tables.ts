@@ -8,7 +8,7 @@ import { readStoredUser, storedUser, type User } from './user.ts';
 
 const subjectPrefix = 'User:';
 
-/** The users of a broker and their rules, in the two databases where RocketMQ has them. A change is durable when it returns. */
+/** A broker's users and ACLs, in Apache RocketMQ's two RocksDB databases. Changes are durable on return. */
 export class AccountTables {
   readonly #users: KeyValueFolder;
   readonly #acls: KeyValueFolder;
@@ -28,7 +28,7 @@ export class AccountTables {
     return this.#userOf.get(username);
   }
 
-  /** In the order of the database. */
+  /** All users, in database key order. */
   users(): User[] {
     return this.#users.entries().map(([key]) => this.#userOf.get(key)!);
   }
@@ -38,7 +38,7 @@ export class AccountTables {
     this.#userOf.set(user.username, user);
   }
 
-  /** The rules go first: whoever gets the name later must not have them. */
+  /** Deletes the ACL first, so that a later user of the same name cannot inherit it. */
   deleteUser(username: string): void {
     this.deleteAcl(username);
     if (!this.#userOf.has(username)) return;
@@ -73,7 +73,7 @@ export class AccountTables {
   }
 }
 
-/** Errors name the key, never what stands there: it may be a password. */
+/** Errors name the key but never the value, which may contain a password. */
 function readAll<T>(folder: KeyValueFolder, path: string, read: (key: string, fields: Fields) => T): Map<string, T> {
   return new Map(
     folder.entries().map(([key, value]) => {

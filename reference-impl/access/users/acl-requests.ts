@@ -14,7 +14,7 @@ import { nameLike, policyTypes } from './names.ts';
 import { parseResource, resourceText } from './resource.ts';
 
 export function aclRequests(tables: AccountTables): Readonly<Record<number, RequestHandler>> {
-  /** A user who exists. Throws AccountRefusal. */
+  /** Returns the username, or throws `AccountRefusal` if there is no such user. */
   const existing = (username: string): string => {
     if (tables.user(username) === undefined) throw new AccountRefusal('The subject is not exist.');
     return username;
@@ -67,7 +67,7 @@ export function aclRequests(tables: AccountTables): Readonly<Record<number, Requ
   };
 }
 
-/** The name in `User:<name>`; null for any other subject: rules belong to nothing else. */
+/** Extracts the name from `User:<name>`. Returns null for other subjects, since only users have ACLs. */
 function userIn(subject: string | null | undefined): string | null {
   const [type = '', ...name] = (subject ?? '').split(':');
   return type.toLowerCase() === 'user' ? name.join(':') : null;
@@ -79,7 +79,7 @@ function requiredUser({ subject = '' }: ExtFields): string {
   throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `The subject "${subject}" is not User:<name>.`);
 }
 
-/** What stays of the rules. A resource that cannot be read must not take all of them away. */
+/** Removes one resource's entry, or all entries if no resource is given. An invalid resource must not remove all. */
 function withoutEntry(acl: Acl, { policyType = '', resource: text = '' }: ExtFields): Acl {
   if (text.trim() === '') return { ...acl, policies: [] };
   const resource = parseResource(text);

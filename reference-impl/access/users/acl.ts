@@ -21,7 +21,7 @@ import { isSame, type Resource } from './resource.ts';
 export interface PolicyEntry {
   readonly resource: Resource;
   readonly actions: readonly ActionName[];
-  /** Addresses and networks for which the entry counts; none: everywhere. */
+  /** Addresses and networks to which the entry applies. Empty means all. */
   readonly sourceIps: readonly string[];
   readonly decision: Decision;
 }
@@ -31,15 +31,15 @@ export interface Policy {
   readonly entries: readonly PolicyEntry[];
 }
 
-/** The rules of one user: a Default policy counts where no entry of the Custom one fits. */
+/** One user's ACL. The Default policy applies only if no entry of the Custom policy matches. */
 export interface Acl {
   readonly username: string;
   readonly policies: readonly Policy[];
 }
 
 /**
- * `acl` with the entries of `policies`: one with the same resource takes the place of the former. Rules that came in one request
- * can have a type or a resource twice: the first of them is the one that changes.
+ * Merges `policies` into `acl`, replacing entries for the same resource. An ACL created by a single request can repeat
+ * a policy type or a resource; then the first occurrence is replaced.
  */
 export function merged(acl: Acl, policies: readonly Policy[]): Acl {
   const all = [...acl.policies];
@@ -60,7 +60,7 @@ function withEntries(former: readonly PolicyEntry[], given: readonly PolicyEntry
   return entries;
 }
 
-/** `acl` without the entry of one resource; without its policy when that was the last. */
+/** Removes one resource's entry from `acl`, and its policy if that becomes empty. */
 export function without(acl: Acl, policyType: PolicyType, resource: Resource): Acl {
   const policy = acl.policies.find((candidate) => candidate.policyType === policyType);
   const entry = policy?.entries.find((candidate) => isSame(candidate.resource, resource));
@@ -115,7 +115,7 @@ function readEntry(fields: Fields): PolicyEntry {
   };
 }
 
-/** The objects of a list; none when it is missing. */
+/** Reads a JSON array of objects. A missing array is empty. */
 export function listOf(value: unknown): Fields[] {
   return Array.isArray(value) ? value.map((member) => fieldsOf(member, 'a member')) : [];
 }

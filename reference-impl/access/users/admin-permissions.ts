@@ -1,11 +1,11 @@
-// What requests ask for beyond those that both kinds of access control judge alike.
+// The permissions that ACL 2.0 requires in addition to those it shares with ACL 1.0.
 import { fieldsOf, parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { type Action, type Asked, groupAsked, topicAsked, trafficAsked } from '../required-permissions.ts';
 import { listOf } from './acl.ts';
 
-/** What a field of a request names, with what is done to it; nothing when the field is missing. */
+/** Derives required permissions from one request field. A missing field requires none. */
 type Name = (fields: ExtFields, actions: readonly Action[]) => readonly Asked[];
 
 const topic =
@@ -29,7 +29,7 @@ const sub: readonly Action[] = ['Sub'];
 const pub: readonly Action[] = ['Pub'];
 const update: readonly Action[] = ['Update'];
 
-/** Actions, one of which is enough, and the fields that name topics and groups. The first refusal is said. */
+/** By request code: the actions (any one suffices), and the fields that name topics and groups, in checking order. */
 const named: Readonly<Record<number, readonly [actions: readonly Action[], ...names: readonly Name[]]>> = {
   [RequestCode.QUERY_CONSUMER_OFFSET]: [['Sub', 'Get'], topic(), group('consumerGroup')],
   [RequestCode.UPDATE_AND_CREATE_TOPIC]: [['Create'], topic()],
@@ -66,10 +66,10 @@ const named: Readonly<Record<number, readonly [actions: readonly Action[], ...na
   [RequestCode.POLLING_INFO]: [get, group('consumerGroup'), topic()],
 };
 
-/** Others are answered with 3, which clients know how to go on from. */
+/** Unknown codes need no permission, so that clients get REQUEST_CODE_NOT_SUPPORTED (3) and can fall back. */
 const known: ReadonlySet<number> = new Set(Object.values(RequestCode));
 
-/** Requests that look at the broker as a whole. Every other request that is not listed here changes it. */
+/** Read-only requests about the whole broker, which require Get. Unlisted requests require Update. */
 const looks: ReadonlySet<number> = new Set([
   RequestCode.GET_ALL_TOPIC_CONFIG,
   RequestCode.GET_BROKER_CONFIG,
@@ -98,25 +98,25 @@ const looks: ReadonlySet<number> = new Set([
   RequestCode.AUTH_LIST_ACL,
 ]);
 
-/** Requests for one message, by its place in the commit log: the field with that place, and what is done to the message. */
+/** Requests that address a message by commit log offset: the offset's field, and the required actions. */
 const placed: Readonly<Record<number, readonly [field: string, actions: readonly Action[]]>> = {
   [RequestCode.VIEW_MESSAGE_BY_ID]: ['offset', get],
   [RequestCode.CONSUMER_SEND_MSG_BACK]: ['offset', sub],
   [RequestCode.END_TRANSACTION]: ['commitLogOffset', pub],
 };
 
-/** What a broker knows and a request does not say. */
+/** Broker state that is needed to derive a request's permissions. */
 export interface Surroundings {
   readonly clusterName: string;
   readonly topicAt: (offset: number) => string | null;
 }
 
-/** Everything that a request asks for, all of which must be allowed. Throws BODY_MALFORMED. */
+/** Returns all permissions that a request requires. Throws BODY_MALFORMED. */
 export function askedOf(request: RemotingCommand, { clusterName, topicAt }: Surroundings): readonly Asked[] {
   if (!known.has(request.code)) return [];
   const [field, actions] = placed[request.code] ?? [];
   if (field === undefined) return askedByName(request, clusterName);
-  // The topic that the request names need not be that of the message.
+  // Check the stored message's topic too: it may differ from the topic that the request names.
   const place = Number(request.extFields?.[field]);
   const topic = Number.isSafeInteger(place) ? topicAt(place) : null;
   const asked = topic === null ? [] : [topicAsked(topic, actions!)];
@@ -135,15 +135,15 @@ function askedByName(request: RemotingCommand, clusterName: string): readonly As
   }
   const [actions, ...names] = named[code] ?? [looks.has(code) ? get : update];
   const asked = names.flatMap((name) => name(fields, actions));
-  // Whoever names none asks about all.
+  // A request that names no topic or group requires permission for the cluster.
   return asked.length > 0 ? asked : [cluster(actions)];
 }
 
-/** Requests of clients that only this kind of access control judges by topic and group; null for others. */
+/** Permissions for client requests that only ACL 2.0 checks by topic and group. Null for other requests. */
 function consumerAsked({ code, extFields, body }: RemotingCommand): readonly Asked[] | null {
   switch (code) {
     case RequestCode.END_TRANSACTION:
-      return extFields?.topic ? [topicAsked(extFields.topic, pub)] : []; // Old clients do not name it.
+      return extFields?.topic ? [topicAsked(extFields.topic, pub)] : []; // Old clients omit the topic.
     case RequestCode.LOCK_BATCH_MQ:
     case RequestCode.UNLOCK_BATCH_MQ: {
       const fields = parseFields(body, 'LockBatchRequestBody');

@@ -8,18 +8,18 @@ import { Remembered } from './expiring-cache.ts';
 import { classIn } from './settings.ts';
 import type { User } from './user.ts';
 
-/** What was found out about a user on a connection, and for which state of the user. */
+/** A cached authentication result, with the user record for which it was computed. */
 interface Outcome {
   readonly user: User | undefined;
   readonly refusal: string | null;
 }
 
-/** Finds out whether requests come from whom they say. */
+/** Verifies that requests are signed by the user they name. */
 export class Authentication {
   readonly #release: Release;
   readonly #clock: Clock;
   readonly #tables: AccountTables;
-  /** The first request of a user on a connection counts for those after it. Null: each is looked at. */
+  /** Caches the result per connection and user. Null if every request is verified. */
   readonly #remembered: Remembered<Outcome> | null = null;
 
   constructor({ release, clock, config: settings }: AccessDependencies, tables: AccountTables) {
@@ -33,7 +33,7 @@ export class Authentication {
     }
   }
 
-  /** Why the request is refused; null when an enabled user signed it. */
+  /** Returns why the request is refused, or null if an enabled user signed it. */
   refusal(request: RemotingCommand, connection: Connection): string | null {
     const username = request.extFields?.AccessKey;
     if (!username) return 'username cannot be null.';
@@ -42,14 +42,14 @@ export class Authentication {
     const key = `${connection.id}#${username}`;
     const nowMs = this.#clock.nowMs();
     const outcome = this.#remembered.get(key, nowMs);
-    // A new password or status counts at once.
+    // A changed password or status invalidates the cached result.
     if (outcome !== undefined && outcome.user === user) return outcome.refusal;
     const refusal = this.#check(request, username, user);
     this.#remembered.set(key, { user, refusal }, nowMs);
     return refusal;
   }
 
-  /** The user who signed this very request; undefined when nobody did. */
+  /** Returns the user who signed this request, bypassing the cache, or undefined. */
   signer(request: RemotingCommand): User | undefined {
     const username = request.extFields?.AccessKey ?? '';
     const user = this.#tables.user(username);

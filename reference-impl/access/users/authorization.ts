@@ -11,12 +11,12 @@ import { addressOf } from './source-addresses.ts';
 import { askedOf, type Surroundings } from './admin-permissions.ts';
 import type { User } from './user.ts';
 
-/** Finds out whether users may do what they ask for. */
+/** Checks a request's required permissions against the user's ACL. */
 export class Authorization {
   readonly #clock: Clock;
   readonly #tables: AccountTables;
   readonly #surroundings: Surroundings;
-  /** Refusals count for a while on their connection, whatever is changed. Null: each request is looked at. */
+  /** Caches refusals per connection until they expire, even if the ACL changes. Null if every request is checked. */
   readonly #remembered: Remembered<string> | null = null;
 
   constructor({ clock, config: settings, topicAt }: AccessDependencies, tables: AccountTables) {
@@ -31,9 +31,9 @@ export class Authorization {
   }
 
   /**
-   * Why a request is refused; null when all that it asks for is allowed.
-   * @param user who signed it; undefined: nobody
-   * @param isUnsigned nobody has to sign such requests
+   * Returns why a request is refused, or null if all its required permissions are granted.
+   * @param user the signer, or undefined for an anonymous request
+   * @param isUnsigned whether the request code is exempt from authentication
    */
   refusal(
     request: RemotingCommand,
@@ -81,7 +81,7 @@ export class Authorization {
 
 const unauthorized = 'Authorization failed. Please verify your access rights and try again.';
 
-/** A request that names nothing and changes nothing, such as a health check. */
+/** Whether a request is read-only and has no fields, such as a health check. */
 function onlyLooks({ extFields }: RemotingCommand, asked: readonly Asked[]): boolean {
   const namesNothing = Object.keys(extFields ?? {}).length === 0;
   return namesNothing && asked.every(({ actions }) => actions.includes('Get'));

@@ -18,7 +18,7 @@ function mayPublish(entries: readonly string[], address = '10.1.2.3', isForwarde
   return entry?.decision === 'Allow';
 }
 
-test('an entry counts for its addresses and networks alone', () => {
+test('an ACL entry applies only to its source addresses and networks', () => {
   const allow = 'Allow Topic:abcd 10.1.0.0/16 ::1 fd00::/8';
   assert.equal(mayPublish([allow]), true);
   assert.equal(mayPublish([allow], '10.2.0.1'), false);
@@ -28,13 +28,13 @@ test('an entry counts for its addresses and networks alone', () => {
   assert.equal(mayPublish(['Allow *', 'Deny Topic:abcd 10.1.2.3']), false);
 });
 
-test('the address in a PROXY line gives no right, and can take one away', () => {
+test('an address from a PROXY header matches Deny entries but never Allow entries', () => {
   assert.equal(mayPublish(['Allow Topic:abcd 10.1.2.3'], '10.1.2.3', true), false);
   assert.equal(mayPublish(['Allow Topic:abcd'], '10.1.2.3', true), true);
   assert.equal(mayPublish(['Allow *', 'Deny Topic:abcd 10.1.2.3'], '10.1.2.3', true), false);
 });
 
-test('what is written of a resource is what it covers', () => {
+test('a resource pattern matches by type and by literal name or prefix', () => {
   for (const resource of ['*', 'Topic:*', 'topic:abcd', 'Topic:ab*'])
     assert.equal(mayPublish([`Allow ${resource}`]), true);
   for (const resource of ['Group:*', 'Topic:abc', 'Topic:abcd.*', 'Cluster:abcd'])

@@ -3,16 +3,16 @@ import type { Acl, PolicyEntry } from './acl.ts';
 import { covers } from './resource.ts';
 import { isAmong } from './source-addresses.ts';
 
-/** Where a request comes from. */
+/** The origin of a request. */
 export interface Source {
   readonly address: string;
-  /** The address is what a `PROXY` line says, which anybody can send. */
+  /** The address comes from a `PROXY` header, which any client can forge. */
   readonly isForwarded: boolean;
 }
 
-/** The entry that decides whether a user may do what is asked; undefined when none fits. */
+/** Returns the ACL entry that decides a required permission, or undefined if none matches. */
 export function decidingEntry(acl: Acl | undefined, asked: Asked, source: Source): PolicyEntry | undefined {
-  // Of several policies of one type the first one allows, and each of them denies.
+  // If several policies have the same type, only the first can allow, but any of them can deny.
   const fitting = (policyType: string) =>
     (acl?.policies ?? [])
       .filter((policy) => policy.policyType === policyType)
@@ -31,8 +31,8 @@ function fits({ resource, actions, sourceIps, decision }: PolicyEntry, asked: As
 }
 
 /**
- * The order of 5.3.x among entries that fit the same resource. It is no order in the mathematical sense: with some pairs
- * the one that is listed later comes first, so it depends on a sort like Java's, which V8 has.
+ * The precedence of matching entries in 5.3.x. This is not a total order: for some pairs the result depends on the
+ * argument order, so it relies on V8 and Java using the same sort algorithm (TimSort).
  */
 function comparePlaces(a: PolicyEntry, b: PolicyEntry): number {
   const [left, right] = [a.resource, b.resource];

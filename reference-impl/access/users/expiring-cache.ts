@@ -1,4 +1,4 @@
-/** Values by key for a time after they were set, the newest `sizeMax` of them. */
+/** A cache whose entries expire `forMs` after they are set. Keeps at most the newest `sizeMax` entries. */
 export class Remembered<Value> {
   readonly #values = new Map<string, { readonly value: Value; readonly untilMs: number }>();
   readonly #forMs: number;
@@ -17,7 +17,7 @@ export class Remembered<Value> {
   set(key: string, value: Value, nowMs: number): void {
     this.#values.delete(key);
     this.#values.set(key, { value, untilMs: nowMs + this.#forMs });
-    // The oldest come first.
+    // A Map iterates in insertion order, so the oldest entries are evicted first.
     for (const [oldest, { untilMs }] of this.#values) {
       if (nowMs < untilMs && this.#values.size <= this.#sizeMax) break;
       this.#values.delete(oldest);

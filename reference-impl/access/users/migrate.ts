@@ -7,8 +7,8 @@ import type { AccountTables } from './account-tables.ts';
 import type { Policy, PolicyEntry } from './acl.ts';
 
 /**
- * Makes a user of each account in the files of access control 1.0 (`migrateAuthFromV1Enabled`), unless there is one of that
- * name. White addresses have no counterpart. Throws CONFIG_FILE_UNREADABLE.
+ * Creates an ACL 2.0 user for each ACL 1.0 account (`migrateAuthFromV1Enabled`), skipping existing users. Address allow
+ * lists have no equivalent and are dropped. Throws CONFIG_FILE_UNREADABLE.
  */
 export function migrateAccounts(tables: AccountTables, home: string, release: Release): void {
   for (const file of accountFilesOf(home)) {
@@ -16,7 +16,7 @@ export function migrateAccounts(tables: AccountTables, home: string, release: Re
       const { accessKey: username, secretKey: password, admin } = account;
       if (tables.user(username) !== undefined) continue;
       const policies = policiesOf(account);
-      // The rules first: a user who is there is not looked at again.
+      // Write the ACL first: after a crash in between, an existing user would be skipped.
       if (policies.length > 0) tables.putAcl({ username, policies });
       tables.putUser({ username, password, userType: admin ? 'Super' : 'Normal', userStatus: 'enable' });
     }
@@ -44,8 +44,8 @@ function entriesOf(resourceType: Named, pairs: readonly string[] | null): Policy
 }
 
 /**
- * No entry for a permission that the file does not have.
- * @param name as it is, also with a `*`: accounts have no patterns. Null: all
+ * Converts one permission to an ACL entry, or to none if it is blank.
+ * @param name a literal name even if it contains `*`, since ACL 1.0 has no patterns. Null means all resources.
  */
 function entryOf(resourceType: Named, name: string | null, permission: string | null): PolicyEntry[] {
   if (!permission?.trim()) return [];

@@ -1,4 +1,4 @@
-// RocketMQ stores most values of users and rules as numbers, and shows and takes them as names: 1 is the first of a list.
+// Apache RocketMQ stores these enums as 1-based numbers, and uses their names in requests and responses.
 
 export const userTypes = ['Super', 'Normal'] as const;
 export const userStatuses = ['enable', 'disable'] as const;
@@ -20,14 +20,14 @@ export function numberOf<Name extends string>(names: readonly Name[], name: Name
   return names.indexOf(name) + 1;
 }
 
-/** The name with this number. Throws for a number that has none: a rule that is half understood protects nothing. */
+/** Returns the name for a 1-based number. Throws for an unknown number, since a misread rule could grant access. */
 export function nameAt<Name extends string>(names: readonly Name[], number: unknown): Name {
   const name = names[Number(number) - 1];
   if (name === undefined) throw new RangeError(`${String(number)} is none of 1 to ${names.length}`);
   return name;
 }
 
-/** The name that `text` is, whatever its case; undefined when it is none. */
+/** Finds `text` among `names`, ignoring case. */
 export function nameLike<Name extends string>(names: readonly Name[], text: string | null): Name | undefined {
   return names.find((name) => name.toLowerCase() === text?.toLowerCase());
 }

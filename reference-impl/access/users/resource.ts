@@ -1,15 +1,15 @@
 import type { Asked } from '../required-permissions.ts';
 import { nameLike, type ResourcePattern, type ResourceType, resourceTypes } from './names.ts';
 
-/** What an entry is about: `*`, `Topic:*`, `Topic:orders` or `Topic:or*`. */
+/** The target of an ACL entry: `*`, `Topic:*`, `Topic:orders` or `Topic:or*`. */
 export interface Resource {
   readonly resourceType: ResourceType;
   readonly resourcePattern: ResourcePattern;
-  /** Null with the pattern `any`; without its `*` when prefixed. */
+  /** Null for the pattern `any`. For a prefix, excludes the trailing `*`. */
   readonly resourceName: string | null;
 }
 
-/** Null when the text names no resource. */
+/** Returns null if the text is not a valid resource. */
 export function parseResource(text: string | null): Resource | null {
   if (text === '*') return { resourceType: 'Any', resourcePattern: 'any', resourceName: null };
   const [, type = '', name = ''] = /^([^:]*):?(.*)$/s.exec(text ?? '') ?? [];

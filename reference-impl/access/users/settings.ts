@@ -5,7 +5,7 @@ import { parseFastjson } from '../../base/fastjson.ts';
 import type { Account } from '../../remoting/types.ts';
 import type { User } from './user.ts';
 
-/** The classes of RocketMQ that are built, by the keys that name them. */
+/** The Apache RocketMQ classes that this broker implements, by config key. */
 const classes = {
   authenticationProvider: ['DefaultAuthenticationProvider'],
   authenticationMetadataProvider: ['LocalAuthenticationMetadataProvider'],
@@ -15,7 +15,7 @@ const classes = {
   authorizationStrategy: ['StatelessAuthorizationStrategy', 'StatefulAuthorizationStrategy'],
 } as const;
 
-/** Name of the class in a setting such as `org.apache.rocketmq.auth.….Name`; empty when none is set. Throws NOT_BUILT. */
+/** Returns the simple class name in a setting, or '' if it is unset. Throws NOT_BUILT for an unimplemented class. */
 export function classIn(config: BrokerConfig, key: keyof typeof classes): string {
   const value = config[key].trim();
   const name = value.slice(value.lastIndexOf('.') + 1);
@@ -23,7 +23,7 @@ export function classIn(config: BrokerConfig, key: keyof typeof classes): string
   throw new SwitchlabError('NOT_BUILT', `${key} = ${value}: this broker has ${classes[key].join(' and ')}.`);
 }
 
-/** Request codes in a list such as `28, 305`. */
+/** Parses a list of request codes such as `28, 305`. */
 export function codesIn(list: string): ReadonlySet<number> {
   const codes = list.split(',').filter((code) => code.trim() !== '');
   return new Set(codes.map(Number));
@@ -37,7 +37,7 @@ export function firstUsers(config: BrokerConfig): User[] {
   ].flat();
 }
 
-/** As whom a broker signs what it asks other servers; null: it does not sign. Throws CONFIG_FILE_UNREADABLE. */
+/** The account with which a broker signs its own requests, or null if none is set. Throws CONFIG_FILE_UNREADABLE. */
 export function innerAccount(config: BrokerConfig): Account | null {
   const [user] = innerUsers(config);
   return user === undefined ? null : { accessKey: user.username, secretKey: user.password };
@@ -47,7 +47,7 @@ function innerUsers({ innerClientAuthenticationCredentials: value }: BrokerConfi
   return userIn('innerClientAuthenticationCredentials', value, 'accessKey', 'secretKey');
 }
 
-/** Errors never show the value: it has a password. */
+/** Errors never include the value, which contains a password. */
 function userIn(key: string, value: string, nameField: string, passwordField: string): User[] {
   if (value.trim() === '') return [];
   try {

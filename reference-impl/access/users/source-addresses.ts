@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 
-/** Whether an entry may have it: an address, or a network such as 10.0.0.0/24. */
+/** Whether the text is an IP address or a network such as 10.0.0.0/24. */
 export function isSourceAddress(text: string): boolean {
   const [address = '', prefix, ...more] = text.split('/');
   const family = isIP(address);
@@ -31,7 +31,7 @@ function familyOf(address: string): 'ipv4' | 'ipv6' {
   return isIP(address) === 6 ? 'ipv6' : 'ipv4';
 }
 
-/** The address of `ip:port`. IPv4 that came through a socket of IPv6 is IPv4. */
+/** Extracts the IP address from `ip:port`, unwrapping IPv4-mapped IPv6 addresses. */
 export function addressOf(remoteAddress: string): string {
   return remoteAddress
     .slice(0, remoteAddress.lastIndexOf(':'))

@@ -15,8 +15,8 @@ import { userRequests } from './user-requests.ts';
 const notConfigured = 'The authenticationMetadataProvider is not configured';
 
 /**
- * Access control 2.0 of a broker: users and rules in a database of its own. The settings are read here, once.
- * Throws STORE_CORRUPT, CONFIG_FILE_UNREADABLE for credentials, and NOT_BUILT for classes that this broker lacks.
+ * Opens ACL 2.0, which keeps users and ACLs in a database. The settings are read only once. Throws STORE_CORRUPT,
+ * CONFIG_FILE_UNREADABLE for invalid credentials, and NOT_BUILT for unimplemented provider classes.
  */
 export function openUserAccess(dependencies: AccessDependencies): AccessControl {
   const { disk, log } = dependencies;
@@ -37,7 +37,7 @@ function isOn({ authenticationEnabled, authorizationEnabled }: BrokerConfig): bo
   return authenticationEnabled || authorizationEnabled;
 }
 
-/** Nobody can be known, so nobody is let in where users were asked for. */
+/** Without a metadata provider there are no users, so enabled access control refuses every request. */
 function withoutUsers(config: BrokerConfig): AccessControl {
   const codes = Object.values(RequestCode).filter(
     (code) => code >= RequestCode.AUTH_CREATE_USER && code <= RequestCode.AUTH_LIST_ACL,
@@ -59,7 +59,7 @@ class UserAccess implements AccessControl {
   readonly #config: BrokerConfig;
   readonly #authentication: Authentication;
   readonly #authorization: Authorization;
-  /** Request codes for which nobody has to sign, and those that every user may send. */
+  /** Request codes exempt from authentication (`#unsigned`) and from authorization (`#unjudged`). */
   readonly #unsigned: ReadonlySet<number>;
   readonly #unjudged: ReadonlySet<number>;
 
@@ -88,7 +88,7 @@ class UserAccess implements AccessControl {
     this.#tables.close();
   }
 
-  /** Whoever names a user must be that user, also where nobody has to sign: rights belong to who knows the secret. */
+  /** A request that names a user is authenticated before authorization, even if signing is optional. */
   #refusal(request: RemotingCommand, connection: Connection): string | null {
     const { code, extFields } = request;
     const user = this.#tables.user(extFields?.AccessKey ?? '');

@@ -13,7 +13,7 @@ const blankUsername: ResponseInit = { code: ResponseCode.INVALID_PARAMETER, rema
 const blankName = 'username can not be blank';
 const onlySuper = 'The super user can only be update by super user';
 
-/** @param isSuper whether the sender may do what only a Super user may */
+/** @param isSuper whether the sender has the privileges of a Super user */
 export function userRequests(
   tables: AccountTables,
   isSuper: (request: RemotingCommand) => boolean,
@@ -67,7 +67,7 @@ export function userRequests(
   };
 }
 
-/** Stores a user that does not exist yet. Throws AccountRefusal. */
+/** Stores a new user. Throws `AccountRefusal`. */
 export function createUser(tables: AccountTables, given: Partial<User> & Pick<User, 'username'>): void {
   const { username, password = '' } = given;
   if (username.trim() === '') throw new AccountRefusal(blankName);

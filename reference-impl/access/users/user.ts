@@ -7,7 +7,7 @@ import { nameAt, numberOf, type UserStatus, type UserType, userStatuses, userTyp
 export interface User {
   readonly username: string;
   readonly password: string;
-  /** Nobody asks what a Super user may do. */
+  /** Super users bypass authorization. */
   readonly userType: UserType;
   readonly userStatus: UserStatus;
 }

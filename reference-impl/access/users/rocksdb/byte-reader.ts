@@ -1,4 +1,4 @@
-/** Reads what RocksDB writes: little-endian numbers, varints, and bytes after their length. Throws past the end. */
+/** Reads RocksDB's encodings: little-endian integers, varints and length-prefixed bytes. Throws past the end. */
 export class ByteReader {
   readonly #bytes: Buffer;
   position: number;
@@ -42,7 +42,7 @@ export class ByteReader {
     return bytes;
   }
 
-  /** Bytes after their length. */
+  /** Reads bytes prefixed with a varint length. */
   sized(): Buffer {
     return this.take(this.varint());
   }
@@ -55,7 +55,7 @@ export function varint(value: number): Buffer {
   return Buffer.from([...bytes, rest]);
 }
 
-/** Bytes behind their length. */
+/** Prefixes bytes with their length as a varint. */
 export function sized(bytes: Buffer): Buffer {
   return Buffer.concat([varint(bytes.length), bytes]);
 }

@@ -4,10 +4,7 @@ const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   return crc >>> 0;
 });
 
-/**
- * CRC-32C of `bytes`, turned and shifted as RocksDB stores it: a checksum over bytes that hold their own
- * checksum would say little.
- */
+/** CRC-32C with RocksDB's mask (rotate and add), which keeps it effective on data that embeds other checksums. */
 export function maskedCrc32c(bytes: Uint8Array): number {
   let crc = 0xffffffff;
   for (const byte of bytes) crc = (crc >>> 8) ^ table[(crc ^ byte) & 0xff]!;

@@ -13,7 +13,7 @@ function temporaryFolder(t: TestContext): string {
   return folder;
 }
 
-/** What a folder holds when it is opened anew. */
+/** Reopens the folder and returns its entries. */
 function entriesOf(path: string): [string, string][] {
   const folder = new KeyValueFolder(path, systemDisk);
   folder.close();
@@ -24,7 +24,7 @@ function logOf(path: string): string {
   return join(path, readdirSync(path).find((name) => name.endsWith('.log'))!);
 }
 
-test('what was written is there when a folder is opened again, in the order of the bytes of its keys', (t) => {
+test('written entries survive reopening, in bytewise key order', (t) => {
   const path = temporaryFolder(t);
   const folder = new KeyValueFolder(path, systemDisk);
   folder.write(new Map([['b', '1']]));
@@ -52,7 +52,7 @@ test('what was written is there when a folder is opened again, in the order of t
   assert.deepEqual(entriesOf(path), expected);
 });
 
-test('a log of outdated values makes way for a short one', repeated, (t) => {
+test('a log of overwritten values is compacted', repeated, (t) => {
   const path = temporaryFolder(t);
   const folder = new KeyValueFolder(path, systemDisk);
   for (let i = 0; i < 30; i++) folder.write(new Map([['key', `${i}`.padEnd(100_000)]]));
@@ -62,7 +62,7 @@ test('a log of outdated values makes way for a short one', repeated, (t) => {
   assert.deepEqual(entriesOf(path), [['key', '29'.padEnd(100_000)]]);
 });
 
-test('a change that was cut off is not there, and those before it are', (t) => {
+test('a torn write is discarded, and earlier writes are kept', (t) => {
   const path = temporaryFolder(t);
   const folder = new KeyValueFolder(path, systemDisk);
   folder.write(new Map([['first', '1']]));
@@ -74,7 +74,7 @@ test('a change that was cut off is not there, and those before it are', (t) => {
   assert.deepEqual(entriesOf(path), [['first', '1']]);
 });
 
-test('a folder that is damaged in the middle is refused and left as it is', (t) => {
+test('a log that is corrupt in the middle is rejected and left unchanged', (t) => {
   const path = temporaryFolder(t);
   const folder = new KeyValueFolder(path, systemDisk);
   for (const key of ['first', 'second', 'third']) folder.write(new Map([[key, 'value']]));
@@ -87,7 +87,7 @@ test('a folder that is damaged in the middle is refused and left as it is', (t) 
   assert.deepEqual(readdirSync(path), files);
 });
 
-/** A disk of a process that dies before its change number `last`, counted from 0. */
+/** A disk that simulates a crash before mutating operation number `last` (zero-based). */
 function dyingDisk(last: number): Disk {
   let changes = 0;
   const orDie = () => {
@@ -112,12 +112,12 @@ function dyingDisk(last: number): Disk {
   };
 }
 
-test('whenever a process dies, what it was told to keep is there', repeated, (t) => {
+test('completed writes survive a crash at any disk operation', repeated, (t) => {
   const path = temporaryFolder(t);
   const expected = new Map<string, string>();
   let deaths = 0;
   for (let last = 0; ; last++) {
-    // Opening begins a new log, so that this covers files that take the place of others, too.
+    // Opening starts a new log, so this also covers crashes during file replacement.
     try {
       const folder = new KeyValueFolder(path, dyingDisk(last));
       folder.write(new Map([['last', `${last}`]]));
@@ -130,7 +130,7 @@ test('whenever a process dies, what it was told to keep is there', repeated, (t)
       deaths++;
     }
     const found = new Map(entriesOf(path));
-    // What was being written may be there as well.
+    // The interrupted write may or may not have survived.
     if (found.get('last') === `${last}`) expected.set('last', `${last}`);
     assert.deepEqual(found.get('last'), expected.get('last'), `died before change ${last}`);
   }

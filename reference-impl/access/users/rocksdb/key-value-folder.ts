@@ -6,25 +6,24 @@ import { newManifest } from './manifest.ts';
 import { fileNumber, readFolder } from './read-folder.ts';
 import { writeBatch } from './write-batch.ts';
 
-/** A log may grow to this size, or to twice what it began with, before a new one takes its place. */
+/** The log is compacted once it exceeds both this size in bytes and twice its initial size. */
 const logSizeMin = 1_048_576;
 
 /**
- * A RocksDB folder with texts by key, few enough to be held in memory. Reads what RocketMQ wrote, and leaves a folder that
- * RocketMQ opens: a MANIFEST without tables, and a log with everything.
- * Nobody else may have the folder open: the caller holds the lock of the store.
+ * A small RocksDB database of strings, held in memory. Reads what Apache RocketMQ wrote, and writes a folder that it
+ * can open: a MANIFEST without SST files, and a log with all entries. The caller must hold the store's lock.
  */
 export class KeyValueFolder {
   readonly #path: string;
   readonly #disk: Disk;
   readonly #values: Map<string, string>;
-  /** Of the last entry that was written. */
+  /** The sequence number of the last entry written. */
   #sequence: number;
   #log: DiskFile;
   #logSize = 0;
   #logSizeMax = 0;
 
-  /** Throws STORE_CORRUPT, and what the system throws. */
+  /** Throws STORE_CORRUPT and I/O errors. */
   constructor(path: string, disk: Disk) {
     this.#path = path;
     this.#disk = disk;
@@ -39,12 +38,12 @@ export class KeyValueFolder {
     return this.#values.get(key);
   }
 
-  /** Keys and values in the order of RocksDB: by the bytes of the keys. */
+  /** All entries in RocksDB's order: bytewise by key. */
   entries(): [key: string, value: string][] {
     return [...this.#values].sort(([a], [b]) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
   }
 
-  /** The changes are durable when it returns, all of them; when it throws there is none. A null value deletes its key. */
+  /** Applies the changes atomically and durably. A null value deletes its key. */
   write(changes: ReadonlyMap<string, string | null>): void {
     if (this.#logSize > this.#logSizeMax) {
       const former = this.#log;
@@ -65,7 +64,7 @@ export class KeyValueFolder {
     this.#log.close();
   }
 
-  /** A log with everything, in place of all files: whenever the power fails, the former ones count or this one. */
+  /** Compacts all entries into a new log. After a power failure, either the old files or the new ones are valid. */
   #beginLog(): DiskFile {
     const former = this.#disk.list(this.#path).map(({ name }) => name);
     const number = 1 + Math.max(0, ...former.map((name) => Number(/\d{6,}/.exec(name)?.[0] ?? 0)));
@@ -79,7 +78,7 @@ export class KeyValueFolder {
       replaceDurably(this.#disk, join(this.#path, 'CURRENT'), `${manifest}\n`);
     } catch (thrown) {
       log.close();
-      this.#disk.remove(logPath); // A reader would take it for the end of the former log.
+      this.#disk.remove(logPath); // Otherwise it would be replayed after the old log.
       throw thrown;
     }
     for (const name of former) {

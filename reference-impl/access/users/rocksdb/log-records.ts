@@ -14,8 +14,8 @@ interface Part {
 }
 
 /**
- * The records of a log. One that was being written when the process died ends it: nobody was told that it is there.
- * Throws when something readable follows what is damaged.
+ * Reads a log's records. A torn record at the end is ignored, since it was never acknowledged. Throws if a valid record
+ * follows a corrupt one.
  */
 export function readLog(log: Buffer): Buffer[] {
   const records: Buffer[] = [];
@@ -34,7 +34,7 @@ export function readLog(log: Buffer): Buffer[] {
   return records;
 }
 
-/** `record` as it stands in a log from `position` on. */
+/** Encodes `record` for appending at `position`, splitting it at block boundaries. */
 export function logRecord(record: Buffer, position: number): Buffer {
   const out: Buffer[] = [];
   let at = position;
@@ -80,7 +80,7 @@ function partAt(log: Buffer, at: number): Part | null {
   return { type, data: log.subarray(at + headerSize, end), end };
 }
 
-/** Whether another record stands behind the damaged one at `at`. */
+/** Whether a valid record follows the corrupt one at `at`. */
 function goesOn(log: Buffer, at: number): boolean {
   if (at + headerSize > log.length) return false;
   const next = pastPadding(at + headerSize + log.readUInt16LE(at + 4));

@@ -1,7 +1,8 @@
-// MANIFEST: a log whose records are edits, each a row of fields: tag varint, then its content. Those that matter here:
-//   1 comparator, text | 2 number of the oldest log that counts | 3 next file number | 4 last sequence
-//   6 a table goes: level, number | 103 a table comes: level, number, size, smallest and largest key and sequence,
-//     more fields until tag 1 | 200 the column family that the edit is about | 201 its name | 202 it goes
+// MANIFEST: a log of version edits. Each is a sequence of fields: a varint tag, then its content. Tags used here:
+//   1 comparator name | 2 number of the oldest live log | 3 next file number | 4 last sequence
+//   6 deleted table: level, number
+//   103 new table: level, number, size, smallest and largest key and sequence, custom fields until tag 1
+//   200 the edit's column family | 201 add column family: name | 202 drop column family
 import { ByteReader, sized, varint } from './byte-reader.ts';
 import { logRecord, readLog } from './log-records.ts';
 
@@ -20,14 +21,14 @@ const Tag = {
   MAX_COLUMN_FAMILY: 203,
   IN_ATOMIC_GROUP: 300,
 } as const;
-/** Whoever does not know a tag from here on may pass over its content. */
+/** Unknown tags from this value upward can safely be skipped. */
 const ignorable = 8192;
 
-/** What a MANIFEST says of the default column family. */
+/** The state of the default column family, according to the MANIFEST. */
 export interface Manifest {
-  /** Tables, by the number in their names. */
+  /** File numbers of the live SST files. */
   readonly tables: ReadonlySet<number>;
-  /** Logs with a lower number are in the tables. */
+  /** Logs with a lower number have been flushed to SST files. */
   readonly logNumber: number;
   readonly lastSequence: number;
 }
@@ -39,7 +40,7 @@ export function readManifest(bytes: Buffer): Manifest {
   return { tables, ...numbers };
 }
 
-/** A MANIFEST without tables: everything is in the log. */
+/** Encodes a MANIFEST without SST files, for a database whose entries are all in the log. */
 export function newManifest(logNumber: number, nextFileNumber: number, lastSequence: number): Buffer {
   const fields = [
     [Tag.COMPARATOR, sized(Buffer.from('leveldb.BytewiseComparator'))],
@@ -76,7 +77,7 @@ function applyEdit(
 }
 
 function fileNumber(reader: ByteReader): number {
-  reader.varint(); // Its level.
+  reader.varint(); // Skip the level.
   return reader.varint();
 }
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { throughPowerFailures } from '../../../simulation/power-failure.fixture.ts';
 import { KeyValueFolder } from './key-value-folder.ts';
 
-test('what was written into a new folder is there after a loss of power', async () => {
+test('a write to a new database survives a power failure', async () => {
   await throughPowerFailures(
     ({ disk }) => new KeyValueFolder('/store/config/users', disk).write(new Map([['key', 'value']])),
     ({ disk }) => assert.equal(new KeyValueFolder('/store/config/users', disk).get('key'), 'value'),

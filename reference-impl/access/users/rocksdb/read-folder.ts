@@ -7,13 +7,13 @@ import { readManifest } from './manifest.ts';
 import { readTable } from './table.ts';
 import { readWriteBatch } from './write-batch.ts';
 
-/** The texts of a RocksDB folder by their keys, and the highest sequence given to any of them. */
+/** A RocksDB database's values by key, and its highest sequence number. */
 export interface FolderContent {
   readonly values: ReadonlyMap<string, string>;
   readonly sequence: number;
 }
 
-/** Reads a folder as a RocketMQ broker leaves it, stopped or killed; one that is missing is empty. Throws STORE_CORRUPT. */
+/** Reads a database left by a stopped or killed broker. A missing one is empty. Throws STORE_CORRUPT. */
 export function readFolder(disk: Disk, folder: string): FolderContent {
   const newest = new Map<string, Entry>();
   if (!disk.exists(join(folder, 'CURRENT'))) return { values: new Map(), sequence: 0 };
@@ -38,7 +38,7 @@ export function readFolder(disk: Disk, folder: string): FolderContent {
   return { values, sequence };
 }
 
-/** A number as it stands in the names of files. */
+/** Formats a number as in RocksDB's file names. */
 export function fileNumber(number: number): string {
   return String(number).padStart(6, '0');
 }

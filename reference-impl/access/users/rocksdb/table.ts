@@ -1,15 +1,15 @@
-// A table (.sst), little-endian. Its last 53 bytes:
-//   0 kind of checksum u8 | 1 place of the meta index | .. place of the index | 41 format version u32 | 45 magic u64
-//   a place is offset and size, varints; behind each block stand its compression u8 and a checksum u32
-// A block: entries, then where some of them begin (u32 each), then how many of those there are u32
-//   entry: bytes shared with the key before varint | own bytes varint | size of the value varint | own bytes | value
-//   in the index the value is the place of a block, without a size. Keys of data end in type u8 and sequence 56 bits
+// SST file, little-endian. Footer, 53 bytes:
+//   0 checksum type u8 | 1 meta index handle | .. index handle | 41 format version u32 | 45 magic u64
+//   A handle (`Place`) is offset and size, as varints. Each block is followed by compression u8 and checksum u32.
+// Block: entries | restart points, u32 each | number of restart points u32
+//   entry: shared key length varint | unshared key length varint | value size varint | unshared key bytes | value
+//   An index entry's value is a block handle, with no value size. Data keys end in type u8 and a 56-bit sequence.
 import { ByteReader } from './byte-reader.ts';
 import { type Entry, EntryType } from './entry.ts';
 
 const footerSize = 53;
 const magic = 0x88e241b785f4cff7n;
-/** As RocketMQ sets it. Others have another index. */
+/** The version that Apache RocketMQ configures. Other versions have a different index format. */
 const formatVersion = 5;
 
 interface Place {
@@ -17,7 +17,7 @@ interface Place {
   readonly size: number;
 }
 
-/** Every entry of a table without compression. Throws when it is damaged or of another kind. */
+/** Reads all entries of an uncompressed SST file. Throws if it is corrupt or in another format. */
 export function readTable(table: Buffer): Entry[] {
   const footer = table.subarray(-footerSize);
   if (footer.length < footerSize || footer.readBigUInt64LE(45) !== magic) throw new Error('not a table');
@@ -32,7 +32,7 @@ function readPlace(reader: ByteReader): Place {
   return { offset: reader.varint(), size: reader.varint() };
 }
 
-/** The entries of a block, without what stands behind them. */
+/** Returns a block's entries, without its restart points and trailer. */
 function block(table: Buffer, { offset, size }: Place): Buffer {
   const bytes = new ByteReader(table, offset).take(size + 1);
   if (bytes[size] !== 0) throw new Error(`compression ${bytes[size]}`);

@@ -3,7 +3,7 @@
 import { ByteReader, sized } from './byte-reader.ts';
 import { type Entry, EntryType } from './entry.ts';
 
-/** Entries of other column families than the default one are these, with the family's number behind the type. */
+/** Entry types for non-default column families. The family's id follows the type. */
 const inFamily = { DELETION: 4, VALUE: 5, SINGLE_DELETION: 8 } as const;
 const LOG_DATA = 3;
 const NOOP = 13;
