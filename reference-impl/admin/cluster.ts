@@ -8,7 +8,7 @@ export interface ClusterBroker {
   readonly address: string;
 }
 
-/** Every broker that the NameServer knows, by cluster, name and id; of one cluster when it is given. */
+/** Lists the registered brokers, sorted by cluster, name and id. A `clusterName` limits the list to that cluster. */
 export async function clusterBrokers({ operator }: AdminContext, clusterName: string | null): Promise<ClusterBroker[]> {
   const { clusterAddrTable, brokerAddrTable } = await operator.clusterInfo();
   const brokers: ClusterBroker[] = [];
@@ -24,14 +24,16 @@ export async function clusterBrokers({ operator }: AdminContext, clusterName: st
   return brokers;
 }
 
-/** Brokers of the cluster that an option names. Without any the real tool says so, on one line with what follows, and goes on. */
+/**
+ * Lists a cluster's brokers. If there are none, prints an error without a newline and continues, like Apache's mqadmin.
+ */
 export async function namedCluster(context: AdminContext, clusterName: string): Promise<ClusterBroker[]> {
   const brokers = await clusterBrokers(context, clusterName);
   if (brokers.length === 0) context.print(`[error] ${unknownClusterText}`);
   return brokers;
 }
 
-/** Names of the sets of one cluster. Without any the real tool fails here, instead of going on. */
+/** Lists a cluster's broker group names. Throws if there are none, like Apache's mqadmin. */
 export async function clusterSets(context: AdminContext, clusterName: string): Promise<string[]> {
   const brokers = await clusterBrokers(context, clusterName);
   if (brokers.length === 0) throw new Error(`java.lang.Exception: ${unknownClusterText}`);
@@ -40,13 +42,12 @@ export async function clusterSets(context: AdminContext, clusterName: string): P
 
 const unknownClusterText = 'Make sure the specified clusterName exists or the name server connected to is correct.';
 
-/** Addresses of the masters of one cluster. */
 export async function clusterMasters(context: AdminContext, clusterName: string): Promise<string[]> {
   const brokers = await namedCluster(context, clusterName);
   return brokers.filter(({ brokerId }) => brokerId === 0).map(({ address }) => address);
 }
 
-/** Addresses of every broker of one cluster, in the order in which the real tool takes them. */
+/** Addresses of all brokers of a cluster, in the Java hash order in which Apache's mqadmin visits them. */
 export async function clusterAddresses(context: AdminContext, clusterName: string): Promise<string[]> {
   const brokers = await namedCluster(context, clusterName);
   return hashOrder(brokers.map(({ address }) => address));

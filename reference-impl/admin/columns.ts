@@ -1,10 +1,10 @@
-/** One cell of a row as `String.format` pads it: positive widths to the right end, negative ones (`%-22s`) to the left. */
+/** Pads a value like Java's `%22s`: a positive width aligns right, a negative width left. */
 export function cell(value: string | number, width: number): string {
   const text = String(value);
   return width < 0 ? text.padEnd(-width) : text.padStart(width);
 }
 
-/** `yyyy-MM-dd HH:mm:ss,SSS` in local time, as `UtilAll.timeMillisToHumanString2`-style output has it. */
+/** Formats as `yyyy-MM-dd HH:mm:ss,SSS` in local time, like `UtilAll.timeMillisToHumanString2`. */
 export function timeText(timestampMs: number): string {
   const at = new Date(timestampMs);
   const two = (value: number) => String(value).padStart(2, '0');
@@ -13,7 +13,7 @@ export function timeText(timestampMs: number): string {
   return `${day} ${time},${String(at.getMilliseconds()).padStart(3, '0')}`;
 }
 
-/** A Java double as `%s` prints it: whole numbers keep `.0`. */
+/** Formats a number like a Java double: integers end in `.0`. */
 export function doubleText(value: number): string {
   return Number.isInteger(value) ? `${value}.0` : String(value);
 }

@@ -3,49 +3,47 @@ import type { Release } from '../base/release.ts';
 import type { Operator } from '../client/operator.ts';
 import type { OptionSpec, OptionValues } from './options.ts';
 
-/** What a command runs with. */
 export interface AdminContext {
   readonly operator: Operator;
   readonly release: Release;
-  /** Every NameServer that was given, for the commands that ask each of them. */
+  /** All configured NameServers, for commands that contact each one. */
   readonly namesrvAddrs: readonly string[];
   readonly options: OptionValues;
   /** ms since the epoch. */
   readonly nowMs: number;
-  /** Writes to standard output, no line end added. */
+  /** Writes to standard output without adding a newline. */
   readonly print: (text: string) => void;
-  /** Reports something that went wrong on the way; the command goes on. */
+  /** Reports a non-fatal error. */
   readonly warn: (thrown: unknown) => void;
 }
 
-/** One mqadmin command. */
 export interface AdminCommand {
   readonly name: string;
   readonly description: string;
-  /** Class of the real tool: it names itself when a command fails. */
+  /** The command's class in Apache's mqadmin, which appears in failure messages. */
   readonly javaClass: string;
   readonly releases: readonly Release[];
-  /** `-i <seconds>` runs the command again and again. */
+  /** Whether `-i <seconds>` repeats the command. */
   readonly repeats?: boolean;
   options(release: Release): readonly OptionSpec[];
-  /** Options of the real command that this one refuses. */
+  /** Options of Apache's command that are not implemented, and are rejected. */
   readonly notBuilt?: readonly string[];
-  /** Without any of these options the usage is printed, and nothing asked. */
+  /** At least one of these options is needed; otherwise the command only prints its usage. */
   readonly anyOf?: readonly string[];
   run(context: AdminContext): Promise<void>;
 }
 
-/** The value of an option that the parser has required. */
+/** The value of a required option. */
 export function given({ options }: AdminContext, short: string): string {
   return options.get(short)!.trim();
 }
 
-/** The value of an option, null when it is not there. */
+/** The value of an option, or null if it is absent. */
 export function optional({ options }: AdminContext, short: string): string | null {
   return options.get(short)?.trim() ?? null;
 }
 
-/** A whole number that an option gives, `fallback` when it is not there. Throws COMMAND_LINE_INVALID. */
+/** The integer value of an option, or `fallback` if it is absent. Throws COMMAND_LINE_INVALID. */
 export function integer(context: AdminContext, short: string, fallback?: number): number {
   const text = optional(context, short) ?? String(fallback);
   if (!/^[+-]?\d{1,19}$/.test(text))

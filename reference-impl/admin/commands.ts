@@ -42,7 +42,7 @@ import { updateSubGroup } from './commands/update-sub-group.ts';
 import { updateTopic } from './commands/update-topic.ts';
 import { addWritePerm, wipeWritePerm } from './commands/write-perm.ts';
 
-/** The commands of mqadmin that are built. */
+/** The mqadmin commands that are implemented. */
 export const adminCommands: readonly AdminCommand[] = [
   updateTopic,
   topicRoute,

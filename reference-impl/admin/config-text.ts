@@ -4,15 +4,15 @@ import { cell } from './columns.ts';
 import { type AdminContext, given } from './command.ts';
 
 /**
- * What the get…Config commands print of one process: its heading, then a row for each key. The real tool prints the keys
- * in the hash order of the Java that runs it; these come in the order of the answer.
+ * Formats one server's config for the get…Config commands. Keys are in response order, whereas Apache's mqadmin prints
+ * them in the hash order of its JVM.
  */
 export function configText(heading: string, config: ReadonlyMap<string, string>): string {
   const rows = [...config].map(([key, value]) => `${cell(key, -50)}=  ${value}\n`);
   return `============${heading}============\n${rows.join('')}`;
 }
 
-/** Sets -k to -v at every address, also behind one that refuses; throws the first refusal when all were asked. */
+/** Sets key -k to value -v on every server, continuing past refusals. Throws the first refusal at the end. */
 export async function updateConfigs(
   context: AdminContext,
   owner: ConfigOwner,
@@ -30,7 +30,7 @@ export async function updateConfigs(
   if (refused !== null) throw refused;
 }
 
-/** `[a, b]`, then what was set. */
+/** Formats the addresses as `[a, b]`, followed by the key and value that were set. */
 export function configUpdateText(context: AdminContext, addresses: readonly string[]): string {
   return `[${addresses.join(', ')}]\n${given(context, 'k')} : ${given(context, 'v')}\n`;
 }

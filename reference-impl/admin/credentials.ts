@@ -8,8 +8,8 @@ import { clientTls } from '../tls/client-tls.ts';
 import { readTlsSettings } from '../tls/settings.ts';
 
 /**
- * As whom mqadmin signs: `accessKey` and `secretKey` in `conf/tools.yml` of the home folder; null without the file or one of them.
- * Every release takes an unquoted number for its value. Throws CONFIG_FILE_UNREADABLE.
+ * Reads mqadmin's signing account from `conf/tools.yml` in the home folder. Returns null if the file or either key is
+ * missing. An unquoted number is parsed as a number in every release. Throws CONFIG_FILE_UNREADABLE.
  */
 export function toolAccount(home: string | undefined): Account | null {
   const file = path.join(home ?? '', 'conf', 'tools.yml');
@@ -19,7 +19,7 @@ export function toolAccount(home: string | undefined): Account | null {
   return isText(accessKey) && isText(secretKey) ? { accessKey, secretKey } : null;
 }
 
-/** Tools speak TLS only where they are told to, whatever the servers beside them do. Throws CONFIG_FILE_UNREADABLE and TLS_ILLEGAL. */
+/** mqadmin uses TLS only with `tls.enable=true`. Throws CONFIG_FILE_UNREADABLE and TLS_ILLEGAL. */
 export function toolTls(properties: JavaProperties, release: Release): ClientTls | null {
   return properties.get('tls.enable')?.toLowerCase() === 'true'
     ? clientTls(readTlsSettings(properties, release))

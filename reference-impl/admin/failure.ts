@@ -8,7 +8,7 @@ const faqUrl = {
   new: 'https://rocketmq.apache.org/docs/bestPractice/06FAQ',
 } as const;
 
-/** A failure that the tool itself finds, with the code that the real client gives it. */
+/** A failure detected by mqadmin itself, with the response code that Apache's client assigns to it. */
 export class ToolFailure extends Error {
   override name = 'ToolFailure';
   readonly responseCode: number;
@@ -19,12 +19,12 @@ export class ToolFailure extends Error {
   }
 }
 
-/** Options that contradict each other: the real tool says so before it asks anybody. */
+/** Invalid or conflicting options, which Apache's mqadmin reports before it sends any request. */
 export class IllegalArgument extends Error {
   override name = 'IllegalArgument';
 }
 
-/** The real client wraps these answers as its own failure, all others as the broker's. */
+/** Requests whose failure Apache's client reports as MQClientException rather than MQBrokerException. */
 const clientSideCodes: ReadonlySet<number> = new Set([
   RequestCode.GET_ROUTEINFO_BY_TOPIC,
   RequestCode.UPDATE_AND_CREATE_TOPIC,
@@ -43,7 +43,7 @@ const clientSideCodes: ReadonlySet<number> = new Set([
   RequestCode.UPDATE_GLOBAL_WHITE_ADDRS_CONFIG,
 ]);
 
-/** The broker's failures that say which broker. */
+/** Requests whose failure message includes the broker's address. */
 const namedBrokerCodes: ReadonlySet<number> = new Set([
   RequestCode.UPDATE_BROKER_CONFIG,
   RequestCode.GET_BROKER_CONFIG,
@@ -51,13 +51,13 @@ const namedBrokerCodes: ReadonlySet<number> = new Set([
   RequestCode.GET_BROKER_CLUSTER_ACL_CONFIG,
 ]);
 
-/** What the real tool prints when a command fails, without its stack frames: scripts look for `CODE:` and these names. */
+/** Formats a failure like Apache's mqadmin, without stack frames. Scripts match `CODE:` and the exception names. */
 export function failureText(javaClass: string, thrown: unknown, release: Release): string {
   if (thrown instanceof IllegalArgument) return `java.lang.IllegalArgumentException: ${thrown.message}`;
   return `org.apache.rocketmq.tools.command.SubCommandException: ${javaClass} command failed\nCaused by: ${causeText(thrown, release)}`;
 }
 
-/** The exception as the real tool names it. */
+/** Formats an error as the Java exception that Apache's mqadmin would print. */
 export function causeText(thrown: unknown, release: Release): string {
   if (thrown instanceof RefusedError) {
     const name = clientSideCodes.has(thrown.requestCode) ? 'MQClientException' : 'MQBrokerException';

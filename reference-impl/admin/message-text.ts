@@ -10,14 +10,14 @@ import type { AdminContext } from './command.ts';
 import { hashOrder } from '../base/java-order.ts';
 import { messageTracks } from './message-track.ts';
 
-/** UNIQ_KEY of a message, or its id by place when it has none: the id that tools show. */
+/** The id that mqadmin shows for a message: its UNIQ_KEY, or else its offset-based id. */
 export function shownMsgId(message: StoredMessage): string {
   return decodeProperties(message.properties).get(PropertyName.UNIQ_KEY) ?? placeId(message);
 }
 
 /**
- * Prints a message with every field, writes its body to a file, and tells what each consumer group did with it.
- * @param received properties that the real client adds to a pulled message
+ * Prints a message's fields and its consumption state per group, and writes its body to a file.
+ * @param received properties that Apache's client adds to a pulled message
  */
 export async function printMessage(
   context: AdminContext,
@@ -49,7 +49,7 @@ export async function printMessage(
   ];
   for (const [name, value] of lines) context.print(`${cell(name, -20)} ${value}\n`);
   const tracks = await messageTracks(context, message);
-  // Old runs the lines together.
+  // Release 4.9 prints no newline between the tracks.
   const end = context.release === 'new' ? '\n' : '';
   context.print(tracks.length === 0 ? '\n\nWARN: No Consumer' : `\n\n${tracks.map((track) => track + end).join('')}`);
 }

@@ -17,7 +17,7 @@ type TrackType =
   | 'CONSUME_BROADCASTING'
   | 'UNKNOWN';
 
-/** What one group did with a message (`MessageTrack.toString`). */
+/** Formats one group's consumption state for a message, like `MessageTrack.toString`. */
 function trackText(consumerGroup: string, trackType: TrackType, exceptionDesc: string | null): string {
   return `MessageTrack [consumerGroup=${consumerGroup}, trackType=${trackType}, exceptionDesc=${exceptionDesc}]`;
 }
@@ -65,7 +65,7 @@ async function typeOf(
   return tagsSet.length === 0 || tagsSet.includes('*') || tagsSet.includes(tags) ? 'CONSUMED' : 'CONSUMED_BUT_FILTERED';
 }
 
-/** The group's offset, in the broker that stored the message, lies behind it. */
+/** Whether the group's offset on the broker that stored the message is past the message. */
 async function isConsumed(context: AdminContext, message: StoredMessage, group: string): Promise<boolean> {
   const address = hostText(message.storeHost);
   if (!(await topicMasters(context, message.topic)).includes(address)) return false;

@@ -1,19 +1,19 @@
 import { SwitchlabError } from '../base/errors.ts';
 
-/** One option of a command, as commons-cli knows it. */
+/** A command-line option, modelled on commons-cli. */
 export interface OptionSpec {
   /** Equal to `long` for an option that has no short name. */
   readonly short: string;
   readonly long: string;
   readonly description: string;
-  /** False: a switch without a value. */
+  /** False for a flag that takes no value. */
   readonly hasValue: boolean;
   readonly required: boolean;
   /** Exactly one option of the group must be given. */
   readonly group?: string;
 }
 
-/** Values by short name; '' for a switch. */
+/** Option values by short name. A flag's value is ''. */
 export type OptionValues = ReadonlyMap<string, string>;
 
 export function option(short: string, long: string, description: string): OptionSpec {
@@ -33,7 +33,7 @@ export function switchOption(short: string, long: string, description: string): 
   return { short, long, description, hasValue: false, required: false };
 }
 
-/** What every command takes besides its own. */
+/** Options that every command accepts. */
 export const commonOptions: readonly OptionSpec[] = [
   switchOption('h', 'help', 'Print help'),
   option('n', 'namesrvAddr', "Name server address list, eg: '192.168.0.1:9876;192.168.0.2:9876'"),

@@ -7,7 +7,7 @@ import type { Release } from '../base/release.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { ExtFields, RemotingCommand, RemotingServer } from '../remoting/types.ts';
 
-/** One answer of a server as it was recorded. */
+/** A recorded request and its response. */
 interface RecordedAnswer {
   readonly address: string;
   readonly code: number;
@@ -17,12 +17,12 @@ interface RecordedAnswer {
     readonly code: number;
     readonly remark: string | null;
     readonly extFields: ExtFields | null;
-    /** Base64, null when there is none. */
+    /** Base64, or null for no body. */
     readonly body: string | null;
   };
 }
 
-/** One run of the real mqadmin: its arguments, what it printed, and the answers that servers gave at that moment. */
+/** A recorded run of Apache's mqadmin: its arguments, its output, and the servers' responses. */
 export interface RecordedCommand {
   readonly name: string;
   readonly args: readonly string[];
@@ -37,12 +37,12 @@ export function readRecorded(version: string): RecordedCommand[] {
   return JSON.parse(readFileSync(file, 'utf8')) as RecordedCommand[];
 }
 
-/** Servers that give the recorded answers, and the address book that leads to them. */
+/** Mock servers that replay recorded responses, and an address book that maps the recorded addresses to them. */
 export interface Replay extends AsyncDisposable {
   readonly addressBookFile: string;
 }
 
-/** One server per recorded address; a request that was not recorded is refused with 3. */
+/** Starts one server per recorded address. Unrecorded request codes get REQUEST_CODE_NOT_SUPPORTED. */
 export async function startReplay(release: Release, recorded: RecordedCommand): Promise<Replay> {
   const folder = mkdtempSync(join(tmpdir(), 'replay-'));
   const servers: RemotingServer[] = [];
@@ -80,7 +80,7 @@ function recordedAnswer(answers: readonly RecordedAnswer[], request: RemotingCom
   return { ...rest, body: body === null ? null : Buffer.from(body, 'base64') };
 }
 
-/** Same names and values; the times of the request (g: bornTimestamp of a send) and the id of a message aside. */
+/** Compares request fields, ignoring timestamps (`g` is a send's bornTimestamp) and message ids. */
 function sameFields(a: ExtFields, b: ExtFields): boolean {
   const names = new Set([...Object.keys(a), ...Object.keys(b)]);
   names.delete('invokeTime');

@@ -4,8 +4,8 @@ import { IllegalArgument } from './failure.ts';
 const pattern = /^(\d{4})-(\d{2})-(\d{2})#(\d{2}):(\d{2}):(\d{2}):(\d{3})$/;
 
 /**
- * `now`, ms since the epoch, or `yyyy-MM-dd#HH:mm:ss:SSS` in local time. For old, now is -1: the end of every queue.
- * Throws IllegalArgument for anything else, where the real tool ends in a NullPointerException.
+ * Parses `now`, ms since the epoch, or `yyyy-MM-dd#HH:mm:ss:SSS` in local time. In release 4.9, `now` is -1, meaning
+ * the end of each queue. Throws `IllegalArgument` where Apache's mqadmin throws a NullPointerException.
  */
 export function resetTimestamp(text: string, release: Release, nowMs: number): number {
   if (text === 'now') return release === 'new' ? nowMs : -1;

@@ -4,7 +4,7 @@ import { systemClock } from '../base/clock.ts';
 import { readRecorded, startReplay } from './replay.fixture.ts';
 import { runAdmin } from './run.ts';
 
-// What the real mqadmin printed, and the answers it was printed from: golden/client/mqadmin-*.json. Times are UTC there.
+// golden/client/mqadmin-*.json holds the output of Apache's mqadmin and the responses it got, recorded in UTC.
 process.env.TZ = 'UTC';
 
 for (const [version, release] of [
@@ -28,8 +28,8 @@ for (const [version, release] of [
 }
 
 /**
- * What does not hang on the machine (where a message body was written, the id of one that was sent), on the second
- * (figures of brokerStatus) or on a hash of the Java that ran the tool (the order of configuration keys and of queues).
+ * Removes output that varies with the machine (body path, message id), the time (brokerStatus figures) or the JVM's
+ * hash order (config keys and queues).
  */
 function stable(text: string, command: string): string {
   const lines = text.split('\n').filter((line) => !/(runtime|\wTps|timer\w+) +: /.test(line));
@@ -37,21 +37,21 @@ function stable(text: string, command: string): string {
   return lines.join('\n').replace(/(Message Body Path: |SEND_OK +).*/, '$1');
 }
 
-test('seconds that are no number end a command that would repeat itself', async () => {
+test('a non-numeric repeat interval is rejected', async () => {
   let text = '';
   const sink = { out: () => undefined, err: (part: string) => void (text += part) };
   await runAdmin(['getSyncStateSet', '-a', '127.0.0.1:1', '-b', 'broker-a', '-i', 'abc'], sink);
   assert.match(text, /-i abc: a number of seconds is wanted/);
 });
 
-test('an option that is not built is refused by name', async () => {
+test('an unimplemented option is rejected by name', async () => {
   let text = '';
   const sink = { out: () => undefined, err: (part: string) => void (text += part) };
   assert.equal(await runAdmin(['queryMsgById', '-t', 'T', '-i', '00', '-s', 'true'], sink), 1);
   assert.match(text, /mqadmin queryMsgById takes no -s here.*NOT_BUILT/);
 });
 
-test('what must be a number and is none is refused before anything is asked', async () => {
+test('a non-numeric value for a numeric option is rejected before any request is sent', async () => {
   for (const args of [
     ['electMaster', '-a', '127.0.0.1:1', '-b', 'broker-a', '-bn', 'broker-a', '-c', 'c'],
     ['resetOffsetByTime', '-n', '127.0.0.1:1', '-g', 'g', '-t', 't', '-s', 'now', '-b', '127.0.0.1:1', '-q', 'O'],
@@ -64,7 +64,7 @@ test('what must be a number and is none is refused before anything is asked', as
   }
 });
 
-test('a cluster that no NameServer knows is named as the mistake', async () => {
+test('an unknown cluster name is reported as such', async () => {
   for (const name of ['getSyncStateSet', 'getBrokerEpoch']) {
     const recorded = readRecorded('5.3.3').find(({ args }) => args[0] === name && args.includes('DefaultCluster'))!;
     await using replay = await startReplay('new', recorded);

@@ -13,7 +13,7 @@ import { toolAccount, toolTls } from './credentials.ts';
 import { commonOptions, type OptionSpec, type OptionValues, parseOptions } from './options.ts';
 import { usageText } from './usage.ts';
 
-/** Where a command writes. */
+/** A command's standard output and standard error. */
 export interface AdminOutput {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
@@ -29,9 +29,9 @@ interface Ours {
 }
 
 /**
- * Runs `mqadmin <args>` and resolves with its exit code: 1 when the options are wrong, else 0, also when the command
- * failed: callers of the real tool read the text, so this one does not make them rely on more.
- * @param args after the program name; `--release` and `--address-book` are ours and are taken out first
+ * Runs `mqadmin <args>` and returns the exit code: 1 for invalid options, otherwise 0. As with Apache's mqadmin, a
+ * failed command exits with 0, and callers must read the output.
+ * @param args the arguments after the program name. `--release` and `--address-book` are Switchlab's additions.
  */
 export async function runAdmin(
   args: readonly string[],
@@ -87,7 +87,7 @@ function parse(
   try {
     return parseOptions(specs, args);
   } catch (thrown) {
-    // Old prints the usage alone.
+    // Release 4.9 prints only the usage.
     if (release === 'new') output.err(`${errorText(thrown)}\n`);
     output.out(help);
     return null;

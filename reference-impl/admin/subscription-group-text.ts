@@ -2,7 +2,7 @@ import { SwitchlabError } from '../base/errors.ts';
 import type { Release } from '../base/release.ts';
 import type { GroupRetryPolicy, SubscriptionGroup } from '../client/subscription-group.ts';
 
-/** `SubscriptionGroupConfig.toString`. */
+/** Mimics `SubscriptionGroupConfig.toString`. */
 export function subscriptionGroupText(group: SubscriptionGroup, release: Release): string {
   const { added, ...shared } = group;
   const { consumeMessageOrderly, groupRetryPolicy, groupSysFlag, consumeTimeoutMinute } = added ?? {};
@@ -40,7 +40,7 @@ function retryPolicyText({ type, exponentialRetryPolicy, customizedRetryPolicy }
   return `GroupRetryPolicy{type=${type}, exponentialRetryPolicy=${exponentialText}, customizedRetryPolicy=${customizedText}}`;
 }
 
-/** The policy that -p gives as JSON; without one the broker's own delays. Throws COMMAND_LINE_INVALID. */
+/** Parses the JSON retry policy of -p. The default uses the broker's delay levels. Throws COMMAND_LINE_INVALID. */
 export function readRetryPolicy(text: string | null): GroupRetryPolicy {
   if (text === null) return { type: 'CUSTOMIZED' };
   const policy = readJson(text) as Partial<GroupRetryPolicy> | null;

@@ -7,7 +7,7 @@ import { serverTls } from '../tls/server-tls.ts';
 import { tlsSettings } from '../tls/tls.fixture.ts';
 import { runAdmin } from './run.ts';
 
-test('mqadmin speaks TLS with -Dtls.enable=true, as the tool of RocketMQ does', async (t) => {
+test("mqadmin uses TLS with -Dtls.enable=true, like Apache's mqadmin", async (t) => {
   const tls = serverTls(tlsSettings({ 'tls.server.mode': 'enforcing' }), silentLog);
   const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0, tls });
   server.handle(RequestCode.GET_NAMESRV_CONFIG, () => ({ code: 0, body: Buffer.from('listenPort=9876\n') }));

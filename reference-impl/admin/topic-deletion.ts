@@ -1,7 +1,7 @@
 import { clusterAddresses, clusterMasters } from './cluster.ts';
 import type { AdminContext } from './command.ts';
 
-/** Deletes a topic from the masters of one cluster, then from the NameServers, and tells. */
+/** Deletes a topic from a cluster's masters and then from the NameServers, printing each result. */
 export async function deleteTopicOfCluster(context: AdminContext, topic: string, clusterName: string): Promise<void> {
   const { operator, namesrvAddrs, print } = context;
   for (const master of await clusterMasters(context, clusterName)) await operator.deleteTopic(master, topic);
@@ -10,7 +10,7 @@ export async function deleteTopicOfCluster(context: AdminContext, topic: string,
   print(`delete topic [${topic}] from NameServer success.\n`);
 }
 
-/** Deletes a topic from every broker of one cluster, from the NameServers whatever the cluster, and its order; tells nothing. */
+/** Silently deletes a topic from all brokers of a cluster, and its routes and order config from the NameServers. */
 export async function eraseTopic(context: AdminContext, topic: string, clusterName: string): Promise<void> {
   const { operator, namesrvAddrs } = context;
   for (const broker of await clusterAddresses(context, clusterName)) await operator.deleteTopic(broker, topic);

@@ -4,14 +4,14 @@ const width = 110;
 const usageIndent = 7;
 const descriptionGap = 3;
 
-/** Help of one command in the layout of commons-cli's HelpFormatter, 110 columns wide. */
+/** Formats a command's help like commons-cli's HelpFormatter, 110 columns wide. */
 export function usageText(command: string, specs: readonly OptionSpec[]): string {
   const sorted = [...specs].sort((a, b) => (a.short.toLowerCase() < b.short.toLowerCase() ? -1 : 1));
   const usage = wrap(`usage: mqadmin ${command} ${usageItems(sorted).join(' ')}`, usageIndent);
   return [usage, ...optionLines(sorted)].join('\n');
 }
 
-/** A group stands where its first member does: `-b <arg> | -c <arg> `. */
+/** An option group is printed at the position of its first member: `-b <arg> | -c <arg> `. */
 function usageItems(specs: readonly OptionSpec[]): string[] {
   const items: string[] = [];
   const groupsSeen = new Set<string>();
@@ -41,7 +41,7 @@ function optionLines(specs: readonly OptionSpec[]): string[] {
   return specs.map(({ description }, i) => wrap(heads[i]!.padEnd(column) + description, column));
 }
 
-/** Breaks at the last blank within the width; later lines are indented. A word longer than a line is cut. */
+/** Wraps at spaces and indents continuation lines. A word longer than a line is split. */
 function wrap(text: string, indent: number): string {
   const lines: string[] = [];
   let rest = text;

@@ -5,7 +5,7 @@ const bases = [
 ] as const;
 const ordinalMax = 612;
 
-/** Name of a version ordinal as tools print it: `V5_3_3`, `V4_9_8_SNAPSHOT`, `HIGHER_VERSION`. Before 4.0.0: the number. */
+/** Returns the name of a version ordinal, such as `V5_3_3` or `V4_9_8_SNAPSHOT`. Before 4.0.0, it is `V<ordinal>`. */
 export function versionText(ordinal: number): string {
   if (ordinal >= ordinalMax) return 'HIGHER_VERSION';
   for (const { major, base } of bases) {

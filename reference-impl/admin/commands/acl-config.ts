@@ -1,4 +1,4 @@
-// Accounts of brokers with aclEnable. Release 5.3.3 has none of these commands any more.
+// Commands for ACL 1.0 accounts (`aclEnable`). Release 5.3.3 removed them.
 import { javaHashCode } from '../../base/bytes.ts';
 import { clusterAddresses, clusterMasters } from '../cluster.ts';
 import { cell, timeText } from '../columns.ts';
@@ -10,13 +10,13 @@ const places = (broker: string, cluster: string): OptionSpec[] => [
   { ...option('c', 'clusterName', cluster), group: 'where' },
 ];
 
-/** The broker of -b, or those of the cluster of -c. */
+/** The broker given by -b, or the brokers of the cluster given by -c. */
 async function addressesOf(context: AdminContext, ofCluster: typeof clusterAddresses): Promise<readonly string[]> {
   const address = optional(context, 'b');
   return address === null ? await ofCluster(context, given(context, 'c')) : [address];
 }
 
-/** updateAclConfig: 50 to one broker, or to every broker of a cluster (106), slaves too. */
+/** Sends request 50 to one broker, or to all brokers of a cluster, including slaves. */
 export const updateAclConfig: AdminCommand = {
   name: 'updateAclConfig',
   description: 'Update acl config yaml file in broker.',
@@ -50,13 +50,13 @@ export const updateAclConfig: AdminCommand = {
       await operator.putAccount(address, account);
       print(`create or update plain access config to ${address} success.\n`);
     }
-    // Java prints an object without a text of its own like this.
+    // Mimics Java's default `Object.toString`.
     const hash = (javaHashCode(accessKey) >>> 0).toString(16);
     print(`org.apache.rocketmq.common.PlainAccessConfig@${hash}`);
   },
 };
 
-/** deleteAclConfig: 51 to the same brokers. */
+/** Sends request 51 to one broker, or to all brokers of a cluster. */
 export const deleteAclConfig: AdminCommand = {
   name: 'deleteAclConfig',
   description: 'Delete Acl Config Account in broker.',
@@ -77,7 +77,7 @@ export const deleteAclConfig: AdminCommand = {
   },
 };
 
-/** updateGlobalWhiteAddr: 53 to the same brokers. */
+/** Sends request 53 to one broker, or to all brokers of a cluster. */
 export const updateGlobalWhiteAddr: AdminCommand = {
   name: 'updateGlobalWhiteAddr',
   description: 'Update global white address for acl Config File in broker.',
@@ -100,7 +100,7 @@ export const updateGlobalWhiteAddr: AdminCommand = {
 const versionRow = (...cells: readonly string[]) =>
   `${cells.map((text, i) => cell(text, [-16, -22, -22, -20, -22, -22][i]!)).join('  ')}\n`;
 
-/** clusterAclConfigVersion: 52 to one broker, or to every master of a cluster. */
+/** Sends request 52 to one broker, or to all masters of a cluster. */
 export const clusterAclConfigVersion: AdminCommand = {
   name: 'clusterAclConfigVersion',
   description: 'List all of acl config version information in cluster.',
@@ -142,7 +142,7 @@ const accountFields = [
   'groupPerms',
 ];
 
-/** getAclConfig: 54 to one broker, or to every master of a cluster. It shows the secrets. */
+/** Sends request 54 to one broker, or to all masters of a cluster. The output includes secrets. */
 export const getAclConfig: AdminCommand = {
   name: 'getAclConfig',
   description: 'List all of acl config information in cluster.',
@@ -162,7 +162,7 @@ export const getAclConfig: AdminCommand = {
   },
 };
 
-/** A list as Java prints it, everything else as it is. */
+/** Formats a value, printing arrays like Java lists. */
 function listText(value: unknown): string {
   return Array.isArray(value) ? `[${value.join(', ')}]` : String(value);
 }

@@ -3,7 +3,7 @@ import { cell } from '../columns.ts';
 import { type AdminCommand, type AdminContext, optional } from '../command.ts';
 import { option, type OptionSpec } from '../options.ts';
 
-/** brokerStatus: 28 to one broker, or to every broker of a cluster. */
+/** Sends request 28 to one broker, or to all brokers of a cluster. */
 export const brokerStatus: AdminCommand = {
   name: 'brokerStatus',
   description: 'Fetch broker runtime status data.',

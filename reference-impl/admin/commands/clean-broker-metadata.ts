@@ -2,7 +2,7 @@ import { type AdminCommand, given, optional } from '../command.ts';
 import { IllegalArgument } from '../failure.ts';
 import { option, requiredOption, switchOption } from '../options.ts';
 
-/** cleanBrokerMetadata: 1005 at -a, then 1011 at the leader. The list of ids goes as it is: the real tool does not read it. */
+/** Finds the leader (request 1005) and sends it request 1011. Like Apache's mqadmin, does not validate the ids. */
 export const cleanBrokerMetadata: AdminCommand = {
   name: 'cleanBrokerMetadata',
   description: 'Clean metadata of broker on controller.',

@@ -6,7 +6,7 @@ import { option, switchOption } from '../options.ts';
 
 type RuntimeInfo = Readonly<Record<string, string>>;
 
-/** clusterList: 106, then 28 to every broker. A broker that does not answer keeps its row, with nothing in it. */
+/** Lists the brokers (request 106) and their runtime info (28). An unreachable broker gets an empty row. */
 export const clusterList: AdminCommand = {
   name: 'clusterList',
   description: 'List cluster infos.',
@@ -119,13 +119,13 @@ function inText(info: RuntimeInfo): string {
   return `${tps(info.putTps)}(${waits(info, 'send')})`;
 }
 
-/** Queue size and head wait of one thread pool: `0,0ms`. Old has no ack pool, new writes N for one it is not told of. */
+/** Formats a thread pool's queue size and head wait time, as in `0,0ms`. Release 4.9 has no ack pool. */
 function waits(info: RuntimeInfo, pool: string): string {
   const size = info[`${pool}ThreadPoolQueueSize`] ?? '';
   return `${size},${info[`${pool}ThreadPoolQueueHeadWaitTimeMills`] ?? ''}ms`;
 }
 
-/** The first of the three figures "10s 1m 10m". */
+/** Formats the 10-second rate, the first of the three in "10s 1m 10m". */
 function tps(figures: string | undefined): string {
   return number(figures?.split(' ')[0]).toFixed(2).padStart(9);
 }

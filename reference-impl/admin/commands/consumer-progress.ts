@@ -9,7 +9,7 @@ import { option } from '../options.ts';
 
 const retryPrefix = '%RETRY%';
 
-/** consumerProgress: of one group 105 and 208; of all groups 206, and per group 105, 208 and 203. */
+/** Uses requests 105 and 208 for one group. Without -g, lists the groups (206) and adds request 203 for each. */
 export const consumerProgress: AdminCommand = {
   name: 'consumerProgress',
   description: "Query consumer's progress, speed.",
@@ -59,7 +59,7 @@ async function printGroups(context: AdminContext): Promise<void> {
     const connection = await orNull(connectionOf(context, topic, group));
     const diffTotal = (stats?.queues ?? []).reduce((sum, row) => sum + row.brokerOffset - row.consumerOffset, 0);
     const online = connection?.connectionSet ?? [];
-    // The oldest member's version, as the real tool shows it.
+    // Like Apache's mqadmin, show the lowest version among the group's clients.
     const version = online.length === 0 ? 'OFFLINE' : versionText(Math.min(...online.map((client) => client.version)));
     const tps = Math.trunc(stats?.consumeTps ?? 0);
     print(listRow(group, online.length, version, typeText(connection), modelText(connection), tps, diffTotal));
@@ -90,7 +90,7 @@ async function connectionOf(
   return address === undefined ? null : context.operator.consumerConnection(address, group);
 }
 
-/** A group that a server will not tell about, mostly because nobody is online, keeps its row. */
+/** Turns a refusal into null, so that a group without online consumers still gets a row. */
 async function orNull<T>(asked: Promise<T>): Promise<T | null> {
   try {
     return await asked;
@@ -105,7 +105,7 @@ function typeText(connection: ConsumerConnection | null): string {
   return connection.consumeType === 'CONSUME_ACTIVELY' ? 'PULL' : 'PUSH';
 }
 
-/** A pull consumer has no model worth showing. */
+/** The message model is blank for pull consumers. */
 function modelText(connection: ConsumerConnection | null): string {
   return connection === null || connection.consumeType === 'CONSUME_ACTIVELY' ? '' : connection.messageModel;
 }

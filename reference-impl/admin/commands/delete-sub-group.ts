@@ -3,7 +3,7 @@ import { type AdminCommand, given, optional } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
 import { deleteTopicOfCluster, eraseTopic } from '../topic-deletion.ts';
 
-/** deleteSubGroup: 207 to one broker, or to every master of a cluster (106) together with the group's own topics. */
+/** Sends request 207 to one broker, or to all masters of a cluster, where it also deletes the retry and DLQ topics. */
 export const deleteSubGroup: AdminCommand = {
   name: 'deleteSubGroup',
   description: 'Delete subscription group from broker.',
@@ -30,7 +30,7 @@ export const deleteSubGroup: AdminCommand = {
       await operator.deleteSubscriptionGroup(master, group, withOffsets);
       print(`delete subscription group [${group}] from broker [${master}] in cluster [${clusterName}] success.\n`);
     }
-    // The group is gone already: what stays of its topics is no failure of this command.
+    // The group is already deleted, so a failure to delete its topics is only a warning.
     const remove = release === 'new' ? eraseTopic : deleteTopicOfCluster;
     try {
       for (const prefix of ['%RETRY%', '%DLQ%']) await remove(context, prefix + group, clusterName);

@@ -2,7 +2,7 @@ import { type AdminCommand, given } from '../command.ts';
 import { requiredOption } from '../options.ts';
 import { deleteTopicOfCluster } from '../topic-deletion.ts';
 
-/** deleteTopic: 106, 215 to every master of the cluster, 216 to every NameServer of -n. */
+/** Sends request 215 to all masters of the cluster, then 216 to every NameServer. */
 export const deleteTopic: AdminCommand = {
   name: 'deleteTopic',
   description: 'Delete topic from broker and NameServer.',

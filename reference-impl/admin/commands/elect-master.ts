@@ -1,7 +1,7 @@
 import { type AdminCommand, given, integer } from '../command.ts';
 import { requiredOption } from '../options.ts';
 
-/** electMaster: 1005 at -a, then 1002 at the leader with designateElect. */
+/** Finds the controller leader (request 1005) and sends it request 1002 with `designateElect`. */
 export const electMaster: AdminCommand = {
   name: 'electMaster',
   description: 'Re-elect the specified broker as master.',
@@ -22,7 +22,7 @@ export const electMaster: AdminCommand = {
       brokerName,
       brokerId: integer(context, 'b'),
     });
-    // 5.3.3 has a line for every broker of the set in its text, and prints none.
+    // The source of 5.3.3 has a line for each broker of the group, but never prints it.
     context.print(`\n#ClusterName\t${clusterName}`);
     context.print(`\n#BrokerName\t${brokerName}`);
     context.print(`\n#BrokerMasterAddr\t${elected.masterAddress}`);

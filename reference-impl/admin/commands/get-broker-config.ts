@@ -4,7 +4,7 @@ import { type AdminCommand, type AdminContext, optional } from '../command.ts';
 import { configText } from '../config-text.ts';
 import { option } from '../options.ts';
 
-/** getBrokerConfig: 26 to one broker, or to every broker of a cluster (106), each master before its slaves. */
+/** Sends request 26 to one broker, or to all brokers of a cluster, each master before its slaves. */
 export const getBrokerConfig: AdminCommand = {
   name: 'getBrokerConfig',
   description: 'Get broker config by cluster or special broker.',
@@ -25,7 +25,7 @@ async function printConfig({ operator, print }: AdminContext, address: string, h
   print(`${configText(heading, await operator.config('broker', address))}\n`);
 }
 
-/** NO_MASTER: a set that has none at the moment. */
+/** Prints NO_MASTER for a slave whose group currently has no master. */
 function headingOf({ brokerName, brokerId, address }: ClusterBroker, brokers: readonly ClusterBroker[]): string {
   if (brokerId === 0) return `Master: ${address}`;
   const master = brokers.find((broker) => broker.brokerName === brokerName && broker.brokerId === 0);

@@ -4,7 +4,7 @@ import { type AdminCommand, type AdminContext, given, optional } from '../comman
 import { hashOrder } from '../../base/java-order.ts';
 import { option } from '../options.ts';
 
-/** getBrokerEpoch: 106, then 1007 to every broker of the set or cluster. */
+/** Sends request 1007 to every broker of a group or cluster. */
 export const getBrokerEpoch: AdminCommand = {
   name: 'getBrokerEpoch',
   description: 'Fetch broker epoch entries.',
@@ -32,7 +32,7 @@ async function setAddresses(context: AdminContext, brokerName: string): Promise<
   return hashOrder(brokers.filter((broker) => broker.brokerName === brokerName).map(({ address }) => address));
 }
 
-/** The entry that still grows ends, for the reader, at the end of the log. */
+/** The current epoch has no end yet, so it is shown as ending at the log's max offset. */
 function epochText(address: string, { clusterName, brokerName, brokerId, epochList, maxOffset }: BrokerEpochs): string {
   const head = `\n#clusterName\t${clusterName}\n#brokerName\t${brokerName}\n#brokerAddr\t${address}\n#brokerId\t${brokerId}`;
   const entries = epochList.map(({ epoch, startOffset, endOffset }, i) => {

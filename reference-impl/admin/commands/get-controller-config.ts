@@ -3,7 +3,7 @@ import { type AdminCommand, given } from '../command.ts';
 import { configText } from '../config-text.ts';
 import { requiredOption } from '../options.ts';
 
-/** getControllerConfig: 1010 to every controller of -a. */
+/** Sends request 1010 to every controller given by -a. */
 export const getControllerConfig: AdminCommand = {
   name: 'getControllerConfig',
   description: 'Get controller config.',

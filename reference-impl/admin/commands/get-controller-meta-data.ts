@@ -1,7 +1,7 @@
 import { type AdminCommand, given } from '../command.ts';
 import { requiredOption } from '../options.ts';
 
-/** getControllerMetaData: 1005. */
+/** Sends request 1005 to the first controller given by -a. */
 export const getControllerMetaData: AdminCommand = {
   name: 'getControllerMetaData',
   description: "Get controller cluster's metadata.",

@@ -3,7 +3,7 @@ import { clusterSets } from '../cluster.ts';
 import { type AdminCommand, given, optional } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
 
-/** getSyncStateSet: 1005 at -a, then 1006 at the leader; with -c the broker names come from 106. */
+/** Finds the controller leader (request 1005) and sends it request 1006 for one group or all groups of a cluster. */
 export const getSyncStateSet: AdminCommand = {
   name: 'getSyncStateSet',
   description: 'Fetch syncStateSet for target brokers.',
@@ -39,7 +39,7 @@ function setText(brokerName: string, info: ReplicasInfo): string {
   ].join('');
 }
 
-/** `ReplicaIdentity.toString`. */
+/** Mimics `ReplicaIdentity.toString`. */
 function replicaText({ brokerName, brokerId, brokerAddress, alive }: ReplicaIdentity): string {
   return `ReplicaIdentity{brokerName='${brokerName}', brokerId=${brokerId}, brokerAddress='${brokerAddress}', alive=${alive}}`;
 }

@@ -4,7 +4,7 @@ import { cell, timeText } from '../columns.ts';
 import { type AdminCommand, optional } from '../command.ts';
 import { option } from '../options.ts';
 
-/** haStatus: 907 to one broker, or to every master of a cluster. */
+/** Sends request 907 to one broker, or to all masters of a cluster. */
 export const haStatus: AdminCommand = {
   name: 'haStatus',
   description: 'Fetch ha runtime status data.',

@@ -2,7 +2,7 @@ import { type AdminCommand, given } from '../command.ts';
 import { printMessage } from '../message-text.ts';
 import { option, requiredOption } from '../options.ts';
 
-/** queryMsgById: 33 to the broker inside the id, then who consumed it. Its options for re-sending are not built. */
+/** Sends request 33 to the broker whose address is encoded in the id. The resend options are not implemented. */
 export const queryMsgById: AdminCommand = {
   name: 'queryMsgById',
   description: 'Query Message by Id.',

@@ -9,7 +9,7 @@ import { topicMasters } from '../masters.ts';
 import { shownMsgId } from '../message-text.ts';
 import { option, requiredOption } from '../options.ts';
 
-/** queryMsgByKey: 105, then 12 to every master; what only shares the key's hash is left out. */
+/** Sends request 12 to all masters of the topic, and filters out hash collisions. */
 export const queryMsgByKey: AdminCommand = {
   name: 'queryMsgByKey',
   description: 'Query Message by Key.',
@@ -56,7 +56,7 @@ async function query(context: AdminContext, address: string, topic: string, key:
     });
     return messages.filter((message) => keysOf(message).includes(key));
   } catch (thrown) {
-    // A master without a match says so with a code of its own; another one may have some.
+    // QUERY_NOT_FOUND is not a failure: another master may have matches.
     if (refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND) return [];
     throw thrown;
   }

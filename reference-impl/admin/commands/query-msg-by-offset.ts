@@ -5,7 +5,7 @@ import { type AdminCommand, given, integer } from '../command.ts';
 import { printMessage } from '../message-text.ts';
 import { option, requiredOption } from '../options.ts';
 
-/** queryMsgByOffset: 105, then one pull of one message from the master. Prints nothing when there is none. */
+/** Pulls one message from the master. Prints nothing if there is none at the offset. */
 export const queryMsgByOffset: AdminCommand = {
   name: 'queryMsgByOffset',
   description: 'Query Message by offset.',

@@ -6,8 +6,9 @@ import { topicMasters } from '../masters.ts';
 import { resetTimestamp } from '../reset-timestamp.ts';
 
 /**
- * resetOffsetByTime: 105, then 222 to every master. With -b and -q one queue: 29 without -o, then 15 and 222. An old broker
- * whose group is not online refuses with 206, and so does this command: the real tool then moves the offsets itself.
+ * Sends request 222 to all masters of the topic. With -b and -q, resets one queue: 29 (unless -o is given), 15, 222. A
+ * 4.9 broker refuses with CONSUMER_NOT_ONLINE if the group is offline. This command then fails, whereas Apache's
+ * mqadmin sets the offsets itself.
  */
 export const resetOffsetByTime: AdminCommand = {
   name: 'resetOffsetByTime',
@@ -52,7 +53,7 @@ async function resetQueue(context: AdminContext, broker: string, queueId: number
   const isGiven = optional(context, 'o') !== null;
   const offset = isGiven ? integer(context, 'o') : await operator.searchOffset(broker, topic, queueId, timestamp);
   print(`reset consumer offset to ${offset}\n`);
-  // The first place is never set: the real tool takes 0 for "nothing found".
+  // Like Apache's mqadmin, treat offset 0 as "not found" and reset nothing.
   if (offset <= 0) return;
   await operator.commitOffset(broker, { topic, consumerGroup: group, queueId, offset });
   await operator.resetOffset(broker, { topic, group, timestamp: 0, isForce: false, queueId, offset });

@@ -8,7 +8,10 @@ import { type AdminCommand, type AdminContext, given, integer, optional } from '
 import { ToolFailure } from '../failure.ts';
 import { option, requiredOption } from '../options.ts';
 
-/** sendMessage: 105, then 310 to the queue of -b and -i, or to any. One attempt: the real tool makes three without -i. */
+/**
+ * Sends request 310 to the queue given by -b and -i, or to a random one. Makes one attempt, whereas Apache's mqadmin
+ * makes three without -i.
+ */
 export const sendMessage: AdminCommand = {
   name: 'sendMessage',
   description: 'Send a message.',
@@ -39,7 +42,7 @@ export const sendMessage: AdminCommand = {
       keys: optional(context, 'k') ?? undefined,
       tags: optional(context, 'c') ?? undefined,
     };
-    // The group of the real tool is the time of the call as well.
+    // Like Apache's mqadmin, use the current time as the producer group.
     const { outcome, msgId } = await operator.send(address, String(nowMs), queue, message);
     if (outcome.kind === 'refused' || outcome.kind === 'unknown') {
       throw new ToolFailure(outcome.code ?? ResponseCode.SYSTEM_ERROR, outcome.remark ?? '');
@@ -49,7 +52,7 @@ export const sendMessage: AdminCommand = {
   },
 };
 
-/** Of the topic, or of the one whose brokers make topics by themselves. */
+/** Returns the topic's route, or else that of TBW102, whose brokers create topics automatically. */
 async function routeFor({ operator }: AdminContext, topic: string): Promise<TopicRouteData> {
   try {
     return await operator.topicRoute(topic);

@@ -4,7 +4,7 @@ import { cell } from '../columns.ts';
 import type { AdminCommand, AdminContext } from '../command.ts';
 import { switchOption } from '../options.ts';
 
-/** topicList: 206; with -c also 106, and per topic 105 and 300. */
+/** Sends request 206. With -c, also looks up each topic's cluster (106, 105) and consumer groups (300). */
 export const topicList: AdminCommand = {
   name: 'topicList',
   description: 'Fetch all topic list from name server.',
@@ -47,7 +47,7 @@ async function whereAndWho(
       groups: address === undefined ? [] : await operator.consumerGroupsOf(address, topic),
     };
   } catch (thrown) {
-    // A topic without a route keeps its row, as in the real tool.
+    // As in Apache's mqadmin, a topic without a route still gets a row.
     if (thrown instanceof RefusedError) return { cluster: '', groups: [] };
     throw thrown;
   }

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { AdminContext } from '../command.ts';
 import { topicRoute } from './topic-route.ts';
 
-test('-l lists the sets by name, in whatever order they come', async () => {
+test('topicRoute -l sorts broker groups by name', async () => {
   const names = ['broker-b', 'broker-a'];
   const route = {
     brokerDatas: names.map((brokerName) => ({ brokerName, cluster: 'c', brokerAddrs: new Map([[0, 'a:1']]) })),

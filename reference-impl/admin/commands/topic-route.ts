@@ -4,7 +4,7 @@ import { cell } from '../columns.ts';
 import { type AdminCommand, given } from '../command.ts';
 import { requiredOption, switchOption } from '../options.ts';
 
-/** topicRoute: 105, as fastjson prints it in its pretty form, or as a list. */
+/** Sends request 105, and prints the route like fastjson's pretty printer, or with -l as a table. */
 export const topicRoute: AdminCommand = {
   name: 'topicRoute',
   description: 'Examine topic route info.',
@@ -23,7 +23,7 @@ export const topicRoute: AdminCommand = {
 function prettyText(route: TopicRouteData, release: Release): string {
   const brokers = route.brokerDatas.map((data) => {
     const addresses = [...data.brokerAddrs].map(([id, address]) => `${id}:${JSON.stringify(address)}`).join(',');
-    // The pretty printer of fastjson breaks the line only behind a map with bare keys.
+    // For a map with unquoted keys, fastjson's pretty printer breaks the line only before the closing brace.
     const fields = [
       `"brokerAddrs":{${addresses}\n\t\t\t}`,
       `"brokerName":${JSON.stringify(data.brokerName)}`,

@@ -4,7 +4,7 @@ import { type AdminCommand, given } from '../command.ts';
 import { topicMasters } from '../masters.ts';
 import { option, requiredOption } from '../options.ts';
 
-/** topicStatus: 105, then 202 to every master. */
+/** Sends request 202 to all masters of the topic. */
 export const topicStatus: AdminCommand = {
   name: 'topicStatus',
   description: 'Examine topic Status info.',

@@ -2,7 +2,7 @@ import { clusterAddresses, clusterMasters } from '../cluster.ts';
 import { type AdminCommand, given, optional } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
 
-/** updateBrokerConfig: 25 to one broker, or to every master of a cluster (106), with -a to its slaves too. */
+/** Sends request 25 to one broker, or to all masters of a cluster. With -a, includes the slaves. */
 export const updateBrokerConfig: AdminCommand = {
   name: 'updateBrokerConfig',
   description: "Update broker's config.",

@@ -3,7 +3,7 @@ import { type AdminCommand, given } from '../command.ts';
 import { configUpdateText, updateConfigs } from '../config-text.ts';
 import { requiredOption } from '../options.ts';
 
-/** updateControllerConfig: 1009 to every controller of -a. */
+/** Sends request 1009 to every controller given by -a. */
 export const updateControllerConfig: AdminCommand = {
   name: 'updateControllerConfig',
   description: 'Update controller config.',

@@ -9,7 +9,7 @@ const retryPolicyHelp = `the json string of retry policy ( exp: ${[
   '{"type":"CUSTOMIZED","customizedRetryPolicy":{"next":[1000,5000,10000]}}',
 ].join(' ')} )`;
 
-/** updateSubGroup: 200 to one broker, or to every master of a cluster (106). */
+/** Sends request 200 to one broker, or to all masters of a cluster. */
 export const updateSubGroup: AdminCommand = {
   name: 'updateSubGroup',
   description: 'Update or create subscription group.',
@@ -51,7 +51,7 @@ const newOptions: readonly OptionSpec[] = [
   longOption('attributes', 'attribute(+a=b,+c=d,-e)'),
 ];
 
-/** Unlike a group that a broker makes by itself, it neither starts from the first offset nor broadcasts unless told to. */
+/** `consumeFromMinEnable` and `consumeBroadcastEnable` default to false here, unlike for an auto-created group. */
 function groupOf(context: AdminContext): SubscriptionGroup {
   const flag = (short: string, fallback: boolean) => (optional(context, short) ?? String(fallback)) === 'true';
   const number = (short: string, fallback: number) => integer(context, short, fallback);

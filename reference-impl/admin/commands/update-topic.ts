@@ -5,7 +5,9 @@ import { clusterBrokers, clusterMasters } from '../cluster.ts';
 import { type AdminCommand, type AdminContext, given, integer, optional } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
 
-/** updateTopic: 17 to one broker, or to every master of a cluster (106), and with -o true 100 to every NameServer. */
+/**
+ * Sends request 17 to one broker, or to all masters of a cluster. With `-o true`, also sends 100 to every NameServer.
+ */
 export const updateTopic: AdminCommand = {
   name: 'updateTopic',
   description: 'Update or create topic.',
@@ -39,7 +41,7 @@ export const updateTopic: AdminCommand = {
   },
 };
 
-/** Tells every NameServer how many queues of the topic each broker of the cluster has. */
+/** Stores an ordered topic's queue count per broker in every NameServer's KV config. */
 async function setOrder(context: AdminContext, { topicName, writeQueueNums, order }: TopicConfig): Promise<void> {
   const { operator, namesrvAddrs, print } = context;
   const names = new Set((await clusterBrokers(context, given(context, 'c'))).map(({ brokerName }) => brokerName));
@@ -62,7 +64,7 @@ function topicOf(context: AdminContext): TopicConfig {
   };
 }
 
-/** `TopicConfig.toString`. */
+/** Mimics `TopicConfig.toString`. */
 function configText(topic: TopicConfig, release: Release): string {
   const perm = `${topic.perm & 4 ? 'R' : '-'}${topic.perm & 2 ? 'W' : '-'}${topic.perm & 1 ? 'X' : '-'}`;
   const attributes = release === 'new' ? `, attributes={${(topic.attributes ?? '').split(',').join(', ')}}` : '';

@@ -4,7 +4,7 @@ import { requiredOption } from '../options.ts';
 
 const options = () => [requiredOption('b', 'brokerName', 'broker name')];
 
-/** wipeWritePerm: 205 to every NameServer of -n. */
+/** Sends request 205 to every NameServer. */
 export const wipeWritePerm: AdminCommand = {
   name: 'wipeWritePerm',
   description: 'Wipe write perm of broker in all name server you defined in the -n param.',
@@ -14,7 +14,7 @@ export const wipeWritePerm: AdminCommand = {
   run: (context) => everyNamesrv(context, 'wipe', (address, name) => context.operator.wipeWritePerm(address, name)),
 };
 
-/** addWritePerm: 327 to every NameServer of -n. */
+/** Sends request 327 to every NameServer. */
 export const addWritePerm: AdminCommand = {
   name: 'addWritePerm',
   description: 'Add write perm of broker in all name server you defined in the -n param.',
@@ -24,7 +24,7 @@ export const addWritePerm: AdminCommand = {
   run: (context) => everyNamesrv(context, 'add', (address, name) => context.operator.addWritePerm(address, name)),
 };
 
-/** A NameServer that fails does not keep the next from being told. */
+/** Applies `change` on every NameServer, continuing past failures. */
 async function everyNamesrv(
   context: AdminContext,
   verb: 'wipe' | 'add',

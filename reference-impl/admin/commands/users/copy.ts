@@ -2,7 +2,7 @@ import { type AdminCommand, given, optional } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
 import { listed } from './where.ts';
 
-/** copyUser: 3004 or 3005 to one broker, 3001 or 3002 to another, which came later. */
+/** Reads users from one broker (request 3004 or 3005), and creates or updates them on another (3001 or 3002). */
 export const copyUser: AdminCommand = {
   name: 'copyUser',
   description: 'Copy user to cluster.',
@@ -29,7 +29,10 @@ export const copyUser: AdminCommand = {
   },
 };
 
-/** copyAcl: 3009 or 3010 to one broker, 3006 or 3007 to another. The users must be there. */
+/**
+ * Reads ACLs from one broker (request 3009 or 3010) and writes them to another (3006 or 3007), where the users must
+ * exist.
+ */
 export const copyAcl: AdminCommand = {
   name: 'copyAcl',
   description: 'Copy acl to cluster.',

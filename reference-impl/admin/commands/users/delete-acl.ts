@@ -2,7 +2,7 @@ import { type AdminCommand, given, optional } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
 import { changeEverywhere, whereOptions } from './where.ts';
 
-/** deleteAcl: 3008 to one broker, or to every broker of a cluster (106). Without a resource all rules of the subject go. */
+/** Sends request 3008 to one broker, or to all brokers of a cluster. Without -r, deletes the subject's whole ACL. */
 export const deleteAcl: AdminCommand = {
   name: 'deleteAcl',
   description: 'Delete acl from cluster.',

@@ -2,7 +2,7 @@ import { type AdminCommand, given } from '../../command.ts';
 import { requiredOption } from '../../options.ts';
 import { changeEverywhere, whereOptions } from './where.ts';
 
-/** deleteUser: 3003 to one broker, or to every broker of a cluster (106). The rules of the user go too. */
+/** Sends request 3003 to one broker, or to all brokers of a cluster. The user's ACL is deleted too. */
 export const deleteUser: AdminCommand = {
   name: 'deleteUser',
   description: 'Delete user from cluster.',

@@ -3,7 +3,7 @@ import { type AdminCommand, type AdminContext, given, optional } from '../../com
 import { option, requiredOption } from '../../options.ts';
 import { changeEverywhere, listed, whereOptions } from './where.ts';
 
-/** createAcl: 3006 to one broker, or to every broker of a cluster (106). */
+/** Sends request 3006 to one broker, or to all brokers of a cluster. */
 export const createAcl: AdminCommand = {
   name: 'createAcl',
   description: 'Create acl to cluster.',
@@ -16,7 +16,7 @@ export const createAcl: AdminCommand = {
   },
 };
 
-/** updateAcl: 3007, likewise. */
+/** Sends request 3007 to one broker, or to all brokers of a cluster. */
 export const updateAcl: AdminCommand = {
   name: 'updateAcl',
   description: 'Update acl to cluster.',

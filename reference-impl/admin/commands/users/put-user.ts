@@ -3,7 +3,7 @@ import { type AdminCommand, type AdminContext, given, optional } from '../../com
 import { option, requiredOption } from '../../options.ts';
 import { changeEverywhere, whereOptions } from './where.ts';
 
-/** createUser: 3001 to one broker, or to every broker of a cluster (106). */
+/** Sends request 3001 to one broker, or to all brokers of a cluster. */
 export const createUser: AdminCommand = {
   name: 'createUser',
   description: 'Create user to cluster.',
@@ -21,7 +21,7 @@ export const createUser: AdminCommand = {
   },
 };
 
-/** updateUser: 3002, likewise. One thing is changed at a time. */
+/** Sends request 3002 to one broker, or to all brokers of a cluster. Changes one field per call. */
 export const updateUser: AdminCommand = {
   name: 'updateUser',
   description: 'Update user to cluster.',

@@ -3,7 +3,7 @@ import { option } from '../../options.ts';
 import { aclsText } from './tables.ts';
 import { askedBrokers, whereOptions } from './where.ts';
 
-/** getAcl: 3009 to one broker, or to the masters of a cluster (106). */
+/** Sends request 3009 to one broker, or to all masters of a cluster. */
 export const getAcl: AdminCommand = {
   name: 'getAcl',
   description: 'Get acl from cluster.',
@@ -21,7 +21,7 @@ export const getAcl: AdminCommand = {
   },
 };
 
-/** listAcl: 3010 to one broker, or to the masters of a cluster (106). */
+/** Sends request 3010 to one broker, or to all masters of a cluster. */
 export const listAcl: AdminCommand = {
   name: 'listAcl',
   description: 'List acl from cluster.',

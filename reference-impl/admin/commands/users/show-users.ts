@@ -3,7 +3,7 @@ import { option } from '../../options.ts';
 import { usersText } from './tables.ts';
 import { askedBrokers, whereOptions } from './where.ts';
 
-/** getUser: 3004 to one broker, or to the masters of a cluster (106) until one knows the user. */
+/** Sends request 3004 to one broker, or to a cluster's masters until one has the user. */
 export const getUser: AdminCommand = {
   name: 'getUser',
   description: 'Get user from cluster.',
@@ -21,7 +21,7 @@ export const getUser: AdminCommand = {
   },
 };
 
-/** listUser: 3005 to one broker, or to the masters of a cluster (106) until one has users. */
+/** Sends request 3005 to one broker, or to a cluster's masters until one has users. */
 export const listUser: AdminCommand = {
   name: 'listUser',
   description: 'List user from cluster.',

@@ -3,7 +3,7 @@ import { cell } from '../../columns.ts';
 
 type Value = string | readonly string[] | null | undefined;
 
-/** A row whose cells stand apart by two blanks. Java prints what is missing as `null`. */
+/** Formats a row with two spaces between cells. Missing values print as `null`, as in Java. */
 function row(widths: readonly number[], values: readonly Value[]): string {
   return `${values.map((value, i) => cell(text(value ?? null), -widths[i]!)).join('  ')}\n`;
 }

@@ -2,7 +2,7 @@ import { clusterAddresses, clusterMasters } from '../../cluster.ts';
 import { type AdminContext, given, optional } from '../../command.ts';
 import { option, type OptionSpec } from '../../options.ts';
 
-/** `-c` or `-b`: which of the two must be said. */
+/** The options `-c` and `-b`, of which exactly one is required. */
 export function whereOptions(cluster: string, broker: string): OptionSpec[] {
   return [
     { ...option('c', 'clusterName', cluster), group: 'where' },
@@ -10,7 +10,7 @@ export function whereOptions(cluster: string, broker: string): OptionSpec[] {
   ];
 }
 
-/** Users and rules are not replicated: a change goes to slaves too, which may be masters tomorrow. */
+/** Users and ACLs are not replicated, so a change also goes to the slaves, which may become masters. */
 export async function changeEverywhere(
   context: AdminContext,
   what: string,
@@ -24,7 +24,7 @@ export async function changeEverywhere(
   }
 }
 
-/** The broker that is named, or the masters of the cluster. */
+/** The broker given by -b, or the masters of the cluster given by -c. */
 export async function askedBrokers(context: AdminContext): Promise<string[]> {
   const broker = optional(context, 'b');
   if (broker !== null) return [broker];
@@ -33,7 +33,7 @@ export async function askedBrokers(context: AdminContext): Promise<string[]> {
   return masters;
 }
 
-/** The texts of a list such as `Pub,Sub`. */
+/** Splits a comma-separated list such as `Pub,Sub`. */
 export function listed(text: string): string[] {
   return text
     .split(',')
