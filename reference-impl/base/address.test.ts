@@ -2,28 +2,28 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addressBook, directDial, isReadableAddress, listedAddresses, splitAddresses } from './address.ts';
 
-test('servers keep blanks as a part of an address, and drop only what is empty at the end', () => {
+test('servers keep spaces in an address list, and drop only trailing empty items', () => {
   assert.deepEqual(listedAddresses('a:1; b:2 ;c:3;;'), ['a:1', ' b:2 ', 'c:3']);
   assert.deepEqual(listedAddresses(';a:1'), ['', 'a:1']);
   assert.deepEqual(listedAddresses(''), []);
   assert.deepEqual(splitAddresses(' a:1; b:2 ;;'), ['a:1', 'b:2']);
 });
 
-test('Java reads any host, and a port without blanks', () => {
+test('as in Java, an address may have any host, but its port must be plain digits', () => {
   for (const address of ['a:1', ' a:1', ':9876', 'a b:65535', '::1:9876'])
     assert.ok(isReadableAddress(address), address);
   for (const address of ['', 'a', 'a:', 'a:1 ', 'a: 1', 'a:x', 'a:65536', 'a:-1'])
     assert.ok(!isReadableAddress(address), address);
 });
 
-test('nobody dials an address with a blank, also where the lab leads it elsewhere', () => {
+test('an address with a space or separator is never dialled, even with an address book', () => {
   assert.deepEqual(directDial.dial('127.0.0.1:9876'), { host: '127.0.0.1', port: 9876 });
   const book = addressBook({ 'ns:9876': '127.0.0.1:1' });
   for (const address of [' ns:9876', 'ns:9876 ', 'a:1;b:2'])
     assert.throws(() => book.dial(address), { code: 'ADDRESS_ILLEGAL' });
 });
 
-test('an address of IPv6 is dialled without the brackets that it is written with', () => {
+test('an IPv6 address is dialled without its brackets', () => {
   assert.deepEqual(directDial.dial('[0:0:0:0:0:0:0:1]:10911'), { host: '0:0:0:0:0:0:0:1', port: 10911 });
   assert.deepEqual(directDial.dial('::1:10911'), { host: '::1', port: 10911 });
 });

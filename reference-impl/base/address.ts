@@ -18,12 +18,12 @@ export function parseAddress(address: string): Endpoint {
   return { host, port };
 }
 
-/** The host of an address such as `[::1]:9876`, as the system takes it. */
+/** Strips the brackets from an IPv6 host such as `[::1]`. */
 export function withoutBrackets(host: string): string {
   return host.replace(/^\[(.+)\]$/, '$1');
 }
 
-/** Splits a `a:p;b:p` list of an option of our own tools; blanks and empty items are dropped. */
+/** Splits a `host:port;host:port` list from a tool's option, trimming spaces and dropping empty items. */
 export function splitAddresses(list: string): string[] {
   return list
     .split(';')
@@ -31,32 +31,32 @@ export function splitAddresses(list: string): string[] {
     .filter((item) => item !== '');
 }
 
-/** Splits a `a:p;b:p` list as RocketMQ's servers do: a blank stays in its address, which then leads nowhere. */
+/** Splits a `host:port;host:port` list like Apache's servers, which keep spaces and so cannot reach such an address. */
 export function listedAddresses(list: string): string[] {
   const trimmed = list.replace(/;+$/, '');
   return trimmed === '' ? [] : trimmed.split(';');
 }
 
-/** What Java takes for an address when it only reads it: the host may be any text. */
+/** Whether Java would parse this as an address. The host may be any text. */
 export function isReadableAddress(address: string): boolean {
   const port = address.slice(address.lastIndexOf(':') + 1);
   return address.includes(':') && /^\+?\d+$/.test(port) && Number(port) <= 65535;
 }
 
 /**
- * Dial override of a process: it advertises and is told logical addresses, and dials what the book names instead.
- * This is how the lab puts each directed link through a proxy of its own.
+ * Maps the logical addresses that servers advertise to the addresses that this process dials. The lab uses it to route
+ * each directed link through its own proxy.
  */
 export interface AddressBook {
-  /** Where to connect to reach the logical `address`. */
+  /** Returns the endpoint to connect to for a logical address. */
   dial(address: string): Endpoint;
 }
 
-/** @param entries logical `host:port` to dialled `host:port` */
+/** @param entries maps logical `host:port` to dialled `host:port` */
 export function addressBook(entries: Readonly<Record<string, string>>): AddressBook {
   return {
     dial(address) {
-      // No host is called so: whoever looks it up asks name servers in vain.
+      // No such host can exist, so fail without a DNS lookup.
       if (/[\s;,]/.test(address)) throw new SwitchlabError('ADDRESS_ILLEGAL', `Nobody can dial "${address}".`);
       const { host, port } = parseAddress(entries[address] ?? address);
       return { host: withoutBrackets(host), port };
@@ -64,10 +64,10 @@ export function addressBook(entries: Readonly<Record<string, string>>): AddressB
   };
 }
 
-/** Dials every address as it is. */
+/** An address book without overrides. */
 export const directDial: AddressBook = addressBook({});
 
-/** Reads a JSON object from logical to dialled address; throws ADDRESS_BOOK_ILLEGAL naming the file. */
+/** Reads a JSON object that maps logical to dialled addresses. Throws ADDRESS_BOOK_ILLEGAL. */
 export function readAddressBook(file: string): AddressBook {
   try {
     const entries: unknown = JSON.parse(readFileSync(file, 'utf8'));

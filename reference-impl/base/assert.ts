@@ -1,4 +1,4 @@
-/** A broken invariant of our own code: a bug, never a consequence of what a peer or a user sent. */
+/** A broken internal invariant. Always a bug, never the result of bad input. */
 export class AssertionFailure extends Error {
   override name = 'AssertionFailure';
 }

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { javaCrc32, javaHashCode, readInt64, viewOf, writeInt64 } from './bytes.ts';
 
-test('i64 agrees with BigInt for every safe integer', () => {
+test('readInt64 and writeInt64 agree with BigInt for every safe integer', () => {
   const view = new DataView(new ArrayBuffer(8));
   fc.assert(
     fc.property(fc.maxSafeInteger(), (value) => {
@@ -14,7 +14,7 @@ test('i64 agrees with BigInt for every safe integer', () => {
   );
 });
 
-test('hash and checksum are those of Java', () => {
+test("javaHashCode and javaCrc32 match Java's results", () => {
   assert.equal(javaHashCode('TagA'), 2598919);
   assert.equal(javaHashCode(''), 0);
   assert.equal(javaCrc32(Buffer.from('123456789')), 0xcbf43926 & 0x7fffffff);

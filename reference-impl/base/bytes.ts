@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 
 const two32 = 4294967296;
 
-/** Big-endian i64 at `offset` as a number. Precise to 2^53; -1 and Long.MIN_VALUE style values come out exactly too. */
+/** Reads a big-endian i64 as a number. Exact up to 2^53, and for sentinels such as Long.MIN_VALUE. */
 export function readInt64(view: DataView, offset: number): number {
   return view.getInt32(offset) * two32 + view.getUint32(offset + 4);
 }
@@ -24,8 +24,8 @@ export function javaCrc32(bytes: Uint8Array): number {
 }
 
 /**
- * `java.lang.String.hashCode`: i32 over UTF-16 units.
- * @param start hash of a text before this one: the result is that of both together
+ * Computes `java.lang.String.hashCode`: an i32 over UTF-16 code units.
+ * @param start the hash of a prefix, to get the hash of the concatenation
  */
 export function javaHashCode(text: string, start = 0): number {
   let hash = start;

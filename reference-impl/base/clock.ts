@@ -1,9 +1,9 @@
-/** A running timer: `cancel` is idempotent. */
+/** A running timer. `cancel` is idempotent. */
 export interface Timer {
   cancel(): void;
 }
 
-/** Time as a value, so that tests can hold it. All durations and instants are milliseconds. */
+/** An injectable clock, so that tests can control time. All durations and instants are in milliseconds. */
 export interface Clock {
   /** Wall time, ms since the epoch. */
   nowMs(): number;
@@ -13,7 +13,7 @@ export interface Clock {
   every(periodMs: number, callback: () => void, firstMs?: number): Timer;
 }
 
-/** As `clock.every`, with a period that is a setting: a changed one counts from the next run on. */
+/** Like `clock.every`, but rereads the period after each run, so that a changed setting takes effect. */
 export function everySetting(clock: Clock, periodMs: () => number, callback: () => void, firstMs = periodMs()): Timer {
   const run = () => {
     next = clock.after(periodMs(), run);
@@ -23,10 +23,10 @@ export function everySetting(clock: Clock, periodMs: () => number, callback: () 
   return { cancel: () => next.cancel() };
 }
 
-/** What Node can wait, ms: 24.8 days. It takes anything longer for one millisecond. */
+/** Node's longest timer delay (24.8 days). It treats longer delays as 1 ms. */
 const delayMaxMs = 2147483647;
 
-/** Timers with a period up to this share one interval: each wake-up of the process costs more than what they do. */
+/** Timers with equal periods up to this share one interval, because a wake-up costs more than their work. */
 const sharedPeriodMaxMs = 250;
 const sharedIntervals = new Map<number, { readonly interval: NodeJS.Timeout; readonly callbacks: Set<() => void> }>();
 
@@ -76,7 +76,7 @@ export const systemClock: Clock = {
   },
 };
 
-/** The same for how long something lasts: nobody can set it. Its instants are near those of `systemClock` while nobody sets that one. */
+/** A monotonic clock for measuring durations. Stays close to `systemClock` unless the system time is changed. */
 export const steadyClock: Clock = {
   ...systemClock,
   nowMs: () => Math.floor(performance.timeOrigin + performance.now()),

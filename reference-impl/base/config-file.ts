@@ -5,17 +5,16 @@ import type { Log } from './log.ts';
 import { parseFastjson } from './fastjson.ts';
 
 /**
- * One file below `<root>/config`. Writing keeps what was there as `<file>.bak`; a file that is missing, empty or
- * unreadable is read from its `.bak`. Only what is durable becomes the `.bak`: a power failure leaves one of them whole.
+ * A JSON file under `<root>/config`. Saving keeps the previous version as `<file>.bak`, which is loaded if the file is
+ * missing, empty or unreadable. Only a durable version becomes the backup, so one survives a power failure.
  */
 export class ConfigFile {
   readonly path: string;
   readonly #log: Log;
   readonly #disk: Disk;
   #written = '';
-  /** The file itself could be read, or was written since. */
   #isWhole = true;
-  /** Counts what was read or written. */
+  /** Incremented on each write, to track which version is durable. */
   #version = 0;
   #durableVersion = -1;
   #syncing = false;
@@ -26,12 +25,12 @@ export class ConfigFile {
     this.#disk = disk;
   }
 
-  /** False after its `.bak` had to stand in for it, until it is written again. */
+  /** False from the time `load` falls back to the `.bak` until the next successful `save`. */
   get isWhole(): boolean {
     return this.#isWhole;
   }
 
-  /** The parsed content, null when neither file has any. Throws STORE_CORRUPT when none of them can be read. */
+  /** Returns the parsed content, or null if both files are missing or empty. Throws STORE_CORRUPT if neither parses. */
   load(): Record<string, unknown> | null {
     const failures: unknown[] = [];
     for (const path of [this.path, `${this.path}.bak`]) {
@@ -51,17 +50,17 @@ export class ConfigFile {
   }
 
   /**
-   * Writes `text`, unless it is what this process wrote last. A failure is logged: what the table holds in memory counts,
-   * and the next change tries again.
-   * @returns whether the file holds it
+   * Writes `text` unless it is unchanged. A failure is only logged: the in-memory table is authoritative, and the next
+   * change retries.
+   * @returns whether the file now contains `text`
    */
   save(text: string): boolean {
     if (text === this.#written) return true;
     try {
-      // A file that was damaged must not take the place of the copy that stood in for it.
+      // A corrupt or not yet durable file must not replace a good backup.
       const backsUp = this.#isWhole && this.#durableVersion === this.#version;
       const isFirst = this.#isFirst();
-      // Nothing stands in for the first one yet: it is durable before anybody counts on it.
+      // The first version has no backup, so write it durably.
       if (isFirst) replaceDurably(this.#disk, this.path, text);
       else this.#replace(text, backsUp);
       this.#written = text;
@@ -80,14 +79,14 @@ export class ConfigFile {
     return !this.#disk.exists(this.path) && !this.#disk.exists(`${this.path}.bak`);
   }
 
-  /** As RocketMQ does it: a process that dies here leaves the old file or the new one, never half of one. */
+  /** Writes and renames, like Apache RocketMQ, so that a process crash leaves the old or the new file intact. */
   #replace(text: string, backsUp: boolean): void {
     this.#disk.writeText(`${this.path}.tmp`, text);
     if (backsUp && this.#disk.exists(this.path)) this.#disk.link(this.path, `${this.path}.bak`);
     this.#disk.rename(`${this.path}.tmp`, this.path);
   }
 
-  /** One at a time: a file that changes often must not keep the log from the disk. */
+  /** Runs one sync at a time, so that a frequently changing file does not starve the commit log of disk time. */
   #sync(): void {
     if (this.#syncing) return;
     this.#syncing = true;
@@ -97,7 +96,7 @@ export class ConfigFile {
       file = this.#disk.open(this.path, 'r');
     } catch {
       this.#syncing = false;
-      return; // Somebody removed it: there is nothing to keep.
+      return; // The file was removed, so there is nothing to sync.
     }
     file.datasync((error) => {
       file.close();

@@ -1,6 +1,6 @@
 /**
- * Deliberate defects, for the lab alone: each one breaks a documented promise so that a test can prove that the features
- * notice. A process takes at most one, from `--lab-defect`; none is ever active otherwise.
+ * Deliberate defects, each of which breaks a documented guarantee to prove that the features detect it. A process
+ * enables at most one, and only through `--lab-defect`.
  */
 export const labDefects = {
   OLD_BROKER_SWITCHES: 'An old slave makes itself master when its master is gone.',

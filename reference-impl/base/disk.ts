@@ -21,48 +21,48 @@ import {
 } from 'node:fs';
 import { type FolderLock, lockFolder } from './folder-lock.ts';
 
-/** An open file. Positions and lengths are bytes; every method throws what the system throws. */
+/** An open file. Positions and lengths are in bytes. All methods throw on I/O errors. */
 export interface DiskFile {
-  /** Reads at most `length` bytes into `bytes` at `from`; returns how many, 0 at the end of the file. */
+  /** Reads up to `length` bytes into `bytes` at `from`. Returns the count, which is 0 at the end of the file. */
   read(bytes: Uint8Array, from: number, length: number, position: number): number;
-  /** Hands `length` bytes of `bytes` at `from` to the kernel; returns how many it took. */
+  /** Writes up to `length` bytes from `bytes` at `from`, without syncing. Returns the count written. */
   write(bytes: Uint8Array, from: number, length: number, position: number): number;
-  /** New bytes are zeros and take no space. */
+  /** Truncates or extends the file. Added bytes are sparse zeros. */
   resize(size: number): void;
   /** Makes the content durable, off the event loop. */
   datasync(done: (error: Error | null) => void): void;
   /** Makes the content durable before it returns. */
   sync(): void;
-  /** A `datasync` that is under way goes on. */
+  /** Closes the file. A `datasync` in progress still completes. */
   close(): void;
 }
 
-/** The files of a process as a value, so that tests can hold them. Every method throws what the system throws. */
+/** An injectable file system, so that tests can replace it. All methods throw on I/O errors. */
 export interface Disk {
   open(path: string, mode: 'r' | 'r+' | 'w' | 'w+'): DiskFile;
   exists(path: string): boolean;
   size(path: string): number;
   /** When a file was last written, ms since the epoch. */
   modifiedMs(path: string): number;
-  /** How full the file system of a path is, in percent, rounded up: what this user may take counts as free. */
+  /** Usage of the path's file system in percent, rounded up. Only space available to this user counts as free. */
   usedPercent(path: string): number;
-  /** Size of the file system of a path, bytes. */
+  /** Size of the path's file system, in bytes. */
   totalBytes(path: string): number;
-  /** Entries of a directory in no order; none where there is no directory. */
+  /** Lists a directory in no particular order. A missing directory is empty. */
   list(directory: string): readonly { readonly name: string; readonly isDirectory: boolean }[];
   readText(path: string): string;
   writeText(path: string, text: string | Uint8Array): void;
-  /** Makes an empty file that only those can read who may read `like`; its owner alone, if there is no such file. */
+  /** Creates an empty file with the permissions of `like`, or mode 0600 if `like` does not exist. */
   createSecret(path: string, like: string): void;
-  /** Gives a file a second name; `to` is replaced. A copy, where the file system has no links. */
+  /** Creates a hard link, replacing `to`. Copies the file if the file system has no hard links. */
   link(from: string, to: string): void;
-  /** With its parents; nothing when it is there. */
+  /** Creates a directory and its parents, like `mkdir -p`. */
   makeDirectory(path: string): void;
-  /** In one step; `to` is replaced. */
+  /** Renames atomically, replacing `to`. */
   rename(from: string, to: string): void;
-  /** A file or a whole directory; nothing when it is missing. */
+  /** Removes a file or directory tree, like `rm -rf`. */
   remove(path: string): void;
-  /** Makes the names in a directory durable. */
+  /** Makes a directory's entries durable. */
   syncDirectory(path: string): void;
   /** Throws STORE_LOCKED. */
   lock(folder: string): Promise<FolderLock>;
@@ -70,7 +70,7 @@ export interface Disk {
 
 class SystemFile implements DiskFile {
   readonly #fd: number;
-  /** Calls of `datasync` that are under way: they use the number of the file, which another one gets once it is closed. */
+  /** Number of `datasync` calls in progress. Closing waits for them, since the descriptor could be reused. */
   #syncing = 0;
   #closed = false;
 
@@ -146,7 +146,7 @@ export const systemDisk: Disk = {
     try {
       linkSync(from, to);
     } catch {
-      copyFileSync(from, to); // Some file systems have no links.
+      copyFileSync(from, to); // Some file systems have no hard links.
     }
   },
   makeDirectory: (path) => void mkdirSync(path, { recursive: true }),

@@ -7,7 +7,7 @@ import { replaceDurably } from './durable-file.ts';
 import { HeldDisk } from './held-disk.fixture.ts';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 
-test('a replaced file is made durable, moved into place, and then its name is made durable', (t) => {
+test('replaceDurably syncs the new file, renames it, and then syncs the directory', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'durable-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'file');
@@ -19,7 +19,7 @@ test('a replaced file is made durable, moved into place, and then its name is ma
   assert.deepEqual(done, [...once, ...once]);
 });
 
-test('a replaced file in a new folder is there after a loss of power, and the former one beside it', async () => {
+test('a replaced file and its backup in a new folder survive a power failure', async () => {
   const path = '/home/conf/file';
   await throughPowerFailures(
     ({ disk }) => {

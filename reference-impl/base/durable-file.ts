@@ -3,10 +3,10 @@ import type { Disk } from './disk.ts';
 import { writeFully } from './file-io.ts';
 
 /**
- * Replaces the content of `path` in one step and makes it durable, its name and its folder included: whenever the power fails, the former
- * content is there or this one, and this one once the call has returned.
- * @param backsUp keeps the former content as `<path>.bak`
- * @param isSecret nobody can read it who could not read the former one; its folder must be there
+ * Atomically and durably replaces the content of `path`. After a power failure the file has the old or the new content,
+ * and always the new content once this call has returned.
+ * @param backsUp keep the old content as `<path>.bak`
+ * @param isSecret keep the old file's permissions (0600 for a new file). The folder must already exist.
  */
 export function replaceDurably(
   disk: Disk,
@@ -29,7 +29,7 @@ export function replaceDurably(
   disk.syncDirectory(dirname(path));
 }
 
-/** Makes a folder with its parents. The name of each new one is durable: without it, all that is below would be lost. */
+/** Creates a folder and its parents, syncing each new directory entry so that it survives a power failure. */
 export function makeFolder(disk: Disk, path: string): void {
   if (disk.exists(path)) return;
   const parent = dirname(path);

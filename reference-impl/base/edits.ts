@@ -1,4 +1,4 @@
-/** Levenshtein's distance: 1 for each insertion and deletion, `price` for each replacement. */
+/** Levenshtein distance: an insertion or deletion costs 1, and a substitution costs `price`. */
 export function edits<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (one: T, other: T) => number): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 0; i < a.length; i++) {
@@ -11,7 +11,7 @@ export function edits<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (one: T, other
   return row[b.length]!;
 }
 
-/** The same between two texts: how many letters somebody mistyped. */
+/** The Levenshtein distance between two strings. */
 export function mistypedLetters(a: string, b: string): number {
   return edits(a, b, (one, other) => (one === other ? 0 : 1));
 }

@@ -9,7 +9,7 @@ test('docs/errors.md lists exactly the registered errors, with the same remedies
   assert.deepEqual(rows, Object.entries(errorHints));
 });
 
-test('an error describes what, where and what to do in one line', () => {
+test('describe() gives the message, the remedy and the code in one line', () => {
   const error = new SwitchlabError('PORT_IN_USE', '127.0.0.1:9876 is taken.');
   assert.equal(
     error.describe(),
@@ -17,13 +17,13 @@ test('an error describes what, where and what to do in one line', () => {
   );
 });
 
-test('a text without a stop gets one before its remedy', () => {
+test('describe() adds a missing full stop before the remedy', () => {
   const error = new SwitchlabError('ROCKETMQ_HOME_MISSING', 'Please set the ROCKETMQ_HOME variable');
   assert.match(error.describe(), /^Please set the ROCKETMQ_HOME variable\. Set /);
 });
 
-test('a host with two addresses, neither of which answers, says why', () => {
-  // Node fails so for localhost, which is 127.0.0.1 and ::1.
+test('errorText lists the causes of an AggregateError that has no message', () => {
+  // Node throws this for localhost, which resolves to both 127.0.0.1 and ::1.
   const refused = ['::1', '127.0.0.1'].map((host) => new Error(`connect ECONNREFUSED ${host}:9876`));
   assert.equal(
     errorText(new AggregateError(refused)),

@@ -1,6 +1,5 @@
 /**
- * The one registry of errors that people read: what was wrong, where, and what to do about it.
- * `docs/errors.md` lists the same codes; `errors.test.ts` proves it.
+ * The registry of user-facing error codes, each with its remedy. `errors.test.ts` checks that `docs/errors.md` matches.
  */
 export const errorHints = {
   CONFIG_FILE_MISSING: 'Check the path after -c.',
@@ -54,10 +53,10 @@ export const errorHints = {
 
 export type ErrorCode = keyof typeof errorHints;
 
-/** Values from the text of an error that callers need. */
+/** Structured values from an error's message, so that callers need not parse it. */
 type ErrorFields = Readonly<Record<string, string | number>>;
 
-/** An operational failure that a user reads: `code` from the registry, `text` with place and values, `hint` with the remedy. */
+/** A user-facing operational error: a registered `code`, a message with the details, and a `hint` with the remedy. */
 export class SwitchlabError extends Error {
   override name = 'SwitchlabError';
   readonly code: ErrorCode;
@@ -78,15 +77,15 @@ export class SwitchlabError extends Error {
     return errorHints[this.code];
   }
 
-  /** One line for people: text, remedy and code. */
+  /** Formats the message, remedy and code as one line. */
   describe(): string {
-    // Texts of Node and of RocketMQ end without a stop.
+    // Messages from Node and RocketMQ lack a final full stop.
     const text = /[.!?]$/.test(this.message) ? this.message : `${this.message}.`;
     return `${text} ${this.hint} [${this.code}]`;
   }
 }
 
-/** The text of anything thrown, for a log line or a remark. */
+/** The message of any thrown value, for a log line or a response remark. */
 export function errorText(thrown: unknown): string {
   if (thrown instanceof AggregateError && thrown.message === '') return thrown.errors.map(errorText).join(', ');
   return thrown instanceof Error ? thrown.message : String(thrown);

@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { enableFailpoints, failpoint, failpointAsync } from './failpoints.ts';
 
-test('a failpoint obeys the order in its folder, and says that it was reached', async (t) => {
+test('a failpoint follows the order file in its folder, and records that it was reached', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'failpoints-'));
   t.after(() => {
     enableFailpoints(null);

@@ -1,4 +1,4 @@
-// Named points at which the lab can hold, delay or fail this process. The lab's orders are files: see
+// Named points at which the lab can pause, delay or fail this process. The lab controls them through files: see
 // tools/lab/faults/failpoint-orders.ts.
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -13,19 +13,19 @@ export function enableFailpoints(folder: string | null): void {
   ordersFolder = folder;
 }
 
-/** Does nothing unless the lab enabled failpoints. A hold or a delay stops the whole process, which has one thread. */
+/** Does nothing unless failpoints are enabled. A hold or delay blocks the whole process. */
 export function failpoint(name: string): void {
   if (ordersFolder === null) return;
   for (const ms of waits(path.join(ordersFolder, name))) standStill(ms);
 }
 
-/** A hold or a delay stops only the caller. It waits in real time, like the lab that gave the order. */
+/** Like `failpoint`, but a hold or delay blocks only the caller. Waits in real time, not on the injected clock. */
 export async function failpointAsync(name: string): Promise<void> {
   if (ordersFolder === null) return;
   for (const ms of waits(path.join(ordersFolder, name))) await delay(ms);
 }
 
-/** Obeys the order of a point: throws, or yields each time to wait, in ms. */
+/** Executes a failpoint's order: throws for `fail`, and otherwise yields each time to wait, in ms. */
 function* waits(point: string): Generator<number> {
   const has = (order: string) => existsSync(path.join(point, order));
   const order = ['hold', 'delay', 'fail'].find(has);

@@ -1,5 +1,5 @@
-// What fastjson writes beyond JSON: keys of integer maps without quotes, objects as keys, "\u000B" in upper case, doubles
-// always with a fraction. Source: JSON.toJSONString of fastjson 1.2.69 (4.9.7) and 1.2.83 (5.3.3).
+// fastjson's extensions to JSON: unquoted integer keys, objects as keys, upper-case escapes such as "\u000B", and
+// doubles that always have a fraction. Source: JSON.toJSONString of fastjson 1.2.69 (4.9.7) and 1.2.83 (5.3.3).
 import { assert } from './assert.ts';
 import { javaDoubleText } from './java-double.ts';
 
@@ -12,7 +12,7 @@ export class JavaDouble {
   }
 }
 
-/** The text of a value, where it is known already. */
+/** Already serialized JSON, which is written verbatim. */
 export class WrittenJson {
   readonly text: string;
 
@@ -22,10 +22,9 @@ export class WrittenJson {
 }
 
 /**
- * Writes `value` as fastjson does; members keep the order given (Java beans are alphabetical).
- * A plain object is a bean or a map of text. A `Map` writes numeric keys bare and object keys as objects.
- * Members that are null or undefined are left out, items of a list are written `null`.
- * Numbers must be integers or have a fraction of their own: say `JavaDouble` where Java has a double.
+ * Serializes `value` like fastjson. Members keep their order, so list those of a Java bean alphabetically. A `Map`
+ * writes numeric keys unquoted and object keys as objects. Null and undefined members are omitted, but list items are
+ * written as `null`. Wrap a number in `JavaDouble` where Java has a double.
  */
 export function writeFastjson(value: unknown): string {
   if (value === null || value === undefined) return 'null';
@@ -44,7 +43,7 @@ export function writeFastjson(value: unknown): string {
   return `{${text}}`;
 }
 
-/** A map from number to value out of a record, so that its keys are written bare. Keys keep the record's order. */
+/** Converts a record to a `Map` with numeric keys, so that they are written unquoted. Keeps the key order. */
 export function intKeyMap<V>(record: Readonly<Record<number, V>>): Map<number, V> {
   return new Map(Object.entries(record).map(([key, value]) => [Number(key), value]));
 }
@@ -61,7 +60,7 @@ const shortEscapes: Readonly<Record<string, string>> = {
   '\r': '\\r',
 };
 
-/** Text in double quotes. Escapes control characters up to U+009F, U+2028 and U+2029; the rest stays as it is. */
+/** Quotes a string, escaping only quotes, backslashes, control characters up to U+009F, U+2028 and U+2029. */
 export function quoteFastjson(text: string): string {
   return special.test(text) ? `"${text.replace(everySpecial, escape)}"` : `"${text}"`;
 }

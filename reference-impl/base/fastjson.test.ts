@@ -43,12 +43,12 @@ test('reads single quotes, unquoted names, doubled and trailing commas', () => {
   });
 });
 
-test('a $ref fails loudly, text that contains one does not', () => {
+test('a $ref key is rejected, but a "$ref" string value is accepted', () => {
   assert.throws(() => parseFastjson('{"a":{"$ref":"$.b"}}'), { code: 'BODY_MALFORMED', message: /\$ref/ });
   assert.deepEqual(parseFastjson('{"a":"$ref"}'), { a: '$ref' });
 });
 
-test('what is no JSON is refused with its place', () => {
+test('malformed JSON is rejected with its position', () => {
   for (const text of ['', '{', '{"a"}', '[1 2]', '{"a":1 "b":2}', '"x', '{"a":b}', '1 2', '"\\u12"', '{}}']) {
     assert.throws(() => parseFastjson(text), { code: 'BODY_MALFORMED', message: /character \d+/ }, text);
   }
@@ -67,7 +67,7 @@ test('the tolerant reader agrees with JSON.parse on JSON', () => {
 
 const escaped = fc.string({ unit: fc.integer({ min: 0, max: 0x2fff }).map((unit) => String.fromCharCode(unit)) });
 
-test('whatever is written is read again', () => {
+test('written strings round-trip through JSON.parse', () => {
   fc.assert(
     fc.property(fc.dictionary(fc.string(), escaped, { noNullPrototype: true }), (map) => {
       assert.deepEqual(JSON.parse(writeFastjson(map)), map);
@@ -76,7 +76,7 @@ test('whatever is written is read again', () => {
 });
 
 test('writes what fastjson 1.2.83 writes', () => {
-  // Each text was printed by JSON.toJSONString of that release.
+  // The expected texts are the output of JSON.toJSONString in that release.
   const map = new Map<unknown, unknown>([
     [1, 'a'],
     [2, null],

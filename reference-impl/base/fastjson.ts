@@ -1,20 +1,19 @@
 import { SwitchlabError } from './errors.ts';
 
 /**
- * Parses a body as fastjson writes it: JSON, and beyond it bare integer keys, objects as map keys, single quotes,
- * unquoted names and trailing commas.
- * - An object key becomes a property named by its JSON text, see `objectKeyEntries`.
- * - An integer beyond 2^53 becomes a bigint; every other number is a number.
- * - A `$ref` key (fastjson's "the same object again") throws: nothing that RocketMQ answers contains one.
- * Throws BODY_MALFORMED with the place.
+ * Parses fastjson text: JSON plus unquoted keys, objects as map keys, single quotes and trailing commas.
+ * - An object used as a key becomes a property named by its JSON text; see `objectKeyEntries`.
+ * - An integer beyond 2^53 becomes a bigint.
+ * - A `$ref` key (fastjson's back reference) is rejected. No RocketMQ response contains one.
+ * Throws BODY_MALFORMED with the position.
  */
 export function parseFastjson(text: string): unknown {
-  // JSON.parse would round a long and keep a $ref, without saying so.
+  // JSON.parse is faster, but would silently round a long or keep a $ref.
   if (!longNumber.test(text) && !text.includes('$ref')) {
     try {
       return JSON.parse(text);
     } catch {
-      // Not strict JSON: the tolerant reader decides, and names the place when it is not fastjson either.
+      // Not strict JSON. Fall back to the tolerant reader, which also reports the position of an error.
     }
   }
   return readTolerant(text);
@@ -26,8 +25,8 @@ export function objectKeyEntries<V>(map: Readonly<Record<string, V>>): [key: unk
 }
 
 /**
- * Reads fastjson text without trying JSON.parse first; same errors as `parseFastjson`.
- * @param toNumber what the digits of a number become
+ * Like `parseFastjson`, but without the JSON.parse fast path.
+ * @param toNumber converts the text of a number
  */
 export function readTolerant(text: string, toNumber: (digits: string) => unknown = numberOf): unknown {
   const reader = new TolerantReader(text, toNumber);
@@ -84,7 +83,7 @@ class TolerantReader {
       if (this.#text[this.#position] !== ':') throw this.#malformed('":" was expected');
       this.#position++;
       const value = this.value(depth + 1);
-      // defineProperty: a key named __proto__ is a key like any other.
+      // Use defineProperty so that a key named __proto__ does not set the prototype.
       Object.defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
     }
     return object;
@@ -97,7 +96,7 @@ class TolerantReader {
     return items;
   }
 
-  /** Skips blanks and commas, also doubled and trailing ones; false when `end` closed the list. */
+  /** Skips whitespace and any number of commas. Returns false once `end` closes the list. */
   #more(end: string): boolean {
     const separator = this.#match(commas);
     if (this.#text[this.#position] === end) {

@@ -1,6 +1,6 @@
 import type { Disk, DiskFile } from './disk.ts';
 
-/** Creates a file of `size` zeros, which take no space, and leaves it open. */
+/** Creates a sparse file of `size` zeros and returns it open. */
 export function createSparse(disk: Disk, path: string, size: number): DiskFile {
   const file = disk.open(path, 'w+');
   try {
@@ -12,7 +12,7 @@ export function createSparse(disk: Disk, path: string, size: number): DiskFile {
   return file;
 }
 
-/** Writes all of `bytes[from, to)` at `position`; a short write is continued. Throws what the system threw. */
+/** Writes all of `bytes[from, to)` at `position`, continuing after short writes. Throws on I/O errors. */
 export function writeFully(file: DiskFile, bytes: Uint8Array, from: number, to: number, position: number): void {
   let done = from;
   while (done < to) done += file.write(bytes, done, to - done, position + done - from);
@@ -32,9 +32,9 @@ export function readFully(file: DiskFile, bytes: Uint8Array, from: number, to: n
 const zeros = new Uint8Array(65536);
 
 /**
- * Zeroes what an earlier life left in `[from, to)`, so that no later recovery takes it for data. A file is filled front to
- * back: what follows `zerosEnough` bytes of zeros is zeros too.
- * @returns whether there was anything
+ * Zeroes stale data in `[from, to)`, so that a later recovery cannot mistake it for records. Files are filled
+ * sequentially, so the scan stops after `zerosEnough` consecutive zero bytes.
+ * @returns whether there was any stale data
  */
 export function zeroLeftovers(file: DiskFile, from: number, to: number, zerosEnough: number): boolean {
   const bytes = Buffer.allocUnsafe(zeros.length);
@@ -43,7 +43,7 @@ export function zeroLeftovers(file: DiskFile, from: number, to: number, zerosEno
     const count = readFully(file, bytes, 0, Math.min(bytes.length, to - at), at);
     if (!bytes.subarray(0, count).equals(zeros.subarray(0, count))) end = at + count;
   }
-  // The end first: who dies meanwhile leaves no data behind zeros.
+  // Zero backwards, so that a crash cannot leave stale data hidden after a run of zeros.
   for (let left = end; left > from; left -= zeros.length) {
     const at = Math.max(from, left - zeros.length);
     writeFully(file, zeros, 0, left - at, at);

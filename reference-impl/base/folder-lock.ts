@@ -4,25 +4,25 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SwitchlabError } from './errors.ts';
 
-// <folder>/lock: the 4 bytes `lock`; a folder that merely contains the file is not locked.
+// <folder>/lock holds the 4 bytes `lock`. The file's existence alone does not lock the folder.
 //
-// RocketMQ locks byte 0 of the file with fcntl, which Node cannot do. What a process holds here instead is a listening
-// local socket named after the device and inode of that file: the kernel grants it to one process only and takes it
-// back when that process ends in any way, SIGKILL included. Whoever connects is told the holder's process id.
-// A Java broker that holds its own lock is found in /proc/locks (Linux). The reverse does not work: Java cannot see us.
+// Apache RocketMQ locks byte 0 of the file with fcntl, which Node cannot do. Instead, the holder listens on a local
+// socket named after the file's device and inode. The kernel grants the name to one process, and releases it when that
+// process exits, even on SIGKILL. The socket replies to each connection with the holder's pid.
+// On Linux, a Java broker's lock is detected through /proc/locks. A Java broker cannot detect this lock.
 
 const answerMsMax = 500;
 const attemptsMax = 3;
-/** Whether a name ends with the process that holds it. */
+/** Whether the kernel releases the socket name when its process exits (abstract sockets and named pipes). */
 const isKernelName = process.platform === 'linux' || process.platform === 'win32';
 
-/** A folder that this process alone has open. */
+/** An exclusive lock on a folder. */
 export interface FolderLock {
-  /** Again: nothing more. */
+  /** Idempotent. */
   release(): Promise<void>;
 }
 
-/** Locks `folder`, which must exist. Throws STORE_LOCKED, naming the holder when it tells. */
+/** Locks an existing folder. Throws STORE_LOCKED, with the holder's pid if known. */
 export async function lockFolder(folder: string): Promise<FolderLock> {
   const path = join(folder, 'lock');
   const fd = openSync(path, 'a+');
@@ -32,7 +32,7 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
     if (javaHolder !== null) throw locked(path, `process ${javaHolder}`);
     const server = await holdSocket(`rocketmq-store-${dev}-${ino}`, path);
     if (statSync(path).size === 0) writeSync(fd, 'lock');
-    // The file stays open: were it deleted, its inode could otherwise name the file of another folder.
+    // Keep the file open, so that its inode number cannot be reused if it is deleted.
     let released: Promise<void> | null = null;
     const release = async (): Promise<void> => {
       await new Promise<void>((resolve) => server.close(() => resolve()));
@@ -45,7 +45,7 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
   }
 }
 
-/** The process that has `folder` open, null for none; changes nothing there. */
+/** Describes the process that holds the folder's lock, or returns null if it is unlocked. Writes nothing. */
 export async function folderHolder(folder: string): Promise<string | null> {
   const path = join(folder, 'lock');
   if (!existsSync(path)) return null;
@@ -63,8 +63,7 @@ async function holdSocket(name: string, lockPath: string): Promise<Server> {
     const server = await listen(address);
     if (server !== null) return server;
     holder = await askHolder(address);
-    // Nobody answers: the holder has just let go, or it died and left its socket file, which abstract sockets and pipes
-    // do not have.
+    // No reply: the holder has just released the lock, or it died and left a stale socket file.
     if (holder === 'nobody' && !isKernelName) rmSync(address, { force: true });
   }
   throw locked(lockPath, holder);
@@ -76,7 +75,7 @@ function socketAddress(name: string): string {
   return join(tmpdir(), `${name}.sock`);
 }
 
-/** Null when another process holds the address. */
+/** Returns null if another process holds the address. */
 function listen(address: string): Promise<Server | null> {
   return new Promise((resolve, reject) => {
     const server = createServer((socket) => {
@@ -105,10 +104,10 @@ function askHolder(address: string): Promise<string> {
   });
 }
 
-/** Process that holds an fcntl lock on the inode, as a Java broker does; null without one, or where this cannot be told. */
+/** The pid that holds an fcntl lock on the inode, as a Java broker does. Null if there is none, or outside Linux. */
 function fcntlHolder(inode: number): string | null {
   if (process.platform !== 'linux') return null;
-  // 1: POSIX  ADVISORY  WRITE 4711 fe:00:131081 0 0
+  // Example line: `1: POSIX  ADVISORY  WRITE 4711 fe:00:131081 0 0`
   const line = readFileSync('/proc/locks', 'utf8')
     .split('\n')
     .find((text) => text.includes('POSIX') && text.includes('WRITE') && text.split(/\s+/)[5]?.endsWith(`:${inode}`));

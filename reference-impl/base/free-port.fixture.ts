@@ -8,8 +8,8 @@ const portsCount = 2_700;
 const blockSize = 4;
 
 /**
- * A free port for a test's server. The one above and the one two below it are free too, as a broker needs. get-port withholds them for
- * 15 to 30 s. Reserving them for good would exhaust the range, because all unit tests share one process.
+ * Returns a free port whose neighbours at +1 and -2 are also free, as a broker needs. get-port reserves them for 15 to
+ * 30 s; a permanent reservation would exhaust the range, because all unit tests share one process.
  */
 export async function freePort(): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt++) {

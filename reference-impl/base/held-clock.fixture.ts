@@ -2,12 +2,12 @@ import type { Clock, Timer } from './clock.ts';
 
 interface Due {
   atMs: number;
-  /** Null: once. */
+  /** Null for a one-shot timer. */
   readonly periodMs: number | null;
   readonly run: () => void;
 }
 
-/** Time that passes only when a test says so. */
+/** A fake clock that advances only when a test calls `pass`. */
 export class HeldClock implements Clock {
   #nowMs: number;
   readonly #due = new Set<Due>();
@@ -29,14 +29,14 @@ export class HeldClock implements Clock {
   }
 
   /**
-   * Lets `ms` pass at once, as for a process that was held up: what fell due runs one time, in the order of its time, however
-   * often it would have run. Days cost no more than seconds; for many ticks call it many times.
+   * Advances the clock in one jump, as if the process had been paused. Each due timer fires once, in order, however
+   * many periods have elapsed. To get many ticks, call this many times.
    */
   pass(ms: number): void {
     this.#nowMs += ms;
     const due = [...this.#due].filter(({ atMs }) => atMs <= this.#nowMs).sort((a, b) => a.atMs - b.atMs);
     for (const one of due) {
-      // What ran before may have cancelled it.
+      // An earlier callback may have cancelled this timer.
       if (!this.#due.has(one)) continue;
       if (one.periodMs === null) this.#due.delete(one);
       else one.atMs = this.#nowMs + one.periodMs;

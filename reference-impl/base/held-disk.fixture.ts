@@ -1,13 +1,13 @@
 import { type Disk, systemDisk } from './disk.ts';
 
-/** The system's disk, but for a test that holds what becomes durable. */
+/** Wraps the real disk so that a test can delay the completion of `datasync`, and observe syncs and renames. */
 export class HeldDisk {
   held = false;
-  /** Files and directories synced before anything else went on, and files moved, by name, in order. */
+  /** The paths of synchronous syncs and renames, in order. */
   readonly done: string[] = [];
   readonly #waiting: (() => void)[] = [];
 
-  /** Lets the flushes go on that began while it was held. */
+  /** Completes the flushes that began while `held` was set. */
   release(): void {
     this.held = false;
     for (const go of this.#waiting.splice(0)) go();
@@ -32,7 +32,7 @@ export class HeldDisk {
         close: () => file.close(),
         datasync: (done) => {
           if (!this.held) return file.datasync(done);
-          // It begins at once: the file may be closed meanwhile.
+          // Start the real sync at once and delay only its callback, since the file may be closed in the meantime.
           let outcome: Error | null | undefined;
           let isReleased = false;
           file.datasync((error) => {

@@ -1,4 +1,4 @@
-/** `Double.toString` of a finite number: plain from 1e-3 up to 1e7, else with an exponent; always with a fraction. */
+/** Java's `Double.toString` for a finite number: always a fraction, and an exponent outside [1e-3, 1e7). */
 export function javaDoubleText(value: number): string {
   const magnitude = Math.abs(value);
   if (magnitude === 0 || (magnitude >= 1e-3 && magnitude < 1e7)) {

@@ -1,4 +1,4 @@
-/** What `-Dname=value` options set, as RocketMQ's start scripts take them from the environment: the last one counts. */
+/** System properties from the `-Dname=value` options in JAVA_OPT and JAVA_OPT_EXT. The last value wins. */
 export type JavaProperties = ReadonlyMap<string, string>;
 
 export function javaProperties({ JAVA_OPT, JAVA_OPT_EXT }: NodeJS.ProcessEnv): JavaProperties {

@@ -1,9 +1,9 @@
 import { javaHashCode } from './bytes.ts';
 
 /**
- * Texts in the order in which a Java HashSet or HashMap gives them out: RocketMQ answers and prints some lists that way, and
- * scripts that read "the first line" have come to rely on it.
- * @param capacity with which the Java side makes the map: 16 unless it says otherwise
+ * Sorts strings into the iteration order of a Java HashSet or HashMap. Apache RocketMQ returns and prints some lists in
+ * this order, and scripts that read the first line rely on it.
+ * @param capacity the initial capacity of the Java map
  */
 export function hashOrder(texts: Iterable<string>, capacity = 16): string[] {
   const all = [...new Set(texts)];
@@ -14,6 +14,6 @@ export function hashOrder(texts: Iterable<string>, capacity = 16): string[] {
     const hash = javaHashCode(text);
     return (hash ^ (hash >>> 16)) & (buckets - 1);
   };
-  // Array sorting is stable: within a bucket the order of insertion stays.
+  // The sort is stable, so insertion order is kept within a bucket.
   return all.sort((a, b) => bucketOf(a) - bucketOf(b));
 }

@@ -7,7 +7,7 @@ import { systemClock } from './clock.ts';
 import { systemDisk } from './disk.ts';
 import { obeyLab } from './lab-faults.ts';
 
-test('a disk is slow and full, and a clock is ahead, as long as the lab says so', (t) => {
+test('slow-disk, full-disk and clock faults last as long as their control files exist', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'lab-faults-'));
   t.after(() => rmSync(folder, { recursive: true }));
   t.mock.timers.enable({ apis: ['setInterval', 'Date'], now: 1_000_000 });

@@ -3,18 +3,20 @@ import path from 'node:path';
 import type { Clock } from './clock.ts';
 import type { Disk, DiskFile } from './disk.ts';
 
-// What the lab does to the disk and the clock of a server, by files in a folder. Each holds a number, and lasts while it is there:
-//   slow-disk  each flush takes that many ms longer    stalled-disk  no flush of a log completes; with 2, no other either
-//   full-disk  the disk is so full, in percent         clock         it is ahead by that many ms
+// Disk and clock faults that the lab injects through files. Each holds a number, and applies while it exists:
+//   slow-disk     extra ms per flush
+//   stalled-disk  1: asynchronous (log) flushes never complete; 2: synchronous flushes block too
+//   full-disk     the reported disk usage, in percent
+//   clock         ms by which the clock is ahead
 
-/** How soon a moved clock or the end of a stall is noticed, ms. */
+/** Polling interval for a clock shift or the end of a stall. */
 const noticeMs = 50;
 
-/** Makes disk and clock of this process obey the lab. */
+/** Patches `disk` and `clock` to apply the faults that the files in `folder` describe. */
 export function obeyLab(folder: string, disk: Disk, clock: Clock): void {
   const numberIn = (name: string) => readNumber(path.join(folder, name));
   slowDown({ extraMs: () => numberIn('slow-disk'), stall: () => numberIn('stalled-disk') }, disk);
-  // How full the machine of the lab is decides nothing.
+  // Ignore the real disk usage, so that it cannot affect a test.
   disk.usedPercent = () => numberIn('full-disk');
   moveBy(() => numberIn('clock'), clock);
 }
@@ -24,7 +26,7 @@ interface Slowness {
   stall(): number;
 }
 
-/** What waits for a flush stands still, as with a slow disk. */
+/** Delays or stalls every flush of `disk`. */
 function slowDown(slowness: Slowness, disk: Disk): void {
   const open = disk.open.bind(disk);
   const syncDirectory = disk.syncDirectory.bind(disk);
@@ -60,7 +62,7 @@ export function standStill(ms: number): void {
   if (ms > 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
-/** The time is read for each message, the file only now and then. Timers are not affected. */
+/** Shifts `clock.nowMs`, but not timers. The offset is cached because the time is read for every message. */
 function moveBy(aheadMs: () => number, clock: Clock): void {
   const nowMs = clock.nowMs.bind(clock);
   let [byMs, readMs] = [0, -Infinity];
@@ -71,12 +73,12 @@ function moveBy(aheadMs: () => number, clock: Clock): void {
   };
 }
 
-/** 0 without the file. */
+/** Reads a number from a file. A missing file gives 0. */
 export function readNumber(file: string): number {
   if (!existsSync(file)) return 0;
   try {
     return Number(readFileSync(file, 'utf8'));
   } catch {
-    return 0; // the lab has just removed it
+    return 0; // The lab has just removed the file.
   }
 }

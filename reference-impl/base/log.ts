@@ -1,6 +1,6 @@
 import pino from 'pino';
 
-/** Structured logger; `child` adds a name. Levels: debug, info, warn, error. */
+/** A structured logger. `child` returns a logger that adds fields to every line. */
 export interface Log {
   debug(fields: object, text: string): void;
   info(fields: object, text: string): void;
@@ -10,9 +10,9 @@ export interface Log {
 }
 
 /**
- * A logger that writes JSON lines to standard error, synchronously, so that a killed process leaves its last line behind.
- * Standard output stays free for the lines that RocketMQ prints itself.
- * @param level lowest level written; `SWITCHLAB_LOG` overrides it
+ * Creates a logger that writes JSON lines to standard error, synchronously so that a kill loses none. Standard output
+ * is reserved for the lines that Apache RocketMQ prints.
+ * @param level the lowest level to write, unless `SWITCHLAB_LOG` overrides it
  */
 export function createLog(name: string, level: 'debug' | 'info' | 'warn' | 'error' = 'info'): Log {
   return pino(
@@ -21,7 +21,7 @@ export function createLog(name: string, level: 'debug' | 'info' | 'warn' | 'erro
   );
 }
 
-/** Writes nothing: for tests and for callers that log themselves. */
+/** A logger that discards everything. */
 export const silentLog: Log = {
   debug() {},
   info() {},

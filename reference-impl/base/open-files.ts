@@ -4,19 +4,19 @@ import { createSparse } from './file-io.ts';
 
 const openFilesMax = 256;
 
-/** Files that are opened on use; the one unused for longest is closed when there are too many. */
+/** An LRU cache of open files. */
 export class OpenFiles {
   readonly disk: Disk;
-  /** In order of use, oldest first. */
+  /** Least recently used first. */
   readonly #files = new Map<string, DiskFile>();
-  /** Directories with names that may not be durable. */
+  /** Directories whose new entries may not be durable yet. */
   readonly #grown = new Set<string>();
 
   constructor(disk: Disk) {
     this.disk = disk;
   }
 
-  /** An existing file, open until the next call. */
+  /** Opens an existing file. The handle is valid only until the next call. */
   open(path: string): DiskFile {
     let file = this.#files.get(path);
     if (file === undefined) file = this.disk.open(path, 'r+');
@@ -24,26 +24,26 @@ export class OpenFiles {
     return this.#remember(path, file);
   }
 
-  /** Creates a file of zeros; open until the next call. */
+  /** Creates a sparse file of zeros. The handle is valid only until the next call. */
   create(path: string, size: number): DiskFile {
     this.close(path);
     this.noteGrown(dirname(path));
     return this.#remember(path, createSparse(this.disk, path, size));
   }
 
-  /** Files may have been created there by a process that was killed before it made their names durable. */
+  /** Marks a directory as needing a sync, for example because a killed process may have created files in it. */
   noteGrown(directory: string): void {
     this.#grown.add(directory);
   }
 
-  /** Directories in which files were created since the last call. */
+  /** Returns and clears the directories that need a sync. */
   takeGrownDirectories(): string[] {
     const directories = [...this.#grown];
     this.#grown.clear();
     return directories;
   }
 
-  /** Makes the names of new files durable. */
+  /** Syncs the directories in which files were created. */
   syncNames(): void {
     for (const directory of this.takeGrownDirectories()) this.disk.syncDirectory(directory);
   }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ownMilliseconds } from './own-settings.ts';
 
-test('a setting of our own is a whole number of milliseconds, or is not set', (t) => {
+test('a SWITCHLAB_*_MS variable must be unset or a whole number of milliseconds', (t) => {
   const read = (text: string) => {
     process.env.SWITCHLAB_EXAMPLE_MS = text;
     return ownMilliseconds('SWITCHLAB_EXAMPLE_MS', 50);

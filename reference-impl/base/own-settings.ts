@@ -1,8 +1,8 @@
 import { SwitchlabError } from './errors.ts';
 
 /**
- * A setting of this server for which RocketMQ has no key: the environment variable `name`, in milliseconds. Undefined where it is not
- * set or empty. Throws COMMAND_LINE_INVALID.
+ * Reads a duration in ms from an environment variable, for settings that have no RocketMQ key. Returns undefined if it
+ * is unset or empty. Throws COMMAND_LINE_INVALID.
  */
 export function ownMilliseconds(name: `SWITCHLAB_${string}_MS`, least = 0): number | undefined {
   const text = process.env[name] ?? '';

@@ -6,7 +6,7 @@ export interface Random {
   int(bound: number): number;
 }
 
-/** @param seed any integer; only its low 32 bits count */
+/** @param seed any integer; only its low 32 bits are used */
 export function seededRandom(seed: number): Random {
   let state = seed | 0;
   const next = () => {

@@ -1,9 +1,9 @@
-/** The personality a reference process takes: `old` = 4.9.7, `new` = 5.3.3. */
+/** The Apache release that a reference process emulates: `old` is 4.9.7, and `new` is 5.3.3. */
 export const releases = ['old', 'new'] as const;
 export type Release = (typeof releases)[number];
 
-/** Version ordinal (`MQVersion`) that each personality writes into its frames. */
+/** The `MQVersion` ordinal that each release writes into its frames. */
 export const versionOrdinal = { old: 407, new: 479 } as const;
 
-/** Name of that ordinal as mqadmin prints it. */
+/** The `MQVersion` name of each release, as mqadmin prints it. */
 export const versionName = { old: 'V4_9_7', new: 'V5_3_3' } as const;

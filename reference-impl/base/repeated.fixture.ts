@@ -1,10 +1,10 @@
-// What only repeats another test is left to `npm run test:all`, which sets this variable.
+// Redundant tests run only in `npm run test:all`, which sets this variable.
 const isAll = process.env.SWITCHLAB_TESTS === 'all';
 
-/** Variants of one test: every one, or the first of them. */
+/** Returns all variants of a test in `npm run test:all`, and otherwise only the first `few`. */
 export function variants<T>(all: readonly T[], few = 1): readonly T[] {
   return isAll ? all : all.slice(0, few);
 }
 
-/** Options of a test that proves again what a shorter one proves. */
+/** Test options that skip a redundant test outside `npm run test:all`. */
 export const repeated = isAll ? {} : { skip: 'only in npm run test:all' };

@@ -1,4 +1,4 @@
-/** A started process part: `bin` prints `ready` when `start…` resolved, and calls `stop` at SIGTERM. */
+/** A started server. Its program prints `addresses` in the `ready` line, and calls `stop` on SIGTERM. */
 export interface Running {
   /** Listening addresses by name (`remoting`, `ha`, `controller`), for the ready line and for tests. */
   readonly addresses: Readonly<Record<string, string>>;

@@ -13,7 +13,7 @@ const folder = '/machine/row';
 const open = (disk: Disk, folders = [folder]) => new Segments({ files: new OpenFiles(disk), folders, segmentSize });
 const startsOf = (segments: Segments) => segments.all.map(({ startOffset }) => startOffset);
 
-test('what is written over several segments is read from each, and a cut leaves zeros', (t) => {
+test('a write can span segments, and truncation leaves zeros', (t) => {
   const root = mkdtempSync(join(tmpdir(), 'segments-'));
   t.after(() => rmSync(root, { recursive: true }));
   const segments = open(systemDisk, [root]);
@@ -30,7 +30,7 @@ test('what is written over several segments is read from each, and a cut leaves 
   assert.deepEqual(bytes, Buffer.concat([Buffer.alloc(476), Buffer.alloc(40, 7), Buffer.alloc(508)]));
 });
 
-test('what was made durable is there after a loss of power, and what was cut or deleted does not come back', async () => {
+test('synced data survives a power failure, and truncated or deleted data does not reappear', async () => {
   await throughPowerFailures(
     async ({ disk }) => {
       disk.makeDirectory(folder);

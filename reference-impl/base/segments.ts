@@ -4,14 +4,14 @@ import { SwitchlabError } from './errors.ts';
 import { datasync, readFully, writeFully, zeroLeftovers } from './file-io.ts';
 import type { OpenFiles } from './open-files.ts';
 
-// Bytes in segments (MappedFileQueue): files of one size, preallocated as sparse zeros, each named by the position of its
-// first byte: 20 decimal digits.
+// A byte log stored in segments, like MappedFileQueue: files of equal size, preallocated as sparse zeros. Each is named
+// by the offset of its first byte, in 20 decimal digits.
 
 export function segmentPath(folder: string, startOffset: number): string {
   return join(folder, String(startOffset).padStart(20, '0'));
 }
 
-/** One file. */
+/** One segment file. */
 export class Segment {
   readonly path: string;
   readonly startOffset: number;
@@ -31,28 +31,28 @@ export class Segment {
 }
 
 export interface SegmentsOptions {
-  /** Any number of rows can share them. */
+  /** The cache of open files, which several logs may share. */
   readonly files: OpenFiles;
-  /** New segments go to the first one, unless `create` is told another. */
+  /** New segments go to the first folder, unless `create` is given another. */
   readonly folders: readonly string[];
   readonly segmentSize: number;
-  /** What follows so many bytes of zeros is zeros too: more than any content has. */
+  /** A run of this many zero bytes marks the end of the data. Must exceed any run of zeros in valid content. */
   readonly zerosEnough?: number;
-  /** Files with other names stay unseen, and are no error. */
+  /** Ignore files that are not named like segments, instead of failing. */
   readonly ignoresOthers?: boolean;
 }
 
-/** A row of segments without gaps. Positions count from the first byte that there ever was. */
+/** A contiguous sequence of segments. Positions are absolute, so deleting old segments does not change them. */
 export class Segments {
   readonly segmentSize: number;
   readonly #files: OpenFiles;
   readonly #folders: readonly string[];
   readonly #zerosEnough: number;
   readonly #all: Segment[];
-  /** Written since they were made durable. */
+  /** Segments written since their last sync. */
   readonly #unsynced = new Set<Segment>();
 
-  /** Finds what is there; throws STORE_CORRUPT for a wrong name or size, or a gap. */
+  /** Loads the existing segments. Throws STORE_CORRUPT for a wrong name or size, or a gap. */
   constructor({ files, folders, segmentSize, zerosEnough = 65536, ignoresOthers = false }: SegmentsOptions) {
     this.segmentSize = segmentSize;
     this.#files = files;
@@ -62,7 +62,7 @@ export class Segments {
     this.#all = found.map((path) => new Segment(files, path, startOf(path), segmentSize));
   }
 
-  /** Ascending. */
+  /** All segments, in ascending order of offset. */
   get all(): readonly Segment[] {
     return this.#all;
   }
@@ -71,13 +71,13 @@ export class Segments {
     return this.#all.at(-1);
   }
 
-  /** The one that holds the byte at `position`. */
+  /** The segment that contains `position`. */
   at(position: number): Segment | undefined {
     const first = this.#all[0];
     return first && this.#all[Math.floor((position - first.startOffset) / this.segmentSize)];
   }
 
-  /** Creates the segment that holds `position`: the first one, or the next. */
+  /** Creates the segment for `position`, which must be the first segment or directly follow the last. */
   create(position: number, folder = this.#folders[0]!): Segment {
     const startOffset = position - (position % this.segmentSize);
     const segment = new Segment(this.#files, segmentPath(folder, startOffset), startOffset, this.segmentSize);
@@ -87,7 +87,7 @@ export class Segments {
     return segment;
   }
 
-  /** The bytes at `position`: fewer than `length` at the end of a segment, none where there is no segment. */
+  /** Reads up to `length` bytes, stopping at the end of the segment. Empty if no segment contains `position`. */
   read(position: number, length: number): Buffer {
     const segment = this.at(position);
     if (segment === undefined) return Buffer.alloc(0);
@@ -96,7 +96,7 @@ export class Segments {
     return count === bytes.length ? bytes : bytes.subarray(0, count);
   }
 
-  /** Hands `bytes[from, to)` to the kernel, and creates the segments that it takes. Throws what the system threw. */
+  /** Writes `bytes[from, to)` without syncing, creating segments as needed. Throws on I/O errors. */
   write(position: number, bytes: Uint8Array, from = 0, to = bytes.length): void {
     for (let at = from; at < to; ) {
       const start = position + at - from;
@@ -108,7 +108,9 @@ export class Segments {
     }
   }
 
-  /** Makes zeros of everything from `position` on, so that no reader finds it again; returns whether a file changed. */
+  /**
+   * Truncates at `position`: deletes later segments and zeroes the rest of the last. Returns whether it zeroed data.
+   */
   cut(position: number): boolean {
     this.#deleteFrom(this.#all.findLastIndex(({ startOffset }) => startOffset <= position) + 1);
     const { last } = this;
@@ -119,54 +121,54 @@ export class Segments {
     return isCut;
   }
 
-  /** As `cut`. When the power fails, nothing of it comes back between what is written later. */
+  /** Truncates and syncs, so that old data cannot reappear among later writes after a power failure. */
   cutDurably(position: number): void {
     if (this.cut(position)) this.last!.file.sync();
   }
 
-  /** Throws what the system threw: then it is still there. */
+  /** Deletes the oldest segment. On an I/O error, throws and keeps it in the list. */
   deleteFirst(): void {
     const first = this.#all[0]!;
     this.#delete(first);
-    // When the power fails, an older one must not come back without it.
+    // Sync each deletion, so that a power failure cannot restore an older segment and leave a gap.
     this.#files.disk.syncDirectory(dirname(first.path));
     this.#all.shift();
   }
 
-  /** Deletes every segment; the next one can begin anywhere. */
+  /** Deletes all segments. The next one may start at any offset. */
   clear(): void {
     this.#deleteFrom(0);
   }
 
-  /** Removes the folders, too. */
+  /** Deletes all segments and their folders. */
   delete(): void {
     while (this.#all.length > 0) this.#delete(this.#all.pop()!);
     for (const folder of this.#folders) this.#files.disk.remove(folder);
   }
 
-  /** Those written since the last call, for whoever makes them durable. */
+  /** Returns and clears the unsynced segments. The caller must sync them. */
   takeUnsynced(): Segment[] {
     const segments = [...this.#unsynced];
     this.#unsynced.clear();
     return segments;
   }
 
-  /** Makes what was written durable, and the names of new files; off the event loop, one file after the other. */
+  /** Syncs the segments one at a time off the event loop, and then the directories of new files. */
   async sync(segments: readonly Segment[] = this.takeUnsynced()): Promise<void> {
     for (const segment of segments) {
-      // It may be deleted by now.
+      // Skip a segment that was deleted in the meantime.
       if (this.at(segment.startOffset) === segment) await datasync(segment.file);
     }
     this.#files.syncNames();
   }
 
-  /** As `sync`, before it returns. */
+  /** The synchronous version of `sync`. */
   syncNow(): void {
     for (const { file } of this.takeUnsynced()) file.sync();
     this.#files.syncNames();
   }
 
-  /** The newest first: a crash meanwhile leaves no gap. They must not come back beside what is written next. */
+  /** Deletes newest first, so that a crash leaves no gap, and durably, so that the files cannot reappear. */
   #deleteFrom(index: number): void {
     const folders = new Set<string>();
     while (this.#all.length > index) {
@@ -184,7 +186,7 @@ export class Segments {
   }
 }
 
-/** Paths of the segments, ascending. A last file without content is left of an interrupted creation, and is deleted. */
+/** Returns the segment paths in ascending order. Deletes an empty last file left by an interrupted creation. */
 function findSegments(disk: Disk, folders: readonly string[], segmentSize: number, ignoresOthers: boolean): string[] {
   const paths = folders
     .flatMap((folder) => namesIn(disk, folder, ignoresOthers))

@@ -6,13 +6,13 @@ import { readYaml } from './yaml.ts';
 const file = new URL('../../golden/acl/yaml-scalars-4.9.7.json', import.meta.url);
 const recorded = JSON.parse(readFileSync(file, 'utf8')) as readonly { yaml: string; text: string | null }[];
 
-test('a scalar as a value has the text that it has in 4.9.7', () => {
+test('with asValues, scalars are converted as in 4.9.7', () => {
   assert.ok(recorded.length > 40);
   for (const { yaml, text } of recorded)
     assert.deepEqual(readYaml('a.yml', `key: ${yaml}\n`, { asValues: true }), { key: text }, yaml);
 });
 
-test('a scalar as text is what is written', () => {
+test('without asValues, scalars keep their literal text', () => {
   const read = readYaml('a.yml', 'a: 0123\nb: [yes, ~, "null", 1.0]\nc: &c {d: 1_0}\ne:\n  <<: *c\n', {
     asValues: false,
   });
@@ -20,7 +20,7 @@ test('a scalar as text is what is written', () => {
   assert.equal(readYaml('a.yml', '# nothing\n', { asValues: false }), null);
 });
 
-test('an error names file and line, and nothing of what is written there', () => {
+test('a YAML error gives the file and line, but none of the content', () => {
   for (const text of [
     'a: 1\nsecretKey: "hidden1\n',
     'a: 1\nb:\n\t- hidden1: ]\n',

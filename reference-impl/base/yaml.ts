@@ -3,9 +3,9 @@ import { SwitchlabError } from './errors.ts';
 import { yaml11Text } from './yaml11.ts';
 
 /**
- * The maps and lists of a YAML file, with every scalar as text; null for one that has none. As SnakeYAML reads it, plain
- * scalars are the text that is written, or with `asValues` that of the number, date or switch that YAML 1.1 sees in it.
- * Throws CONFIG_FILE_UNREADABLE with file and line, and nothing of what is written there: it may be a secret.
+ * Parses YAML into maps and lists whose scalars are strings or null. A plain scalar keeps its literal text, or with
+ * `asValues` becomes the text of its YAML 1.1 value, as in SnakeYAML. Throws CONFIG_FILE_UNREADABLE with the file and
+ * line but no content, which may be secret.
  */
 export function readYaml(path: string, text: string, { asValues }: { readonly asValues: boolean }): unknown {
   const document = parseDocument(text, { schema: 'failsafe', merge: true, prettyErrors: false });
@@ -25,7 +25,7 @@ export function readYaml(path: string, text: string, { asValues }: { readonly as
   try {
     return document.toJS();
   } catch {
-    // Its own text has the name of the alias.
+    // Drop the library's message, which includes the alias name.
     throw new SwitchlabError('CONFIG_FILE_UNREADABLE', `${path} is no YAML: an alias without anchor, or too many.`);
   }
 }

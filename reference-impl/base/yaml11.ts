@@ -7,8 +7,8 @@ const sixties = /^([-+]?)([1-9][\d_]*(?::[0-5]?\d)+)$/;
 const decimal = /^[-+]?(?:\d[\d_]*\.[\d_]*(?:[eE][-+]?\d+)?|\d[\d_]*[eE][-+]?\d+|\.\d[\d_]*(?:[eE][-+]?\d+)?)$/;
 
 /**
- * Java's text of the value that SnakeYAML 1.30 sees in a plain scalar: `0123456701` is the octal number 21913025, `yes` is
- * true. Dates stay as they are written: their text would depend on the time zone.
+ * Converts a plain scalar to the Java string of its value in SnakeYAML 1.30: octal `0123456701` becomes 21913025, and
+ * `yes` becomes true. Dates are left unchanged, since their text would depend on the time zone.
  */
 export function yaml11Text(written: string): string {
   if (yes.test(written)) return 'true';
