@@ -12,7 +12,7 @@ import { namesrvLab } from '../namesrv/lab.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import { signed } from '../remoting/signing.ts';
 
-/** A command of the real tool and what it printed; `toolsYml`: with an account to sign with. */
+/** A recorded run of Apache's mqadmin. `toolsYml` is true if it had an account to sign with. */
 interface Recorded {
   readonly command: string;
   readonly stdout: string;
@@ -29,7 +29,7 @@ const account = 'accessKey: rocketmq2\nsecretKey: 12345678\n';
 const recordedBroker = '127.0.0.1:20961';
 const recordedNamesrv = '127.0.0.1:20950';
 
-/** Times, folders and the numbers of Java objects are different every time, and padding goes with them. */
+/** Masks times, paths and Java object hashes, which vary between runs, and collapses the padding. */
 function stable(text: string): string {
   return text
     .replaceAll(/\S+\/conf\/plain_acl\.yml/g, '<file>')
@@ -39,7 +39,7 @@ function stable(text: string): string {
     .replaceAll(/ +/g, ' ');
 }
 
-test('mqadmin signs, and changes accounts with the words of 4.9.7', async (t) => {
+test('mqadmin signs requests and changes accounts with the same output as 4.9.7', async (t) => {
   const indented = account.replaceAll(/^/gm, '  ').trim();
   using home = homeWith({
     'conf/plain_acl.yml': `accounts:\n- ${indented}\n  admin: true\n`,
@@ -67,7 +67,7 @@ test('mqadmin signs, and changes accounts with the words of 4.9.7', async (t) =>
   }
 });
 
-test('a slave that signs copies the topics of a master with accounts, another does not', repeated, async () => {
+test('a slave copies topics from a master with ACL only if it signs its requests', repeated, async () => {
   const credentials = { accessKey: 'brokers', secretKey: 'secret-of-brokers' };
   const text = `accounts:\n- accessKey: brokers\n  secretKey: secret-of-brokers\n  admin: true\n`;
   using home = homeWith({ 'conf/plain_acl.yml': text });
@@ -106,7 +106,7 @@ test('a slave that signs copies the topics of a master with accounts, another do
   assert.deepEqual([await copies(signs), await copies({})], [true, false]);
 });
 
-test('mqadmin shows and changes users and rules with the words of 5.3.3', async () => {
+test('mqadmin shows and changes users and ACLs with the same output as 5.3.3', async () => {
   await using namesrv = await namesrvLab('new');
   await using broker = await brokerLab('new', {
     namesrvAddr: namesrv.address,

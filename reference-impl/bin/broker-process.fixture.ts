@@ -9,11 +9,11 @@ import { labSettings } from '../broker/lab.ts';
 
 const bin = fileURLToPath(new URL('mqbroker.ts', import.meta.url));
 
-/** One broker process; `lines` is what it printed. */
+/** A broker child process. `lines` collects its standard output. */
 export class BrokerProcess implements AsyncDisposable {
   readonly child: ChildProcess;
   readonly lines: string[] = [];
-  /** What it logged: errors only. */
+  /** The broker's log output, at level error. */
   logged = '';
   readonly exited: Promise<number | null>;
 
@@ -39,7 +39,7 @@ export class BrokerProcess implements AsyncDisposable {
   }
 }
 
-/** Writes the file of a small broker whose store is in `folder`; returns its path. */
+/** Writes the config file of a small broker with its store in `folder`, and returns the path. */
 export async function configFile(folder: string, more: Record<string, string> = {}): Promise<string> {
   const settings = { ...(await labSettings(join(folder, 'store'))), ...more };
   const file = join(folder, 'broker.conf');

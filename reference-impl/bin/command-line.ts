@@ -3,7 +3,7 @@ import { type LabDefect, labDefects } from '../base/defect.ts';
 import { SwitchlabError, errorText } from '../base/errors.ts';
 import { type Release, releases } from '../base/release.ts';
 
-/** Options that the start scripts of RocketMQ take, then ours. */
+/** The options of Apache RocketMQ's start scripts, followed by Switchlab's additions. */
 const options = {
   configFile: { type: 'string', short: 'c' },
   printConfigItem: { type: 'boolean', short: 'p' },
@@ -26,7 +26,6 @@ export interface CommandLine {
   readonly defect: LabDefect | null;
 }
 
-/** The text of -h. */
 export function usage(program: string): string {
   return `usage: ${program} [-c <file>] [-n <host:port;...>] [-p] [-m] [-h]
   -c,--configFile <file>      configuration file
@@ -40,7 +39,7 @@ export function usage(program: string): string {
 ${' '.repeat(30)}${Object.keys(labDefects).join(`\n${' '.repeat(30)}`)}`;
 }
 
-/** Reads the arguments after the program name; throws COMMAND_LINE_INVALID. */
+/** Parses the arguments after the program name. Throws COMMAND_LINE_INVALID. */
 export function parseCommandLine(args: readonly string[]): CommandLine {
   const values = parse(args.map(expandPrefix));
   return {
@@ -60,14 +59,14 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
 
 function parse(args: string[]) {
   try {
-    // RocketMQ ignores words that belong to no option.
+    // Apache RocketMQ ignores positional arguments.
     return parseArgs({ args, options, strict: true, allowPositionals: true }).values;
   } catch (thrown) {
     throw new SwitchlabError('COMMAND_LINE_INVALID', errorText(thrown), { cause: thrown });
   }
 }
 
-/** Both parsers of RocketMQ take a long option by any prefix that only one option has. */
+/** Expands an unambiguous prefix of a long option, which both Apache releases accept. */
 function expandPrefix(arg: string): string {
   const [, prefix, rest] = /^--([^=]+)(=.*)?$/s.exec(arg) ?? [];
   if (prefix === undefined || Object.hasOwn(options, prefix)) return arg;

@@ -4,7 +4,7 @@ import { type ControllerConfig, controllerConfig, controllerFileKeys, controller
 import { type NamesrvConfig, namesrvConfig, namesrvFileKeys, namesrvTables } from '../config/namesrv.ts';
 import { type RoleContext, runRole } from './run-role.ts';
 
-/** One file configures both: the NameServer, and the controller that it may embed. */
+/** One file configures both the NameServer and its optional embedded controller. */
 interface ProcessConfig {
   readonly namesrv: Readonly<NamesrvConfig>;
   /** Null unless enableControllerInNamesrv. */
@@ -18,7 +18,7 @@ void runRole<ProcessConfig, NamesrvConfig & ControllerConfig>({
   printsWithoutHome: true,
   config(release, given) {
     const namesrv = namesrvConfig(release, given);
-    // The -c file is the NameServer's: a controller in it would write its own port there.
+    // Do not let the embedded controller save to the NameServer's -c file: it would write its own port there.
     const { configStorePath: _, ...own } = given;
     return { namesrv, controller: namesrv.enableControllerInNamesrv ? controllerConfig(own) : null };
   },

@@ -19,45 +19,45 @@ import { type CommandLine, parseCommandLine, usage } from './command-line.ts';
 
 type RoleName = 'mqnamesrv' | 'mqcontroller' | 'mqbroker';
 
-/** What a role gets to start. */
+/** The arguments with which a server role is started. */
 export interface RoleContext<C> {
   readonly config: Readonly<C>;
   readonly release: Release;
   readonly log: Log;
   readonly addressBook: AddressBook;
   readonly defect: LabDefect | null;
-  /** The -c file, '' without one. */
+  /** The path given by -c, or '' if there is none. */
   readonly configFile: string;
   readonly tls: ProcessTls;
 }
 
 /**
- * One of the bins: what is particular to its role. `runRole` does everything else.
- * `C` is its configuration, `F` what its file sets.
+ * The role-specific parts of a server program; `runRole` does the rest. `C` is the role's configuration, and `F` the
+ * keys that its file can set.
  */
 export interface RoleProgram<C extends object, F extends object = C> {
   readonly name: RoleName;
   /** Every key that the file of this role may set. */
   readonly fileKeys: KeyTable;
-  /** The key that holds the path of the -c file: updates are written back there. A controller has none. */
+  /** The key that holds the -c path, to which config updates are saved. A controller has none. */
   readonly configFileKey?: string;
-  /** -p and -m without ROCKETMQ_HOME: the broker refuses, the others print. */
+  /** Whether -p and -m work without ROCKETMQ_HOME. False only for the broker. */
   readonly printsWithoutHome: boolean;
-  /** The configuration from what file and command line set; throws when it is illegal. */
+  /** Builds the configuration from the file's and command line's values. Throws if it is invalid. */
   config(release: Release, given: Partial<F>): Readonly<C>;
-  /** What -p prints: the configuration classes in order, each with its values. */
+  /** The configuration classes that -p prints, in order, each with its values. */
   printed(config: Readonly<C>): readonly (readonly [table: KeyTable, values: Readonly<Record<string, unknown>>])[];
-  /** What -m prints. */
+  /** The keys that -m prints. */
   readonly importantKeys?: readonly string[];
-  /** Legal settings that will not serve anybody. */
+  /** Warnings about settings that are valid but leave the server unusable. */
   warnings?(config: Readonly<C>): readonly SwitchlabError[];
-  /** Starts the role. Import its layers here: -h, -p and refusals need none of them. */
+  /** Starts the role. Import the server code dynamically here, so that -h, -p and config errors need not load it. */
   start(context: RoleContext<C>): Promise<Running>;
-  /** What RocketMQ prints on standard output after a start. */
+  /** The text that Apache RocketMQ prints on standard output after starting. */
   bootText(context: RoleContext<C>, running: Running): string;
 }
 
-/** Shell exit codes of RocketMQ's start classes; every other failure is 255. */
+/** Exit codes of Apache RocketMQ's startup classes. All other failures exit with 255. */
 const exitCodes: Partial<Record<ErrorCode, number>> = {
   COMMAND_LINE_INVALID: 1,
   ROCKETMQ_HOME_MISSING: 254,
@@ -71,9 +71,9 @@ const stopDeadlineMs = 5000;
 const coveragePeriodMs = 1000;
 
 /**
- * Runs one role as a process, from its command line to its exit: prints RocketMQ's own lines and then one
- * `ready {addresses}` line on standard output once it serves, stops cleanly at SIGTERM and SIGINT.
- * Never resolves while the role runs; a failing start is described on standard error and exits with RocketMQ's code.
+ * Runs a server role as this process. Once it is serving, prints Apache RocketMQ's boot lines and a `ready {addresses}`
+ * line. Stops cleanly on SIGTERM and SIGINT. A failed start is reported on standard error and exits with Apache
+ * RocketMQ's code.
  */
 export async function runRole<C extends object, F extends object = C>(program: RoleProgram<C, F>): Promise<void> {
   const log = createLog(program.name);
@@ -127,7 +127,7 @@ async function startRole<C extends object, F extends object>(
   print(`ready ${JSON.stringify(running.addresses)}`);
 }
 
-/** What the file sets, then what the command line sets. Oddities of the file are logged with their line. */
+/** Merges the config file with the command line, which overrides it. Logs the file's problems with line numbers. */
 function givenValues<C extends object, F extends object>(
   program: RoleProgram<C, F>,
   line: CommandLine,
@@ -137,7 +137,7 @@ function givenValues<C extends object, F extends object>(
   const { configFileKey } = program;
   const pairs = configFile === undefined ? [] : readProperties(configFile);
   const { values, remarks } = applyProperties(program.fileKeys, release, pairs);
-  // Without the value: it may be a secret, above all under a misspelled key.
+  // Never log the value: it may be a secret, especially under a misspelled key.
   for (const { line: at, key, text } of remarks)
     log.warn({ file: configFile, line: at, key }, `${configFile}, line ${at}: ${key}: ${text}`);
   return {
@@ -154,7 +154,7 @@ function requireHome(home: unknown): void {
   throw new SwitchlabError('ROCKETMQ_HOME_MISSING', text);
 }
 
-/** `name=value` lines of -p, or of -m for a role that has it. */
+/** The `name=value` lines for -p, or for -m if the role supports it. */
 function configText<C extends object, F extends object>(
   program: RoleProgram<C, F>,
   line: CommandLine,
@@ -198,7 +198,7 @@ function fail(name: RoleName, thrown: unknown): never {
   const known = thrown instanceof SwitchlabError ? thrown : undefined;
   if (known?.code === 'COMMAND_LINE_INVALID') print(usage(name));
   process.stderr.write(`${known?.describe() ?? (thrown instanceof Error ? thrown.stack : errorText(thrown))}\n`);
-  // The controller's start class makes no difference between its failures.
+  // Apache's controller exits with 255 even when ROCKETMQ_HOME is missing.
   const code = name === 'mqcontroller' && known?.code === 'ROCKETMQ_HOME_MISSING' ? 255 : undefined;
   process.exit(code ?? (known === undefined ? 255 : (exitCodes[known.code] ?? 255)));
 }

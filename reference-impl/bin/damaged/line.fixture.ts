@@ -9,12 +9,12 @@ import { clientTls } from '../../tls/client-tls.ts';
 import { readTlsSettings } from '../../tls/settings.ts';
 
 const tls = clientTls(readTlsSettings(new Map([['tls.config.file', '/none']]), 'new'));
-/** Nobody answers this late: whoever waits longer has been forgotten. */
+/** A response that takes longer than this is considered lost. */
 const deadlineMs = 20_000;
 const nobodysCode = 9999;
 const probesFrom = 1_000_000;
 
-/** A connection over which anything can be written, and that tells whether the server still listens to it. */
+/** A raw connection for sending arbitrary bytes and probing whether the server still responds. */
 export class Line {
   readonly #socket: Socket;
   readonly #frames = new FrameSplitter();
@@ -37,8 +37,8 @@ export class Line {
   }
 
   /**
-   * Whether the server answers a request that nobody knows; all that was written before has been read then. It can have closed the
-   * connection instead. Rejects when it does neither.
+   * Sends a request with an unknown code. Returns true on a response, which proves that all earlier bytes were read,
+   * and false if the server closes the connection. Rejects on timeout.
    */
   async probe(): Promise<boolean> {
     const { promise, resolve, reject } = Promise.withResolvers<boolean>();

@@ -10,10 +10,10 @@ const recordings = '{client/!(topicQueue*),remoting/*,pop/*,pending/exchanges*,f
 const flagResponse = 1;
 const flagOneway = 2;
 
-/** Signs half of the requests; the broker lets it do everything. */
+/** The Super user that signs half of the requests. */
 export const account: Account = { accessKey: 'tester1', secretKey: 'secret of tester1' };
 
-/** Every request that was recorded from real clients, tools and servers, by code. */
+/** All requests recorded from Apache clients, tools and servers, by request code. */
 export function recordedRequests(): ReadonlyMap<number, readonly RemotingCommand[]> {
   const byCode = new Map<number, RemotingCommand[]>();
   for (const request of [...frames(), ...requestsToControllers()]) {
@@ -51,7 +51,7 @@ function* requestsToControllers(): Generator<RemotingCommand> {
   }
 }
 
-/** Recordings have damaged frames, too. */
+/** Returns null for a malformed frame, which some recordings contain. */
 function tryDecode(bytes: Buffer): RemotingCommand | null {
   try {
     return decodeWhole(bytes);
@@ -60,7 +60,7 @@ function tryDecode(bytes: Buffer): RemotingCommand | null {
   }
 }
 
-/** What people, programs and lines make of a value. */
+/** Boundary and malformed values to put into request fields. */
 const oddValues = [
   '',
   ' ',
@@ -88,7 +88,7 @@ export class RequestDamager {
     this.#requests = [...requests.values()];
   }
 
-  /** A whole frame with odd content, signed when there is an account. */
+  /** A well-formed frame with mutated fields and body, signed if an account is given. */
   oddRequest(opaque: number, account: Account | null): Buffer {
     const request = this.#pick(this.#pick(this.#requests));
     const extFields = this.#oddFields(request.extFields);
@@ -103,7 +103,7 @@ export class RequestDamager {
     });
   }
 
-  /** Bytes that may be no frame any more: some are changed, lost or twice there. */
+  /** Corrupts a frame by truncating it, or by deleting, duplicating or flipping bytes. */
   brokenBytes(frame: Buffer): Buffer {
     const at = this.#random.int(frame.length);
     const length = this.#random.int(8);

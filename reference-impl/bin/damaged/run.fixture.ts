@@ -10,9 +10,9 @@ import { Line } from './line.fixture.ts';
 import { account, recordedRequests, RequestDamager } from './requests.fixture.ts';
 import type { Role } from './server.fixture.ts';
 
-/** What the servers made of their requests. */
+/** The result of sending fuzzed requests to the servers. */
 export interface DamagedRun {
-  /** Lines that they logged as errors. */
+  /** The servers' error log lines. */
   readonly errors: readonly string[];
   readonly exitCode: number | null;
   readonly slowestProbeMs: number;
@@ -25,9 +25,9 @@ const connections = 8;
 const pauseMs = 50;
 
 /**
- * Sends `count` damaged requests to each of some servers that share a process of their own, over several connections, half of them by
- * TLS; half of the requests are signed. After each batch the connection has to answer, unless bytes were broken; one that did
- * nothing wrong always has to.
+ * Sends `count` fuzzed requests to each server, all running in one child process. Half of the connections use TLS, and
+ * half of the requests are signed. A connection must respond or close after each batch, unless its framing was
+ * corrupted. A separate well-behaved connection must always get responses.
  */
 export async function sendDamaged(roles: readonly Role[], count: number, seed: number): Promise<DamagedRun> {
   const folder = mkdtempSync(join(tmpdir(), 'damaged-'));
@@ -84,12 +84,12 @@ async function sendBatch(address: string, damager: RequestDamager, byTls: boolea
     const frame = damager.oddRequest(n, n % 2 === 0 ? account : null);
     line.write(isBroken && n === batch - 1 ? damager.brokenBytes(frame) : frame);
   }
-  // Behind broken bytes nothing may be heard: the server can wait for the rest of a frame.
+  // Do not probe after corrupted framing: the server may be waiting for the rest of a frame.
   if (!isBroken) await line.probe();
   line.end();
 }
 
-/** Asks again and again over a connection of its own. */
+/** Probes the server repeatedly over a separate connection. `stop` returns the slowest response time in ms. */
 function observe(address: string): { stop(): Promise<number> } {
   let slowestMs = 0;
   const over = new AbortController();

@@ -1,4 +1,4 @@
-// Servers of the roles that its arguments name, for damaged requests: whatever address those name, they reach nobody.
+// Runs the server roles named in the arguments, for fuzzing. All outgoing connections go to a local stub.
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ import { account } from './requests.fixture.ts';
 const [folder, ...roles] = process.argv.slice(2) as [string, ...Role[]];
 const log = createLog('damaged', 'error');
 
-/** Whoever is dialled hangs up. */
+/** The stub, which closes every connection. */
 const nobody = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
 await once(nobody, 'listening');
 const { port } = nobody.address() as { port: number };
