@@ -27,19 +27,19 @@ import type { TopicTable } from './topics/topic-table.ts';
 import type { TransactionMetrics } from './transactions/transaction-metrics.ts';
 import type { Transactions } from './transactions/transactions.ts';
 
-/** What the handlers of one broker share. */
+/** The state and services that a broker's request handlers share. */
 export interface Broker {
   readonly release: Release;
   readonly log: Log;
   readonly clock: Clock;
-  /** Where its tables are kept. */
+  /** The folder in which the broker's tables are saved. */
   readonly folder: ConfigFolder;
-  /** Settings as they are now: code 25 changes them. */
+  /** The current settings, which UPDATE_BROKER_CONFIG can change. */
   readonly config: Readonly<BrokerConfig>;
   readonly settings: Settings;
-  /** `brokerIP1:listenPort`, as announced. */
+  /** The advertised address, `brokerIP1:listenPort`. */
   readonly address: string;
-  /** The same address as records keep it. */
+  /** The advertised address in the form stored in records. */
   readonly storeHost: Host;
   /** ms since the epoch */
   readonly bootTimestamp: number;
@@ -47,11 +47,11 @@ export interface Broker {
   readonly role: BrokerRole;
   readonly acting: ActingMaster;
   readonly topics: TopicTable;
-  /** Static topics (new). */
+  /** Queue mappings of static topics (release 5). */
   readonly mappings: MappingTable;
   readonly groups: GroupTable;
   readonly offsets: OffsetTable;
-  /** What POP consumers have in hand that consume in order. */
+  /** In-flight messages of orderly POP consumers. */
   readonly orders: OrderTable;
   readonly requestModes: RequestModes;
   readonly clients: Clients;
@@ -64,17 +64,16 @@ export interface Broker {
   readonly transactionMetrics: TransactionMetrics;
   readonly registration: Registration;
   readonly stats: BrokerStats;
-  /** Null unless they are exported. */
+  /** Null unless a metrics exporter is enabled. */
   readonly metrics: ExportedMetrics | null;
   readonly remotingClient: RemotingClient;
-  /** Whoever is refused by one of these is not served. */
+  /** Every request must pass all of these access controls. */
   readonly access: readonly AccessControl[];
 }
 
 /** Handlers by request code. */
 export type Handlers = Readonly<Record<number, RequestHandler>>;
 
-/** True when this broker serves as a slave. */
 export function isSlave(broker: Broker): boolean {
   return broker.role.name === 'SLAVE';
 }

@@ -1,8 +1,9 @@
-// golden/client/differences.json, odd-requests.json, more-answers.json, tool-answers.json: requests with the answers of real brokers,
-// each file played in order on one broker.
-//   request: code, ext, body (text, or an object as JSON) or hex | sleep: seconds that the real broker was given
-//   answer:  code, remark, ext, body: JSON, or {records}; what is missing is null or empty
-//   in it:   T a time, id, offset and size values of the run, b+11 the broker's address, `#0` an integer key, lists of texts sorted
+// golden/client/{differences,odd-requests,more-answers,tool-answers}.json: requests and the responses of Apache
+// brokers. Each file is replayed in order against one broker.
+//   request  code, ext, and body (text or JSON) or hex; `sleep` is the seconds waited during recording
+//   answer   code, remark, ext, and body (JSON or {records}); a missing field is null or empty
+// Placeholders in an answer: T is a time; id, offset and size vary per run; b+11 is the broker's address; `#0` is an
+// integer key. Lists of strings are sorted.
 import { readFileSync } from 'node:fs';
 import type { Release } from '../base/release.ts';
 import { decodeRecords } from '../message/record.ts';
@@ -36,7 +37,7 @@ export function differencesOf(
   return (JSON.parse(text) as Difference[]).filter((entry) => entry.release === version);
 }
 
-/** What the broker answers to the request of `entry`, written as the recording writes it. */
+/** Replays an entry, and returns the broker's response in the recording's format. */
 export async function played(
   lab: BrokerLab,
   { before = [], request, after = [], answer }: Difference,
@@ -48,7 +49,7 @@ export async function played(
 }
 
 async function ask(lab: BrokerLab, { sleep, code, ext = {}, body = '', hex }: Step): Promise<RemotingCommand | null> {
-  // Ours has the message in its queue and index when it answers a send.
+  // No need to sleep: this broker dispatches and indexes a message before it acknowledges the send.
   if (sleep !== undefined) return null;
   const extFields = Object.fromEntries(Object.entries(ext).map(([name, value]) => [name, String(value)]));
   const text = typeof body === 'string' ? body : JSON.stringify(body);
@@ -81,11 +82,11 @@ function recordsOf(bytes: Buffer): object {
 
 const anyValue = new Set(['T', 'id', 'offset', 'size', 'b+11', 'client', '(text of a Java exception)']);
 
-/** `given` with the words of the recording where that has a word for any value. */
+/** Copies the recording's placeholders into `given`, so that values that vary per run compare equal. */
 function likeRecorded(given: unknown, recorded: unknown): unknown {
   if (typeof recorded === 'string') {
     if (anyValue.has(recorded) && given !== undefined && given !== null) return recorded;
-    // Shares of disks.
+    // Mask the disk usage ratios.
     if (recorded.includes('[CL:  n ')) return String(given).replaceAll(/ \d\.\d\d/g, ' n');
     const isId = recorded.endsWith('\u0001id') && String(given).startsWith(recorded.slice(0, -2));
     return isId ? recorded : given;
@@ -108,7 +109,7 @@ function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The same text for one key, however it was written: `#0` is 0, and an object is its JSON. */
+/** Normalizes a map key: `#0` becomes 0, and an object key becomes strict JSON. */
 function plainKey(key: string): string {
   return key.startsWith('{') ? JSON.stringify(parseFastjson(key)) : key.replace(/^#/, '');
 }

@@ -4,14 +4,14 @@ import { variants } from '../base/repeated.fixture.ts';
 import { type Difference, differencesOf, played } from './differences.fixture.ts';
 import { brokerLab } from './lab.ts';
 
-/** Answers that are not those of RocketMQ yet, or on purpose, with the reason; `old` or `new` before an id: in that release. */
+/** Responses that differ from Apache RocketMQ's, with the reason. An id may be prefixed with `old` or `new`. */
 const notAsRecorded: Readonly<Record<string, string>> = {
   'acl-create': 'Accounts can be changed where aclEnable is on.',
   'live-sync-flush': 'RocketMQ answers with a Java exception, and stores the message.',
 };
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: requests that servers answer in different ways are answered as RocketMQ does`, async () => {
+  test(`${release}: requests on which implementations tend to differ get Apache RocketMQ's responses`, async () => {
     const config = { brokerName: 'A', brokerClusterName: 'C', maxMessageSize: 4096, timerWheelEnable: false };
     await using lab = await brokerLab(release, config);
     const nowAsRecorded: string[] = [];
@@ -36,7 +36,7 @@ function isSame(given: unknown, recorded: Difference['answer']): boolean {
 
 for (const release of variants(['new', 'old'] as const)) {
   for (const file of ['more-answers', 'tool-answers'] as const) {
-    test(`${release}: what is asked in many ways is answered as RocketMQ does: ${file}`, async () => {
+    test(`${release}: request variants get Apache RocketMQ's responses: ${file}`, async () => {
       const config = { brokerName: 'A', brokerClusterName: 'C', maxMessageSize: 4096, timerWheelEnable: false };
       await using lab = await brokerLab(release, config);
       for (const entry of differencesOf(release, file)) {

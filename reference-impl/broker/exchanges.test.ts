@@ -5,18 +5,17 @@ import { decodeWhole, type GoldenEntry, readGolden } from '../remoting/golden.ts
 import type { RemotingCommand } from '../remoting/types.ts';
 import { brokerLab } from './lab.ts';
 
-// What stock clients asked stock brokers, and were answered: golden/client/exchanges-*.json, in the order of the recording,
-// on one connection. The recordings leave requests out, so offsets and ids are not compared, but: code, remark, names of
-// fields, and the shape of JSON bodies.
+// Replays golden/client/exchanges-*.json, recorded between Apache clients and brokers, in order on one connection. The
+// recordings omit some requests, so only the code, remark, field names and JSON shape are compared.
 
-/** Requests for what is not built, that have tests of their own, or ask for messages that the recording left out. */
+/** Excludes requests that are unimplemented, tested elsewhere, or need messages that the recording omits. */
 function isBuilt({ name, description }: GoldenEntry): boolean {
   const code = Number(name.split(' ')[0]);
   if ([39, 105, 220, 325, 326, 370, 400, 401].includes(code) || code > 1000) return false;
   return !/pop|sql n>0/.test(description);
 }
 
-/** Requests whose answers hang on what the recording left out: heartbeats, arrivals, other offsets. */
+/** Whether the response depends on state that the recording omits, such as heartbeats, new messages or offsets. */
 function dependsOnMore({ code, extFields }: RemotingCommand, recorded: RemotingCommand): boolean {
   const pulls = code === 11 || code === 361;
   return (pulls && (recorded.code !== 0 || extFields?.sysFlag !== '4')) || code === 12 || code === 36;
@@ -26,7 +25,7 @@ for (const [version, release] of [
   ['4.9.7', 'old'],
   ['5.3.3', 'new'],
 ] as const) {
-  test(`${release}: stock clients of ${version} hear what their own broker told them`, async () => {
+  test(`${release}: recorded ${version} client requests get the same responses as from Apache's broker`, async () => {
     await using lab = await brokerLab(release, { enablePropertyFilter: true });
     await lab.send('TopicReq');
     for (let i = 0; i < 12; i++) {
@@ -57,7 +56,7 @@ function names(fields: object | null): string[] {
   return Object.keys(fields ?? {}).toSorted();
 }
 
-/** Names of a JSON body; null for records and for none. */
+/** The top-level keys of a JSON body, or null for a binary or missing body. */
 function shape({ body }: RemotingCommand): string[] | null {
   if (body === null || body[0] !== 0x7b) return null;
   return names(parseFastjson(body.toString('utf8')) as object);

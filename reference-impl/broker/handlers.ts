@@ -19,7 +19,7 @@ import { staticTopicHandlers } from './static-topics/handlers.ts';
 import type { BrokerService } from './service.ts';
 import { topicHandlers } from './topics/handlers.ts';
 
-/** Everything a broker answers, but what may be held: the VIP channel port does not serve that. Other codes are answered with 3. */
+/** Handlers for both ports. The VIP channel port serves only these, not the requests that can be suspended. */
 export function fastPortHandlers(broker: Broker, sendPath: SendPath, services: readonly BrokerService[]): Handlers {
   const { release, role, store } = broker;
   return {
@@ -44,7 +44,7 @@ export function fastPortHandlers(broker: Broker, sendPath: SendPath, services: r
   };
 }
 
-/** What the main port answers besides. */
+/** The additional handlers of the main port. */
 export function mainPortHandlers(pullPath: PullPath, services: readonly BrokerService[]): Handlers {
   return Object.assign({}, pullPath.handlers(), ...services.map((service) => service.mainPortHandlers));
 }

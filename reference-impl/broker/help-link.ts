@@ -5,7 +5,7 @@ const page = {
   new: 'https://rocketmq.apache.org/docs/bestPractice/06FAQ',
 } as const;
 
-/** `text` with the pointer to help that RocketMQ ends many remarks with. */
+/** Appends the FAQ link with which Apache RocketMQ ends many remarks. */
 export function withFaq(text: string, release: Release): string {
   return `${text}\nSee ${page[release]} for further details.`;
 }

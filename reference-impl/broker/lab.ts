@@ -13,18 +13,18 @@ import { encodeSendMessageV2 } from '../remoting/commands/send-message.ts';
 import type { ExtFields, RemotingClient, RemotingCommand } from '../remoting/types.ts';
 import { startBroker } from './start.ts';
 
-/** A broker on free ports with a store of its own, and a client of it, for tests. */
+/** An in-process test broker with free ports, its own store, and a client. */
 export interface BrokerLab extends AsyncDisposable {
   readonly address: string;
-  /** Where the metrics are, when they are exported. */
+  /** The metrics endpoint, if the exporter is enabled. */
   readonly metricsAddress: string | undefined;
   readonly storePathRootDir: string;
   readonly client: RemotingClient;
   ask(code: number, extFields?: ExtFields | null, body?: string | Uint8Array): Promise<RemotingCommand>;
   send(topic: string, properties?: string, options?: SendOptions): Promise<RemotingCommand>;
-  /** Pulls with the subscription in the request, without waiting. */
+  /** Pulls without long polling, with the subscription in the request. */
   pull(topic: string, queueId: number, offset: number, more?: ExtFields): Promise<RemotingCommand>;
-  /** Stops the broker and leaves its store. */
+  /** Stops the broker but keeps its store. */
   stop(): Promise<void>;
 }
 
@@ -36,7 +36,7 @@ interface SendOptions {
 
 const askTimeoutMs = 10_000;
 
-/** @param store folder of a store to open again; default: a new one, removed in the end */
+/** @param store an existing store folder to reopen. By default a temporary one is created, and removed on dispose. */
 export async function brokerLab(
   release: Release,
   overrides: Partial<BrokerConfig> = {},
@@ -83,7 +83,7 @@ export async function brokerLab(
   };
 }
 
-/** Settings of a small broker on loopback, whose ports are free. */
+/** Settings for a small broker on free loopback ports. */
 export async function labSettings(storePathRootDir: string): Promise<Partial<BrokerConfig>> {
   return {
     listenPort: await freePort(),
@@ -96,14 +96,14 @@ export async function labSettings(storePathRootDir: string): Promise<Partial<Bro
     mappedFileSizeCommitLog: 16 * 1024 * 1024,
     maxHashSlotNum: 1000,
     maxIndexNum: 10_000,
-    // Tests open stores that are years old, on disks that may be nearly full.
+    // Disable retention: tests open stores that are years old, on disks that may be nearly full.
     deleteWhen: '24',
     diskMaxUsedSpaceRatio: 95,
     cleanFileForciblyEnable: false,
   };
 }
 
-/** Fields of a 310. */
+/** The header fields of a SEND_MESSAGE_V2 request. */
 export function sendFields(topic: string, properties: string, { queueId = 0, more = {} }: SendOptions): ExtFields {
   const header = {
     producerGroup: 'PG',
@@ -123,7 +123,7 @@ export function sendFields(topic: string, properties: string, { queueId = 0, mor
   return { ...encodeSendMessageV2(header, 'broker-a'), ...more };
 }
 
-/** Fields of an 11. */
+/** The header fields of a PULL_MESSAGE request. */
 export function pullFields(topic: string, queueId: number, offset: number, more: ExtFields = {}): ExtFields {
   return {
     consumerGroup: 'CG',
@@ -141,7 +141,7 @@ export function pullFields(topic: string, queueId: number, offset: number, more:
   };
 }
 
-/** Waits until `condition` holds; fails after `deadlineMs` with what `describe` saw last. */
+/** Polls until `condition` holds. After `deadlineMs`, throws with the text from `describe`. */
 export async function until(
   condition: () => boolean | Promise<boolean>,
   describe: () => string,

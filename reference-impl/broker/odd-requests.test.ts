@@ -5,9 +5,8 @@ import type { RemotingCommand } from '../remoting/types.ts';
 import { differencesOf, played } from './differences.fixture.ts';
 import { type BrokerLab, brokerLab } from './lab.ts';
 
-// Requests with fields that are missing, empty or impossible, as a broker of 5.3.3 answered them one after the other:
-// golden/remoting/odd-requests-5.3.3.json. Compared: the code, the names of the fields, and the remark where it is a text of the
-// broker's own.
+// Replays golden/remoting/odd-requests-5.3.3.json: requests with missing, empty or invalid fields. Compares the
+// response code, the field names, and the remark unless it is a Java exception.
 
 const foreignText = /^java\.|^org\.apache/;
 
@@ -15,7 +14,7 @@ function essence({ code, remark, extFields }: RemotingCommand, isForeign: boolea
   return [code, isForeign ? '' : remark, Object.keys(extFields ?? {}).toSorted()];
 }
 
-test('odd requests are answered as 5.3.3 does', async () => {
+test('requests with missing or invalid fields get the same responses as from 5.3.3', async () => {
   await using lab = await brokerLab('new', { enablePropertyFilter: true, recallMessageEnable: true });
   for (const topic of ['PN', 'TT', 'ST', 'GT', 'MP', 'BSimple']) await lab.send(topic, 'TAGS\u0001T\u0002');
   for (const { name, hex, responseHex } of readGolden('remoting/odd-requests-5.3.3.json')) {
@@ -27,7 +26,7 @@ test('odd requests are answered as 5.3.3 does', async () => {
 });
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: requests of tools, and requests with odd fields, are answered as recorded`, async () => {
+  test(`${release}: admin requests and requests with unusual fields get the recorded responses`, async () => {
     await using lab = await brokerLab(release, { brokerName: 'A', brokerClusterName: 'C', enablePropertyFilter: true });
     for (const entry of differencesOf(release, 'odd-requests')) {
       assert.deepEqual(await played(lab, entry), entry.answer, entry.id);
@@ -41,19 +40,19 @@ function waitFor(lab: BrokerLab, code: number) {
   return lab.ask(code, { ...place, ...times });
 }
 
-test('a message is announced to those who only ask for news, although another consumer takes it', async () => {
+test('a waiting NOTIFICATION request is woken even if a POP takes the new message', async () => {
   await using lab = await brokerLab('new');
   const topic = { topic: 'T', readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
   await lab.ask(17, topic);
   const waiting = [waitFor(lab, 200050), waitFor(lab, 200054)];
-  // Answered behind the two.
+  // Once this response arrives, both earlier requests are suspended.
   await lab.ask(200055, { consumerGroup: 'G', topic: 'T', queueId: '-1' });
   await lab.send('T');
   const [taken, news] = await Promise.all(waiting);
   assert.deepEqual([taken!.code, news!.extFields!.hasMsg], [0, 'true']);
 });
 
-test('news of messages that came back are of the retry topics that a POP reads', async () => {
+test('NOTIFICATION and PEEK read the same retry topics as POP', async () => {
   await using lab = await brokerLab('new', { enableRetryTopicV2: true });
   const topic = { topic: 'T', readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
   await lab.ask(17, topic);
@@ -66,7 +65,7 @@ test('news of messages that came back are of the retry topics that a POP reads',
   assert.deepEqual([await hasNews(), await peeked()], ['false', 19]);
 });
 
-test('a message cannot stay invisible for longer than a timer message waits', async () => {
+test('the invisible time cannot exceed the longest timer delay', async () => {
   await using lab = await brokerLab('new');
   await lab.send('T');
   const place = { consumerGroup: 'G', topic: 'T', queueId: '0' };

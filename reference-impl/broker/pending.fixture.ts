@@ -11,18 +11,18 @@ import type { StoredMessage } from '../message/types.ts';
 import { temporaryFolder } from '../store/store.fixture.ts';
 import { type BrokerLab, brokerLab } from './lab.ts';
 
-// Stores that real brokers left with messages under way, opened at the time they were left: golden/pending.
+// Opens the stores in golden/pending, which Apache brokers left with undelivered messages, at their snapshot time.
 
 const golden = new URL('../../golden/pending/', import.meta.url);
 
-/** What becomes of one message after the store was opened. */
+/** The expected fate of one pending message after the store is opened. */
 export interface ExpectedMessage {
   readonly key: string;
   readonly kind: 'half' | 'delay' | 'timer';
   readonly uniqKey: string;
   readonly opWritten?: boolean;
   readonly expect: {
-    /** Records that appear in its topic. */
+    /** The number of records that are added to its topic. */
     readonly added: number;
     readonly dueMs?: number;
     readonly notBeforeMs?: number;
@@ -35,10 +35,10 @@ export interface ExpectedMessage {
 
 export interface ExpectedStore {
   readonly snapshotAtMs: number;
-  /** What stands behind it was added after the store was opened. */
+  /** The end of the commit log in the snapshot. Later records were added by the broker under test. */
   readonly logEnd: number;
   readonly producerGroup: string;
-  /** What the producer of a half message answers, by key. */
+  /** The producer's responses to transaction checks, by message key. */
   readonly checkAnswers: Readonly<Record<string, 'commit' | 'rollback'>>;
   readonly topics: { readonly transactions: string; readonly timer?: string };
   readonly messages: readonly ExpectedMessage[];
@@ -48,7 +48,7 @@ export interface ExpectedStore {
   };
 }
 
-/** Sizes of the files in these stores. */
+/** The file sizes with which these stores were written. */
 export const pendingSizes = {
   mappedFileSizeCommitLog: 262144,
   mappedFileSizeConsumeQueue: 6000,
@@ -62,7 +62,10 @@ export function expectedStore(name: string): ExpectedStore {
   return JSON.parse(readFileSync(new URL(`${name}.expected.json`, golden), 'utf8')) as ExpectedStore;
 }
 
-/** Root of an unpacked store. @param withWheel false: without `timerwheel`, which a broker has to make again */
+/**
+ * Unpacks a store and returns its root folder.
+ * @param withWheel if false, omit `timerwheel`, so that the broker must rebuild it
+ */
 export function unpackPending(t: TestContext, name: string, withWheel = true): string {
   const folder = temporaryFolder(t);
   execFileSync('tar', ['-xzf', new URL(`${name}.tar.gz`, golden).pathname, '-C', folder]);
@@ -76,17 +79,17 @@ export function unpackPending(t: TestContext, name: string, withWheel = true): s
   return root;
 }
 
-/** A broker on such a store. */
+/** A test broker running on one of the golden stores with pending messages. */
 export interface PendingLab extends AsyncDisposable {
   readonly lab: BrokerLab;
-  /** Stands at the time when the store was left. Tests let it pass. */
+  /** A manual clock that starts at the snapshot time. */
   readonly clock: HeldClock;
   readonly expected: ExpectedStore;
-  /** Messages of a topic that this broker added, in no order; their property KEYS is `key` in `expected`. */
+  /** The messages that this broker added to a topic, unordered. Their KEYS property matches `key` in `expected`. */
   readonly added: (topic: string) => Promise<StoredMessage[]>;
 }
 
-/** @param root default: the store as it was left; otherwise one that `unpackPending` gave, to open it again */
+/** @param root a folder from `unpackPending`, to reopen it. Defaults to a fresh copy. */
 export async function pendingLab(
   t: TestContext,
   name: string,
@@ -114,7 +117,7 @@ export async function pendingLab(
   return { lab, clock: held, expected, added, [Symbol.asyncDispose]: () => lab[Symbol.asyncDispose]() };
 }
 
-/** How often each key is among the messages. */
+/** Counts the messages by their KEYS property. */
 export function countKeys(messages: readonly StoredMessage[]): Map<string, number> {
   const counts = new Map<string, number>();
   for (const { properties } of messages) {

@@ -22,7 +22,7 @@ function readJson(name: string): unknown {
   return JSON.parse(readFileSync(new URL(name, golden), 'utf8'));
 }
 
-/** A store that a real broker left, opened. */
+/** Opens a store left by an Apache broker. */
 async function pendingStore(t: TestContext, name: string): Promise<{ store: MessageStore; root: string }> {
   const root = unpackPending(t, name);
   const store = await openStore(storeOptions(root, pendingSizes));
@@ -36,7 +36,7 @@ for (const [name, timerMessages] of [
   ['old-4.9.7', 0],
   ['new-5.3.3', 6],
 ] as const) {
-  test(`${name}: ${timerMessages} timer messages wait`, async (t) => {
+  test(`${name}: ${timerMessages} timer messages are counted as pending`, async (t) => {
     const timed = expectedStore(name).messages.filter(({ kind, expect }) => kind === 'timer' && expect.added > 0);
     assert.equal(timed.length, timerMessages);
     const { store, root } = await pendingStore(t, name);
@@ -54,7 +54,10 @@ interface ReviveRecord {
   readonly body: string;
 }
 
-/** What a real broker wrote about POP, in a store of ours. @param where topic that a record is put into */
+/**
+ * Creates a store with the POP records that an Apache broker wrote.
+ * @param where chooses each record's topic
+ */
 async function storeOfPop(t: TestContext, where: (record: ReviveRecord) => string): Promise<MessageStore> {
   const store = await freshStore(t);
   for (const record of readJson('pop/revive-topic-5.3.3.json') as ReviveRecord[]) {
@@ -70,7 +73,7 @@ async function storeOfPop(t: TestContext, where: (record: ReviveRecord) => strin
 
 const noFolder = join(tmpdir(), 'no such store');
 
-test('check points of POP wait until all of their messages are acknowledged', async (t) => {
+test('POP checkpoints are pending until all their messages are acknowledged', async (t) => {
   const store = await storeOfPop(t, ({ topic }) => topic);
   const offsets = new OffsetTable(new ConfigFolder(noFolder, silentLog), 'new');
   assert.deepEqual(pendingIn(store, offsets, noFolder).popCheckPoints, exactly(8));
@@ -79,7 +82,7 @@ test('check points of POP wait until all of their messages are acknowledged', as
   assert.deepEqual(pendingIn(store, offsets, noFolder).popCheckPoints, exactly(0));
 });
 
-test('an acknowledgement counts while it is on its way through the timer, and so does a check point', async (t) => {
+test('acknowledgements and checkpoints are counted while they are still in the timer topic', async (t) => {
   for (const tag of ['ck', 'ack']) {
     const store = await storeOfPop(t, ({ topic, properties }) =>
       properties.TAGS === tag ? 'rmq_sys_wheel_timer' : topic,
@@ -90,7 +93,7 @@ test('an acknowledgement counts while it is on its way through the timer, and so
   }
 });
 
-test('what is counted in part is told as such', async (t) => {
+test('a count that hit the scan limit is marked as inexact', async (t) => {
   const { store, root } = await pendingStore(t, 'new-5.3.3');
   const offsets = new OffsetTable(new ConfigFolder(root, silentLog), 'new');
   const whole = pendingIn(store, offsets, root);
@@ -102,7 +105,7 @@ test('what is counted in part is told as such', async (t) => {
   assert.equal(pendingIn(store, offsets, root, 3).timerMessages.isExact, false);
 });
 
-test('a store in which nothing waits is told with no word', () => {
+test('pendingText is null if nothing is pending, and otherwise lists the counts', () => {
   const none = exactly(0);
   assert.equal(pendingText({ timerMessages: none, popCheckPoints: none }), null);
   assert.equal(
@@ -114,7 +117,7 @@ test('a store in which nothing waits is told with no word', () => {
   );
 });
 
-test('a broker without a timer says at its start what it does not deliver, and keeps it', async (t) => {
+test('a broker without a timer warns at startup about undelivered timer messages, and keeps them', async (t) => {
   const root = unpackPending(t, 'new-5.3.3');
   const clock = new HeldClock(expectedStore('new-5.3.3').snapshotAtMs);
   for (const [release, timerWheelEnable, told] of [

@@ -6,7 +6,7 @@ import type { MessageStore } from '../store/types.ts';
 import type { Broker } from './broker.ts';
 import type { OffsetTable } from './offsets/offset-table.ts';
 
-/** Counts what waits in an open store for a timer. */
+/** Counts the timer messages and POP checkpoints that are pending in an open store. */
 export function pendingIn(store: MessageStore, offsets: OffsetTable, root: string, recordsMax?: number): Pending {
   const source: PendingSource = {
     store: {
@@ -24,7 +24,7 @@ export function pendingIn(store: MessageStore, offsets: OffsetTable, root: strin
   return countPending(source, recordsMax);
 }
 
-/** One line in the log for messages that consumers would wait for in vain: release 4 has no timer, and release 5 can be without. */
+/** Logs a warning if the store has pending messages that this broker cannot deliver because it has no timer. */
 export function tellPending({ timer, store, offsets, config, log }: Broker): void {
   if (timer.isOn) return;
   const pending = pendingIn(store, offsets, config.storePathRootDir);

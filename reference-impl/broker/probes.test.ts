@@ -6,13 +6,13 @@ import { decodeWhole, type GoldenEntry, readGolden } from '../remoting/golden.ts
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
 import { type BrokerLab, brokerLab, sendFields } from './lab.ts';
 
-// Requests recorded on stock brokers, one after the other, against ours: golden/remoting/probes.json (old) and the table
-// `rows` below (both releases). Compared: the code, the remark where it is a text of the broker's own, the names of the fields.
+// Replays requests recorded on Apache brokers: golden/remoting/probes.json (4.9.7), and `rows` below (both releases).
+// Compares the response code, the field names, and the remark unless it is specific to Java or the recording.
 
-/** Requests that want a property filter, which is not built. */
+/** Recorded requests that are excluded: client config checks with SQL92 filters. */
 const notBuilt = new Set(['client config sql bad', 'client config sql ok']);
 
-/** Texts of the Java machine, of its filter parser, and addresses of the recording. */
+/** Matches remarks that contain Java exceptions or addresses from the recording. */
 const foreignText = /^java\.|^org\.apache|consumer:\[|Producer: /;
 
 function brokerProbes(): GoldenEntry[] {
@@ -21,7 +21,7 @@ function brokerProbes(): GoldenEntry[] {
   });
 }
 
-/** What the recorded broker held: topic T1 of four queues with messages, two of them with the key `key1`. */
+/** Recreates the recorded broker's data: topic T1, with keyed messages in four queues. */
 async function prepare(lab: BrokerLab): Promise<void> {
   for (let i = 0; i < 16; i++) {
     const properties = `KEYS\u0001key${1 + (i % 3)}\u0002TAGS\u0001TagA\u0002`;
@@ -30,7 +30,7 @@ async function prepare(lab: BrokerLab): Promise<void> {
 }
 
 for (const probe of brokerProbes()) {
-  test(`old: ${probe.name} is answered as 4.9.7 does`, async () => {
+  test(`old: ${probe.name} gets the same response as from 4.9.7`, async () => {
     const lab = await sharedLab('old');
     const request = decodeWhole(Buffer.from(probe.hex, 'hex'));
     const expected = decodeWhole(Buffer.from(probe.responseHex!, 'hex'));
@@ -67,7 +67,7 @@ function fieldNames(command: RemotingCommand): string[] {
   return Object.keys(command.extFields ?? {}).toSorted();
 }
 
-/** One row of the table: what is sent, and the code of either release. */
+/** A request, and its expected response code in each release. */
 type Row = readonly [what: string, code: number, fields: ExtFields, old: number, new_: number, remark?: string];
 
 const queue = (topic: string, more: ExtFields = {}): ExtFields => ({ topic, queueId: '0', ...more });
@@ -151,7 +151,7 @@ function newTopic(topic: string): ExtFields {
 
 for (const release of ['old', 'new'] as const) {
   for (const [what, code, fields, old, new_, remark] of rows) {
-    test(`${release}: ${what}`, async () => {
+    test(`${release}: request ${what} gets Apache RocketMQ's response code`, async () => {
       const lab = await sharedLab(release);
       const body = [310, 320, 10].includes(code) ? 'x' : '';
       const answer = await lab.ask(code, fields, body);
@@ -160,7 +160,7 @@ for (const release of ['old', 'new'] as const) {
     });
   }
 
-  test(`${release}: a message of 4 MiB and a byte is illegal, an empty one as the release has it`, async () => {
+  test(`${release}: a message over 4 MiB is refused, and an empty one is accepted only by 4.9`, async () => {
     const lab = await sharedLab(release);
     const body = Buffer.alloc(4 * 1024 * 1024 + 1);
     assert.equal((await lab.ask(RequestCode.SEND_MESSAGE_V2, sent('T1'), body)).code, 13);

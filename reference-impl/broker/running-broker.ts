@@ -12,15 +12,15 @@ import { LogicalRequests } from './static-topics/logical-requests.ts';
 import { OtherBrokers } from './static-topics/other-brokers.ts';
 import { addTopicsOfLog } from './topics/topics-of-log.ts';
 
-/** How often late answers are looked for; the shortest documented limit is 3 s. */
+/** Interval of the check for timed-out sends. The shortest documented timeout is 3 s. */
 const acknowledgementSweepMs = 100;
 const firstOffsetFlushMs = 10_000;
 
-/** Everything that a broker does, but for its ports: whoever opens them hands the requests over. */
+/** A broker's handlers and services, without its network ports, which the caller opens. */
 export class RunningBroker {
   /** Served by both ports. */
   readonly handlers: Handlers;
-  /** Served by the main port: those, and what may be held. */
+  /** Served by the main port: all of `handlers`, plus the requests that can be suspended. */
   readonly mainPortHandlers: Handlers;
   readonly #broker: Broker;
   readonly #sendPath: SendPath;
@@ -44,7 +44,7 @@ export class RunningBroker {
     this.#timers = this.#connect();
   }
 
-  /** Lets what the store and the role report reach the requests that wait for it. */
+  /** Connects store and role events to the requests that wait for them, and starts the periodic timers. */
   #connect(): Timer[] {
     const { store, role, acting, offsets, mappings, clock } = this.#broker;
     const { acknowledgements } = this.#sendPath;
@@ -70,12 +70,12 @@ export class RunningBroker {
     ];
   }
 
-  /** Sends that are not answered yet. */
+  /** The number of sends that await their response. */
   get waitingSends(): number {
     return this.#sendPath.acknowledgements.size;
   }
 
-  /** Takes the role and registers; the ports are open. Rejects with PORT_IN_USE when the one of replication is not free. */
+  /** Takes the role and registers. Call once the ports are open. Rejects with PORT_IN_USE if the HA port is taken. */
   async start(): Promise<void> {
     const broker = this.#broker;
     const { role, registration, topics } = broker;
@@ -93,7 +93,7 @@ export class RunningBroker {
     for (const part of this.#parts) part.start();
   }
 
-  /** Leaves the NameServers, answers what waits, has the ports closed, then the store. */
+  /** Unregisters, completes all waiting requests, closes the ports, and finally closes the store. */
   async stop(closePorts: () => Promise<unknown>): Promise<void> {
     const { registration, role, store, remotingClient } = this.#broker;
     for (const service of this.#services) await service.handOver?.();

@@ -1,17 +1,17 @@
 import type { Handlers } from './broker.ts';
 
-/** A part of a broker that answers requests of its own, works beside them, and keeps files of its own. */
+/** A broker component with its own request handlers, background work and files. */
 export interface BrokerService {
   /** Served by both ports. */
   readonly handlers: Handlers;
-  /** Requests that may be held: the VIP channel port does not serve them. */
+  /** Handlers for requests that can be suspended, which the VIP channel port does not serve. */
   readonly mainPortHandlers?: Handlers;
-  /** Comes once the broker serves. */
+  /** Called once the broker is serving. */
   start(): void;
-  /** Comes first in a planned stop, while everything is still served: what others have to know before they take over. */
+  /** Called first in a graceful shutdown, while still serving, to pass state to the broker that takes over. */
   handOver?(): Promise<void>;
-  /** Comes while the ports are still open. Nothing of the service runs afterwards. */
+  /** Stops all background work. Called while the ports are still open. */
   stop(): void;
-  /** Writes its files; comes last, before the store closes. */
+  /** Saves the service's files. Called last, before the store closes. */
   persist(): void;
 }

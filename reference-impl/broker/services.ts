@@ -9,14 +9,14 @@ import type { BrokerService } from './service.ts';
 import { timerRequests } from './timer/timer-requests.ts';
 import { transactionService } from './transactions/transaction-service.ts';
 
-/** What services share with the requests of stock clients. */
+/** The parts of the broker that its services use. */
 export interface ServiceDependencies {
   readonly broker: Broker;
   readonly sendPath: SendPath;
   readonly pullPath: PullPath;
 }
 
-/** Services of one broker, in the order in which they start. */
+/** Creates a broker's services, in start order. */
 export function brokerServices({ broker, sendPath, pullPath }: ServiceDependencies): readonly BrokerService[] {
   const shared = [
     transactionService(broker, sendPath),

@@ -8,12 +8,12 @@ import { type PropertyLine, parseProperties } from '../config/properties.ts';
 import { TableVersion } from './config-files/data-version.ts';
 import { bloom } from './filters/bloom.ts';
 
-/** The configuration of a running broker. Codes 25 and 26 read and change it. */
+/** A running broker's configuration, which GET_BROKER_CONFIG reads and UPDATE_BROKER_CONFIG changes. */
 export class Settings {
   readonly version = new TableVersion();
   readonly #live: LiveConfig<BrokerConfig>;
 
-  /** An update is written to the file the broker was started with (`brokerConfigPath`), if there was one. */
+  /** Updates are saved to the file that the broker was started with (`brokerConfigPath`), if any. */
   constructor(release: Release, config: Readonly<BrokerConfig>, log: Log) {
     const { brokerConfigPath: file, maxErrorRateOfBloomFilter, expectConsumerNumUseFilter } = config;
     const shownAs = brokerFields(release, bloom(maxErrorRateOfBloomFilter, expectConsumerNumUseFilter).bitNum);
@@ -24,7 +24,7 @@ export class Settings {
     return this.#live.current;
   }
 
-  /** What `make` makes of the settings: anew after an update only, so that it may be asked for with every message. */
+  /** Returns a getter that caches `make(config)` until the next update, so that it is cheap to call per message. */
   derive<T>(make: (config: Readonly<BrokerConfig>) => T): () => T {
     let known = this.current;
     let made = make(known);
@@ -43,18 +43,18 @@ export class Settings {
     this.version.next();
   }
 
-  /** `key=value` lines as this release shows them, secrets without their value; sorted in new. */
+  /** The settings as `key=value` lines, with secrets removed. Release 5 sorts them. */
   text(): string {
     return withoutSecrets(this.#live.text());
   }
 }
 
-/** The pairs of an UPDATE_BROKER_CONFIG body, its bytes read one by one like those of a file. Throws CONFIG_FILE_UNREADABLE. */
+/** Parses an UPDATE_BROKER_CONFIG body as Latin-1, like a properties file. Throws CONFIG_FILE_UNREADABLE. */
 export function readUpdate(body: Buffer | null): PropertyLine[] {
   return parseProperties(body?.toString('latin1') ?? '', 'UPDATE_BROKER_CONFIG');
 }
 
-/** Whether the pairs hold a key that a request may not change (new, `configBlackList`). */
+/** Whether an update contains a key from `configBlackList`, which release 5 refuses to change. */
 export function blackListed(config: BrokerConfig, pairs: readonly PropertyLine[]): boolean {
   const refused = new Set([...config.configBlackList.split(';'), 'rocketmqHome']);
   return pairs.some((pair) => refused.has(pair.key));

@@ -10,7 +10,7 @@ function hasCode(code: string) {
   return (error: unknown) => error instanceof SwitchlabError && error.code === code;
 }
 
-test('a second broker on the same store or port fails, and harms neither tables nor routes of the first', async () => {
+test("a second broker on the same store or port fails without affecting the first one's tables or routes", async () => {
   await using namesrv = await namesrvLab('new');
   await using first = await brokerLab('new', { namesrvAddr: namesrv.address });
   await first.send('Mine');
@@ -24,7 +24,7 @@ test('a second broker on the same store or port fails, and harms neither tables 
   assert.ok((await namesrv.route('Mine')) !== null, 'the route of the first broker is still there');
 });
 
-test('a broker whose tables cannot be read does not start, and leaves them as they are', async () => {
+test('a broker with corrupt tables does not start, and leaves them unchanged', async () => {
   const broken = await brokerLab('new');
   await broken.send('T');
   await broken.stop();
@@ -40,7 +40,7 @@ test('a broker whose tables cannot be read does not start, and leaves them as th
 });
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: topics, groups, offsets and messages are there after a restart`, async () => {
+  test(`${release}: topics, groups, offsets and messages survive a restart`, async () => {
     const first = await brokerLab(release);
     await first.send('T');
     await first.ask(200, null, '{"groupName":"G","retryMaxTimes":3}');
@@ -54,7 +54,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('an IPv6 address is announced in brackets, as Java writes it', async () => {
+test('an IPv6 address is registered in brackets, as Java writes it', async () => {
   await using namesrv = await namesrvLab('new');
   await using broker = await brokerLab('new', { namesrvAddr: namesrv.address, brokerIP1: '[::1]' });
   await broker.send('T');
@@ -62,11 +62,11 @@ test('an IPv6 address is announced in brackets, as Java writes it', async () => 
   assert.match([...route!.brokerDatas[0]!.brokerAddrs.values()].join(), /^\[::1\]:\d+$/);
 });
 
-test('a broker whose data lies where it does not look is refused', async () => {
+test('a broker configured for an unsupported storage format does not start', async () => {
   for (const settings of [{ storeType: 'defaultRocksDB' }, { configManagerVersion: 'v2' }])
     await assert.rejects(brokerLab('new', settings), hasCode('NOT_BUILT'));
 });
 
-test('a broker that is to control access does not serve everybody instead', async () => {
+test('a broker whose access control cannot be loaded does not start', async () => {
   await assert.rejects(brokerLab('old', { aclEnable: true, rocketmqHome: '' }), hasCode('ROCKETMQ_HOME_MISSING'));
 });

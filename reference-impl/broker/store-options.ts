@@ -5,7 +5,7 @@ import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import type { DLedgerPaths, QueueType, StoreOptions } from '../store/types.ts';
 
-/** The settings of a broker's store; what an update of the configuration can change, as it is at the moment. */
+/** Builds a broker's store options. Settings that can change at runtime are getters. */
 export function storeOptions(
   config: () => Readonly<BrokerConfig>,
   release: Release,

@@ -8,7 +8,7 @@ import { variants } from '../../base/repeated.fixture.ts';
 import { brokerLab } from '../lab.ts';
 import { type Recorded, recordedAccess, replayer } from './recorded.fixture.ts';
 
-/** With what was written into a file before, and seen by the broker. */
+/** A recorded exchange, optionally preceded by a file edit that the broker has picked up. */
 interface AccountsRecorded extends Recorded {
   readonly edit?: { readonly file: string; readonly content: string };
 }
@@ -16,7 +16,7 @@ interface AccountsRecorded extends Recorded {
 const conf = (name: string) => readFileSync(new URL(`../../../golden/acl/conf/${name}`, import.meta.url), 'utf8');
 const files = { 'conf/plain_acl.yml': conf('plain_acl.yml'), 'conf/acl/team.yml': conf('acl/team.yml') };
 
-/** RocketMQ repeats a secret that it refuses. */
+/** Masks the secret, which Apache RocketMQ echoes when it rejects one. */
 function withoutSecret({ code, remark, body }: Recorded['answer']): unknown {
   return [code, remark?.replace(/(?<=secretKey=)\S+/, '***'), body === undefined ? undefined : JSON.parse(body)];
 }
@@ -27,10 +27,10 @@ const releases = [
 ] as const;
 
 for (const [release, version] of variants(releases)) {
-  test(`${release}: accounts in files are judged and changed as by RocketMQ ${version}`, async (t) => {
+  test(`${release}: ACL 1.0 accounts are enforced and updated as in Apache RocketMQ ${version}`, async (t) => {
     using home = homeWith(files);
     const clock = new HeldClock(Date.now());
-    // Pulls are held for a while.
+    // Advance the clock so that suspended pulls time out.
     const ticking = setInterval(() => clock.pass(1000), 5);
     t.after(() => clearInterval(ticking));
     const config = { aclEnable: true, rocketmqHome: home.path, brokerClusterName: 'LabCluster' };

@@ -1,7 +1,10 @@
-// golden/acl/*-5.3.3.json: requests to brokers with access control, with what they were answered, in order.
-//   port: `fast` for the one of producers | source: address of the client, 127.0.0.1 unless given
-//   connection: those with the same number share one | delayMs: how long the client waited before
-//   hex: the request as it was sent, signed | answer: code, remark of a refusal unless it is a Java exception, body of requests about users and rules
+// golden/acl/*.json: requests to brokers with access control, and their responses, in order.
+//   port        `fast` for the producers' port
+//   source      the client's address, 127.0.0.1 by default
+//   connection  requests with the same number share a connection
+//   delayMs     the client's wait before the request
+//   hex         the signed request frame
+//   answer      the code, a refusal's remark unless it is a Java exception, and the body for user and ACL requests
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
@@ -24,7 +27,7 @@ export function recordedAccess(name: string): Recorded[] {
   return JSON.parse(readFileSync(new URL(`../../../golden/acl/${name}.json`, import.meta.url), 'utf8')) as Recorded[];
 }
 
-/** Sends recorded frames, byte for byte, to the broker at `address`, and says what it answers as the recording does. */
+/** Returns a function that sends a recorded frame to the broker and returns the response in the recording's format. */
 export function replayer(t: TestContext, address: string): (recorded: Recorded) => Promise<Recorded['answer']> {
   const kept = new Map<number, Socket>();
   t.after(() => kept.forEach((socket) => socket.destroy()));
@@ -45,7 +48,7 @@ export function replayer(t: TestContext, address: string): (recorded: Recorded) 
   };
 }
 
-/** The next answer; what the broker asks by itself is passed over. */
+/** Reads the next response, skipping requests from the broker. */
 async function answerOn(socket: Socket): Promise<RemotingCommand> {
   const frames = new FrameSplitter();
   for (;;) {

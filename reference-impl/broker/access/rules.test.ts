@@ -1,5 +1,6 @@
-// golden/acl/rules-5.3.3.json: requests about users and rules in many spellings, and sends that are judged by them.
-//   as: the user who signs, whose password is 12345678 | answer: code, remark of a refusal unless it is a Java exception, body
+// golden/acl/rules-5.3.3.json: user and ACL requests in many spellings, and sends that test the resulting ACLs.
+//   as      the signing user, whose password is 12345678
+//   answer  the code, a refusal's remark unless it is a Java exception, and the body
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -17,7 +18,7 @@ interface Recorded {
   readonly answer: { readonly code: number; readonly remark?: string; readonly body?: unknown };
 }
 
-test('users and rules are taken in every spelling that RocketMQ 5.3.3 takes, and in no other', async (t) => {
+test('user and ACL requests are accepted in exactly the spellings that 5.3.3 accepts', async (t) => {
   const file = new URL('../../../golden/acl/rules-5.3.3.json', import.meta.url);
   await using lab = await brokerLab('new', {
     authenticationEnabled: true,

@@ -5,11 +5,11 @@ import { HALF_TOPIC } from '../../message/transaction-topics.ts';
 import type { MessageStore } from '../../store/types.ts';
 import { SCHEDULE_TOPIC } from '../topics/topic-name.ts';
 
-/** Where the broker keeps messages until they may be delivered. Elsewhere anybody can write such a property. */
+/** Internal topics that hold messages until delivery. REAL_TOPIC is trusted only there, since clients can set it. */
 const waiting: ReadonlySet<string> = new Set([HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC]);
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 
-/** The topic that the message at a place in the log belongs to; null when there is none. */
+/** Returns the real topic of the message at a commit log offset, or null if there is no message. */
 export function topicAt(store: MessageStore, offset: number): string | null {
   const record = store.lookMessage(offset);
   if (record === null) return null;

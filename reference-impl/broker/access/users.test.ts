@@ -25,7 +25,7 @@ const initial: Partial<BrokerConfig> = {
   initAuthenticationUser: '{"username":"super1","password":"secret of super1"}',
 };
 
-/** Sends requests that `username` signs, whose password is `secret of <username>`. */
+/** Returns a function that sends requests signed by `username`, with the password `secret of <username>`. */
 function asUser(t: TestContext, lab: BrokerLab, username: string) {
   const account = { accessKey: username, secretKey: `secret of ${username}` };
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, account });
@@ -34,7 +34,7 @@ function asUser(t: TestContext, lab: BrokerLab, username: string) {
     client.invoke(lab.address, { code, extFields, body: body && Buffer.from(JSON.stringify(body)) }, 10_000);
 }
 
-/** Creates a user, with the same rights to each of the resources. */
+/** Creates a user that may perform `actions` on each of the comma-separated resources. */
 async function addUser(
   ask: ReturnType<typeof asUser>,
   username: string,
@@ -48,7 +48,7 @@ async function addUser(
   assert.equal((await ask(3006, { subject: `User:${username}` }, { policies })).code, 0);
 }
 
-test('users and their rules are kept and judged as by RocketMQ 5.3.3', async (t) => {
+test('users and ACLs are stored and enforced as in Apache RocketMQ 5.3.3', async (t) => {
   await using lab = await brokerLab('new', {
     ...settings,
     initAuthenticationUser: '{"username":"rocketmq2","password":"12345678"}',
@@ -60,7 +60,7 @@ test('users and their rules are kept and judged as by RocketMQ 5.3.3', async (t)
   }
 });
 
-test('stateful strategies remember what they found out on a connection', async (t) => {
+test('stateful strategies cache their results per connection', async (t) => {
   let aheadMs = 0;
   const clock = { ...systemClock, nowMs: () => systemClock.nowMs() + aheadMs };
   const stateful: Partial<BrokerConfig> = {
@@ -78,7 +78,7 @@ test('stateful strategies remember what they found out on a connection', async (
   }
 });
 
-test('accounts in files become users', async (t) => {
+test('ACL 1.0 accounts are migrated to users', async (t) => {
   await using lab = await brokerLab('new', {
     ...settings,
     initAuthenticationUser: '{"username":"super1","password":"12345678"}',
@@ -91,7 +91,7 @@ test('accounts in files become users', async (t) => {
   }
 });
 
-test('whoever has no rights may ask for nothing', async (t) => {
+test('a user without permissions is refused for every request', async (t) => {
   await using lab = await brokerLab('new', initial);
   await addUser(asUser(t, lab, 'super1'), 'nobody');
   const fields = {
@@ -105,7 +105,7 @@ test('whoever has no rights may ask for nothing', async (t) => {
   };
   const ask = asUser(t, lab, 'nobody');
   assert.equal((await ask(4711, fields)).code, 3);
-  // These name what they are about in their body, and here they name nothing.
+  // These requests name their resources in the body, which is empty here.
   const empty: readonly number[] = [RequestCode.HEART_BEAT, RequestCode.BATCH_ACK_MESSAGE];
   const answered = await Promise.all(
     Object.entries(RequestCode).map(async ([name, code]) => ((await ask(code, fields)).code === 16 ? [] : [name])),
@@ -116,7 +116,7 @@ test('whoever has no rights may ask for nothing', async (t) => {
   );
 });
 
-test('whoever may look at a broker may not change it, and sees no password', async (t) => {
+test('a user with Get on the cluster cannot change the broker or see passwords', async (t) => {
   await using lab = await brokerLab('new', initial);
   await addUser(asUser(t, lab, 'super1'), 'viewer', 'Cluster:LabCluster', 'Get');
   const ask = asUser(t, lab, 'viewer');
@@ -128,7 +128,7 @@ test('whoever may look at a broker may not change it, and sees no password', asy
     assert.equal((await ask(change, { username: 'x', subject: 'User:viewer' }, {})).code, 16, String(change));
 });
 
-test('whoever may change a broker becomes no Super user by it', async (t) => {
+test('a user with All on the cluster cannot create, change or become a Super user', async (t) => {
   await using lab = await brokerLab('new', initial);
   await addUser(asUser(t, lab, 'super1'), 'keeper', 'Cluster:LabCluster', 'All');
   const ask = asUser(t, lab, 'keeper');
@@ -142,7 +142,7 @@ test('whoever may change a broker becomes no Super user by it', async (t) => {
   assert.equal((await ask(3001, { username: 'other' }, { password: 'p' })).code, 0);
 });
 
-test('a right to one topic gives none to the messages of another', async (t) => {
+test("permission for one topic does not give access by offset to another topic's messages", async (t) => {
   await using lab = await brokerLab('new', initial);
   const admin = asUser(t, lab, 'super1');
   await addUser(admin, 'reader', 'Topic:own,Group:readers', 'Sub', 'Get');

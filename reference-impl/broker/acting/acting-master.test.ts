@@ -6,7 +6,7 @@ import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab, until } from '../lab.ts';
 
 for (const compatibleWithOldNameSrv of variants([true, false])) {
-  test(`consumers go on with the slave of a master that is away, and the master knows how far they came${compatibleWithOldNameSrv ? '' : ' (901)'}`, async () => {
+  test(`consumers continue on the acting slave, and the returning master takes over their offsets${compatibleWithOldNameSrv ? '' : ' (901)'}`, async () => {
     await using namesrv = await namesrvLab('new', { supportActingMaster: true });
     const settings = {
       namesrvAddr: namesrv.address,

@@ -21,8 +21,8 @@ export interface ActingMasterOptions {
 }
 
 /**
- * With `enableSlaveActingMaster` the slave with the smallest id stands in for a master that is away: NameServers show it to
- * consumers as the master, and it serves them as one. It takes no messages.
+ * With `enableSlaveActingMaster`, the slave with the lowest id acts for an offline master. NameServers list it as the
+ * master for consumers, but it accepts no writes.
  */
 export class ActingMaster {
   readonly #options: ActingMasterOptions;
@@ -57,13 +57,13 @@ export class ActingMaster {
     this.#timer?.cancel();
   }
 
-  /** In controller mode a slave becomes master instead. */
+  /** Whether this broker can act as master. In controller mode a slave is elected instead. */
   get isPossible(): boolean {
     const { release, config } = this.#options;
     return release === 'new' && config().enableSlaveActingMaster && !config().enableControllerMode;
   }
 
-  /** Addresses in this group by broker id, as the first NameServer that answers has them; null when none does. */
+  /** The group's addresses by broker id, from the first NameServer that responds. Null if none does. */
   async members(): Promise<ReadonlyMap<number, string> | null> {
     for (const address of listedAddresses(this.#options.config().namesrvAddr)) {
       const members = await this.#membersAt(address).catch(() => null);
@@ -75,7 +75,7 @@ export class ActingMaster {
   async #look(): Promise<void> {
     const { role } = this.#options;
     const members = await this.members();
-    // Whoever is cut off from the NameServers cannot know that its master is away.
+    // Without a NameServer's response, it is unknown whether the master is offline.
     if (members === null || members.size === 0) return;
     const isActing = role.brokerId !== 0 && Math.min(...members.keys()) === role.brokerId;
     if (isActing === this.#isActing) return;
@@ -83,7 +83,9 @@ export class ActingMaster {
     for (const listener of this.#changed) listener();
   }
 
-  /** NameServers of release 4 know the members of a group only as the route of a topic that each group has. */
+  /**
+   * Release 4 NameServers have no member group request, so compatible mode reads the route of a per-group system topic.
+   */
   async #membersAt(address: string): Promise<ReadonlyMap<number, string> | null> {
     const { config, remotingClient } = this.#options;
     const { brokerClusterName: clusterName, brokerName, compatibleWithOldNameSrv } = config();

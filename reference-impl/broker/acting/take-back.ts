@@ -6,8 +6,8 @@ import { type Broker, isSlave } from '../broker.ts';
 const requestTimeoutMs = 3000;
 
 /**
- * A master that was away takes over how far consumers came on the slaves that stood in for it. It does so before it serves:
- * afterwards its slaves copy its offsets.
+ * Merges the consumer offsets of the slaves into a returning master. This must finish before the master serves, because
+ * the slaves then copy its offsets.
  */
 export async function takeBackOffsets(broker: Broker): Promise<void> {
   const { acting, address, remotingClient, log } = broker;
@@ -27,7 +27,7 @@ export async function takeBackOffsets(broker: Broker): Promise<void> {
   }
 }
 
-/** Nobody can set offsets back on a slave: the larger one is the newer. */
+/** Keeps the larger offset, which is the newer one because offsets cannot be reset on a slave. */
 function advance({ offsets }: Broker, table: unknown): void {
   for (const [key, queues] of Object.entries((table ?? {}) as Record<string, Record<string, unknown>>)) {
     const at = key.indexOf('@');

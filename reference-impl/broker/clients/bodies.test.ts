@@ -7,7 +7,7 @@ import { readHeartbeat } from './heartbeat.ts';
 import { subscriptionFields, subscriptionOf } from './subscription.ts';
 
 for (const { name, version, hex } of readGolden('client/heartbeat.json')) {
-  test(`${name} of ${version} is read`, () => {
+  test(`the recorded heartbeat ${name} of ${version} is parsed`, () => {
     const beat = readHeartbeat(Buffer.from(hex, 'hex'));
     assert.equal(beat.clientID, '10.0.0.1@1234#5678');
     assert.ok(beat.producerGroups.length > 0);
@@ -24,7 +24,7 @@ for (const { name, version, hex } of readGolden('client/heartbeat.json')) {
   });
 }
 
-test('an expression is read as FilterAPI reads it', () => {
+test('a tag expression is parsed like FilterAPI does', () => {
   const tagsOf = (expression: string, type: string | null = null) => subscriptionOf('T', expression, type)?.tagsSet;
   for (const refused of ['||', '||||']) assert.equal(tagsOf(refused), undefined, refused);
   for (const [expression, ...tags] of [
@@ -41,7 +41,7 @@ test('an expression is read as FilterAPI reads it', () => {
   assert.deepEqual([tagsOf('a', ''), tagsOf('', ''), tagsOf('', 'SQL92')], [[], undefined, undefined]);
 });
 
-test('a heartbeat of the C++ client has numbers for constants', () => {
+test("a C++ client's heartbeat with numeric enum values is parsed", () => {
   const consumer = { groupName: 'G', consumeFromWhere: 4, consumeType: 1, messageModel: 0 };
   const [read] = readHeartbeat(Buffer.from(JSON.stringify({ clientID: 'a', consumerDataSet: [consumer] }))).consumers;
   assert.deepEqual(
@@ -51,13 +51,13 @@ test('a heartbeat of the C++ client has numbers for constants', () => {
 });
 
 for (const { name, version, hex } of readGolden('client/tables.json')) {
-  test(`${name} of ${version} is written as recorded`, () => {
+  test(`the table ${name} of ${version} is serialized as recorded`, () => {
     const text = Buffer.from(hex, 'hex').toString();
     assert.equal(writeFastjson(mapped(parseFastjson(text))), text);
   });
 }
 
-/** Objects with object keys as maps, so that they are written raw; rates as the doubles they are. */
+/** Restores the types lost in parsing: objects with object keys become Maps, and TPS values become Java doubles. */
 function mapped(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const entries = Object.entries(value);

@@ -1,23 +1,23 @@
 import type { Connection } from '../../remoting/types.ts';
 
-/** One connected client in one group. */
+/** A client's connection as a member of one group. */
 export interface ClientChannel {
   readonly connection: Connection;
   readonly clientId: string;
-  /** Ordinals of the client's frames. */
+  /** The language and version ordinals from the client's frames. */
   readonly language: number;
   readonly version: number;
   /** Last heartbeat, ms since the epoch. */
   lastUpdateMs: number;
 }
 
-/** What a client's heartbeats say of it. */
+/** A client's identity, as given by its heartbeats. */
 export type ClientIdentity = Omit<ClientChannel, 'lastUpdateMs'>;
 
-/** How often it is looked for clients that were silent for `channelExpiredTimeout`. */
+/** Interval of the scan for clients that have been silent for `channelExpiredTimeout`. */
 export const channelScanMs = 10_000;
 
-/** Adds or renews the client; true when its connection is new to the group. */
+/** Adds or renews a client. Returns true if its connection is new to the group. */
 export function renewChannel(
   channels: Map<Connection, ClientChannel>,
   identity: ClientIdentity,

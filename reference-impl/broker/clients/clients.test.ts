@@ -13,7 +13,7 @@ import { consumer, heartbeat } from './consumer.fixture.ts';
 import { readHeartbeat } from './heartbeat.ts';
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: members of a group see each other come and go`, async () => {
+  test(`${release}: group members are notified when another member joins or leaves`, async () => {
     await using lab = await brokerLab(release);
     const [a, b] = [consumer(lab, release), consumer(lab, release)];
     const answer = await a.beat(heartbeat('a', ['T'], 1));
@@ -46,13 +46,13 @@ for (const release of ['old', 'new'] as const) {
     );
   });
 
-  test(`${release}: consumers hear who comes, who says good-bye, and what topics a group has`, async () => {
+  test(`${release}: consumers are notified of joins, unregistrations and changes to the group's topics`, async () => {
     await using lab = await brokerLab(release);
     const [a, b] = [consumer(lab, release), consumer(lab, release)];
     const heard = async (what: string, times: number, request: () => Promise<unknown>) => {
       a.seen.notified = 0;
       await request();
-      // Its own connection brings the answer after what was pushed.
+      // This response arrives after any notifications, since they share the connection.
       await a.client.invoke(lab.address, { code: RequestCode.GET_BROKER_CONFIG }, 5000);
       assert.equal(a.seen.notified, times, what);
     };
@@ -82,7 +82,7 @@ for (const release of ['old', 'new'] as const) {
     await a.client.close();
   });
 
-  test(`${release}: broadcasting consumers ${release === 'old' ? 'hear' : 'do not hear'} of each other`, async () => {
+  test(`${release}: broadcasting consumers ${release === 'old' ? 'are' : 'are not'} notified of membership changes`, async () => {
     await using lab = await brokerLab(release);
     const member = consumer(lab, release);
     await member.beat(heartbeat('a', ['T'], 1, 'BROADCASTING'));
@@ -110,7 +110,7 @@ for (const release of ['old', 'new'] as const) {
     await member.client.close();
   });
 
-  test(`${release}: the retry topic of a group is as its consumers are`, async () => {
+  test(`${release}: a group's retry topic follows its consumers' unit mode and ordering`, async () => {
     await using lab = await brokerLab(release);
     const queues = { readQueueNums: '4', writeQueueNums: '4', perm: '6', topicFilterType: 'SINGLE_TAG' };
     const ordered = { topic: 'T', ...queues, order: 'true' };
@@ -146,7 +146,7 @@ async function members(lab: BrokerLab): Promise<string[]> {
   return (parseFastjson(body?.toString() ?? '{}') as { consumerIdList?: string[] }).consumerIdList ?? [];
 }
 
-/** Asks as a tool in C++ does, for a reset of the whole group, and waits for the answer to begin. */
+/** Sends a group-wide offset reset with language CPP, and waits for the first bytes of the response. */
 async function resetFromCpp(lab: BrokerLab): Promise<void> {
   const extFields = { topic: 'T', group: 'G', timestamp: '0', isForce: 'true' };
   const code = RequestCode.INVOKE_BROKER_TO_RESET_OFFSET;
@@ -162,7 +162,7 @@ async function resetFromCpp(lab: BrokerLab): Promise<void> {
   socket.destroy();
 }
 
-test('old: a tool in C++ has the clients of a group reset with a list of queues', async () => {
+test('old: an offset reset from a C++ tool is pushed to clients as a list of queues', async () => {
   await using lab = await brokerLab('old');
   await lab.send('T');
   const queues = { consumerGroup: 'G', topic: 'T', commitOffset: '1' };
@@ -190,7 +190,7 @@ const settings = {
   realTimeNotifyConsumerChange: true,
 };
 
-test('new: with realTimeNotifyConsumerChange=false consumers hear every 15 s what changed, once', () => {
+test('new: with realTimeNotifyConsumerChange=false, consumers get one batched notification every 15 s', () => {
   const clock = new HeldClock(0);
   const config = { ...settings, realTimeNotifyConsumerChange: false };
   const clients = new Clients(
@@ -223,7 +223,7 @@ test('new: with realTimeNotifyConsumerChange=false consumers hear every 15 s wha
   clients.stop();
 });
 
-test('a client is gone after the channelExpiredTimeout of that moment', () => {
+test('a silent client expires after the current value of channelExpiredTimeout', () => {
   const clock = new HeldClock(0);
   const config = { ...settings };
   const clients = new Clients(

@@ -21,26 +21,26 @@ type ClientsConfig = Pick<
   | 'subscriptionExpiredTimeout'
 >;
 
-/** With `realTimeNotifyConsumerChange=false`, how often consumers hear of changes. */
+/** Interval of batched change notifications, with `realTimeNotifyConsumerChange=false`. */
 const changesMs = 15_000;
 
-/** What a heartbeat says of all its subscriptions. */
+/** The V2 heartbeat fields that apply to all its subscriptions. */
 type Subscribed = Pick<Heartbeat, 'fingerprint' | 'withoutSub'>;
 
-/** Clients online: who they are, and telling consumers when their group changed. */
+/** Tracks online clients, and notifies consumers when their group changes. */
 export class Clients {
   readonly consumers = new ConsumerRegistry();
   readonly producers: ProducerRegistry;
   readonly requested = new RequestedSubscriptions();
   readonly #release: Release;
   readonly #clock: Clock;
-  /** Whether members of `group` hear of each other's requests. They always hear of a lost connection. */
+  /** Whether a group is notified of joins and unregistrations. It is always notified of a lost connection. */
   readonly #notifies: (group: string) => boolean;
   readonly #config: () => ClientsConfig;
   readonly #watched = new WeakSet<Connection>();
-  /** Of the last heartbeat of each group: hash of what its client subscribes to. */
+  /** The subscription fingerprint of each group's last heartbeat. */
   readonly #fingerprints = new Map<string, number>();
-  /** Groups that changed and hear of it later. */
+  /** Groups with a pending batched notification. */
   readonly #changed = new Set<string>();
   #groupLeft: (group: string) => void = () => {};
   #timers: readonly Timer[] = [];
@@ -53,7 +53,7 @@ export class Clients {
     this.producers = new ProducerRegistry(release);
   }
 
-  /** @param listener hears of a consumer group whose last member left */
+  /** @param listener called with a consumer group whose last member has left */
   onGroupLeft(listener: (group: string) => void): void {
     this.#groupLeft = listener;
   }
@@ -69,20 +69,20 @@ export class Clients {
     for (const timer of this.#timers) timer.cancel();
   }
 
-  /** What `group` reads of `topic`, as far as it says so. */
+  /** A group's subscription to a topic, from its heartbeats or else from its recent requests. */
   subscriptionOf(group: string, topic: string): SubscriptionData | undefined {
     return this.consumers.get(group)?.subscriptions.get(topic) ?? this.requested.get(group, topic);
   }
 
-  /** Whether `group` is online, says what it reads, and `topic` is not among it. */
+  /** Whether `group` is online with subscriptions, none of which is for `topic`. */
   isWithout(group: string, topic: string): boolean {
     const count = this.consumers.get(group)?.subscriptions.size ?? 0;
     return count > 0 && this.subscriptionOf(group, topic) === undefined;
   }
 
   /**
-   * Takes one consumer group of a heartbeat; says whether the client shall name its subscriptions next time too.
-   * RocketMQ forgets to ask for those it does not have, as after a restart.
+   * Registers one consumer group of a heartbeat. Returns whether the client must send its subscriptions next time.
+   * Unlike Apache RocketMQ, this also requests them if they are missing, as after a restart.
    */
   registerConsumer(data: ConsumerData, identity: ClientIdentity, { withoutSub, fingerprint }: Subscribed): boolean {
     const { groupName } = data;
@@ -95,7 +95,7 @@ export class Clients {
     return fingerprint === 0 || known !== fingerprint || isMissing;
   }
 
-  /** Without transactions nobody needs to know who is a producer. */
+  /** In release 5, registration can be disabled if transactional messages are rejected too. */
   registerProducer(group: string, identity: ClientIdentity): void {
     const { enableRegisterProducer, rejectTransactionMessage } = this.#config();
     const mayJoin = this.#release === 'old' || enableRegisterProducer || !rejectTransactionMessage;
@@ -103,7 +103,7 @@ export class Clients {
     this.producers.register(group, identity, this.#clock.nowMs(), mayJoin);
   }
 
-  /** The others hear of it even when the client was no member. */
+  /** Notifies the remaining members even if the client was not a member. */
   unregisterConsumer(group: string, connection: Connection): void {
     const wasMember = this.consumers.unregister(group, connection);
     if (this.consumers.get(group) === undefined) {
@@ -123,7 +123,7 @@ export class Clients {
     });
   }
 
-  /** Every member hears, the one that caused the change too. New tells no broadcasting group: nobody shares its queues. */
+  /** Notifies all members, including the one that caused the change. Release 5 skips broadcasting groups. */
   #notify(name: string): void {
     const group = this.consumers.get(name)!;
     if (this.#release === 'new' && !this.#config().realTimeNotifyConsumerChange) this.#changed.add(name);

@@ -3,7 +3,7 @@ import { type ClientChannel, type ClientIdentity, renewChannel } from './channel
 import type { ConsumerData } from './heartbeat.ts';
 import type { SubscriptionData } from './subscription.ts';
 
-/** One group that has members online. */
+/** A consumer group with online members. */
 export interface ConsumerGroup {
   readonly groupName: string;
   consumeType: string;
@@ -13,7 +13,7 @@ export interface ConsumerGroup {
   readonly subscriptions: Map<string, SubscriptionData>;
 }
 
-/** Consumers online, by group. A group exists while it has a member. */
+/** Online consumers, by group. A group exists only while it has a member. */
 export class ConsumerRegistry {
   readonly #groups = new Map<string, ConsumerGroup>();
 
@@ -26,8 +26,8 @@ export class ConsumerRegistry {
   }
 
   /**
-   * Takes one group of a heartbeat. True when members or topics changed.
-   * @param withoutSub the subscriptions were left out: keep the known ones
+   * Registers one group of a heartbeat. Returns true if its members or topics changed.
+   * @param withoutSub the heartbeat omits the subscriptions, so keep the known ones
    */
   register(data: ConsumerData, identity: ClientIdentity, withoutSub: boolean, nowMs: number): boolean {
     const group = this.#open(data);
@@ -39,7 +39,7 @@ export class ConsumerRegistry {
     return joined || resubscribed;
   }
 
-  /** True when the client was a member. */
+  /** Returns true if the client was a member. */
   unregister(group: string, connection: Connection): boolean {
     const known = this.#groups.get(group);
     if (known === undefined || !known.channels.delete(connection)) return false;
@@ -47,14 +47,14 @@ export class ConsumerRegistry {
     return true;
   }
 
-  /** Takes a closed connection out of every group; returns the groups it was in. */
+  /** Removes a closed connection from all groups, and returns those groups. */
   drop(connection: Connection): string[] {
     const left = [...this.#groups.keys()].filter((group) => this.#groups.get(group)!.channels.has(connection));
     for (const group of left) this.unregister(group, connection);
     return left;
   }
 
-  /** Connections without a heartbeat since then. */
+  /** Connections with no heartbeat since `sinceMs`. */
   expired(sinceMs: number): Connection[] {
     return expiredIn(this.#groups.values(), sinceMs);
   }
@@ -87,7 +87,9 @@ export function expiredIn(
     .map((channel) => channel.connection);
 }
 
-/** A higher subVersion replaces; topics that the newest heartbeat does not name go. True when the topics are others than before. */
+/**
+ * Keeps the higher `subVersion` per topic, and drops topics not in `given`. Returns true if the set of topics changed.
+ */
 function replaceSubscriptions(known: Map<string, SubscriptionData>, given: readonly SubscriptionData[]): boolean {
   let changed = false;
   for (const subscription of given) {

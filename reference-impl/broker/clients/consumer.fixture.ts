@@ -7,7 +7,7 @@ import type { RemotingClient } from '../../remoting/types.ts';
 import type { BrokerLab } from '../lab.ts';
 import { subscriptionFields, subscriptionOf } from './subscription.ts';
 
-/** As the consumer of the group `G` sends it. */
+/** Builds the heartbeat body of a consumer in group `G`. */
 export function heartbeat(
   clientID: string,
   topics: readonly string[],
@@ -28,7 +28,7 @@ export function heartbeat(
   return JSON.stringify({ clientID, consumerDataSet: [consumer], producerDataSet: [{ groupName: 'PG' }] });
 }
 
-/** A consumer of its own connection, and how often it heard of a change. */
+/** Creates a consumer with its own connection. `seen.notified` counts its change notifications. */
 export function consumer(lab: BrokerLab, release: Release) {
   const client: RemotingClient = createRemotingClient({ release, log: silentLog, addressBook: directDial });
   const seen = { notified: 0 };

@@ -19,9 +19,9 @@ export interface Heartbeat {
   readonly clientID: string;
   readonly consumers: readonly ConsumerData[];
   readonly producerGroups: readonly string[];
-  /** New, V2 beats: hash of all subscriptions; 0 for a V1 beat. */
+  /** The hash of all subscriptions in a V2 heartbeat (release 5), or 0 in a V1 heartbeat. */
   readonly fingerprint: number;
-  /** New, V2 beats: the subscriptions were left out because the broker knows them. */
+  /** Whether a V2 heartbeat omits the subscriptions because the broker already has them. */
   readonly withoutSub: boolean;
 }
 
@@ -50,7 +50,7 @@ function readConsumer(fields: Fields): ConsumerData {
   };
 }
 
-/** Constants of the Java enums, in their order. */
+/** The constants of the Java enums, in ordinal order. */
 const constants = {
   consumeType: ['CONSUME_ACTIVELY', 'CONSUME_PASSIVELY', 'CONSUME_POP'],
   messageModel: ['BROADCASTING', 'CLUSTERING'],
@@ -64,7 +64,7 @@ const constants = {
   ],
 } as const;
 
-/** The Go client writes `BroadCasting`, the C++ client numbers: fastjson takes a constant in any case, or its place. */
+/** Like fastjson, accepts an enum name in any case (Go sends `BroadCasting`) or its ordinal (as C++ sends). */
 function constant(fields: Fields, key: keyof typeof constants, fallback: string): string {
   const value = fields[key];
   const name = typeof value === 'number' ? constants[key][value] : textField(fields, key);
@@ -80,7 +80,7 @@ function readOfTopic(fields: Fields): SubscriptionData {
   return readSubscription(fields);
 }
 
-/** A list that is missing is empty, but null is no list. */
+/** A missing list is empty, but an explicit null is rejected. */
 function listOf(fields: Fields, name: string): Fields[] {
   const value = needed(fields[name] === undefined ? [] : fields[name], name);
   return Array.isArray(value) ? value : [];

@@ -7,18 +7,18 @@ interface ProducerGroup {
   readonly channels: Map<Connection, ClientChannel>;
 }
 
-/** Producers online, by group. Old keeps a group whose last producer lost its connection. */
+/** Online producers, by group. Release 4.9 keeps a group after its last connection is lost. */
 export class ProducerRegistry {
   readonly #release: Release;
   readonly #groups = new Map<string, ProducerGroup>();
-  /** By clientID: a reply names no group. */
+  /** Connections by client id, for reply messages, which name no group. */
   readonly #connections = new Map<string, Connection>();
 
   constructor(release: Release) {
     this.#release = release;
   }
 
-  /** Members of a group, undefined when it is unknown. */
+  /** A group's members, or undefined if the group is unknown. */
   get(group: string): readonly ClientChannel[] | undefined {
     const known = this.#groups.get(group);
     return known && [...known.channels.values()];
@@ -28,15 +28,15 @@ export class ProducerRegistry {
     return Array.from(this.#groups, ([group, { channels }]) => [group, [...channels.values()]]);
   }
 
-  /** The connection of a producer that is online, whatever its group. */
+  /** The connection of an online producer in any group. */
   connectionOf(clientId: string): Connection | null {
     return this.#connections.get(clientId) ?? null;
   }
 
-  /** @param mayJoin whether a producer that is not in the group yet is taken in */
+  /** @param mayJoin whether a producer that is not yet a member is added */
   register(group: string, identity: ClientIdentity, nowMs: number, mayJoin: boolean): void {
     const member = this.#groups.get(group)?.channels.get(identity.connection);
-    // It keeps the clientID that it came with.
+    // An existing member keeps its original client id.
     if (member !== undefined) member.lastUpdateMs = nowMs;
     if (member !== undefined || !mayJoin) return;
     const { channels } = this.#groups.get(group) ?? { channels: new Map<Connection, ClientChannel>() };
@@ -44,7 +44,7 @@ export class ProducerRegistry {
     this.#connections.set(identity.clientId, identity.connection);
   }
 
-  /** The producer says good-bye. */
+  /** Removes a producer from a group, and the group if it becomes empty. */
   unregister(group: string, connection: Connection): void {
     this.#remove(group, connection);
     if (this.#groups.get(group)?.channels.size === 0) this.#groups.delete(group);
@@ -59,7 +59,7 @@ export class ProducerRegistry {
     if (!isElsewhere && this.#connections.get(clientId) === connection) this.#connections.delete(clientId);
   }
 
-  /** Takes a closed connection out of every group. */
+  /** Removes a closed connection from all groups. */
   drop(connection: Connection): void {
     for (const group of this.#groups.keys()) {
       if (this.#release === 'new') this.unregister(group, connection);

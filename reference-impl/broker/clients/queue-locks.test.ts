@@ -6,7 +6,7 @@ import { readGolden } from '../../remoting/golden.ts';
 import { type MessageQueue, QueueLocks, readLockRequest } from './queue-locks.ts';
 
 for (const { name, version, hex } of readGolden('client/lock.json')) {
-  test(`${name} of ${version} is read and written back`, () => {
+  test(`the lock body ${name} of ${version} round-trips`, () => {
     const text = Buffer.from(hex, 'hex').toString();
     if (name.includes('request')) {
       const { clientId, consumerGroup, mqSet } = readLockRequest(Buffer.from(text), 41);
@@ -22,7 +22,7 @@ for (const { name, version, hex } of readGolden('client/lock.json')) {
   });
 }
 
-test('a lock belongs to one client, lives 60 s after its renewal and ends when it is given back', () => {
+test('a queue lock has one owner, and lasts until it is unlocked or 60 s after its last renewal', () => {
   let nowMs = 0;
   const locks = new QueueLocks({ ...systemClock, nowMs: () => nowMs });
   const queue: MessageQueue = { brokerName: 'b', queueId: 0, topic: 'T' };

@@ -23,14 +23,14 @@ export interface LockRequest {
   readonly clientId: string;
   readonly consumerGroup: string;
   readonly mqSet: readonly MessageQueue[];
-  /** Another member asks, or a client that does not care for a majority. */
+  /** Lock only here, without a quorum. Set when another replica forwards the request. */
   readonly onlyThisBroker: boolean;
 }
 
-/** A lock lives this long after its last renewal. */
+/** A lock expires this long after its last renewal. */
 const lockMaxLiveMs = 60_000;
 
-/** Queues held by consumers that consume in order, by group. Memory only. */
+/** The queue locks of orderly consumers, by group. Not persisted. */
 export class QueueLocks {
   readonly #groups = new Map<string, Map<string, { clientId: string; renewedMs: number }>>();
   readonly #clock: Clock;
@@ -66,7 +66,7 @@ export class QueueLocks {
     if (locks?.size === 0) this.#groups.delete(consumerGroup);
   }
 
-  /** True while some queue of the group is locked: new then sends failed retries to the DLQ at once. */
+  /** Whether the group holds any lock. If so, release 5 sends its failed retries straight to the DLQ. */
   anyHeld(group: string): boolean {
     const nowMs = this.#clock.nowMs();
     const locks = this.#groups.get(group);
@@ -74,7 +74,7 @@ export class QueueLocks {
   }
 }
 
-/** Decodes the body of 41 or 42. A request about no queue locks nothing, whoever it is from. Throws BODY_MALFORMED. */
+/** Decodes a lock or unlock request. A lock request without queues may omit the group. Throws BODY_MALFORMED. */
 export function readLockRequest(body: Buffer | null, code: 41 | 42): LockRequest {
   const fields = requiredFields(body, 'LockBatchRequestBody');
   const consumerGroup = textField(fields, 'consumerGroup');
@@ -91,7 +91,7 @@ export function readLockRequest(body: Buffer | null, code: 41 | 42): LockRequest
   };
 }
 
-/** Decodes the answer to 41. */
+/** Decodes the response to LOCK_BATCH_MQ. */
 export function readLockedQueues(body: Buffer | null): MessageQueue[] {
   return readQueues(parseFields(body, 'LockBatchResponseBody').lockOKMQSet);
 }
@@ -109,7 +109,6 @@ function readQueue(value: unknown): MessageQueue {
   };
 }
 
-/** Names one queue. */
 export function keyOf({ brokerName, queueId, topic }: MessageQueue): string {
   return `${topic}@${queueId}@${brokerName}`;
 }

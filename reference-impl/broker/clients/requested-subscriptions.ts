@@ -4,15 +4,15 @@ interface Requested {
   readonly expression: string | null;
   readonly expressionType: string | null;
   readonly data: SubscriptionData;
-  /** When it was asked with last, ms since the epoch. */
+  /** When a request last used this subscription, in ms since the epoch. */
   atMs: number;
 }
 
-/** Subscriptions that came with requests for messages: some consumers never name them in a heartbeat. Tools ask for them. */
+/** Subscriptions seen in pull and POP requests, for admin tools. Some consumers never send them in a heartbeat. */
 export class RequestedSubscriptions {
   readonly #groups = new Map<string, Map<string, Requested>>();
 
-  /** A request of `group` came with this subscription. One that cannot be read is passed over. */
+  /** Records the subscription of a request. An invalid one is ignored. */
   note(group: string, topic: string, expression: string | null, expressionType: string | null, nowMs: number): void {
     const topics = this.#groups.get(group) ?? new Map<string, Requested>();
     const known = topics.get(topic);
@@ -30,7 +30,7 @@ export class RequestedSubscriptions {
     return this.#groups.get(group)?.get(topic)?.data;
   }
 
-  /** Forgets what no request came with since then. */
+  /** Drops the subscriptions that no request has used since `sinceMs`. */
   expire(sinceMs: number): void {
     for (const [group, topics] of this.#groups) {
       for (const [topic, { atMs }] of topics) if (atMs < sinceMs) topics.delete(topic);

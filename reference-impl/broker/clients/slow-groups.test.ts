@@ -5,7 +5,7 @@ import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: with disableConsumeIfConsumerReadSlowly a group that reads too far behind may not go on`, async () => {
+  test(`${release}: disableConsumeIfConsumerReadSlowly disables a group that lags too far behind`, async () => {
     const clock = new HeldClock(Date.now());
     await using lab = await brokerLab(release, {}, undefined, undefined, clock);
     for (let i = 0; i < 10; i++) await lab.send('T', '', { body: 'x'.repeat(100) });

@@ -7,8 +7,8 @@ import type { BrokerService } from '../service.ts';
 const checkMs = 180_000;
 
 /**
- * With `disableConsumeIfConsumerReadSlowly`, groups that read further behind the end of the log than
- * `consumerFallbehindThreshold` bytes may not consume any more, until an operator lets them (`updateSubGroup -s true`).
+ * With `disableConsumeIfConsumerReadSlowly`, disables groups that lag by more than `consumerFallbehindThreshold` bytes,
+ * until an operator enables them again (`updateSubGroup -s true`).
  */
 export function slowGroups(broker: Broker): BrokerService {
   let timer: Timer | undefined;
@@ -36,7 +36,7 @@ function disableSlow(broker: Broker): void {
   }
 }
 
-/** Bytes of the log from the next message of the queue that is furthest behind to the end. */
+/** The group's lag in commit log bytes, measured in its slowest queue. */
 function behind({ store, offsets, topics }: Broker, topic: string, group: string): number {
   let first = store.maxPhyOffset;
   for (let queueId = 0; queueId < (topics.get(topic)?.readQueueNums ?? 0); queueId++) {

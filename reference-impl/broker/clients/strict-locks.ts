@@ -20,19 +20,19 @@ export interface StrictLocksOptions {
 }
 
 /**
- * Queue locks with `lockInStrictMode`: a client holds a queue when a majority of `totalReplicas` grants it, so that two
- * clients that reach different members of a divided group never hold the same one.
+ * Queue locks with `lockInStrictMode`. A lock needs a majority of `totalReplicas`, so that two clients cannot hold the
+ * same queue during a network partition.
  */
 export class StrictLocks {
   readonly #options: StrictLocksOptions;
-  /** The other members, as a NameServer told last. */
+  /** The other replicas' addresses, as last reported by a NameServer. */
   #others: readonly string[] = [];
 
   constructor(options: StrictLocksOptions) {
     this.#options = options;
   }
 
-  /** Locks or renews at every member that can be reached; returns the queues that a majority granted. */
+  /** Locks or renews on every reachable replica, and returns the queues that a majority granted. */
   async lock(request: LockRequest): Promise<readonly MessageQueue[]> {
     const { config, locks } = this.#options;
     const own = locks.lock(request);
@@ -46,18 +46,18 @@ export class StrictLocks {
     });
   }
 
-  /** Gives the queues back here, and tells the other members. */
+  /** Unlocks here and on the other replicas. */
   async unlock(request: LockRequest): Promise<void> {
     const { config, locks, remotingClient } = this.#options;
     locks.unlock(request);
     if (request.onlyThisBroker || !config().lockInStrictMode || config().totalReplicas <= 1) return;
     const unlock = { code: RequestCode.UNLOCK_BATCH_MQ, body: bodyOf(request) };
-    // A member that does not hear of it frees the queues a minute later.
+    // Ignore failures: the lock expires after a minute anyway.
     const told = (await this.#members()).map((address) => remotingClient.invoke(address, unlock, memberTimeoutMs));
     await Promise.allSettled(told);
   }
 
-  /** Keys of the queues that the member grants; none when it does not answer. */
+  /** Returns the keys of the queues that one replica grants, or none if it fails. */
   async #lockAt(address: string, body: Buffer): Promise<ReadonlySet<string>> {
     const { remotingClient, log } = this.#options;
     try {
@@ -70,7 +70,7 @@ export class StrictLocks {
     return new Set();
   }
 
-  /** Addresses of the other members; those known before while no NameServer answers. */
+  /** The other replicas' addresses. Falls back to the last known ones if no NameServer responds. */
   async #members(): Promise<readonly string[]> {
     const { config, brokerAddress, remotingClient } = this.#options;
     const { brokerClusterName: clusterName, brokerName, namesrvAddr } = config();
@@ -82,7 +82,7 @@ export class StrictLocks {
         memberTimeoutMs,
       );
       const members = Array.from(decodeBrokerMemberGroup(answer.body).brokerAddrs.values());
-      // One that has just started knows nobody yet: another one may answer.
+      // A NameServer that has just started knows no brokers yet, so wait for another.
       if (!members.includes(brokerAddress)) throw new Error(`${address} does not know this broker`);
       return members;
     });
@@ -92,7 +92,7 @@ export class StrictLocks {
   }
 }
 
-/** What one member asks another. */
+/** The request body that is forwarded to the other replicas. */
 function bodyOf({ clientId, consumerGroup, mqSet }: LockRequest): Buffer {
   return Buffer.from(writeFastjson({ clientId, consumerGroup, mqSet, onlyThisBroker: true }));
 }

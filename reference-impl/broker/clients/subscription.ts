@@ -6,7 +6,7 @@ import { booleanField, type Fields, fieldsOf, numberField, textField, textList }
 export interface SubscriptionData {
   readonly topic: string;
   readonly subString: string;
-  /** `TAG`, `SQL92`, or whatever the client wrote. */
+  /** `TAG`, `SQL92`, or any other string that the client sent. */
   readonly expressionType: string;
   readonly subVersion: number;
   readonly tagsSet: readonly string[];
@@ -17,14 +17,14 @@ export interface SubscriptionData {
 export const TAG = 'TAG';
 export const SQL92 = 'SQL92';
 
-/** Whether a subscription of this type is about tags. One that a pull brings with an empty type is, but has none. */
+/** Whether a subscription filters by tag. A pull with an empty type counts as one, with no tags. */
 export function isTagType(type: string): boolean {
   return type === TAG || type === '';
 }
 
 /**
- * Reads the expression of a request as `FilterAPI` does; null when that refuses it. Tags are split on `||` and trimmed. Only
- * nothing and exactly `*` mean every message: `* ` is a tag.
+ * Parses a request's expression like `FilterAPI`, or returns null if it is invalid. Tags are split on `||` and trimmed.
+ * Only an empty expression or exactly `*` matches all messages; `* ` is a tag.
  */
 export function subscriptionOf(topic: string, expression: string | null, type: string | null): SubscriptionData | null {
   const expressionType = type ?? TAG;
@@ -45,13 +45,13 @@ export function subscriptionOf(topic: string, expression: string | null, type: s
   };
 }
 
-/** Reads a received subscription; what is missing takes the default of the Java class. */
+/** Decodes a subscription. Missing fields get the defaults of the Java class. */
 export function readSubscription(value: unknown): SubscriptionData {
   const fields = fieldsOf(value, 'SubscriptionData');
   return {
     topic: textField(fields, 'topic') ?? '',
     subString: textField(fields, 'subString') ?? '',
-    // The Go client leaves it empty where a selector names no type.
+    // The Go client sends an empty type if the selector has none.
     expressionType: textField(fields, 'expressionType') || TAG,
     subVersion: subVersionOf(fields),
     tagsSet: textList(fields.tagsSet, 'tagsSet'),
@@ -60,13 +60,13 @@ export function readSubscription(value: unknown): SubscriptionData {
   };
 }
 
-/** The Go client counts nanoseconds, beyond 2^53: rounded as in the header of a pull, with which alone it is compared. */
+/** The Go client sends nanoseconds, beyond 2^53. They are rounded like the pull header that they are compared with. */
 function subVersionOf(fields: Fields): number {
   const { subVersion } = fields;
   return typeof subVersion === 'bigint' ? Number(subVersion) : numberField(fields, 'subVersion', 0);
 }
 
-/** Fields in the order of the Java side. */
+/** The fields in the order in which Java serializes them. */
 export function subscriptionFields(subscription: SubscriptionData) {
   const { classFilterMode, codeSet, expressionType, subString, subVersion, tagsSet, topic } = subscription;
   return { classFilterMode, codeSet, expressionType, subString, subVersion, tagsSet, topic };

@@ -7,7 +7,7 @@ import { brokerLab, pullFields } from '../lab.ts';
 import { consumer, heartbeat } from './consumer.fixture.ts';
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: figures of a topic that a group has left are not told`, async () => {
+  test(`${release}: consume stats omit a topic that the group no longer subscribes to`, async () => {
     await using lab = await brokerLab(release);
     await lab.send('T');
     const member = consumer(lab, release);
@@ -33,7 +33,7 @@ for (const release of ['old', 'new'] as const) {
     await member.client.close();
   });
 
-  test(`${release}: a pull needs the subscription that its consumer last sent`, async () => {
+  test(`${release}: a pull is refused unless the broker has the consumer's latest subscription`, async () => {
     await using lab = await brokerLab(release);
     await lab.send('T');
     const member = consumer(lab, release);
@@ -46,7 +46,7 @@ for (const release of ['old', 'new'] as const) {
     await member.client.close();
   });
 
-  test(`${release}: the version of a subscription may be nanoseconds, as the Go client counts them`, async () => {
+  test(`${release}: a subscription version may be in nanoseconds, as the Go client sends it`, async () => {
     await using lab = await brokerLab(release);
     await lab.send('T');
     const member = consumer(lab, release);
@@ -57,7 +57,7 @@ for (const release of ['old', 'new'] as const) {
     await member.client.close();
   });
 
-  test(`${release}: a Go consumer may name no type of selector, and spells its model its own way`, async () => {
+  test(`${release}: a Go consumer's empty expression type and mixed-case message model are accepted`, async () => {
     await using lab = await brokerLab(release);
     await lab.send('T');
     const member = consumer(lab, release);
@@ -76,7 +76,7 @@ function pullOf(subVersion: number) {
   return { sysFlag: '0', consumerGroup: 'G', subVersion: String(subVersion) };
 }
 
-test('new: short heartbeats are enough while the broker knows what their group subscribes to', async () => {
+test('new: V2 heartbeats may omit subscriptions while the broker knows them', async () => {
   await using lab = await brokerLab('new');
   const member = consumer(lab, 'new');
   const isSubChange = async (heartbeatFingerprint: number, withoutSub: boolean) => {
@@ -93,7 +93,7 @@ test('new: short heartbeats are enough while the broker knows what their group s
   await member.client.close();
 });
 
-test('new: a topic that a group reads without naming it in heartbeats counts as subscribed for subscriptionExpiredTimeout', async () => {
+test('new: a topic that a group pulls without a heartbeat counts as subscribed for subscriptionExpiredTimeout', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   for (const topic of ['T', 'Other']) await lab.send(topic);
@@ -116,7 +116,7 @@ test('new: a topic that a group reads without naming it in heartbeats counts as 
   await member.client.close();
 });
 
-test('new: a broker without pull consumers answers those that were there before, push consumers and its own groups', async () => {
+test('new: rejectPullConsumerEnable still allows registered pull consumers, push consumers and system groups', async () => {
   await using lab = await brokerLab('new');
   await lab.send('T');
   const beat = heartbeat('a', ['T'], 1).replace('CONSUME_PASSIVELY', 'CONSUME_ACTIVELY');

@@ -31,7 +31,7 @@ function inFolder(use: (root: string) => void): void {
   }
 }
 
-/** What our tables make of a file: the text that they would write. */
+/** Loads a file into its table, and returns the text that the table would save. */
 function rewritten(root: string, name: string, release: Release): string {
   if (name === 'topics.json') {
     new TopicTable(new ConfigFolder(root, silentLog), release).persist();
@@ -52,7 +52,7 @@ function delayOffsets(root: string) {
   return { fields: () => ({ ...fields, offsetTable: new Map(pairs.map(([level, at]) => [Number(level), at])) }) };
 }
 
-/** Keys of a broadcasting group have three parts and stand in no group, so the order of the map may differ. */
+/** Sorts `groupTopicMap`, whose order may differ from the recording. */
 function comparable(text: string): unknown {
   const content = parseFastjson(text) as Record<string, unknown>;
   const { groupTopicMap, ...rest } = content;
@@ -62,7 +62,7 @@ function comparable(text: string): unknown {
   return { ...rest, groupTopicMap: Object.fromEntries(sorted.toSorted(([a], [b]) => (a < b ? -1 : 1))) };
 }
 
-test('a group has any legal name, also that of a member which every object has', () => {
+test('a group may be named like an Object property, such as constructor or __proto__', () => {
   inFolder((root) => {
     const offsets = new OffsetTable(new ConfigFolder(root, silentLog), 'new');
     for (const group of ['constructor', '__proto__', 'G']) offsets.merge({ [`T@${group}`]: { 0: 5 } });
@@ -107,7 +107,7 @@ for (const [archive, release] of [
   });
 }
 
-test('a damaged or empty file is read from its .bak, and both damaged is an error', () => {
+test('a corrupt or empty file is loaded from its .bak, and loading fails if both are corrupt', () => {
   inFolder((root) => {
     const file = new ConfigFile(join(root, 'config', 'x.json'), silentLog);
     assert.equal(file.load(), null);
@@ -126,7 +126,7 @@ test('a damaged or empty file is read from its .bak, and both damaged is an erro
   });
 });
 
-test('every table of offsets survives its file', () => {
+test('any offset table round-trips through its file format', () => {
   const offsets = fc.dictionary(fc.string({ minLength: 1 }), fc.dictionary(fc.nat(100).map(String), fc.maxSafeNat()));
   fc.assert(
     fc.property(offsets, (table) => {
@@ -141,7 +141,7 @@ test('every table of offsets survives its file', () => {
   );
 });
 
-test('a damaged file does not take the place of the copy that stood in for it, nor one that is not durable', async (t) => {
+test('a backup is never replaced by a corrupt or not yet durable file', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'config-file-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'topics.json');

@@ -5,7 +5,7 @@ import type { Log } from '../../base/log.ts';
 import { ConfigFile } from '../../base/config-file.ts';
 import { TableVersion } from './data-version.ts';
 
-/** `<root>/config`: where one broker keeps its tables. */
+/** The `<root>/config` folder, in which a broker saves its tables. */
 export class ConfigFolder {
   readonly log: Log;
   readonly disk: Disk;
@@ -28,7 +28,7 @@ export class ConfigFolder {
     return new ConfigFile(this.path(name), this.log, this.disk);
   }
 
-  /** Of a table that begins here. */
+  /** Creates the initial version of a table. */
   newVersion(): TableVersion {
     return new TableVersion(this.clock);
   }

@@ -2,7 +2,7 @@ import { type Clock, systemClock } from '../../base/clock.ts';
 import type { Release } from '../../base/release.ts';
 import { type DataVersion, dataVersionFields, sameDataVersion } from '../../remoting/bodies/data-version.ts';
 
-/** The DataVersion of a table that this broker keeps: slaves copy a table when its version differs from theirs. */
+/** The DataVersion of one of the broker's tables. A slave copies a table when the versions differ. */
 export class TableVersion implements DataVersion {
   counter = 0;
   /** Master epoch in controller mode, otherwise 0. */
@@ -27,7 +27,7 @@ export class TableVersion implements DataVersion {
     this.timestamp = timestamp;
   }
 
-  /** As it is now. */
+  /** A snapshot of the current version. */
   copy(): DataVersion {
     const { counter, stateVersion, timestamp } = this;
     return { counter, stateVersion, timestamp };
@@ -37,7 +37,7 @@ export class TableVersion implements DataVersion {
     return sameDataVersion(this, other);
   }
 
-  /** Members as `release` writes them. */
+  /** The JSON fields that `release` writes. */
   fields(release: Release): object {
     return dataVersionFields(this, release);
   }

@@ -1,11 +1,14 @@
-// Positions of a group in the filter bit maps of messages (`BloomFilter.createByFn`). This broker writes no bit maps; it keeps the
-// positions in consumerFilter.json, which a broker of RocketMQ reads.
+// Computes a group's bit positions in the filter bitmap (`BloomFilter.createByFn`). This broker writes no bitmaps, but
+// saves the positions in consumerFilter.json so that an Apache broker can load the file.
 export interface Bloom {
   readonly bitNum: number;
   positions(text: string): number[];
 }
 
-/** @param errorRate wrong hits in percent (`maxErrorRateOfBloomFilter`) @param groups `expectConsumerNumUseFilter` */
+/**
+ * @param errorRate the false positive rate in percent (`maxErrorRateOfBloomFilter`)
+ * @param groups `expectConsumerNumUseFilter`
+ */
 export function bloom(errorRate: number, groups: number): Bloom {
   const hashes = Math.ceil(Math.log2(100 / errorRate));
   const bitNum = 8 * Math.ceil(Math.ceil(groups * Math.log2(100 / errorRate) * Math.LOG2E) / 8);

@@ -13,7 +13,7 @@ import { writePretty } from '../config-files/pretty.ts';
 import { type Bloom, bloom } from './bloom.ts';
 import { subscriptionFilter } from './subscription-filter.ts';
 
-/** What one group subscribed to one topic with: SQL92. */
+/** One group's SQL92 subscription to one topic. */
 export interface RegisteredFilter {
   readonly topic: string;
   readonly consumerGroup: string;
@@ -23,7 +23,7 @@ export interface RegisteredFilter {
   /** The subscription's subVersion. */
   clientVersion: number;
   readonly bornTime: number;
-  /** Since when nobody of the group is online with it; 0: somebody is. */
+  /** When the group's last consumer with this filter left, or 0 while one is online. */
   deadTime: number;
 }
 
@@ -36,10 +36,10 @@ export interface FilterTableDependencies {
 }
 
 const persistMs = 10_000;
-/** How long ago the groups of a loaded file are taken to have left. */
+/** After loading, groups are assumed to have left this long ago. */
 const leftBeforeLoadMs = 30_000;
 
-/** Filters that heartbeats registered: a pull names only their version. */
+/** The SQL92 filters registered by heartbeats. A pull refers to one only by its version. */
 export class FilterTable {
   readonly #parts: FilterTableDependencies;
   readonly #bloom: Bloom;
@@ -68,13 +68,13 @@ export class FilterTable {
     return this.#topics.get(topic)?.get(group);
   }
 
-  /** A registered filter as its file has it; `null` when there is none. */
+  /** A filter's entry as JSON text, or the string `null` if there is none. */
   textOf(topic: string, group: string): string {
     const registered = this.get(topic, group);
     return registered === undefined ? 'null' : writePretty(this.#fields(registered));
   }
 
-  /** Takes the subscriptions of a heartbeat. What does not compile is not registered: pulls are then told so. */
+  /** Registers a heartbeat's subscriptions. One that does not compile is skipped, so its pulls are refused. */
   register(group: string, subscriptions: readonly SubscriptionData[]): void {
     const subscribed = new Set<string>();
     for (const subscription of subscriptions) {
@@ -84,7 +84,7 @@ export class FilterTable {
     this.#leave(group, (topic) => !subscribed.has(topic));
   }
 
-  /** The last consumer of the group left. */
+  /** Marks a group's filters as dead after its last consumer has left. */
   groupLeft(group: string): void {
     this.#leave(group, () => true);
   }
@@ -158,7 +158,7 @@ export class FilterTable {
     return { bloomFilterData, ...times, expression, expressionType, topic };
   }
 
-  /** A file whose bit positions are not those of the settings is left out as a whole, as RocketMQ does. */
+  /** Like Apache RocketMQ, ignores the whole file if it was written with other Bloom filter settings. */
   #load(): void {
     const stored = this.#file.load();
     if (stored === null) return;

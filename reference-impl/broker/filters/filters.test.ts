@@ -10,7 +10,7 @@ import { bloom } from './bloom.ts';
 
 const filterOn = { enablePropertyFilter: true };
 
-test('bit positions of groups are those of RocketMQ', () => {
+test("Bloom filter bit positions match Apache RocketMQ's", () => {
   const [defaults, others] = readGolden('filter/bit-maps.json').map(
     ({ decoded }) => decoded as unknown as BitPositions[],
   );
@@ -24,7 +24,7 @@ interface BitPositions {
   readonly bitPos: readonly number[];
 }
 
-test('clients that filter by SQL92 hear what a broker of 5.3.3 told them', async () => {
+test('recorded SQL92 requests get the same responses as from 5.3.3', async () => {
   await using lab = await brokerLab('new', { ...filterOn, brokerClusterName: 'LabCluster' });
   const topic = 'Sql86456';
   for (let a = 0; a < 4; a++)
@@ -54,7 +54,7 @@ const registered = { sysFlag: '0', expressionType: 'SQL92', subVersion: '1' };
 
 describe('SQL92', { concurrency: true }, () => {
   for (const release of ['old', 'new'] as const) {
-    test(`${release}: a broker without property filters says so`, async () => {
+    test(`${release}: SQL92 requests are refused without enablePropertyFilter`, async () => {
       await using lab = await brokerLab(release);
       await lab.send('T');
       await heartbeat(lab, 'a = 1');
@@ -69,7 +69,7 @@ describe('SQL92', { concurrency: true }, () => {
     });
   }
 
-  test('a held pull waits for a message that the filter lets through', async () => {
+  test('a suspended pull waits for a message that matches the filter', async () => {
     await using lab = await brokerLab('new', filterOn);
     await lab.send('T');
     const suspend = { sysFlag: '6', suspendTimeoutMillis: '15000' };
@@ -81,7 +81,7 @@ describe('SQL92', { concurrency: true }, () => {
     assert.deepEqual([code, extFields!.nextBeginOffset, bodies(body)], [0, '4', ['mine']]);
   });
 
-  test('filters outlive a restart; a heartbeat without the topic ends them', async () => {
+  test('filters survive a restart, and a heartbeat without the topic marks them dead', async () => {
     await using first = await brokerLab('new', filterOn);
     await first.send('T', 'a\u00011\u0002', { body: 'one' });
     await heartbeat(first, 'a = 1');
@@ -101,7 +101,7 @@ describe('SQL92', { concurrency: true }, () => {
       topic: 'T',
     });
     await using again = await brokerLab('new', filterOn, first.storePathRootDir);
-    // The same version as before revives it, although the text is another one.
+    // The same version revives the stored filter, even though the expression differs.
     await heartbeat(again, 'a = 2');
     assert.deepEqual(bodies((await again.pull('T', 0, 0, registered)).body), ['one']);
   });

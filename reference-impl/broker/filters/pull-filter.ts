@@ -12,7 +12,7 @@ import { subscriptionFilter } from './subscription-filter.ts';
 
 type Filtered = { readonly filter: MessageFilter | null } | { readonly refusal: ResponseInit };
 
-/** The filter that came with a pull. One that does not compile filters nothing, as in RocketMQ. */
+/** The filter sent with a pull. As in Apache RocketMQ, one that does not compile matches everything. */
 export function requestedFilter(broker: Broker, subscription: SubscriptionData): Filtered {
   if (isTagType(subscription.expressionType)) return { filter: subscriptionFilter(subscription) };
   if (!broker.config.enablePropertyFilter) return { refusal: filterRefusal(subscription) };
@@ -42,7 +42,7 @@ export function registeredFilter(broker: Broker, pull: PullRequest, subscription
   return { filter: isRetried ? filterOfRetried(broker, consumerGroup) : registered.filter };
 }
 
-/** Messages that come again are judged by the filter of the topic that they came from. */
+/** Filters each retry message with the group's filter for the message's original topic. */
 function filterOfRetried({ filters }: Broker, group: string): MessageFilter {
   const matchesRecord = (record: Buffer) => {
     const topic = decodeProperties(recordProperties(record)).get(PropertyName.RETRY_TOPIC) ?? '';

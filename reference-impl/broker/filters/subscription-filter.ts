@@ -5,11 +5,11 @@ import type { MessageFilter } from '../../store/types.ts';
 import { isTagType, SQL92, type SubscriptionData } from '../clients/subscription.ts';
 
 /**
- * The filter of a subscription; null when it wants every message. Of tags only hashes are compared: the consumer compares the
- * tags. Other types than TAG and SQL92 filter nothing, as in RocketMQ.
- * Throws FilterError for an SQL92 expression that does not compile; its message is RocketMQ's remark.
- * @param release whose SQL92; POP exists in new alone
- * @param failed hears of messages that the expression could not be applied to, such as a text where it has a number: no match
+ * Builds a subscription's filter, or returns null if it matches every message. Tags are compared only by hash; the
+ * consumer compares the text. As in Apache RocketMQ, types other than TAG and SQL92 match everything.
+ * Throws `FilterError`, with Apache RocketMQ's remark, if an SQL92 expression does not compile.
+ * @param release selects the SQL92 dialect
+ * @param failed called if evaluation throws, as on a type mismatch. Such a message does not match.
  */
 export function subscriptionFilter(
   { expressionType, subString, codeSet }: Pick<SubscriptionData, 'expressionType' | 'subString' | 'codeSet'>,
@@ -34,7 +34,7 @@ function sqlMessageFilter(filter: SqlFilter, failed: (reason: unknown) => void):
   return { matchesTagsCode: () => true, matchesRecord };
 }
 
-/** Expressions compiled last: each pull brings its own again. Long ones would fill the memory. */
+/** Caches compiled expressions, since every pull resends its own. Long ones are not cached, to bound memory. */
 const compiled: Record<Release, Map<string, SqlFilter>> = { old: new Map(), new: new Map() };
 const compiledMax = 100;
 const keptLengthMax = 10_000;

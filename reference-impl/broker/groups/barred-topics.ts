@@ -2,7 +2,7 @@
 import { fieldsOf, numberField } from '../../remoting/bodies/fields.ts';
 import { Perm } from '../topics/topic-config.ts';
 
-/** Topics that groups may not read, although they subscribe to them. */
+/** The topics that each group is forbidden to read. */
 export class BarredTopics {
   #groups = new Map<string, Map<string, number>>();
 
@@ -19,7 +19,7 @@ export class BarredTopics {
     return this.#groups.size > 0 && (this.#lacks(group, topic) & Perm.READ) !== 0;
   }
 
-  /** RocketMQ forgets every topic of the group when one is readable again. */
+  /** Changes only this topic, whereas Apache RocketMQ clears all the group's topics when one becomes readable. */
   set(group: string, topic: string, isBarred: boolean): void {
     const lacks = isBarred ? this.#lacks(group, topic) | Perm.READ : this.#lacks(group, topic) & ~Perm.READ;
     const topics = this.#groups.get(group) ?? new Map<string, number>();

@@ -44,8 +44,8 @@ export function groupConfig(groupName: string): GroupConfig {
 }
 
 /**
- * Reads a stored or received group; what is missing or null takes its default, but for a retry policy, which null takes away.
- * Throws BODY_MALFORMED for other types.
+ * Decodes a stored or received group. Missing or null fields get their defaults, except that a null retry policy
+ * removes the policy. Throws BODY_MALFORMED for a field of the wrong type.
  */
 export function readGroupConfig(value: unknown, name: string): GroupConfig {
   const received = fieldsOf(value, 'SubscriptionGroupConfig');
@@ -72,7 +72,7 @@ export function groupConfigFields(group: GroupConfig, release: Release): Record<
   return Object.fromEntries(names.filter((name) => known[name] !== null).map((name) => [name, known[name]]));
 }
 
-/** Stricter than elsewhere: a switch of a group that is neither on nor off is refused. */
+/** Stricter than `booleanField`: rejects a string that is not a recognized boolean. */
 function flagField(fields: Fields, name: string, fallback: boolean): boolean {
   const value = fields[name];
   if (value === '') return fallback;
@@ -82,7 +82,7 @@ function flagField(fields: Fields, name: string, fallback: boolean): boolean {
   return booleanField(fields, name);
 }
 
-/** A Java int: decimals are cut off, and what does not fit is refused. */
+/** Reads a Java int, truncating decimals and rejecting values out of range. */
 function intField(fields: Fields, name: string, fallback: number): number {
   const number = Math.trunc(numberField(fields, name, fallback));
   if (number === (number | 0)) return number | 0;
@@ -97,7 +97,7 @@ const retryPolicies = {
   exponentialRetryPolicy: { initial: 5000, max: 7_200_000, multiplier: 2 },
 } as const;
 
-/** What a policy does not say has its default. A type that RocketMQ does not know is left out. */
+/** Fills in a retry policy's defaults, and drops an unknown type. */
 function retryPolicy(value: unknown): Fields | null {
   if (value === null) return null;
   const fields = fieldsOf(value, 'groupRetryPolicy');
@@ -110,7 +110,7 @@ function retryPolicy(value: unknown): Fields | null {
   return { ...Object.fromEntries(policies), ...(isKnown && { type }) };
 }
 
-/** Of each topic, the fields of SimpleSubscriptionData. */
+/** Keeps only the fields of SimpleSubscriptionData in each subscription. */
 function subscriptions(value: unknown): unknown {
   if (!Array.isArray(value)) return value;
   return value.map((item) => {

@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import { RequestCode } from '../../remoting/codes.ts';
 import { type BrokerLab, brokerLab } from '../lab.ts';
 
-// Texts as release 5.3.3 answered, without the name of the exception and its place.
-test('new knows no attributes of groups, and refuses each in its own way', async () => {
+// The expected remarks are those of 5.3.3, without the exception's name and location.
+test('new: group attributes are rejected with the same remarks as in 5.3.3', async () => {
   await using lab = await brokerLab('new');
   const answerTo = async (groupName: string, attributes?: object) => {
     const group = JSON.stringify({ groupName, attributes });
@@ -22,7 +22,7 @@ test('new knows no attributes of groups, and refuses each in its own way', async
   assert.deepEqual(await answerTo('G', { '+a': 'x=y,z' }), [1, 'unsupported key: a']);
 });
 
-test('a group that is barred from a topic cannot pull it, also after a restart, and can again once it is let in', async () => {
+test('a group cannot pull a forbidden topic, even after a restart, until it is made readable again', async () => {
   const store = mkdtempSync(join(tmpdir(), 'barred-'));
   const ask = (lab: BrokerLab, topic: string, readable?: string) =>
     lab.ask(RequestCode.UPDATE_AND_GET_GROUP_FORBIDDEN, { group: 'G', topic, ...(readable && { readable }) });

@@ -11,7 +11,7 @@ import type { Broker, Handlers } from '../broker.ts';
 import { AttributeRefusal, alterAttributes, groupAttributes } from '../topics/attributes.ts';
 import { type GroupConfig, groupConfigFields, readGroupConfig } from './group-config.ts';
 
-/** Requests of tools about consumer groups: 200, 201, 207, and in new 225, 352, 353. */
+/** Handlers for admin requests about consumer groups. */
 export function groupHandlers(broker: Broker): Handlers {
   const shared: Handlers = {
     [RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP]: (request) => {
@@ -53,7 +53,7 @@ function update(broker: Broker, bodies: readonly Fields[]): ResponseInit {
   return { code: ResponseCode.SUCCESS };
 }
 
-/** What comes says how to alter what is there. Throws `AttributeRefusal`. */
+/** Applies the request's attribute changes to the group's existing attributes. Throws `AttributeRefusal`. */
 function withAltered(broker: Broker, group: GroupConfig): GroupConfig {
   const known = broker.groups.get(group.groupName)?.attributes;
   const before = known === undefined ? null : new Map(Object.entries(known));
@@ -74,13 +74,13 @@ function remove(broker: Broker, extFields: ExtFields | null): ResponseInit {
 
 function oneGroup(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const name = required(decodeHeader(getSubscriptionGroupConfig.request, extFields).group, 'group');
-  // RocketMQ creates a group here that may be created.
+  // Apache RocketMQ auto-creates the group even for this read request.
   const group = broker.groups.findOrCreate(name);
   if (group !== undefined) return jsonAnswer(groupConfigFields(group, 'new'));
   return { code: ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, remark: 'No group in this broker' };
 }
 
-/** Bars a group from a topic, lets it in again, or only tells. */
+/** Sets whether a group may read a topic if `readable` is given, and returns the current state. */
 function barFromTopic({ groups }: Broker, extFields: ExtFields | null): ResponseInit {
   const header = decodeHeader(updateAndGetGroupForbidden.request, extFields);
   const group = required(header.group, 'group');

@@ -1,7 +1,7 @@
-/** Groups whose names begin with it belong to brokers. */
+/** The name prefix of the brokers' internal groups. */
 export const systemGroupPrefix = 'CID_RMQ_SYS_';
 
-/** Groups that every start of a broker makes sure of. */
+/** Groups that a broker creates at startup if they are missing. */
 export const systemGroups: readonly string[] = [
   'TOOLS_CONSUMER',
   'FILTERSRV_CONSUMER',
@@ -14,7 +14,7 @@ export const systemGroups: readonly string[] = [
 
 const others = ['DEFAULT_CONSUMER', 'SCHEDULE_CONSUMER', '__MONITOR_CONSUMER'];
 
-/** Whether a group may pull without a heartbeat while `rejectPullConsumerEnable` keeps pull consumers away. */
+/** Whether a group is exempt from `rejectPullConsumerEnable`. */
 export function mayAlwaysPull(group: string): boolean {
   return group.startsWith(systemGroupPrefix) || systemGroups.includes(group) || others.includes(group);
 }

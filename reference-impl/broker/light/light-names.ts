@@ -4,10 +4,12 @@ import { isLightQueue, LMQ_PREFIX } from '../../store/light-queues.ts';
 import { type GroupConfig, groupConfig } from '../groups/group-config.ts';
 import { topicConfig } from '../topics/topic-config.ts';
 
-// With `enableLmq` every topic and every group exists whose name begins with %LMQ%. No table keeps them, and no NameServer hears
-// of them: there can be very many.
+// With `enableLmq`, every topic and group named %LMQ%… (light message queue) exists implicitly. There can be very many,
+// so they are neither stored in tables nor registered with NameServers.
 
-/** All light queues have one counter, unless `enableLmqStats` wants one for each. */
+/**
+ * Returns a mapping from a name to its statistics key. All light queues share one key unless `enableLmqStats` is set.
+ */
 export function countedName({ enableLmq, enableLmqStats }: BrokerConfig): (name: string) => string {
   const isOne = enableLmq && !enableLmqStats;
   return (name) => (isOne && isLightQueue(name) ? LMQ_PREFIX : name);

@@ -16,7 +16,7 @@ async function pulled(lab: BrokerLab, queue: string, consumerGroup: string): Pro
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: consumers of light message queues get what names them, and no NameServer hears of them`, async () => {
+  test(`${release}: light message queues deliver the messages addressed to them, and are not registered with NameServers`, async () => {
     await using namesrv = await namesrvLab(release);
     await using lab = await brokerLab(release, { ...settings, namesrvAddr: namesrv.address });
     const waiting = lab.pull('%LMQ%a', 0, 0, { consumerGroup: '%LMQ%g', sysFlag: '6', suspendTimeoutMillis: '15000' });
@@ -49,7 +49,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('groups go on where they were when light queues are switched on', async () => {
+test('consumer offsets are kept when light queues are enabled', async () => {
   await using lab = await brokerLab('new');
   const place = { consumerGroup: 'CG', topic: 'T', queueId: '0' };
   await lab.send('T');

@@ -19,7 +19,7 @@ interface Exchange {
 
 const golden = new URL('../../../golden/client/', import.meta.url);
 
-/** Of one run: ids, times, rates and versions. */
+/** Fields that vary per run: ids, times, rates and versions. */
 const passing =
   /^(msgId|transactionId|lastTimestamp|lastUpdateTimestamp|consumeTps|topicPutTps|tps|dataVersion|avgpt|sum)$/;
 
@@ -30,7 +30,7 @@ function lasting(value: unknown): unknown {
   return Object.fromEntries(kept.map(([key, inner]) => [key, lasting(inner)]));
 }
 
-/** A recorded pull has its messages in words. */
+/** Decodes a response body into the recording's format, in which pulled messages are objects. */
 function bodyOf(code: number, body: Buffer | null): unknown {
   if (body === null) return null;
   if (code !== RequestCode.PULL_MESSAGE) return parseFastjson(body.toString());
@@ -52,7 +52,7 @@ function recordedBody(code: number, body: unknown): unknown {
 }
 
 for (const [release, version] of [['new', '5.3.3']] as const) {
-  test(`${release}: requests about light message queues are answered as ${version} did`, async () => {
+  test(`${release}: light message queue requests get the same responses as from ${version}`, async () => {
     const file = new URL(`light-queues-${version}.json`, golden);
     const settings = { enableLmq: true, enableMultiDispatch: true, brokerClusterName: 'C' };
     await using lab = await brokerLab(release, settings);
@@ -66,7 +66,7 @@ for (const [release, version] of [['new', '5.3.3']] as const) {
   });
 }
 
-test('the light queues of a 5.3.3 broker go on where they were', async (t) => {
+test('light queues in a 5.3.3 store keep their messages and offsets', async (t) => {
   const root = goldenStore(t, 'light-5.3.3');
   const sizes = { mappedFileSizeCommitLog: 1048576, mappedFileSizeConsumeQueue: 20000 };
   const store = await openStore(

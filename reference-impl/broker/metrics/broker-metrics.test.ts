@@ -1,4 +1,4 @@
-// Holds the metrics of our broker to those that a 5.3.3 broker exported after the same requests.
+// Compares this broker's metrics with those that a 5.3.3 broker exported after the same requests.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -18,13 +18,13 @@ const exported = {
 
 const pageOf = async (address: string | undefined) => (await fetch(`http://${address}/metrics`)).text();
 
-/** It scans a buffer that our broker does not have. */
+/** This broker has no POP buffer to scan. */
 const missing = /^rocketmq_pop_buffer_scan_time/;
-/** Values that are about time, the disk, or how often the conversation asked. */
+/** Samples whose values depend on timing, the disk, or the number of polls. */
 const differing =
   /(latency|time)_(milli)?seconds(_sum)? |_storage_|get_max_offset|timer_(message_snapshot|dequeue_lag)|pop_revive_lag/;
 
-test('the samples of a real broker, with its labels and its counts', async () => {
+test('exported samples, labels and counts match those of an Apache broker', async () => {
   await using lab = await brokerLab('new', { ...exported, metricsLabel: 'zone:a,rack:7,useless' });
   const ours = samplesOf(await talkToBroker(lab.address, () => pageOf(lab.metricsAddress)));
   const theirs = samplesOf(recorded);
@@ -34,7 +34,7 @@ test('the samples of a real broker, with its labels and its counts', async () =>
   for (const [sample, value] of theirs) if (!differing.test(sample)) assert.equal(ours.get(sample), value, sample);
 });
 
-test('a taken metrics port is PORT_IN_USE, and nothing of the broker is left', async () => {
+test('a metrics port in use fails the start with PORT_IN_USE', async () => {
   await using lab = await brokerLab('new', exported);
   const metricsPromExporterPort = Number(lab.metricsAddress!.split(':')[1]);
   await assert.rejects(brokerLab('new', { ...exported, metricsPromExporterPort }), {
@@ -43,7 +43,7 @@ test('a taken metrics port is PORT_IN_USE, and nothing of the broker is left', a
   });
 });
 
-test('beyond metricsOtelCardinalityLimit one series stands for the others', async () => {
+test('series beyond metricsOtelCardinalityLimit are merged into one overflow series', async () => {
   await using lab = await brokerLab('new', { ...exported, metricsOtelCardinalityLimit: 3 });
   for (const topic of ['A', 'B', 'C', 'D']) await lab.send(topic);
   const samples = samplesOf(await pageOf(lab.metricsAddress), ['cluster', 'node_id', 'node_type', 'otel_scope_name']);
@@ -59,13 +59,13 @@ test('beyond metricsOtelCardinalityLimit one series stands for the others', asyn
   );
 });
 
-test('without an exporter nothing listens and nothing is counted, in release old whatever its file says', async () => {
+test('no metrics endpoint is opened by default, or in release 4.9 with any settings', async () => {
   await using plain = await brokerLab('new');
   await using old = await brokerLab('old', exported);
   assert.deepEqual([plain.metricsAddress, old.metricsAddress], [undefined, undefined]);
 });
 
-test('what POP consumers leave comes back in the metrics too, and timer messages are told by when they are due', async () => {
+test('metrics count revived POP messages, timer messages by due time, and unknown request codes', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', exported, undefined, silentLog, clock);
   await lab.send('T');

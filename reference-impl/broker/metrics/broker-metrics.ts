@@ -1,7 +1,7 @@
-// Metrics of a broker, named and labelled as 5.3.3 exports them (`golden/broker/metrics-5.3.3.txt`). Three kinds of sources:
-//   what is counted with each request and message: `requests`, `traffic`, `outcomes`
-//   what the queues of the broker's own topics tell: `log-events`
-//   what is looked up when somebody asks: `gauges`, `consumer-lag`, `client-connections`
+// Broker metrics, named and labelled as in 5.3.3 (`golden/broker/metrics-5.3.3.txt`). They have three sources:
+//   counted per request and message: `requests`, `traffic`, `outcomes`
+//   derived from the queues of internal topics: `log-events`
+//   computed on each scrape: `gauges`, `consumer-lag`, `client-connections`
 import { assert } from '../../base/assert.ts';
 import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
@@ -42,14 +42,14 @@ const sends: ReadonlySet<number> = new Set([
 ]);
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 
-/** The metrics of a broker that exports some; null for one that does not, which counts nothing for them. */
+/** Creates the metrics if the Prometheus exporter is enabled. Otherwise returns null, and nothing is counted. */
 export function brokerMetrics(release: Release, sources: MetricsSources): BrokerMetrics | null {
   return release === 'new' && sources.config.metricsExporterType === 'PROM' ? new BrokerMetrics(sources) : null;
 }
 
 export class BrokerMetrics implements StatsListener, ExportedMetrics {
   readonly requests: Requests;
-  /** The store as the services have it that deliver delayed messages. */
+  /** Store wrappers that count the messages delivered by the schedule and timer services. */
   readonly scheduleStore: MessageStore;
   readonly timerStore: MessageStore;
   readonly #labels: Labels;
@@ -60,7 +60,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
   readonly #events: LogEvents;
   readonly #delivered;
   #broker: Broker | null = null;
-  /** The pull that is answered next. */
+  /** The result of the current pull, to be counted when its response is sent. */
   readonly #pull = { topic: '', group: '', count: 0, bytes: 0 };
 
   constructor({ config, store, isMaster }: MetricsSources) {
@@ -103,7 +103,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
     });
   }
 
-  /** @param broker what is looked up when somebody asks */
+  /** Sets the broker from which the gauges are read on each scrape. */
   watch(broker: Broker): void {
     this.#broker = broker;
   }
@@ -131,7 +131,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
     return prometheusText(families, this.#labels);
   }
 
-  /** Commits and messages that consumers send back are not counted, as in RocketMQ. */
+  /** Counts sent messages. As in Apache RocketMQ, transaction commits and send-backs are not counted. */
   put(topic: string, count: number, bytes: number): void {
     const { current } = this.requests;
     if ((current !== null && !sends.has(current.code)) || isGroupTopic(topic)) return;
@@ -153,7 +153,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
     this.#pull.count = 0;
   }
 
-  /** Messages are in the body in the order in which the answer names their queues: `<retry> <queueId> <offset>,…;…`. */
+  /** Counts popped messages. The body has them in the order of `msgOffsetInfo`: `<retry> <queueId> <offset>,…;…`. */
   #popped({ extFields }: RemotingCommand, response: ResponseInit): void {
     const { body } = response;
     if (response.code !== ResponseCode.SUCCESS || !body) return;
@@ -169,7 +169,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
     }
   }
 
-  /** No page is longer than the limit lets it be. */
+  /** Truncates a family to the cardinality limit. */
   #limited(family: Family): Family {
     const { type, series } = family;
     return type === 'histogram' || series.length < this.#seriesMax

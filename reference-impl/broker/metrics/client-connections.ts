@@ -12,7 +12,7 @@ const consumeModes: Readonly<Record<string, string>> = {
   CONSUME_POP: 'pop',
 };
 
-/** Clients online, by language and version. */
+/** Gauges of online clients, by language and version. */
 export function clientConnections({ producers, consumers }: Clients, system: SystemNames): Family[] {
   const kind = ['language', 'version', 'protocol_type'];
   const ofProducers = countTable(kind);

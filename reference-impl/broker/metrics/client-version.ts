@@ -1,11 +1,11 @@
-/** Ordinals of 5.0.0 and 4.0.0 in `MQVersion`; each release has two, the second of them for its successor's SNAPSHOT. */
+/** The `MQVersion` ordinals of 5.0.0 and 4.0.0. Each release has two ordinals: its SNAPSHOT, then the release. */
 const firstOf = [
   [5, 413],
   [4, 213],
 ] as const;
 const known = 612;
 
-/** Release of a client as the label `version` has it: `v5_3_3`. */
+/** Formats a client's version ordinal for the `version` label, as in `v5_3_3`. */
 export function clientVersion(ordinal: number): string {
   const [major, first] = firstOf.find(([, from]) => ordinal >= from - 1) ?? [0, 0];
   if (major === 0) return `v${ordinal}`;

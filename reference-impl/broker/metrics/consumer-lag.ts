@@ -8,7 +8,7 @@ import { matchCount } from './match-count.ts';
 import { type SubscribedTopic, subscribedTopics } from './subscribed-topics.ts';
 import type { SystemNames } from './system-names.ts';
 
-/** Where a group is in a topic: message counts, and when the oldest message was stored that is not consumed, or not fetched. */
+/** A group's lag in one topic: message counts, and the store times of the oldest unconsumed and unfetched messages. */
 interface Progress {
   lag: number;
   inflight: number;
@@ -25,7 +25,7 @@ const gauges = [
   ['rocketmq_consumer_ready_messages', 'ready'],
 ] as const;
 
-/** How far the groups are behind. Everything is looked up when somebody asks. */
+/** Computes the consumer lag gauges. Called on each scrape. */
 export function consumerLag(broker: Broker, inFlight: InFlight, system: SystemNames): Family[] {
   const nowMs = broker.clock.nowMs();
   const series = gauges.map((): Series<number>[] => []);
@@ -47,7 +47,7 @@ export function consumerLag(broker: Broker, inFlight: InFlight, system: SystemNa
   return gauges.map(([name], i) => ({ name, type: 'gauge', help: 'default view for gauge.', series: series[i]! }));
 }
 
-/** @param topic the subscribed one or its retry topic; null while there is none */
+/** @param topic the subscribed topic or its retry topic; null if the retry topic does not exist yet */
 function progressIn(broker: Broker, inFlight: InFlight, subscribed: SubscribedTopic, topic: string | null): Progress {
   const none = Number.POSITIVE_INFINITY;
   const sum: Progress = { lag: 0, inflight: 0, ready: 0, unconsumedMs: none, unfetchedMs: none };
@@ -67,7 +67,7 @@ function progressIn(broker: Broker, inFlight: InFlight, subscribed: SubscribedTo
   return sum;
 }
 
-/** Next messages of a group to consume and to fetch, in one queue. A group that is new to it begins at its end. */
+/** A group's next offsets to consume and to fetch in one queue. Without a committed offset, both are at the end. */
 function placeIn(broker: Broker, inFlight: InFlight, subscribed: SubscribedTopic, topic: string, queueId: number) {
   const { store, offsets } = broker;
   const { group, retryTopic } = subscribed;
@@ -96,13 +96,13 @@ function countOf(
   return first < to ? matchCount(store, topic, queueId, first, to, filter) : 0;
 }
 
-/** When the message at an offset was stored, or the first one behind it that has not expired. */
+/** The store time of the message at an offset, or of the first later one that has not expired. */
 function storedMs({ store }: Broker, topic: string, queueId: number, offset: number): number {
   const storedMs = store.storeTimestampAt(topic, queueId, Math.max(offset, store.minOffsetInQueue(topic, queueId)));
   return storedMs > 0 ? storedMs : Number.POSITIVE_INFINITY;
 }
 
-/** Null counts every message: so without `estimateAccumulation`, and for an expression that nobody can read. */
+/** Returns null, which counts every message, if `estimateAccumulation` is off or the expression is invalid. */
 function filterOf({ config }: Broker, { subscription }: SubscribedTopic): MessageFilter | null {
   if (!config.estimateAccumulation || subscription === null) return null;
   try {

@@ -15,14 +15,14 @@ const hour = '3600';
 const invisibleTime = '60000';
 
 /**
- * Producers and consumers of every kind, as `golden/broker/metrics-5.3.3.txt` was recorded after.
- * @param look what to look at while the clients are still connected
+ * Runs the mix of producer and consumer requests after which `golden/broker/metrics-5.3.3.txt` was recorded.
+ * @param look scrapes the metrics while the client is still connected
  */
 export async function talkToBroker(address: string, look: () => Promise<string>): Promise<string> {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const ask = (code: number, extFields: ExtFields, body: string | Uint8Array | null = null) =>
     client.invoke(address, { code, extFields, body: body === null ? null : Buffer.from(body) }, timeoutMs);
-  // With ids of its own: a broker would make them of its address, which can be a long one.
+  // Set fixed-length ids, since the length of a broker-generated id depends on its address.
   let sent = 0;
   const send = (topic: string, properties: Record<string, string> = {}) => {
     const given = { ...properties, UNIQ_KEY: String(sent++).padStart(32, '0') };
@@ -86,7 +86,7 @@ export async function talkToBroker(address: string, look: () => Promise<string>)
       const { extFields } = await ask(RequestCode.GET_MAX_OFFSET, { topic: 'Orders', queueId: '0' });
       return Number(extFields!.offset);
     };
-    // 4 sent, 2 in a batch, the committed one, and the one with a delay of a second.
+    // Expect 4 plain messages, 2 from the batch, 1 committed and 1 delayed by a second.
     await until(
       async () => (await maxOffset()) === 8,
       () => 'the delayed message is not delivered',
@@ -105,7 +105,7 @@ export async function talkToBroker(address: string, look: () => Promise<string>)
     const extraInfo = `0 ${popTime} ${invisibleTime} ${reviveQid} 0 broker-a 0 0`;
     await ask(RequestCode.ACK_MESSAGE, { ...place, extraInfo });
     await pop(8);
-    // Held until its time is over.
+    // This POP finds nothing, and is suspended until it times out.
     await pop(8, 500);
     await send('Popped');
     return await look();

@@ -1,7 +1,7 @@
 import type { MessageToStore } from '../../message/types.ts';
 import type { AppendResult, MessageStore } from '../../store/types.ts';
 
-/** A store as one service has it, which tells what that service appends. Sends keep the store itself. */
+/** Wraps a store so that `appended` is called for each successful append made through the wrapper. */
 export function countedStore(
   store: MessageStore,
   appended: (message: MessageToStore, result: AppendResult) => void,

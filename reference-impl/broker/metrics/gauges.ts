@@ -8,7 +8,7 @@ import { REVIVE_GROUP } from '../pop/revival.ts';
 import { storageLabels } from './storage-labels.ts';
 import { snapshotBounds, timerSnapshot } from './timer-snapshot.ts';
 
-/** Queues of requests that RocketMQ has. Here only sends wait, for their messages to be safe. */
+/** Apache RocketMQ's other request queues. They are always reported empty, since only sends wait in this broker. */
 const processors = `async_put pull ack query_message client_manager heartbeat lite_pull transaction consumer_manager
   admin reply`.split(/\s+/);
 
@@ -18,7 +18,10 @@ function gauge(name: string, series: readonly Series<number>[]): Family {
 
 const one = (name: string, value: number, labels: Labels = {}) => gauge(name, [{ labels, value }]);
 
-/** Figures of the broker, its store and its timer. @param waitingSends sends that are not answered yet */
+/**
+ * Gauges of the broker, its store and its timer.
+ * @param waitingSends the number of sends that await their response
+ */
 export function brokerGauges(broker: Broker, waitingSends: number): Family[] {
   const { config, topics, groups } = broker;
   const idle = processors.map((processor) => ({ labels: { processor }, value: 0 }));
@@ -27,7 +30,7 @@ export function brokerGauges(broker: Broker, waitingSends: number): Family[] {
     one('rocketmq_broker_permission', config.brokerPermission),
     one('rocketmq_topic_number', topics.size),
     one('rocketmq_consumer_group_number', [...groups.all()].length),
-    // Every check point is in the log at once: none waits in a buffer.
+    // Checkpoints are written straight to the log, so these buffers are always empty.
     one('rocketmq_pop_offset_buffer_size', 0),
     one('rocketmq_pop_checkpoint_buffer_size', 0),
     gauge('rocketmq_half_messages', halfMessages(broker)),
@@ -83,7 +86,7 @@ function ofTimer({ store, timer, config, clock }: Broker): Family[] {
   ];
 }
 
-/** What POP consumers did not acknowledge in time, and is not brought back yet. */
+/** Gauges of how far the POP revive service lags behind its queues. */
 function ofRevival({ store, offsets, config, clock }: Broker): Family[] {
   const topic = REVIVE_TOPIC_PREFIX + config.brokerClusterName;
   const queues = Array.from({ length: config.reviveQueueNum }, (_, queueId) => {
@@ -93,7 +96,7 @@ function ofRevival({ store, offsets, config, clock }: Broker): Family[] {
     return { labels: { queue_id: String(queueId) }, lag, lateMs };
   });
   return [
-    // Messages, whatever the name says.
+    // Despite its name, this gauge counts messages.
     gauge(
       'rocketmq_pop_revive_lag_milliseconds',
       queues.map(({ labels, lag }) => ({ labels, value: lag })),

@@ -5,7 +5,7 @@ import { InFlight } from './in-flight.ts';
 const batch = { topic: 'T', group: 'G', queueId: 0, startOffset: 0, popTime: 1, brokerName: 'broker-a' };
 const checkPoint = { ...batch, invisibleTime: 1000, offsets: [0, 1, 2], acknowledged: [2] };
 
-test('messages are in hand until they are acknowledged, or their time is over', () => {
+test('messages are in flight until they are acknowledged or their invisible time expires', () => {
   const inFlight = new InFlight();
   const count = () => inFlight.count('G', 'T', 0);
   inFlight.handedOut(checkPoint);

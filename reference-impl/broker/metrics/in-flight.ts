@@ -1,12 +1,12 @@
 import { type Acknowledgement, batchId, type CheckPoint } from '../pop/check-point.ts';
 
 interface Queue {
-  /** Offsets that nobody acknowledged, by batch. */
+  /** Unacknowledged offsets, by batch. */
   readonly batches: Map<string, Set<number>>;
   count: number;
 }
 
-/** Messages that POP consumers have in hand, by what the log says of them since this broker started. */
+/** Counts in-flight POP messages, from the checkpoints and acknowledgements logged since this broker started. */
 export class InFlight {
   readonly #queues = new Map<string, Queue>();
 
@@ -28,13 +28,13 @@ export class InFlight {
     if (missing.size === 0) this.#forget(queue, acknowledgement);
   }
 
-  /** Its time is over: what is left of it comes back. */
+  /** Drops a batch whose invisible time has expired, since its remaining messages are redelivered. */
   returned(checkPoint: CheckPoint): void {
     const queue = this.#queues.get(idOf(checkPoint));
     if (queue !== undefined) this.#forget(queue, checkPoint);
   }
 
-  /** Another master knows what is in hand. */
+  /** Forgets all batches, for when this broker is not the master. */
   clear(): void {
     this.#queues.clear();
   }

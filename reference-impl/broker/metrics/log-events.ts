@@ -20,14 +20,14 @@ const delaySeconds = [60, 600, 3600, 43_200, 86_400, 259_200];
 export interface LogEventSources {
   readonly store: Pick<MessageStore, 'recordAt' | 'onDispatch'>;
   readonly brokerName: string;
-  /** What a slave copies was counted by its master. */
+  /** A slave does not count most replicated messages, since its master has counted them. */
   readonly isMaster: () => boolean;
   readonly system: SystemNames;
   readonly traffic: Traffic;
   readonly seriesMax: number;
 }
 
-/** Counts what becomes of messages after they were sent, from the queues of the broker's own topics. Other messages are not looked at. */
+/** Derives timer, POP, retry and dead-letter metrics from the messages dispatched to internal topics. */
 export class LogEvents {
   readonly inFlight = new InFlight();
   readonly #sources: LogEventSources;
@@ -37,7 +37,7 @@ export class LogEvents {
   readonly #revivedIn;
   readonly #revivedOut;
   readonly #returned;
-  /** Group and topic of each retry topic of POP: both names can have the separator in them. */
+  /** The group and topic of each POP retry topic. The name cannot be split, since both may contain the separator. */
   readonly #owners = new Map<string, readonly [group: string, topic: string]>();
 
   constructor(sources: LogEventSources) {
@@ -104,7 +104,7 @@ export class LogEvents {
     if (batch !== null) this.#revivedIn.at(batch.group, batch.topic, type, 'PUT_OK').value++;
   }
 
-  /** The time of a batch is over, or that of its acknowledgement. */
+  /** Counts a checkpoint or acknowledgement that the timer has delivered to the revive topic. */
   #due(message: StoredMessage): void {
     const { traffic } = this.#sources;
     traffic.out(message.topic, REVIVE_GROUP, 1, message.size);
@@ -116,7 +116,7 @@ export class LogEvents {
     if (batch !== null) this.#revivedOut.at(batch.group, batch.topic, String(message.queueId), type).value++;
   }
 
-  /** What a record of POP is; neither, when nobody can read it. */
+  /** Parses a revive message as a checkpoint or an acknowledgement. Both are null if it is malformed. */
   #read({ body }: StoredMessage, tag: string | undefined) {
     const { brokerName } = this.#sources;
     const isCheckPoint = tag === CheckPointTag.CHECK_POINT;

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { GetMessageResult, MessageFilter } from '../../store/types.ts';
 import { matchCount } from './match-count.ts';
 
-/** A queue whose unit at each offset has that offset as its tags code; it reads at most 800 of them at a time. */
+/** A fake queue in which each entry's tags code is its offset. Each read covers 800 entries. */
 const queue = {
   getMessages(_: string, _queueId: number, offset: number, _max: number, filter: MessageFilter | null) {
     for (let i = offset; i < offset + 800; i++)
@@ -14,11 +14,11 @@ const queue = {
 const even: MessageFilter = { matchesTagsCode: (code) => code % 2 === 0, matchesRecord: null };
 const thirds: MessageFilter = { matchesTagsCode: () => true, matchesRecord: (record) => Number(record) % 3 === 0 };
 
-test('messages that a filter lets through are counted within the part that is asked for', () => {
+test('matchCount counts the matching messages in the given range', () => {
   assert.equal(matchCount(queue, 'T', 0, 10, 20, even), 5);
   assert.equal(matchCount(queue, 'T', 0, 0, 900, thirds), 300);
 });
 
-test('a long part of a queue is taken to be like its beginning', () => {
+test('matchCount extrapolates a long range from its beginning', () => {
   assert.equal(matchCount(queue, 'T', 0, 0, 10_000_000, even), 5_000_000);
 });

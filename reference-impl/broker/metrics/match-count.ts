@@ -1,11 +1,11 @@
 import type { MessageFilter, MessageStore } from '../../store/types.ts';
 
-/** Messages that are looked at: by their tags, and one by one where that does not tell. */
+/** Sample sizes: for a filter on tags only, and for one that must read each record. */
 const tagsMax = 20_000;
 const recordsMax = 1000;
 
 /**
- * How many messages of a queue from `from` up to `to` a filter lets through. A long part of a queue is taken to be like its
+ * Counts the messages in `[from, to)` of a queue that match a filter. A long range is extrapolated from a sample at its
  * beginning.
  */
 export function matchCount(
@@ -20,7 +20,7 @@ export function matchCount(
   const count = Math.min(to - from, matchesRecord === null ? tagsMax : recordsMax);
   let seen = 0;
   let matched = 0;
-  // Refuses everything, so that the store reads on and hands nothing out.
+  // This filter counts matches but rejects everything, so that the store keeps scanning and returns no messages.
   const counting: MessageFilter = {
     matchesTagsCode(tagsCode) {
       if (seen >= count) return false;

@@ -2,17 +2,20 @@ import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Connection } from '../../remoting/types.ts';
 import { AnsweringConnection } from '../static-topics/answering-connection.ts';
 
-/** Requests that nobody answers, such as those about open transactions, would fill the memory. */
+/** Bounds the table of pending requests, some of which never get a response. */
 const waitingMax = 65_536;
 
-/** Hears how long a request took. @param wasHeld it waited for messages */
+/**
+ * Receives a request's response and latency.
+ * @param wasHeld whether the request was suspended to wait for messages
+ */
 export type Answered = (request: RemotingCommand, response: ResponseInit, elapsedMs: number, wasHeld: boolean) => void;
 
-/** A connection that tells how long its requests took. */
+/** A connection wrapper that measures request latency. */
 export class MeasuredConnection extends AnsweringConnection {
   readonly isForwarded: boolean;
   readonly #answered: Answered;
-  /** When a request came, by its opaque; the same number below 0 once it is held. */
+  /** Arrival time of each pending request, by opaque. Negated once the request is suspended. */
   readonly #waiting = new Map<number, number>();
 
   constructor(inner: Connection, answered: Answered) {
@@ -31,7 +34,7 @@ export class MeasuredConnection extends AnsweringConnection {
     if (sinceMs !== undefined) this.#waiting.set(opaque, -sinceMs);
   }
 
-  /** Counts the answer, which comes once. */
+  /** Reports a request's latency, at most once. */
   answers(request: RemotingCommand, response: ResponseInit): void {
     const sinceMs = this.#waiting.get(request.opaque);
     if (sinceMs === undefined) return;

@@ -5,7 +5,7 @@ import type { RemotingCommand } from '../../remoting/types.ts';
 
 /** Values of the label `message_type`. */
 export const messageTypes = ['normal', 'fifo', 'delay', 'transaction'] as const;
-/** Index of one of them. */
+/** An index into `messageTypes`. */
 export type MessageType = 0 | 1 | 2 | 3;
 export const DELAY: MessageType = 2;
 
@@ -14,13 +14,13 @@ const delays = ['DELAY', 'TIMER_DELIVER_MS', 'TIMER_DELAY_SEC', 'TIMER_DELAY_MS'
   propertyPattern(name),
 );
 
-/** @param topic where the message was stored */
+/** @param topic the topic in which the message was stored */
 export function messageTypeOf(topic: string, request: RemotingCommand | null): MessageType {
   if (topic === HALF_TOPIC) return 3;
   const fields = request?.extFields;
   const text = (request?.code === RequestCode.SEND_MESSAGE ? fields?.properties : fields?.i) ?? '';
   if (propertyOf(text, shardingKey) !== undefined) return 1;
-  // Nearly every message has none of these.
+  // Cheap pre-check: all delay properties contain "DEL", and most messages have none.
   if (text.includes('DEL') && delays.some((name) => propertyOf(text, name) !== undefined)) return DELAY;
   return 0;
 }

@@ -12,7 +12,7 @@ const createdMs = [10, 100, 1000, 3000, 5000];
 const finishedSeconds = [5, 60, 600, 3600, 43_200, 86_400];
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 
-/** Topics and groups that tools made, and transactions that ended: as the answers say it. */
+/** Metrics for topic and group creation and for transaction outcomes, derived from responses. */
 export class Outcomes {
   readonly listeners: readonly (readonly [code: number, listener: Answered])[];
   readonly #topics;
@@ -58,7 +58,7 @@ export class Outcomes {
       { name: 'rocketmq_commit_messages_total', ...counter, series: counted(this.#commits) },
       { name: 'rocketmq_rollback_messages_total', ...counter, series: counted(this.#rollbacks) },
       {
-        // Its values are seconds, whatever the name says.
+        // Despite its name, this histogram is in seconds.
         name: 'rocketmq_finish_message_latency_milliseconds',
         type: 'histogram',
         help: 'Transaction finish latency',

@@ -11,19 +11,19 @@ const labels = ['protocol_type', 'is_long_polling', 'request_code', 'response_co
 const flagOneway = 2;
 const failed: ResponseInit = { code: ResponseCode.SYSTEM_ERROR };
 
-/** Times every request of one broker, and tells others what was answered. */
+/** Measures the latency of a broker's requests, and passes each response to the listener for its code. */
 export class Requests implements ServedRequests {
-  /** The request that is being handled; null between them, and while held ones are answered. */
+  /** The request being handled. Null between requests, and while a suspended one is being completed. */
   current: RemotingCommand | null = null;
-  /** The handler found no message. */
+  /** Set if the current handler found no message. */
   foundNothing = false;
   readonly #latency;
-  /** By request code, response code and the two labels that have two values. */
+  /** Histogram cache, keyed by request code, response code, and the oneway and long-polling flags. */
   readonly #known = new Map<number, Histogram>();
   readonly #connections = new WeakMap<Connection, MeasuredConnection>();
   readonly #answered: Answered;
 
-  /** @param listeners by request code */
+  /** @param listeners keyed by request code */
   constructor(seriesMax: number, listeners: ReadonlyMap<number, Answered>) {
     this.#latency = histogramTable(boundsMs, labels, seriesMax);
     this.#answered = (request, response, elapsedMs, wasHeld) => {
@@ -41,7 +41,7 @@ export class Requests implements ServedRequests {
       const refusal = guard?.(request, connection) ?? null;
       const isUnknown = handlers[request.code] === undefined;
       const code = refusal?.code ?? ResponseCode.REQUEST_CODE_NOT_SUPPORTED;
-      // Anybody can send any code: they have no place among the known ones.
+      // Bypass `#known`: clients can send arbitrary codes, which would make it grow without bound.
       if (refusal !== null || isUnknown) this.#latency.at(...labelsOf(request, code, false)).observe(0);
       return refusal;
     };
@@ -79,7 +79,7 @@ export class Requests implements ServedRequests {
     };
   }
 
-  /** Always the same for one connection: groups know their members by it. */
+  /** Returns the same wrapper for a connection each time, since groups identify members by connection. */
   #connectionOf(connection: Connection): MeasuredConnection {
     const known = this.#connections.get(connection);
     if (known !== undefined) return known;

@@ -1,4 +1,4 @@
-/** Labels of what is about the store. */
+/** The constant labels of storage metrics. */
 export const storageLabels = {
   names: ['storage_type', 'storage_medium'],
   values: ['local', 'disk'],

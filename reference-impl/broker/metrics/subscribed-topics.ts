@@ -10,11 +10,11 @@ export interface SubscribedTopic {
   readonly group: string;
   readonly topic: string;
   readonly subscription: SubscriptionData | null;
-  /** Undefined for a group without POP; null while nothing came back to it. */
+  /** The POP retry topic. Undefined if the group does not use POP, and null if the topic does not exist yet. */
   readonly retryTopic: string | null | undefined;
 }
 
-/** What the groups read: those online, or with `useStaticSubscription` those whose configuration says it. */
+/** Lists the subscriptions of online groups, or with `useStaticSubscription` those in each group's config. */
 export function subscribedTopics(broker: Broker): SubscribedTopic[] {
   return [...broker.groups.all()].flatMap((group) => {
     const { groupName } = group;
@@ -40,7 +40,7 @@ function subscriptionsOf(broker: Broker, { groupName, subscriptionDataSet }: Gro
   }
   const member = clients.consumers.get(groupName);
   if (member !== undefined) return [...member.subscriptions];
-  // Who names no subscriptions in a heartbeat says with each pull what it reads.
+  // For a group that sends no heartbeats, use the subscriptions from its pull requests.
   return offsets.topicsOf(groupName).flatMap((topic): Subscription[] => {
     const subscription = clients.requested.get(groupName, topic);
     return subscription === undefined ? [] : [[topic, subscription]];

@@ -1,7 +1,7 @@
 import type { BrokerConfig } from '../../config/broker.ts';
 import { userTopics } from '../topics/system-topics.ts';
 
-/** What belongs to the broker itself: the label `is_system`. */
+/** Classifies topics and groups as internal, for the label `is_system`. */
 export interface SystemNames {
   topic(topic: string): boolean;
   group(group: string): boolean;

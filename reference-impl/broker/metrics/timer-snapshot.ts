@@ -6,12 +6,12 @@ const slotBytes = 32;
 const piece = Buffer.alloc(2048 * slotBytes);
 const view = viewOf(piece);
 
-/** Ends of the ranges that `rocketmq_timer_message_snapshot` has, seconds from now. */
+/** The upper bounds of the `rocketmq_timer_message_snapshot` buckets, in seconds from now. */
 export const snapshotBounds = [5, 60, 300, 900, 3600, 14_400, 28_800, 86_400] as const;
 
 /**
- * Timer messages that are due in each range, as the file `timerwheel` says it, which is up to a second old.
- * @param precisionMs length of a slot
+ * Counts the timer messages due in each bucket, from the `timerwheel` file, which may be up to a second old.
+ * @param precisionMs the duration of a slot
  */
 export function timerSnapshot(path: string, precisionMs: number, nowMs: number): number[] {
   const counts = snapshotBounds.map(() => 0);
@@ -27,7 +27,7 @@ export function timerSnapshot(path: string, precisionMs: number, nowMs: number):
       const read = file.read(piece, 0, length, index * slotBytes);
       if (read < slotBytes) break;
       for (let at = 0; at + slotBytes <= read; at += slotBytes, slot++) {
-        // A slot of another time is an old one.
+        // Skip a stale slot from an earlier turn of the wheel.
         if (readInt64(view, at) !== slot) continue;
         counts[snapshotBounds.findIndex((bound) => slot < first + bound * perSecond)]! += view.getInt32(at + 24);
       }

@@ -16,7 +16,9 @@ const sizeBounds = [1024, 4096, 524_288, 1_048_576, 2_097_152, 4_194_304];
 const inLabels = ['topic', 'message_type', 'is_system'];
 const outLabels = ['topic', 'consumer_group', 'is_system'];
 
-/** Messages that came in and went out. Each costs two look-ups and a few additions. */
+/**
+ * Counters of incoming and outgoing messages. On the hot path, so an update costs only two lookups and a few additions.
+ */
 export class Traffic {
   readonly #system: SystemNames;
   readonly #messagesIn;
@@ -41,7 +43,7 @@ export class Traffic {
     this.#popBytes = countTable(popLabels, seriesMax);
   }
 
-  /** `count` messages of `bytes` in all were stored together. */
+  /** Counts `count` messages, totalling `bytes`, that were stored together. */
   in(topic: string, type: MessageType, count: number, bytes: number): void {
     const { messages, bytes: total, sizes } = this.#in.get(topic)?.[type] ?? this.#openIn(topic, type);
     messages.value += count;
@@ -55,7 +57,10 @@ export class Traffic {
     total.value += bytes;
   }
 
-  /** Of a POP consumer. @param isRetry they came back before, because nobody acknowledged them */
+  /**
+   * Counts messages delivered by POP.
+   * @param isRetry whether they come from the retry topic
+   */
   popped(topic: string, group: string, isRetry: boolean, count: number, bytes: number): void {
     const labels = [topic, group, this.#isSystem(topic, group), String(isRetry)];
     this.#popMessages.at(...labels).value += count;
@@ -108,7 +113,7 @@ export class Traffic {
   }
 }
 
-/** Topics of one consumer group, which neither sends nor pulls count. */
+/** Whether a topic is a group's retry or dead-letter topic, which send and pull metrics exclude. */
 export function isGroupTopic(topic: string): boolean {
   return topic.startsWith(RETRY_PREFIX) || topic.startsWith(DLQ_PREFIX);
 }

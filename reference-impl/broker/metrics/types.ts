@@ -2,16 +2,19 @@ import type { Guard, RequestHandler } from '../../remoting/types.ts';
 
 export type Handlers = Readonly<Record<number, RequestHandler>>;
 
-/** What a port serves, counted and timed. */
+/** Wraps a port's handlers and guard so that their requests are counted and timed. */
 export interface ServedRequests {
   handlers(handlers: Handlers): Handlers;
-  /** Counts what gets no further than the guard, and what has no handler. */
+  /** Counts requests that the guard refuses or that have no handler. */
   guard(guard: Guard | null, handlers: Handlers): Guard;
 }
 
-/** Metrics of a broker, as its ports have to do with them. */
+/** The parts of the broker's metrics that its ports use. */
 export interface ExportedMetrics {
   readonly requests: ServedRequests;
-  /** What Prometheus gets. @param waitingSends sends that are not answered yet */
+  /**
+   * Renders the Prometheus page.
+   * @param waitingSends the number of sends that await their response
+   */
   text(waitingSends: number): string;
 }

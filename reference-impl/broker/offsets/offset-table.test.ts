@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../store/store.fixture.ts';
 import { ConfigFolder } from '../config-files/config-folder.ts';
 import { OffsetTable } from './offset-table.ts';
 
-test('the file is written when an offset moved, and tried again after a failure', (t) => {
+test('the offset file is written only after a change, and a failed write is retried', (t) => {
   const folder = temporaryFolder(t);
   let isFull = false;
   const disk = {

@@ -6,7 +6,7 @@ import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { jsonAnswer } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
 
-/** Requests of tools about the offsets of groups: 308, 314. */
+/** Handlers for the admin requests that compare and clone group offsets. */
 export function offsetToolHandlers(broker: Broker): Handlers {
   return {
     [RequestCode.QUERY_CORRECTION_OFFSET]: ({ extFields }) => correctionOffsets(broker, extFields),
@@ -17,8 +17,8 @@ export function offsetToolHandlers(broker: Broker): Handlers {
 const longMax = 2n ** 63n - 1n;
 
 /**
- * The smallest offset of all groups; the largest number there is where `compareGroup` itself is the slowest. RocketMQ forgets
- * the offsets of `filterGroups` for good, ours only leaves them out.
+ * Returns each queue's smallest offset over all groups, or Long.MAX_VALUE if `compareGroup` is below it. `filterGroups`
+ * are only excluded here, whereas Apache RocketMQ deletes their offsets.
  */
 function correctionOffsets({ offsets, store, release }: Broker, extFields: ExtFields | null): ResponseInit {
   const header = decodeHeader(queryCorrectionOffset.request, extFields);
@@ -31,17 +31,17 @@ function correctionOffsets({ offsets, store, release }: Broker, extFields: ExtFi
       if (offset < (smallest.get(queueId) ?? Infinity)) smallest.set(queueId, offset);
     }
   }
-  // 4.9 looks for the offsets of the compared group under swapped names, and finds none.
+  // Release 4.9 swaps topic and group in this lookup, and so finds no offsets.
   const compared = release === 'new' && header.compareGroup ? offsets.queues(header.compareGroup, topic) : [];
   for (const [queueId, offset] of compared) if ((smallest.get(queueId) ?? 0) > offset) smallest.set(queueId, longMax);
   return jsonAnswer({ correctionOffsets: smallest });
 }
 
-/** Of a group that is online only topics that it subscribes to, unless the tool says `offline`. */
+/** Copies a group's offsets. Unless `offline` is set, skips the topics that an online group does not subscribe to. */
 function cloneOffsets({ offsets, topics, clients }: Broker, extFields: ExtFields | null): ResponseInit {
   const header = decodeHeader(cloneGroupOffset.request, extFields);
   const { srcGroup: from, destGroup: to } = header;
-  // Whose subscriptions would be looked at.
+  // The source group is required if its subscriptions must be checked.
   if (header.topic?.trim() && header.offline !== true) required(from, 'srcGroup');
   if (from === null || to === null) return { code: ResponseCode.SUCCESS };
   for (const topic of header.topic?.trim() ? [header.topic] : offsets.topicsOf(from)) {

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { brokerLab } from '../lab.ts';
 
-test('what tools set for readers of cold data is shown until they take it back', async () => {
+test('cold data thresholds are reported until they are removed', async () => {
   await using lab = await brokerLab('new');
   const shown = async () => {
     const { configTable } = parseFastjson((await lab.ask(2003)).body!.toString()) as { configTable: object };
@@ -15,7 +15,7 @@ test('what tools set for readers of cold data is shown until they take it back',
   assert.deepEqual(await shown(), { H: 70 });
 });
 
-test('the mode in which the log is read has two values', async () => {
+test('the commit log read-ahead mode accepts only 0 and 1', async () => {
   await using lab = await brokerLab('new');
   const set = async (mode: string) => {
     const { code, remark } = await lab.ask(2004, { READ_AHEAD_MODE: mode });

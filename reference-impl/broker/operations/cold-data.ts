@@ -1,9 +1,9 @@
-// Control of the reading of cold data (new): messages that are no longer in memory. This broker does not slow their readers
-// down; it keeps what tools set, and shows it.
+// Flow control for cold data, which is no longer in memory (release 5). This broker stores and reports the thresholds,
+// but does not throttle consumers.
 //   UPDATE_COLD_DATA_FLOW_CTR_CONFIG (2001)  body `group=bytes` lines
 //   REMOVE_COLD_DATA_FLOW_CTR_CONFIG (2002)  body the name of a group
-//   GET_COLD_DATA_FLOW_CTR_INFO (2003)       response body {runtimeTable, configTable {group: bytes}, cgColdReadThreshold,
-//                                            globalColdReadThreshold, globalAcc}
+//   GET_COLD_DATA_FLOW_CTR_INFO (2003)       response body {runtimeTable, configTable {group: bytes},
+//                                            cgColdReadThreshold, globalColdReadThreshold, globalAcc}
 //   SET_COMMITLOG_READ_MODE (2004)           ext READ_AHEAD_MODE: 0 reads ahead, 1 does not
 import { parseProperties } from '../../config/properties.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
@@ -35,7 +35,7 @@ export function coldDataHandlers({ release, settings }: Broker): Handlers {
   };
 }
 
-/** The system reads ahead as it likes; the setting shows what was asked for. */
+/** Only records the setting. The operating system's read-ahead is not changed. */
 function setReadMode(settings: Settings, extFields: ExtFields | null): ResponseInit {
   const answer = (code: ResponseCode, end: string) => ({ code, remark: `set commitlog readahead mode ${end}` });
   if (extFields === null) return answer(ResponseCode.SYSTEM_ERROR, 'param error');
@@ -48,7 +48,7 @@ function setReadMode(settings: Settings, extFields: ExtFields | null): ResponseI
 
 const longMax = 2n ** 63n - 1n;
 
-/** Lines whose value is no number are passed over. Throws CONFIG_FILE_UNREADABLE. */
+/** Skips lines whose value is not a Java long. Throws CONFIG_FILE_UNREADABLE. */
 function readThresholds(body: Buffer | null): [group: string, threshold: bigint][] {
   const lines = parseProperties(body?.toString('latin1') ?? '', 'UPDATE_COLD_DATA_FLOW_CTR_CONFIG');
   return lines.flatMap(({ key, value }) => {

@@ -1,4 +1,4 @@
-// UPDATE_BROKER_CONFIG (25)  body `key=value` lines in properties syntax; nothing is answered
+// UPDATE_BROKER_CONFIG (25)  body `key=value` lines in properties syntax; empty response
 // GET_BROKER_CONFIG (26)     response ext version (DataVersion as JSON), body `key=value` lines
 import { errorText } from '../../base/errors.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
@@ -8,7 +8,6 @@ import { type Broker, type Handlers, isSlave } from '../broker.ts';
 import { blackListed, readUpdate } from '../settings.ts';
 import { updateRefusal } from './update-refusal.ts';
 
-/** Requests of tools about the configuration: 25, 26. */
 export function configHandlers(broker: Broker): Handlers {
   const { settings, release } = broker;
   return {

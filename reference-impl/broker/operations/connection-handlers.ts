@@ -15,7 +15,7 @@ import { consumerStatus } from './consumer-status.ts';
 
 const forwardTimeoutMs = 10_000;
 
-/** Requests of tools about connected clients: 203, 204, 223, 307, 309, 328, 345 (new). */
+/** Handlers for admin requests about connected clients. */
 export function connectionHandlers(broker: Broker): Handlers {
   const shared: Handlers = {
     [RequestCode.GET_CONSUMER_CONNECTION_LIST]: ({ extFields }) => consumers(broker, extFields),
@@ -37,7 +37,7 @@ export function connectionHandlers(broker: Broker): Handlers {
   };
 }
 
-/** What a group subscribes to in one topic; nothing of one that is not online. */
+/** Responds with a group's subscription to a topic, which is omitted if unknown. */
 function subscription({ clients }: Broker, extFields: ExtFields | null): ResponseInit {
   const group = required(extFields?.group ?? null, 'group');
   const topic = required(extFields?.topic ?? null, 'topic');
@@ -69,7 +69,7 @@ function producers(broker: Broker, extFields: ExtFields | null): ResponseInit {
   return { code: ResponseCode.SYSTEM_ERROR, remark: `the producer group[${group}] not exist` };
 }
 
-/** Asks the consumer itself; its answer is the answer. */
+/** Forwards the request to the named consumer, and relays its response. */
 async function forward(broker: Broker, request: RemotingCommand): Promise<ResponseInit> {
   const header = decodeHeader(getConsumerRunningInfo.request, request.extFields);
   const group = required(header.consumerGroup, 'consumerGroup');

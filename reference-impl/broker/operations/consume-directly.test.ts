@@ -7,7 +7,7 @@ import { createRemotingClient } from '../../remoting/client.ts';
 import { brokerLab } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: a tool has one consumer receive a message again`, async () => {
+  test(`${release}: CONSUME_MESSAGE_DIRECTLY forwards a stored message to the named consumer`, async () => {
     await using lab = await brokerLab(release);
     const { extFields: sent } = await lab.send('T', '', { body: 'again' });
     const consumer = createRemotingClient({ release, log: silentLog, addressBook: directDial });

@@ -5,7 +5,7 @@ import { decodeHeader } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
 
-/** A tool's request to have one consumer receive a message again, with the message. Throws MESSAGE_ID_ILLEGAL. */
+/** Attaches the stored message to a CONSUME_MESSAGE_DIRECTLY request, for forwarding. Throws MESSAGE_ID_ILLEGAL. */
 export function withMessage(broker: Broker, request: RemotingCommand): RemotingCommand {
   const { config, store, topics, groups, release } = broker;
   const header = decodeHeader(consumeMessageDirectly.request, request.extFields);

@@ -4,13 +4,13 @@ import { JavaDouble } from '../../base/fastjson-writer.ts';
 import type { Broker } from '../broker.ts';
 import type { MessageQueue } from '../clients/queue-locks.ts';
 
-/** Where a group is in one queue. */
+/** A group's progress in one queue. */
 export interface OffsetWrapper {
   readonly brokerOffset: number;
   readonly consumerOffset: number;
-  /** Store time of the message consumed last, ms; 0 when there is none. */
+  /** The store time of the last consumed message in ms, or 0 if there is none. */
   readonly lastTimestamp: number;
-  /** New only. */
+  /** Release 5 only. */
   readonly pullOffset?: number;
 }
 
@@ -20,8 +20,8 @@ export interface ConsumeStats {
 }
 
 /**
- * How far `group` is in `topics`, which exist.
- * @param ofBroker for 317, which counts the queues that are written to, and knows no pull offsets
+ * Computes a group's progress in `topics`, which must exist.
+ * @param ofBroker true for GET_BROKER_CONSUME_STATS, which covers the write queues and reports no pull offsets
  */
 export function consumeStats(broker: Broker, group: string, topics: readonly string[], ofBroker = false): ConsumeStats {
   const offsetTable = new Map<MessageQueue, OffsetWrapper>();
@@ -38,7 +38,7 @@ export function consumeStats(broker: Broker, group: string, topics: readonly str
   return { consumeTps: new JavaDouble(tps), offsetTable };
 }
 
-/** A queue as tools name it: members in the order of the Java class. */
+/** Builds a MessageQueue with its fields in the order of the Java class. */
 export function messageQueue({ config }: Broker, topic: string, queueId: number): MessageQueue {
   return { brokerName: config.brokerName, queueId, topic };
 }
@@ -49,7 +49,7 @@ function offsetsOf(
   topic: string,
   queueId: number,
 ): OffsetWrapper {
-  // Tools look through the physical queues of a static topic for the one that the group has an offset in.
+  // For a static topic, -1 lets mqadmin find the physical queue in which the group has an offset.
   const none = mappings.get(topic) === undefined ? 0 : -1;
   const consumerOffset = Math.max(none, offsets.query(group, topic, queueId));
   const shared = {

@@ -1,13 +1,13 @@
 // QUERY_CONSUME_TIME_SPAN (303)  ext topic, group
-//   response body {"consumeTimeSpanSet":[{consumeTimeStamp, delayTime, maxTimeStamp, messageQueue, minTimeStamp, and each time
-//   but delayTime once more as text, in …Str}]}; -1: there is no such message
+//   response body {"consumeTimeSpanSet":[{consumeTimeStamp, delayTime, maxTimeStamp, messageQueue, minTimeStamp}]}
+//   Each timestamp is repeated as text in a …Str field, and is -1 if there is no such message.
 import { required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { jsonAnswer, topicNotExist } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { messageQueue } from './consume-stats.ts';
 
-/** From when the messages of each queue are, and how far behind a group is. */
+/** Responds with the time range of each queue's messages, and the group's delay in it. */
 export function consumeTimeSpan(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const name = required(extFields?.topic ?? null, 'topic');
   const topic = broker.topics.get(name);

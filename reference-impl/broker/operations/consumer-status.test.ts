@@ -8,7 +8,7 @@ import { brokerLab } from '../lab.ts';
 
 const queue = '{"brokerName":"broker-a","queueId":0,"topic":"T"}';
 
-test('consumers tell tools how far they are; one that refuses is left out', async () => {
+test("consumer status collects each consumer's offsets, and omits one that refuses", async () => {
   await using lab = await brokerLab('new');
   const told = [
     ['c1', { code: 0, body: Buffer.from(`{"messageQueueTable":{${queue}:7}}`) }],

@@ -14,7 +14,7 @@ import type { ClientChannel } from '../clients/channel.ts';
 
 const clientTimeoutMs = 5000;
 
-/** Asks consumers how far they are in each queue. One that does not answer is left out. */
+/** Collects the queue offsets from a group's consumers, omitting any that do not respond. */
 export async function consumerStatus(broker: Broker, extFields: ExtFields | null): Promise<ResponseInit> {
   const group = required(extFields?.group ?? null, 'group');
   const members = [...(broker.clients.consumers.get(group)?.channels.values() ?? [])];

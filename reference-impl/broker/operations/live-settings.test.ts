@@ -41,16 +41,16 @@ const rows: readonly Row[] = [
 
 const keysOf = (lines: string) => Array.from(lines.matchAll(/^\w+/gm), ([key]) => key);
 
-/** Lines that set these keys to what they are now. */
+/** Returns `key=value` lines with the current values of these keys. */
 async function linesNow(lab: BrokerLab, keys: readonly string[]): Promise<string> {
   const shown = (await lab.ask(RequestCode.GET_BROKER_CONFIG)).body!.toString();
   return keys.map((key) => new RegExp(`^${key}=.*$`, 'm').exec(shown)![0]).join('\n');
 }
 
 for (const { at = 'new', given = '', set, look, before, now } of rows) {
-  // Files that are deleted step by step take longer than everything else.
+  // The retention cases are the slowest, so they run only in the full test run.
   const options = at === 'small' ? repeated : {};
-  test(`${at}: ${set.replaceAll('\n', ', ')} counts at once`, options, async () => {
+  test(`${at}: ${set.replaceAll('\n', ', ')} takes effect without a restart`, options, async () => {
     const lab = await sharedLab(at);
     const earlier = await linesNow(lab, [...keysOf(given), ...keysOf(set)]);
     const change = async (lines: string) => {
@@ -68,7 +68,7 @@ for (const { at = 'new', given = '', set, look, before, now } of rows) {
   });
 }
 
-test('every live key has a row', () => {
+test('every key that can change at runtime has a test case', () => {
   const tried = new Set(rows.flatMap(({ set }) => keysOf(set)));
   const live = listed.flatMap(([key, use]) => (use === 'live' ? [key] : []));
   assert.deepEqual(
@@ -85,7 +85,7 @@ const refused: readonly (readonly [line: string, reason: RegExp])[] = [
   ['authenticationEnabled=true', /authenticationEnabled cannot change/],
 ];
 for (const [line, reason] of refused) {
-  test(`${line} is refused by name, and nothing beside it counts`, async () => {
+  test(`an update with ${line} is refused with the key's name, and its other lines are not applied`, async () => {
     const lab = await sharedLab('new');
     const answer = await update(lab, `regionId=R9\n${line}`);
     assert.equal(answer.code, 1);
@@ -94,7 +94,7 @@ for (const [line, reason] of refused) {
   });
 }
 
-test('keys without effect by design, and values that are there already, are taken', async () => {
+test('an update may contain keys that are ignored by design, and unchanged values of fixed keys', async () => {
   const lab = await sharedLab('new');
   const answer = await update(lab, 'sendMessageThreadPoolNums=9\nbrokerName=broker-a\ntransientStorePoolEnable=false');
   assert.equal(answer.code, 0, answer.remark ?? '');
@@ -110,16 +110,16 @@ for (const { release, version } of [
   test(`${release}: getBrokerConfig shows the keys that ${version} shows`, async () => {
     const recorded = readGolden(`remoting/captured-${version}.json`).find(({ name }) => name.startsWith('26-'))!;
     const real = String(decodeWhole(Buffer.from(recorded.responseHex!, 'hex')).body);
-    // Whatever the environment says.
+    // Override any values from the environment.
     await using lab = await brokerLab(release, { namesrvAddr: '', rocketmqHome: '' });
-    // The recorded broker had them in its file.
+    // The recorded broker had these keys in its config file.
     const set = ['namesrvAddr', 'rocketmqHome', 'storePathCommitLog'];
     assert.deepEqual([...shownKeys(await shown(lab)), ...set].sort(), shownKeys(real));
     assert.match(await shown(lab), /^bitMapLengthConsumeQueueExt=112$/m);
   });
 }
 
-test('what the file of a broker sets is shown, and an update writes no key that nobody set', async (t) => {
+test('keys from the config file are shown and saved, and unset keys are not', async (t) => {
   const file = join(temporaryFolder(t), 'broker.conf');
   writeFileSync(file, 'haMasterAddress=\nuserCacheMaxNum=7\nunheardOf=1\n');
   await using lab = await brokerLab('new', { brokerConfigPath: file, userCacheMaxNum: 7 });

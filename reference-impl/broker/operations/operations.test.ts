@@ -6,7 +6,7 @@ import { decodeWhole, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { type BrokerLab, brokerLab, until } from '../lab.ts';
 
-/** Groups, topics and offsets as the recordings name them. */
+/** Creates the groups, topic and offsets that the recordings use. */
 async function prepare(lab: BrokerLab): Promise<void> {
   for (let i = 0; i < 8; i++) await lab.send('TopicA', 'TAGS\u0001TagA\u0002KEYS\u0001k\u0002', { queueId: i % 4 });
   for (const group of ['CG_PULL', 'CG_A', 'CG_LITE', 'CG_CLONE']) {
@@ -21,7 +21,7 @@ function bodyOf({ body }: RemotingCommand): Record<string, unknown> {
   return parseFastjson(body!.toString('utf8')) as Record<string, unknown>;
 }
 
-/** Names of the members of a body, of the first entry of each table and of the first item of each list. */
+/** Reduces a body to its structure: field names and types, using the first entry of each list or queue table. */
 function shape(value: unknown): unknown {
   if (Array.isArray(value)) return value.slice(0, 1).map(shape);
   if (typeof value !== 'object' || value === null) return typeof value;
@@ -30,14 +30,14 @@ function shape(value: unknown): unknown {
   return Object.fromEntries(entries.map(([key, item]) => [key, shape(item)]));
 }
 
-/** Requests whose recorded answer does not hang on clients that were connected then. */
+/** Request codes whose recorded responses do not depend on connected clients. */
 const compared = new Set([17, 200, 202, 207, 208, 215, 222, 306, 315, 316, 317, 321, 329, 351, 907]);
 
 for (const [version, release] of [
   ['4.9.7', 'old'],
   ['5.3.3', 'new'],
 ] as const) {
-  test(`${release}: tools of ${version} hear what their own broker told them`, async () => {
+  test(`${release}: recorded ${version} admin requests get the same responses as from Apache's broker`, async () => {
     await using lab = await brokerLab(release);
     await prepare(lab);
     let count = 0;
@@ -45,7 +45,7 @@ for (const [version, release] of [
       const request = decodeWhole(Buffer.from(hex, 'hex'));
       if (!compared.has(request.code) || responseHex === undefined) continue;
       const recorded = decodeWhole(Buffer.from(responseHex, 'hex'));
-      // Old pushes a reset to clients, and none is connected here.
+      // Release 4.9 pushes a reset to the clients, but none is connected here.
       if (request.code === 222 && release === 'old') continue;
       const answer = await lab.client.invoke(lab.address, request, 5000);
       const known = request.code !== 315 || answer.code === recorded.code;
@@ -61,7 +61,7 @@ for (const [version, release] of [
     assert.ok(count >= 8, `only ${count} were compared`);
   });
 
-  test(`${release}: runtime information has every key that a broker of ${version} has, and no other`, async () => {
+  test(`${release}: runtime info has exactly the keys of a ${version} broker`, async () => {
     const status = readGolden('client/admin-output.json').find((entry) => {
       return entry.version === version && entry.name.startsWith('brokerStatus');
     })!;
@@ -78,7 +78,7 @@ for (const [version, release] of [
     assert.match(table.runtime!, /^\[ 0 days, 0 hours, 0 minutes, \d+ seconds ]$/);
   });
 
-  test(`${release}: settings change while the broker runs, except those of the black list`, async () => {
+  test(`${release}: settings can be updated at runtime, except those in configBlackList`, async () => {
     await using lab = await brokerLab(release);
     assert.equal((await lab.ask(25, null, 'maxMessageSize=10\nnoSuchKey=1\n')).code, 0);
     const { extFields, body } = await lab.ask(26);
@@ -88,7 +88,7 @@ for (const [version, release] of [
   });
 }
 
-test('new: a reset is told to the next pull, once, and an update in between is ignored', async () => {
+test('new: an offset reset redirects only the next pull, and commits before that pull are ignored', async () => {
   await using lab = await brokerLab('new');
   await prepare(lab);
   const queue = { consumerGroup: 'CG_A', topic: 'TopicA', queueId: '0' };
@@ -106,7 +106,7 @@ test('new: a reset is told to the next pull, once, and an update in between is i
   assert.equal((await lab.ask(14, queue)).extFields!.offset, '1');
 });
 
-test('a message is found by its key and by its place', async () => {
+test('a message can be found by key and by commit log offset', async () => {
   await using lab = await brokerLab('new');
   await prepare(lab);
   const query = { topic: 'TopicA', key: 'k', maxNum: '3', beginTimestamp: '0', endTimestamp: '9999999999999' };
@@ -127,7 +127,7 @@ test('a message is found by its key and by its place', async () => {
   assert.equal((await lab.ask(12, { ...query, key: 'none' })).code, 22);
 });
 
-test('as many units of a queue are shown as a tool asks for', async () => {
+test('QUERY_CONSUME_QUEUE returns the requested number of entries, up to the end of the queue', async () => {
   await using lab = await brokerLab('new');
   for (let i = 0; i < 40; i++) await lab.send('T');
   const shown = async (index: number, count: number) => {

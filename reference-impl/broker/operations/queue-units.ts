@@ -1,7 +1,7 @@
-// QUERY_CONSUME_QUEUE (321), body of the answer:
+// Response body of QUERY_CONSUME_QUEUE (321):
 //   filterData text? | maxQueueIndex | minQueueIndex | queueData [{eval, physicOffset, physicSize, tagsCode}]
-//   | subscriptionData? (SubscriptionData of the group, when it is online)
-// filterData is about the group that the request names: its registered SQL92 filter as JSON, or `null`, or that it is offline.
+//   | subscriptionData? (the group's SubscriptionData, if it is online)
+// filterData is the named group's SQL92 filter as JSON, or `null`, or a note that the group is offline.
 import { decodeProperties, tagsCodeOf } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
@@ -12,11 +12,11 @@ import { jsonAnswer, unsetRemark } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { subscriptionFields } from '../clients/subscription.ts';
 
-/** Units of one answer, and the bytes after which it ends: each unit is read from its message. */
+/** Limits per response: entries, and message bytes read, since each entry is derived from its message. */
 const queueUnitsMax = 1024;
 const messageBytesMax = 64 * 1024 * 1024;
 
-/** Answers what a queue holds from an index on. */
+/** Responds with a consume queue's entries from an index onward. */
 export function queueUnits(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const { store } = broker;
   const header = decodeHeader(queryConsumeQueue.request, extFields);

@@ -1,6 +1,7 @@
-// INVOKE_BROKER_TO_RESET_OFFSET (222). New keeps the reset and tells the next pull; old pushes it to the group's clients:
-// RESET_CONSUMER_CLIENT_OFFSET (220), oneway, ext topic, group, timestamp, isForce, body {"offsetTable":{<queue>:offset}},
-// or, when a C++ tool asked, {"offsetTable":[{"brokerName","offset","queueId","topic"},…]}.
+// INVOKE_BROKER_TO_RESET_OFFSET (222). Release 5 stores the reset for the next pull. Release 4.9 pushes it to the
+// clients as RESET_CONSUMER_CLIENT_OFFSET (220), oneway: ext topic, group, timestamp, isForce;
+//   body {"offsetTable":{<queue>:offset}}
+//   or for a request from C++, {"offsetTable":[{"brokerName","offset","queueId","topic"},…]}
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { invokeBrokerToResetOffset } from '../../remoting/commands/invoke-broker-to-reset-offset.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
@@ -12,7 +13,7 @@ import { messageQueue } from './consume-stats.ts';
 
 /** `LanguageCode` of C++. */
 const languageCpp = 1;
-/** First client version that can be reset: 3.0.7. */
+/** The ordinal of 3.0.7, the first client version that supports offset resets. */
 const resettableVersion = 28;
 
 interface Reset {
@@ -20,9 +21,9 @@ interface Reset {
   readonly group: string;
   readonly timestamp: number;
   readonly isForce: boolean;
-  /** New. Below 0: every queue, by time. */
+  /** Release 5 only. A negative value resets every queue by timestamp. */
   readonly queueId: number;
-  /** New. -1: by time. */
+  /** Release 5 only. -1 resets by timestamp. */
   readonly offset: number;
 }
 
@@ -77,7 +78,7 @@ function resetHere(broker: Broker, reset: Reset): ResponseInit {
   return jsonAnswer({ offsetTable });
 }
 
-/** @param asList for clients in C++, whose JSON has no objects as keys */
+/** @param asList send a list, for C++ clients, which cannot parse objects as JSON keys */
 function resetAtClients(broker: Broker, reset: Reset, asList: boolean): ResponseInit {
   const { topic, group, timestamp } = reset;
   const known = broker.topics.get(topic);

@@ -18,7 +18,7 @@ import { retention } from './retention.ts';
 const sizes = { mappedFileSizeCommitLog: 65_536, mappedFileSizeConsumeQueue: 200, maxIndexNum: 20 };
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: deleteExpiredCommitLog deletes, and readers of deleted places hear where to go on`, async () => {
+  test(`${release}: deleteExpiredCommitLog deletes old messages, and pulls below the minimum are redirected`, async () => {
     const clock = new HeldClock(Date.now());
     const config = { ...sizes, fileReservedTime: 0 };
     await using lab = await brokerLab(release, config, undefined, silentLog, clock);
@@ -36,7 +36,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal((await lab.ask(RequestCode.QUERY_CONSUMER_OFFSET, offsetOf)).code, 0);
     const minOffset = async () => (await lab.ask(RequestCode.GET_MIN_OFFSET, queue)).extFields?.offset;
     let seen: string | undefined;
-    // What 4.9.7 and 5.3.3 answered after the same messages. Deleted is what a checkpoint vouches for, and disks take their time.
+    // The expected values are those of 4.9.7 and 5.3.3. Poll, since deletion waits for a checkpoint to reach the disk.
     await until(
       async () => {
         assert.equal((await lab.ask(RequestCode.DELETE_EXPIRED_COMMITLOG)).code, 0);
@@ -52,7 +52,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal((await lab.pull('U', 0, 0)).extFields?.nextBeginOffset, '1');
     assert.equal((await lab.ask(RequestCode.QUERY_CONSUMER_OFFSET, offsetOf)).code, 22);
 
-    // A group that has consumed U would pass over its next messages if the queue began again.
+    // If U's queue restarted at offset 0, the group that has consumed it would skip its next messages.
     const consumed = { consumerGroup: 'G', topic: 'U', queueId: '0', commitOffset: '1' };
     await lab.ask(200, null, '{"groupName":"G"}');
     assert.equal((await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, consumed)).code, 0);
@@ -62,7 +62,7 @@ for (const release of ['old', 'new'] as const) {
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: a full disk refuses messages and keeps what is due; with room it all goes on`, async (t) => {
+  test(`${release}: a full disk refuses sends and holds back delayed messages until space is freed`, async (t) => {
     let usedPercent = 20;
     t.mock.method(systemDisk, 'usedPercent', () => usedPercent);
     const clock = new HeldClock(Date.now());
@@ -73,7 +73,7 @@ for (const release of ['old', 'new'] as const) {
     const refused = await lab.send('T');
     assert.equal(refused.code, 14);
     assert.match(refused.remark!, /the broker's disk is full \[CL:  0\.91 CQ:  0\.91 INDEX:  0\.91\], messages are/);
-    // Its two minutes are over.
+    // Let the two-minute delay expire.
     clock.pass(61_000);
     for (let step = 0; step < 20; step++) clock.pass(100);
     assert.equal((await lab.pull('T', 0, 0)).code, 19);
@@ -85,7 +85,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('a DLedger broker deletes old messages too, an hour later', async () => {
+test('a DLedger broker also deletes expired messages, but an hour later', async () => {
   const clock = new HeldClock(Date.now());
   const member = { enableDLegerCommitLog: true, dLegerGroup: 'broker-a', dLegerSelfId: 'n0' };
   const config = { ...sizes, ...member, dLegerPeers: `n0-127.0.0.1:${await freePort()}`, fileReservedTime: 0 };
@@ -119,7 +119,7 @@ test('a DLedger broker deletes old messages too, an hour later', async () => {
   assert.equal((await lab.send('T')).extFields?.queueOffset, '60');
 });
 
-/** The parts of a broker that serves nobody. */
+/** Creates a broker without starting it. */
 async function openBroker(t: TestContext, clock: Clock, overrides: Partial<BrokerConfig>): Promise<Broker> {
   const config = brokerConfig('new', { ...(await labSettings(temporaryFolder(t))), ...sizes, ...overrides });
   const parts = { config, clock, release: 'new', log: silentLog, addressBook: directDial, defect: null } as const;
@@ -128,7 +128,7 @@ async function openBroker(t: TestContext, clock: Clock, overrides: Partial<Broke
   return broker;
 }
 
-test('cleanUnusedTopic drops queues of topics that the table lacks, cleanExpiredCQ empty ones', async (t) => {
+test('cleanUnusedTopic deletes the queues of unknown topics, and cleanExpiredCQ deletes empty queues', async (t) => {
   const broker = await openBroker(t, systemClock, {});
   const { store } = broker;
   const { handlers } = retention(broker);
@@ -149,7 +149,7 @@ test('cleanUnusedTopic drops queues of topics that the table lacks, cleanExpired
   assert.equal(typeof again === 'object' && again.queueOffset, 0);
 });
 
-test('what a connected slave has still to copy stays until the disk is nearly full', async (t) => {
+test('segments that a connected slave still needs are kept until the disk is nearly full', async (t) => {
   const clock = new HeldClock(Date.now());
   let usedPercent = 20;
   t.mock.method(systemDisk, 'usedPercent', () => usedPercent);

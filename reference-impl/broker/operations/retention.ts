@@ -4,12 +4,12 @@ import { type Broker, isSlave } from '../broker.ts';
 import type { BrokerService } from '../service.ts';
 import { systemPrefix, systemTopicNames } from '../topics/system-topics.ts';
 
-/** A slave hears of a topic up to a minute after its first messages. */
+/** A slave can learn of a topic a minute after its first messages, so it keeps unknown topics this long. */
 const topicLateMs = 600_000;
 
 const done = { code: ResponseCode.SUCCESS };
 
-/** Deletion of old messages, and what tools ask of it: requests 306, 316 and 329. */
+/** Runs the deletion of expired messages, and handles the admin cleanup requests (306, 316, 329). */
 export function retention(broker: Broker): BrokerService {
   const { release, log, clock, store, role } = broker;
   const config = () => broker.config;
@@ -36,24 +36,26 @@ export function retention(broker: Broker): BrokerService {
   };
 }
 
-/** What all connected replicas have. One without messages begins where its master has it begin. */
+/** The offset up to which all connected replicas have the log. For an empty replica, where its transfer starts. */
 function copiedBy(replicas: Broker['role']['replicas']): number {
   return Math.min(
     ...replicas.map(({ ackOffset, transferFromWhere }) => (ackOffset > 0 ? ackOffset : transferFromWhere)),
   );
 }
 
-/** A dropped queue begins at 0 again: a group that is further on would pass over its next messages. */
+/**
+ * Whether an empty queue may be deleted. It would restart at 0, so a group with a higher offset would skip messages.
+ */
 function mayBeginAgain(broker: Broker, topic: string, queueId: number): boolean {
   const { offsets, mappings } = broker;
-  // Logical offsets of static topics count from places in their queues.
+  // A static topic's logical offsets depend on the physical queue's offsets.
   if (mappings.get(topic) !== undefined) return false;
   return (
     !isSystem(broker, topic) && offsets.groupsOf(topic).every((group) => !(offsets.query(group, topic, queueId) > 0))
   );
 }
 
-/** Topics with queues that the topic table does not have. */
+/** Topics that have queues but are not in the topic table. */
 function unusedTopics(broker: Broker): string[] {
   const { store, topics, clock } = broker;
   const unused = new Set<string>();

@@ -5,12 +5,12 @@ import { jsonAnswer, unsetRemark } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
 
 const configTypes = ['topics', 'subscriptionGroups', 'consumerOffsets'].map((type) => type.toLowerCase());
-/** `CHECK_IN_PROGRESS`: RocketMQ looks afterwards, and writes what it finds into its log. */
+/** `CHECK_IN_PROGRESS`. Apache RocketMQ checks asynchronously and logs the result. */
 const inProgress = 2;
 
 /**
- * Requests about data in RocksDB (new): 354, 355. This broker has its tables as JSON, so there is nothing to compare and
- * nothing to export, which a broker of RocketMQ without RocksDB answers in the same way.
+ * Handlers for release 5's RocksDB requests (354, 355). This broker keeps its tables as JSON, so it responds like an
+ * Apache broker that does not use RocksDB.
  */
 export function rocksdbHandlers({ release, log }: Broker): Handlers {
   if (release === 'old') return {};

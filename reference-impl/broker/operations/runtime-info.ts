@@ -13,7 +13,7 @@ export function runtimeInfoHandlers(broker: Broker, acknowledgements: Acknowledg
   return { [RequestCode.GET_BROKER_RUNTIME_INFO]: () => jsonAnswer({ table: runtimeInfo(broker, acknowledgements) }) };
 }
 
-/** What the broker says of itself, by the keys that tools look for. */
+/** The broker's runtime statistics, under the keys that mqadmin expects. */
 export function runtimeInfo(broker: Broker, acknowledgements: Acknowledgements): Record<string, string> {
   const values = {
     ...identity(broker),
@@ -37,7 +37,7 @@ function identity({ release, bootTimestamp, config, clock }: Broker) {
 
 function traffic({ stats, release }: Broker) {
   const { rates, putDays, getDays, putLatencies, getLatencies } = stats;
-  // Always with both blanks: tools split there, and read a number out of an empty text.
+  // Always write both spaces, even with missing values, because tools split on them.
   const tps = (amount: (totals: Totals) => number, missing = '') => {
     const [seconds = missing, minute = missing, tenMinutes = missing] = rates.of(amount).map(javaDouble);
     return `${seconds} ${minute} ${tenMinutes}`;
@@ -54,7 +54,7 @@ function traffic({ stats, release }: Broker) {
     getMissTps: tps(({ getMiss }) => getMiss),
     getTotalTps: tps(({ getFound, getMiss }) => getFound + getMiss, javaDouble(0)),
     [release === 'old' ? 'getTransferedTps' : 'getTransferredTps']: tps(({ getTransferred }) => getTransferred),
-    // As in RocketMQ never 0.
+    // As in Apache RocketMQ, this is at least 1.
     putMessageTimesTotal: Math.max(1, stats.putTimes),
     putMessageFailedTimes: stats.putFailures,
     putMessageSizeTotal: stats.putBytes,
@@ -78,10 +78,10 @@ function storage({ store, config, schedule, release }: Broker) {
     commitLogMaxOffset: store.maxPhyOffset,
     dispatchBehindBytes: Math.max(0, store.maxPhyOffset - store.confirmOffset),
     dispatchMaxBuffer: 0,
-    // Old reads more than the one message, and gives up where the log is shorter.
+    // Release 4.9 reads past the first message, and reports -1 if the log is too short for that.
     earliestMessageTimeStamp:
       release === 'old' && logBytes < 2 * config.maxMessageSize ? -1 : store.earliestStoreTimestamp(),
-    // One thread appends: nobody ever waits for the append lock.
+    // Appends are single-threaded, so there is no lock to wait for.
     pageCacheLockTimeMills: 0,
     commitLogDiskRatio: javaDouble(Math.min(...logs.map(([, ratio]) => Number(ratio)))),
     ...Object.fromEntries(logs.map(([folder, ratio]) => [`commitLogDiskRatio_${folder}`, ratio])),
@@ -98,7 +98,7 @@ function queues({ config, clock }: Broker, acknowledgements: Acknowledgements) {
     sendThreadPoolQueueSize: acknowledgements.size,
     sendThreadPoolQueueCapacity: config.sendThreadPoolQueueCapacity,
     sendThreadPoolQueueHeadWaitTimeMills: acknowledgements.oldestWaitMs(clock.nowMs()),
-    // Held pulls wait for messages, not for the broker.
+    // Suspended pulls wait for messages, not in a request queue.
     pullThreadPoolQueueSize: 0,
     pullThreadPoolQueueCapacity: config.pullThreadPoolQueueCapacity,
     pullThreadPoolQueueHeadWaitTimeMills: 0,
@@ -113,7 +113,7 @@ function queues({ config, clock }: Broker, acknowledgements: Acknowledgements) {
 function newOnly({ config, role, timer }: Broker) {
   const { notTaken, waiting, lateMs } = timer.backlog();
   return {
-    // 5.3.3 calls a broker active while it is master.
+    // Release 5.3.3 reports a broker as active while it is the master.
     brokerActive: !role.fenced && role.brokerId === 0,
     ackThreadPoolQueueSize: 0,
     ackThreadPoolQueueCapacity: config.ackThreadPoolQueueCapacity,
@@ -143,7 +143,7 @@ function javaDouble(value: number): string {
   return writeFastjson(new JavaDouble(value));
 }
 
-/** Space of the disk that holds `path`, or will. */
+/** Disk space of the file system that contains `path`, or its nearest existing parent. */
 function capacity(path: string): { total: number; free: number; usable: number; ratio: string } {
   try {
     const { blocks, bavail, bfree, bsize } = statfsSync(path);
@@ -156,12 +156,12 @@ function capacity(path: string): { total: number; free: number; usable: number; 
   }
 }
 
-/** In whole percent, rounded up. */
+/** The used fraction, rounded up to a whole percent. */
 function usedShare(used: number, total: number): number {
   return Math.ceil((used * 100) / total) / 100;
 }
 
-/** `1.5 GiB`, `357 B`: as `UtilAll.humanReadableByteCount`-style texts of RocketMQ. */
+/** Formats a size like Apache RocketMQ's `humanReadableByteCount`: `1.5 GiB`, `357 B`. */
 function byteText(bytes: number): string {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   const power = bytes < 1024 ? 0 : Math.min(units.length - 1, Math.floor(Math.log2(bytes) / 10));

@@ -14,7 +14,7 @@ import { jsonAnswer, topicNotExist } from '../answers.ts';
 import { consumeStats, messageQueue } from './consume-stats.ts';
 import { consumeTimeSpan } from './consume-time-span.ts';
 
-/** Requests of tools for figures: 202, 208, 300, 303, 315, 317, 343 (new). */
+/** Handlers for admin requests for topic, group and broker statistics. */
 export function statisticsHandlers(broker: Broker): Handlers {
   const shared: Handlers = {
     [RequestCode.GET_TOPIC_STATS_INFO]: ({ extFields }) => topicStats(broker, extFields),
@@ -52,7 +52,7 @@ function groupStats(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const group = required(header.consumerGroup, 'consumerGroup');
   const listed = release === 'new' && header.topicList ? header.topicList.split(';') : [];
   const asked = header.topic ? [header.topic] : offsets.topicsOf(group);
-  // What a group, being online, does not subscribe to is left out, unless a list names it.
+  // Omit the topics that an online group does not subscribe to, unless `topicList` names them.
   const told = listed.length > 0 ? listed : asked.filter((topic) => !broker.clients.isWithout(group, topic));
   const known = told.filter((topic) => topics.get(topic) !== undefined);
   return jsonAnswer(consumeStats(broker, group, known));
@@ -86,7 +86,10 @@ function topicsOf({ config, offsets }: Broker, extFields: ExtFields | null): Res
   return jsonAnswer({ brokerAddr: `${config.brokerIP1}:${config.listenPort}`, topicList: offsets.topicsOf(group) });
 }
 
-/** Groups online and groups with offsets. 5.3.3 names the topic itself in the place of those online: a mistake, not copied. */
+/**
+ * Lists the groups that subscribe to a topic or have offsets in it. 5.3.3 has a bug, not reproduced here, that lists
+ * the topic's name in place of the online groups.
+ */
 function consumersOf(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const topic = required(decodeHeader(queryTopicConsumeByWho.request, extFields).topic, 'topic');
   const subscribers = [...broker.clients.consumers.all()].filter((group) => group.subscriptions.has(topic));

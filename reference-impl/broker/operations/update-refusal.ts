@@ -5,8 +5,8 @@ import type { PropertyLine } from '../../config/properties.ts';
 import type { Broker } from '../broker.ts';
 
 /**
- * Why an update would not do what it says: a sentence for each key that cannot change while the broker runs, or that it
- * lacks; null when all of it counts. RocketMQ takes them all, shows the new values, and goes on as before.
+ * Returns why a config update is refused, with a sentence for each key that needs a restart or is unsupported, or null
+ * if all keys take effect. Apache RocketMQ instead accepts and shows such values, but ignores them.
  */
 export function updateRefusal({ release, config, timer }: Broker, pairs: readonly PropertyLine[]): string | null {
   const { values } = applyProperties(brokerFileKeys, release, pairs);
@@ -23,7 +23,7 @@ export function updateRefusal({ release, config, timer }: Broker, pairs: readonl
   return reasons.length === 0 ? null : `Nothing was changed. ${reasons.join(' ')}`;
 }
 
-/** A master may wait for slaves from now on, or refuse sends as a slave does. */
+/** Only a fixed-role broker with id 0 may change `brokerRole` at runtime. */
 function roleRefusal({ enableControllerMode, enableDLegerCommitLog, brokerId }: BrokerConfig): string | null {
   if (enableControllerMode) return 'brokerRole has no effect in controller mode: the controllers choose the master.';
   if (enableDLegerCommitLog) return 'brokerRole has no effect in DLedger mode: the members elect the master.';

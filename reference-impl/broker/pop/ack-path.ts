@@ -16,13 +16,13 @@ import { orderlyReviveQid, readReceiptHandle, type ReceiptHandle } from './recei
 import { originalTopic, placeOf } from './retry-topic.ts';
 
 const success: ResponseInit = { code: ResponseCode.SUCCESS };
-/** The consumer may get the message again. */
+/** The response if an acknowledgement is not replicated in time, so that the message may be redelivered. */
 export const notReplicated: ResponseInit = {
   code: ResponseCode.FLUSH_SLAVE_TIMEOUT,
   remark: 'the acknowledgement is not replicated: the message may come again',
 };
 
-/** ACK_MESSAGE (200051) and BATCH_ACK_MESSAGE (200151): messages that POP handed out are consumed. */
+/** Handles ACK_MESSAGE (200051) and BATCH_ACK_MESSAGE (200151), which acknowledge popped messages. */
 export class AckPath {
   readonly #parts: PopParts;
 
@@ -30,7 +30,7 @@ export class AckPath {
     this.#parts = parts;
   }
 
-  /** Answered 0 also when the message was acknowledged before, or is visible again: the client can do nothing about it. */
+  /** Also succeeds for a duplicate or late acknowledgement, since the client could do nothing about an error. */
   acknowledge(request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     const { broker } = this.#parts;
     const header = decodeHeader(ackMessage.request, request.extFields);
@@ -73,7 +73,7 @@ export class AckPath {
     return this.#answer(all, request, connection);
   }
 
-  /** Writes an acknowledgement; null when there cannot be a check point for it. */
+  /** Stores an acknowledgement. Returns null if the handle is out of range, so that no checkpoint can match. */
   put(acknowledgement: Acknowledgement, handle: ReceiptHandle, together: boolean): Stored | null {
     const { log, broker, clock, inHand, held } = this.#parts;
     const { reviveQueueNum, timerMaxDelaySec } = broker.config;
@@ -88,7 +88,7 @@ export class AckPath {
       : log.acknowledge(acknowledgement, reviveQid, dueMs);
   }
 
-  /** Once every acknowledgement is as safe as a message that was sent. */
+  /** Responds once all acknowledgements meet the same flush and replication requirements as a send. */
   #answer(all: readonly Stored[], request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     let endOffset = 0;
     for (const stored of all) {
@@ -107,7 +107,7 @@ export class AckPath {
     return offsets.filter((offset) => offset >= min && offset <= max);
   }
 
-  /** Moves the consumer offset to the first message that is not acknowledged. An older handle of the batch changes nothing. */
+  /** Advances the consumer offset to the first unacknowledged message. Ignores a handle from an earlier POP. */
   #acknowledgeOrderly(acknowledgement: Acknowledgement, { remoteAddress }: Connection): ResponseInit {
     const { orders, broker, held } = this.#parts;
     const { offsets } = broker;

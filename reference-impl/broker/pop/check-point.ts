@@ -1,19 +1,19 @@
-// Bodies in the revive topic, JSON, told apart by the tag of the message:
-//   ck    a batch that POP handed out  {"bm":bits acknowledged already,"bn":broker,"c":group,"d":[offset - so, …],"it":ms,"n":count,
-//         "pt":ms,"q":queue,"reviveTime":pt + it,"ro":0,"so":first offset,"t":topic}       and "rp", how often it was put again
-//   ack   one message is consumed      {"ao":offset,"bn","c","pt","q","so","t"}
-//   bAck  several are                  {"ao":-1,"aol":[offset, …],"bn","c","pt","q","so","t"}
-// An acknowledgement belongs to the check point with the same t, c, q, so, pt and bn. Check points of 5.0.0 have no "d": their
-// offsets are so, so + 1, …
+// JSON bodies in the revive topic, distinguished by the message's tag:
+//   ck    checkpoint of a popped batch  {"bm":bits already acknowledged,"bn":broker,"c":group,"d":[offset - so, …],
+//         "it":ms,"n":count,"pt":ms,"q":queue,"reviveTime":pt + it,"ro":0,"so":first offset,"t":topic,"rp"?:re-puts}
+//   ack   acknowledges one message      {"ao":offset,"bn","c","pt","q","so","t"}
+//   bAck  acknowledges several          {"ao":-1,"aol":[offset, …],"bn","c","pt","q","so","t"}
+// An acknowledgement belongs to the checkpoint with the same t, c, q, so, pt and bn. Checkpoints of 5.0.0 have no "d",
+// and their offsets are so, so + 1, …
 import { SwitchlabError } from '../../base/errors.ts';
 import { type Fields, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 
 export const CheckPointTag = { CHECK_POINT: 'ck', ACK: 'ack', BATCH_ACK: 'bAck' } as const;
 
-/** A batch as its check point and its acknowledgements name it. */
+/** Identifies a popped batch in its checkpoint and its acknowledgements. */
 export interface BatchKey {
-  /** Where the messages lie: the topic, or its retry topic. */
+  /** The topic that stores the messages: the original topic or a retry topic. */
   readonly topic: string;
   readonly group: string;
   readonly queueId: number;
@@ -23,16 +23,16 @@ export interface BatchKey {
   readonly brokerName: string;
 }
 
-/** A batch that was handed out. */
+/** The record of a popped batch, from which unacknowledged messages are redelivered. */
 export interface CheckPoint extends BatchKey {
   readonly invisibleTime: number;
-  /** Queue offsets of its messages. */
+  /** The queue offsets of the batch's messages. */
   readonly offsets: readonly number[];
-  /** Those of them that were acknowledged before it was written. */
+  /** The offsets that were already acknowledged when the checkpoint was written. */
   readonly acknowledged: readonly number[];
 }
 
-/** Messages of a batch that are consumed. */
+/** Acknowledges some messages of a popped batch. */
 export interface Acknowledgement extends BatchKey {
   readonly offsets: readonly number[];
 }
@@ -59,14 +59,17 @@ export function checkPointBody(checkPoint: CheckPoint): string {
   });
 }
 
-/** Body of an `ack` for one message, of a `bAck` when they were acknowledged together. */
+/** Serializes an `ack` body, or a `bAck` body if `together` is set. */
 export function acknowledgementBody(acknowledgement: Acknowledgement, together: boolean): string {
   const { topic, group, queueId, startOffset, popTime, brokerName, offsets } = acknowledgement;
   const batch = { bn: brokerName, c: group, pt: popTime, q: queueId, so: startOffset, t: topic };
   return writeFastjson(together ? { ao: -1, aol: offsets, ...batch } : { ao: offsets[0], ...batch });
 }
 
-/** Null when it is none: it must not keep the others from coming back. @param ownName for records that name no broker */
+/**
+ * Parses a checkpoint. Returns null if it is malformed, so that it cannot block other redeliveries.
+ * @param ownName the broker name for records that lack one
+ */
 export function readCheckPoint(body: Uint8Array, ownName: string): CheckPoint | null {
   return readable(body, (fields) => {
     const key = readKey(fields, ownName);
@@ -84,7 +87,7 @@ export function readCheckPoint(body: Uint8Array, ownName: string): CheckPoint | 
   });
 }
 
-/** Null when it is none. */
+/** Parses an acknowledgement. Returns null if it is malformed. */
 export function readAcknowledgement(body: Uint8Array, ownName: string): Acknowledgement | null {
   return readable(body, (fields) => {
     const key = readKey(fields, ownName);
@@ -117,7 +120,7 @@ function readKey(fields: Fields, ownName: string): BatchKey | null {
   };
 }
 
-/** Acknowledgements may have the long names. */
+/** Reads a field by its short name, or by the long name that some acknowledgements use. */
 function numberOf(fields: Fields, short: string, long: string): number {
   return numberField(fields, fields[short] === undefined ? long : short, 0);
 }

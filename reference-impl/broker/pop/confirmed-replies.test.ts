@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { HeldClock } from '../../base/held-clock.fixture.ts';
 import { ConfirmedReplies } from './confirmed-replies.ts';
 
-test('an answer waits for the log, and is another one when the log is late or lost', () => {
+test('a response waits for replication, and becomes the fallback response on timeout or close', () => {
   const clock = new HeldClock(1000);
   let safeOffset = 10;
   const replies = new ConfirmedReplies(() => safeOffset, clock);

@@ -1,9 +1,9 @@
 import type { Clock } from '../../base/clock.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 
-/** Nobody waits longer for replicas, ms: as long as a send does. */
+/** The longest wait for replication, the same as for a send. */
 const waitMaxMs = 3000;
-/** Replicas that take so long may not answer at all, ms. */
+/** After this wait, the replicas are considered unresponsive. */
 const lateMs = 500;
 
 interface Waiting {
@@ -13,8 +13,8 @@ interface Waiting {
 }
 
 /**
- * Answers that wait until what they rest on is stored and replicated: whoever becomes master then knows what was handed out
- * and what was consumed. They come in the order of the log.
+ * Holds POP and acknowledgement responses until their records are stored and replicated, so that a new master knows
+ * what was delivered and consumed. Responses are released in log order.
  */
 export class ConfirmedReplies {
   readonly #safeOffset: () => number;
@@ -22,21 +22,21 @@ export class ConfirmedReplies {
   #waiting: Waiting[] = [];
   #isClosed = false;
 
-  /** @param safeOffset end of the log that survives this broker as far as its settings ask */
+  /** @param safeOffset returns the log offset up to which the flush and replication settings are satisfied */
   constructor(safeOffset: () => number, clock: Clock) {
     this.#safeOffset = safeOffset;
     this.#clock = clock;
   }
 
-  /** Replicas do not answer now. What is handed out then reaches nobody, and stays invisible. */
+  /** Whether replication is stalled. Messages popped now would stay invisible without reaching a consumer. */
   get isLate(): boolean {
     const [oldest] = this.#waiting;
     return oldest !== undefined && this.#clock.nowMs() > oldest.untilMs - waitMaxMs + lateMs;
   }
 
   /**
-   * @param endOffset end of the last record that the answer rests on
-   * @param otherwise the answer when the log may not keep it: it came too late, or this broker is no master any more
+   * @param endOffset the end of the last record that the response depends on
+   * @param otherwise the response on timeout, or if this broker stops being the master
    */
   wait(endOffset: number, answer: ResponseInit, otherwise: ResponseInit, reply: (answer: ResponseInit) => void): void {
     if (this.#isClosed) return reply(otherwise);
@@ -44,7 +44,7 @@ export class ConfirmedReplies {
     this.#waiting.push({ endOffset, untilMs, reply: (isConfirmed) => reply(isConfirmed ? answer : otherwise) });
   }
 
-  /** Gives the answers that are due. */
+  /** Sends the responses that are confirmed or have timed out. */
   release(): void {
     if (this.#waiting.length === 0) return;
     const safeOffset = this.#safeOffset();
@@ -54,14 +54,14 @@ export class ConfirmedReplies {
     for (const { endOffset, reply } of due) reply(endOffset <= safeOffset);
   }
 
-  /** Nobody knows whether the log keeps what they rest on. */
+  /** Sends the fallback response to all waiting requests, since their records may be lost. */
   abandon(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const { reply } of waiting) reply(false);
   }
 
-  /** The broker stops. */
+  /** Abandons all current and future requests, at shutdown. */
   close(): void {
     this.#isClosed = true;
     this.abandon();

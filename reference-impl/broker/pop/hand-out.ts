@@ -20,11 +20,11 @@ export interface HandOutSources {
   readonly inHand: InHand;
   readonly orders: OrderTable;
   readonly log: Pick<ReviveLog, 'checkPoint'>;
-  /** Whether a new group that wants the newest messages gets the whole queue: it is young enough. */
+  /** Whether a queue is so recent that a new group reads it from the start, even if it asks for the latest offset. */
   readonly isYoung: (topic: string, queueId: number) => boolean;
 }
 
-/** What one POP asks of each queue. */
+/** The parameters of one POP, which apply to each queue it reads. */
 export interface PopTerms {
   readonly group: string;
   readonly topic: string;
@@ -37,31 +37,36 @@ export interface PopTerms {
   readonly attemptId: string | null;
   readonly filter: MessageFilter | null;
   readonly brokerName: string;
-  /** Messages that came back keep the name of their retry topic. */
+  /** Whether retried messages are returned under the retry topic's name. */
   readonly keepsRetryTopic: boolean;
 }
 
-/** The queue does not have that offset, because it expired above all. */
+/** Statuses that mean the offset is outside the queue, usually because it has expired. */
 const isElsewhere: ReadonlySet<GetMessageStatus> = new Set([
   'OFFSET_TOO_SMALL',
   'OFFSET_OVERFLOW_BADLY',
   'OFFSET_FOUND_NULL',
 ]);
 
-/** What one POP hands out, gathered queue by queue. */
+/** Collects the messages for one POP response, queue by queue. */
 export class HandOut {
   readonly records: Buffer[] = [];
-  /** `<retry> <queueId> <first offset>` of each queue, `<retry> <queueId> <offset>,…`, and see `orderCounts`. */
+  /**
+   * Response fields, per queue: `<retry> <queueId> <first offset>`, `<retry> <queueId> <offset>,…`, and `orderCounts`.
+   */
   readonly startOffsets: string[] = [];
   readonly messageOffsets: string[] = [];
   readonly orderCounts: string[] = [];
-  /** Messages that are left in the queues. */
+  /** The number of messages remaining in the queues. */
   restNum = 0;
-  /** End of the last check point in the log. */
+  /** The log end offset of the last checkpoint written. */
   endOffset = 0;
-  /** Why a check point was not stored, and its messages not handed out. */
+  /** Set if a checkpoint could not be stored, in which case its messages are not delivered. */
   refusal: ResponseInit | null = null;
-  /** When it is worth to look again, whatever arrives, ms since the epoch: queues are in other hands until then, or not read to their end. */
+  /**
+   * When to retry even if no message arrives (ms since the epoch): a queue is blocked until then, or was only partly
+   * scanned.
+   */
   againAtMs = Infinity;
   readonly #sources: HandOutSources;
   readonly #terms: PopTerms;
@@ -75,7 +80,10 @@ export class HandOut {
     return this.records.length >= this.#terms.maxMsgNums;
   }
 
-  /** Takes what the queue has, as far as there is room. @param topic the topic, or one of its retry topics */
+  /**
+   * Takes messages from one queue, up to the request's limit.
+   * @param topic the topic, or one of its retry topics
+   */
   takeFrom(topic: string, queueId: number): void {
     const { store, orders } = this.#sources;
     const { group, order, attemptId, popTime } = this.#terms;
@@ -103,7 +111,7 @@ export class HandOut {
     else if (found.nextBeginOffset > start) this.#passBy(topic, queueId, found.nextBeginOffset);
   }
 
-  /** The first POP of a group fixes where it begins. */
+  /** Returns the offset to read from. A group's first POP of a queue commits its initial offset. */
   #start(topic: string, queueId: number): number {
     const { store, offsets, handedOut, inHand, orders, isYoung } = this.#sources;
     const { group, fromLast } = this.#terms;
@@ -171,7 +179,7 @@ export class HandOut {
     }
   }
 
-  /** Writes the check point, without which the messages would never come back. */
+  /** Writes the checkpoint, without which unacknowledged messages would never be redelivered. */
   #keep(checkPoint: CheckPoint, next: number): boolean {
     const { handedOut, inHand, log } = this.#sources;
     const { topic, group, queueId, offsets } = checkPoint;
@@ -191,7 +199,7 @@ export class HandOut {
     return true;
   }
 
-  /** Nobody of the group wants what lies before `next`. */
+  /** Skips to `next`, because no earlier message matches the group's filter. */
   #passBy(topic: string, queueId: number, next: number): void {
     const { group, order, popTime } = this.#terms;
     if (next < this.#sources.store.maxOffsetInQueue(topic, queueId)) this.againAtMs = popTime;

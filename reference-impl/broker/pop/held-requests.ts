@@ -2,24 +2,24 @@ import type { Clock, Timer } from '../../base/clock.ts';
 import type { DispatchEvent, MessageFilter, MessageStore } from '../../store/types.ts';
 import { retryTopic } from './retry-topic.ts';
 
-/** Any queue. */
+/** The queue id that stands for any queue. */
 export const anyQueue = -1;
 
-/** A request that found nothing and waits for a message. */
+/** A long-polling request that is suspended until a message arrives. */
 export interface HeldRequest {
   readonly group: string;
   readonly topic: string;
-  /** -1: any. */
+  /** -1 means any queue. */
   readonly queueId: number;
   readonly filter: MessageFilter | null;
-  /** ms since the epoch. */
+  /** The deadline, in ms since the epoch. */
   readonly untilMs: number;
   readonly isClosed: () => boolean;
-  /** Runs the request again; it may be held again. */
+  /** Retries the request, which may be suspended again. */
   readonly run: () => void;
 }
 
-/** Most requests that wait, as BrokerConfig names them: for one queue of one group, and in all. */
+/** Limits on suspended requests: per queue and group, and in total. */
 export interface HoldingLimits {
   readonly popPollingSize: number;
   readonly maxPopPollingSize: number;
@@ -34,17 +34,17 @@ interface Entry {
 type GroupRequests = Map<number, Set<Entry>>;
 
 /**
- * Requests that wait for messages (long polling of POP). A message wakes one request for any queue and one for its own in each
- * group: more would find nothing. Each runs again when its time is over, too.
+ * Suspended POP requests (long polling). In each group, a message wakes at most one request for its queue and one for
+ * any queue, since more would find nothing. A request is also retried at its deadline.
  */
 export class HeldRequests {
   readonly #clock: Clock;
   readonly #store: Pick<MessageStore, 'recordAt'>;
   readonly #limits: () => HoldingLimits;
   readonly #topics = new Map<string, Map<string, GroupRequests>>();
-  /** The same requests by the topics in which messages of theirs come back. */
+  /** The same requests, indexed by their retry topics. */
   readonly #retryTopics = new Map<string, GroupRequests>();
-  /** Nothing waits any more. */
+  /** Once set, no request is suspended. */
   isClosed = false;
   readonly #entries = new Set<Entry>();
   #woken: HeldRequest[] = [];
@@ -55,12 +55,12 @@ export class HeldRequests {
     this.#limits = limits;
   }
 
-  /** Requests that wait for exactly this queue, or for any. */
+  /** The number of requests suspended with exactly this queue id, which may be -1. */
   count(group: string, topic: string, queueId: number): number {
     return this.#topics.get(topic)?.get(group)?.get(queueId)?.size ?? 0;
   }
 
-  /** False when too many wait already. */
+  /** Suspends a request. Returns false if a limit is reached, or after `close`. */
   hold(held: HeldRequest): boolean {
     const { popPollingSize, maxPopPollingSize } = this.#limits();
     const { group, topic, queueId, untilMs } = held;
@@ -81,7 +81,7 @@ export class HeldRequests {
     return true;
   }
 
-  /** A message became visible. */
+  /** Wakes requests for a newly dispatched message. */
   arrived({ topic, queueId, tagsCode, nextQueueOffset }: DispatchEvent): void {
     if (this.#entries.size === 0) return;
     const isWanted = (filter: MessageFilter): boolean => {
@@ -98,20 +98,20 @@ export class HeldRequests {
     }
   }
 
-  /** There is more for the group than one request took. */
+  /** Wakes one of a group's requests per queue, because more messages are available. */
   wake(group: string, topic: string): void {
     const requests = this.#topics.get(topic)?.get(group);
     if (requests !== undefined) this.#wakeAny(requests);
   }
 
-  /** The broker stops: every request gets its answer now, and none waits any more. */
+  /** Completes all requests at shutdown, and suspends no more. */
   close(): void {
     this.isClosed = true;
     this.wakeAll();
     this.#runWoken();
   }
 
-  /** The role changed, or queues can be read that could not. */
+  /** Retries all requests, after a role change or when queues have become readable. */
   wakeAll(): void {
     for (const entry of this.#entries) this.#wake(entry);
   }
@@ -131,7 +131,7 @@ export class HeldRequests {
     }
   }
 
-  /** Woken ones run after everything that arrived in this turn. */
+  /** Retries in a microtask, so that the request sees all messages dispatched in this turn. */
   #wake(entry: Entry): void {
     this.#drop(entry);
     this.#woken.push(entry.held);

@@ -5,7 +5,7 @@ import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab } from '../lab.ts';
 
-test('with enablePopMessageThreshold a group gets no more of a queue while it has too many messages in hand', async () => {
+test('with enablePopMessageThreshold, a queue delivers nothing while the group has too many messages in flight', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   for (const body of ['m0', 'm1', 'm2', 'm3', 'm4', 'm5', 'm6']) await lab.send('T', '', { body });
@@ -32,7 +32,7 @@ test('with enablePopMessageThreshold a group gets no more of a queue while it ha
   await acknowledge(0);
   assert.deepEqual([await waiting, await pop(1)], [['m2', 'm3'], []]);
   const late = pop(1, { pollTime: '15000' });
-  // Behind the request, on the same connection.
+  // Once this POP returns, the earlier one on the same connection is suspended.
   await pop(1);
   for (let i = 0; i < 101; i++) clock.pass(100);
   assert.deepEqual(await late, ['m4']);

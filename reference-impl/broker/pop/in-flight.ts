@@ -5,9 +5,9 @@ import { type Acknowledgement, batchId, type CheckPoint } from './check-point.ts
 type InHandConfig = Pick<BrokerConfig, 'enablePopMessageThreshold' | 'popInflightMessageThreshold'>;
 
 interface Batch {
-  /** Offsets that nobody acknowledged. */
+  /** The unacknowledged offsets. */
   readonly missing: Set<number>;
-  /** When the others see them again, ms since the epoch. */
+  /** When the batch becomes visible again, in ms since the epoch. */
   readonly untilMs: number;
 }
 
@@ -17,8 +17,8 @@ interface Queue {
 }
 
 /**
- * Messages that each group has in hand of each queue, and did not acknowledge. With `enablePopMessageThreshold` it gets no more
- * of a queue while they are more than `popInflightMessageThreshold`. Nothing is counted without it.
+ * Enforces `enablePopMessageThreshold`: a queue delivers nothing to a group while more than
+ * `popInflightMessageThreshold` of its messages are unacknowledged. Tracks nothing if the setting is off.
  */
 export class InHand {
   readonly #clock: Clock;
@@ -40,7 +40,7 @@ export class InHand {
     this.#queues.set(id, queue);
   }
 
-  /** Returns whether the group can get messages of the queue again, which it could not before. */
+  /** Records an acknowledgement. Returns true if it brings the queue back under the threshold. */
   acknowledged(acknowledgement: Acknowledgement): boolean {
     const { group, topic, queueId, offsets } = acknowledgement;
     const queue = this.#queues.get(idOf(group, topic, queueId));
@@ -53,7 +53,7 @@ export class InHand {
     return wasFull && !this.#isFull(queue);
   }
 
-  /** When the group can get messages of the queue, at the latest: ms since the epoch; 0 for now. */
+  /** Returns 0 if the queue is under the threshold, or else the time at which its next batch expires. */
   freeAt(group: string, topic: string, queueId: number): number {
     const queue = this.#queues.get(idOf(group, topic, queueId));
     if (queue === undefined) return 0;
@@ -70,7 +70,7 @@ export class InHand {
     return this.#isFull(queue) ? nextMs : 0;
   }
 
-  /** The queue is handed out anew. */
+  /** Forgets a queue's in-flight messages, as after an offset reset. */
   clear(group: string, topic: string, queueId: number): void {
     this.#queues.delete(idOf(group, topic, queueId));
   }

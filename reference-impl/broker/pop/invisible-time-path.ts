@@ -13,8 +13,8 @@ import { orderlyReviveQid, readReceiptHandle, type ReceiptHandle } from './recei
 const zeros = encodeHeader(changeMessageInvisibleTime.response, { popTime: 0, invisibleTime: 0, reviveQid: 0 });
 
 /**
- * CHANGE_MESSAGE_INVISIBLETIME (200053): a message comes back sooner or later than its batch. It gets a check point of its own,
- * then the former one is acknowledged: in this order nothing is lost.
+ * Handles CHANGE_MESSAGE_INVISIBLETIME (200053). Writes a new checkpoint for the message before it acknowledges the old
+ * one, so that a failure in between cannot lose the message.
  */
 export class InvisibleTimePath {
   readonly #parts: PopParts;
@@ -44,7 +44,7 @@ export class InvisibleTimePath {
     if (handle.reviveQid === orderlyReviveQid) return this.#changeOrderly(place, handle, invisibleTime);
     const { consumerGroup: group, topic, queueId, offset } = place;
     const { brokerName, reviveQid } = handle;
-    // Two check points of one place and time would be one, which the acknowledgement below closes.
+    // The new checkpoint needs a different `popTime`, or the acknowledgement below would close it too.
     const popTime = Math.max(clock.nowMs(), handle.popTime + 1);
     const offsets = [offset];
     const batch = { group, topic, queueId, brokerName, offsets };
@@ -56,7 +56,7 @@ export class InvisibleTimePath {
     const { startOffset, popTime: formerPopTime } = handle;
     const acknowledged = this.#acks.put({ ...batch, startOffset, popTime: formerPopTime }, handle, false);
     const isRefused = acknowledged !== null && 'refusal' in acknowledged;
-    // A handle of a time that no check point can have has none that would be acknowledged.
+    // MESSAGE_ILLEGAL means the handle's time is invalid, so there is no old checkpoint to acknowledge.
     if (isRefused && acknowledged.refusal.code !== ResponseCode.MESSAGE_ILLEGAL) {
       return { ...acknowledged.refusal, extFields: zeros };
     }
@@ -79,7 +79,7 @@ export class InvisibleTimePath {
     const info = orders.get(group, topic, queueId);
     if (info !== undefined && info.popTime === popTime) {
       orders.set(group, topic, queueId, afterChange(info, offset, visibleAtMs));
-      // Who waits for the queue has to look again when it becomes free.
+      // Wake suspended requests so that they recompute when the queue becomes free.
       held.wake(group, topic);
     }
     return answerOf(popTime, visibleAtMs - popTime, orderlyReviveQid);

@@ -11,7 +11,7 @@ interface RecordedRecord {
   readonly body: string;
 }
 
-/** `<topic> <queueId> <offset>` of what nobody acknowledged. */
+/** Returns `<topic> <queueId> <offset>` of each unacknowledged message. */
 function missingIn(records: readonly Pick<RecordedRecord, 'properties' | 'body'>[]): string[] {
   const batches = new OpenBatches(0);
   for (const [offset, { properties, body }] of records.entries()) {
@@ -30,7 +30,7 @@ function missingIn(records: readonly Pick<RecordedRecord, 'properties' | 'body'>
   return missing;
 }
 
-test('the revive topic of a 5.3.3 broker says what comes back', () => {
+test('unacknowledged messages are derived from the revive topic of a 5.3.3 broker', () => {
   const records = readGolden('pop/revive-topic-5.3.3.json') as unknown as readonly RecordedRecord[];
   const queues = Map.groupBy(records, ({ queueId }) => queueId);
   assert.deepEqual([...queues.values()].flatMap(missingIn), [
@@ -41,7 +41,7 @@ test('the revive topic of a 5.3.3 broker says what comes back', () => {
     'Pop85205 0 1',
     'Pop85161 1 2',
     'Pop85161 0 1',
-    // The two above, which the recorded broker had brought back.
+    // The previous two messages again, which the recorded broker had already redelivered.
     '%RETRY%G_Pop85161_Pop85161 0 0',
     '%RETRY%G_Pop85161_Pop85161 0 1',
   ]);
@@ -53,13 +53,13 @@ const record = (TAGS: string, body: object) => ({
   body: JSON.stringify(body),
 });
 
-test('check points of 5.0.0 and acknowledgements with long names count', () => {
+test('checkpoints of 5.0.0 and acknowledgements with long field names are understood', () => {
   const long = { topic: 'T', consumerGroup: 'G', queueId: 0, startOffset: 5, popTime: 1000, ackOffset: 6 };
   const records = [record('ck', { ...batch, it: 1000, n: 3 }), record('ack', long)];
   assert.deepEqual(missingIn(records), ['T 0 5', 'T 0 7']);
 });
 
-test('an acknowledgement may come before its check point, or stand in it', () => {
+test('an acknowledgement may precede its checkpoint, or be included in it', () => {
   const checkPoint = record('ck', { ...batch, it: 1000, n: 3, d: [0, 2, 4], bm: 4 });
   assert.deepEqual(missingIn([record('bAck', { ...batch, ao: -1, aol: [5] }), checkPoint]), ['T 0 7']);
 });

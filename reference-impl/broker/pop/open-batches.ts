@@ -1,13 +1,13 @@
 import { type Acknowledgement, batchId, type CheckPoint } from './check-point.ts';
 
-/** An acknowledgement may come before its check point, when both were due at once; one without any is forgotten so much later, ms. */
+/** An acknowledgement can precede its checkpoint if both are due together. An unmatched one is kept this many ms. */
 const lonelyMax = 10_000;
 
-/** A batch in hand of a consumer, and which of its messages nobody acknowledged. */
+/** A popped batch, and its unacknowledged offsets. */
 export interface OpenBatch {
   readonly checkPoint: CheckPoint;
   readonly missing: Set<number>;
-  /** Place of the check point in its queue of the revive topic. */
+  /** The checkpoint's offset in its revive queue. */
   readonly queueOffset: number;
   readonly physicalOffset: number;
 }
@@ -18,7 +18,7 @@ interface Lonely {
   readonly dueMs: number;
 }
 
-/** What one queue of the revive topic says of batches that were handed out: fed in the order of the queue. */
+/** Tracks the popped batches of one revive queue that are not fully acknowledged. Must be fed in queue order. */
 export class OpenBatches {
   readonly #open = new Map<string, OpenBatch>();
   readonly #lonely = new Map<string, Lonely>();
@@ -29,7 +29,7 @@ export class OpenBatches {
     this.next = next;
   }
 
-  /** Everything before is finished. */
+  /** The queue offset before which all records are fully processed. */
   get finished(): number {
     const [batch] = this.#open.values();
     const [lonely] = this.#lonely.values();
@@ -60,7 +60,7 @@ export class OpenBatches {
     this.#lonely.set(id, lonely);
   }
 
-  /** The oldest batch that was visible again at `untilMs`; undefined when there is none. They come nearly in the order of that time. */
+  /** The oldest batch, if its invisible time has expired by `untilMs`. Batches arrive roughly in order of expiry. */
   due(untilMs: number): OpenBatch | undefined {
     for (const [id, { dueMs }] of this.#lonely) {
       if (dueMs + lonelyMax > untilMs) break;
@@ -72,7 +72,7 @@ export class OpenBatches {
     return popTime + invisibleTime <= untilMs ? batch : undefined;
   }
 
-  /** Its messages are on their way. */
+  /** Removes a batch whose messages have been redelivered. */
   close({ checkPoint }: OpenBatch): void {
     this.#open.delete(batchId(checkPoint));
   }

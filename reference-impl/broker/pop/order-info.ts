@@ -1,9 +1,9 @@
-// What is handed out in order, per queue and group, as config/consumerOrderInfo.json keeps it:
-//   {"a":attemptId,"cm":bits of what is acknowledged,"i":invisibleTime,"l":last time,"o":[first offset, distances to it, …],
-//    "oc":{<offset>:times delivered before},"ot":{<offset>:visible again at},"popTime":ms}
+// The state of orderly POP per queue and group, as stored in config/consumerOrderInfo.json:
+//   {"a":attemptId,"cm":acknowledged bits,"i":invisibleTime,"l":last consume time,"o":[first offset, deltas, …],
+//    "oc":{<offset>:earlier deliveries},"ot":{<offset>:time visible again},"popTime":ms}
 import { type Fields, fieldsOf, intKeyed, numberField, textField } from '../../remoting/bodies/fields.ts';
 
-/** The batch of a queue that a group has in hand. */
+/** A group's in-flight batch in one queue, for orderly POP. */
 export interface OrderInfo {
   readonly attemptId: string | null;
   /** ms since the epoch. */
@@ -11,9 +11,9 @@ export interface OrderInfo {
   readonly invisibleTime: number;
   readonly offsets: readonly number[];
   readonly acknowledged: ReadonlySet<number>;
-  /** Offsets that were delivered before, with how often. */
+  /** The number of earlier deliveries, by offset. */
   readonly consumedTimes: ReadonlyMap<number, number>;
-  /** Offsets that become visible at another time than the rest. */
+  /** The time at which a message becomes visible, by offset, if it differs from the batch's. */
   readonly visibleAt: ReadonlyMap<number, number>;
   readonly lastConsumeMs: number;
 }
@@ -26,8 +26,8 @@ export interface OrderlyPop {
 }
 
 /**
- * When the queue gives something again, ms since the epoch: nothing comes while a message is neither acknowledged nor visible
- * again. 0: now. The attempt that has the batch may ask for it again.
+ * The time (ms since the epoch) until which unacknowledged messages block the queue, or 0 if there are none. The
+ * attempt that holds the batch is never blocked, so it can retry.
  */
 export function freeAt(info: OrderInfo, attemptId: string | null): number {
   if (info.attemptId !== null && info.attemptId === attemptId) return 0;
@@ -35,7 +35,7 @@ export function freeAt(info: OrderInfo, attemptId: string | null): number {
   return Math.max(0, ...open.map((offset) => info.visibleAt.get(offset) ?? info.popTime + info.invisibleTime));
 }
 
-/** The queue after another batch was handed out. */
+/** The state after a new batch is popped. */
 export function afterPop(former: OrderInfo | undefined, pop: OrderlyPop): OrderInfo {
   const fresh = {
     ...pop,
@@ -54,7 +54,7 @@ export function afterPop(former: OrderInfo | undefined, pop: OrderlyPop): OrderI
   };
 }
 
-/** The queue after one message was acknowledged; null when the batch does not have it. */
+/** The state after a message is acknowledged, or null if it is not in the batch. */
 export function afterAck(info: OrderInfo, offset: number): OrderInfo | null {
   if (!info.offsets.includes(offset)) return null;
   return { ...info, acknowledged: new Set([...info.acknowledged, offset]) };
@@ -64,12 +64,12 @@ export function afterChange(info: OrderInfo, offset: number, visibleAtMs: number
   return { ...info, visibleAt: new Map([...info.visibleAt, [offset, visibleAtMs]]) };
 }
 
-/** The consumer offset: the first message that is not acknowledged, or the one behind the batch. */
+/** The offset to commit: the first unacknowledged message, or the one after the batch. */
 export function nextOffset({ offsets, acknowledged }: OrderInfo): number {
   return offsets.find((offset) => !acknowledged.has(offset)) ?? offsets.at(-1)! + 1;
 }
 
-/** How often messages of the batch were delivered before, as the answer of a POP says it: each of them, then the whole queue. */
+/** Formats the redelivery counts for `orderCountInfo`: one per message, then one for the queue. */
 export function orderCounts({ offsets, consumedTimes }: OrderInfo, retry: string, queueId: number): string[] {
   const each = Array.from(consumedTimes, ([offset, times]) => `${retry} qo${queueId}%${offset} ${times}`);
   const isAllKnown = consumedTimes.size > 0 && consumedTimes.size === offsets.length;
@@ -91,7 +91,7 @@ export function orderInfoFields(info: OrderInfo): object {
   };
 }
 
-/** Null for an entry without messages. Throws BODY_MALFORMED. */
+/** Returns null for an entry without messages. Throws BODY_MALFORMED. */
 export function readOrderInfo(value: unknown): OrderInfo | null {
   const fields: Fields = fieldsOf(value, 'order info');
   const [first, ...distances] = Array.isArray(fields.o) ? fields.o.map(Number) : [];

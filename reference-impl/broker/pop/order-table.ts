@@ -5,10 +5,10 @@ import type { ConfigFile } from '../../base/config-file.ts';
 import type { ConfigFolder } from '../config-files/config-folder.ts';
 import { freeAt, type OrderInfo, orderInfoFields, readOrderInfo } from './order-info.ts';
 
-/** Queues that nobody consumed for so long are forgotten, ms. */
+/** A queue's entry is dropped after this many ms without consumption. */
 const unusedMax = 24 * 3600 * 1000;
 
-/** What groups that consume in order have in hand. */
+/** The in-flight batches of orderly POP consumers. */
 export class OrderTable {
   readonly #file: ConfigFile;
   #queues = new Map<string, Map<number, OrderInfo>>();
@@ -30,18 +30,18 @@ export class OrderTable {
     this.#queues.set(key, queues.set(queueId, info));
   }
 
-  /** See `freeAt`; 0 for a queue that was never consumed in order. */
+  /** See `freeAt`. Returns 0 for a queue without an in-flight batch. */
   freeAt(group: string, topic: string, queueId: number, attemptId: string | null): number {
     const info = this.get(group, topic, queueId);
     return info === undefined ? 0 : freeAt(info, attemptId);
   }
 
-  /** A tool has set the consumer offset: nothing is in hand any more. */
+  /** Drops a queue's in-flight batch, after an offset reset. */
   clear(group: string, topic: string, queueId: number): void {
     this.#queues.get(`${topic}@${group}`)?.delete(queueId);
   }
 
-  /** @param isKnown whether the topic has that queue and the group is there */
+  /** @param isKnown whether the group and the queue still exist */
   forgetUnused(nowMs: number, isKnown: (topic: string, group: string, queueId: number) => boolean): void {
     for (const [key, queues] of this.#queues) {
       const [topic = '', group = ''] = key.split('@');
@@ -52,7 +52,7 @@ export class OrderTable {
     }
   }
 
-  /** The table as it goes to disk and to slaves. */
+  /** The table's JSON fields, for the file and for slaves. */
   fields(): object {
     const table = Array.from(this.#queues, ([key, queues]) => {
       return [key, new Map(Array.from(queues, ([queueId, info]) => [queueId, orderInfoFields(info)]))] as const;
@@ -60,7 +60,7 @@ export class OrderTable {
     return { table: Object.fromEntries(table) };
   }
 
-  /** Becomes a stored or received table. Throws BODY_MALFORMED. */
+  /** Replaces the table with a stored or received one. Throws BODY_MALFORMED. */
   replace({ table }: Readonly<Record<string, unknown>>): void {
     const queues = new Map<string, Map<number, OrderInfo>>();
     for (const [key, stored] of Object.entries(fieldsOf(table, 'table'))) {
@@ -73,7 +73,7 @@ export class OrderTable {
   }
 
   persist(): void {
-    // RocketMQ writes it with line breaks, and reads it either way.
+    // Apache RocketMQ pretty-prints this file, but also reads compact JSON.
     this.#file.save(writeFastjson(this.fields()));
   }
 }

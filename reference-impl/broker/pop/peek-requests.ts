@@ -15,9 +15,9 @@ const noRecords = encodeHeader(peekMessage.response, { popTime: 0, invisibleTime
 const noNews = encodeHeader(notification.response, { hasMsg: false, pollingFull: false });
 const noneHeld = encodeHeader(pollingInfo.response, { pollingNum: 0 });
 
-/** Requests that look and change nothing: PEEK_MESSAGE (200052), NOTIFICATION (200054), POLLING_INFO (200055). */
+/** Handles the read-only POP requests: PEEK_MESSAGE (200052), NOTIFICATION (200054) and POLLING_INFO (200055). */
 export class Looking {
-  /** Notifications that wait; they are not counted among the POP requests. */
+  /** Suspended NOTIFICATION requests, which are counted separately from POP requests. */
   readonly held: HeldRequests;
   readonly #parts: PopParts;
 
@@ -26,7 +26,7 @@ export class Looking {
     this.held = new HeldRequests(parts.clock, parts.broker.store, () => parts.broker.config);
   }
 
-  /** What a POP would hand out next. */
+  /** Responds with the messages that a POP would deliver next. */
   peek({ extFields }: RemotingCommand, connection: Connection): ResponseInit {
     const { store } = this.#parts.broker;
     const header = decodeHeader(peekMessage.request, extFields);
@@ -49,7 +49,7 @@ export class Looking {
     return { code: ResponseCode.SUCCESS, remark: 'FOUND', extFields: answer, body: joinRecords(records) };
   }
 
-  /** Whether a POP would find something: at once, or as soon as it would. */
+  /** Responds with whether a POP would find messages, long polling until it would. */
   notify(request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     const { clock } = this.#parts;
     const header = decodeHeader(notification.request, request.extFields);
@@ -81,7 +81,7 @@ export class Looking {
     return look();
   }
 
-  /** How many POP requests wait for that queue. */
+  /** Responds with the number of POP requests suspended for a queue. */
   countHeld({ extFields }: RemotingCommand, connection: Connection): ResponseInit {
     const place = placeOf(decodeHeader(pollingInfo.request, extFields), extFields);
     const refusal = this.#refusal(place, connection, noneHeld);
@@ -102,7 +102,7 @@ export class Looking {
     return 'refusal' in checked ? checked.refusal : null;
   }
 
-  /** @param orderly of a consumer in order: queues that are in other hands have nothing for it */
+  /** @param orderly set for an orderly consumer, for which queues blocked by another attempt count as empty */
   #hasMessages(place: PopPlace, orderly: { readonly attemptId: string | null } | null): boolean {
     const { broker, orders, clock } = this.#parts;
     const { consumerGroup: group } = place;
@@ -121,7 +121,7 @@ export class Looking {
     return [...own, ...retryTopicsRead(broker.config, topic, consumerGroup).flatMap(queuesOf)];
   }
 
-  /** A group that is new to the queue begins with its first message here. */
+  /** The next offset to deliver. For a group without an offset, this is the queue's first message. */
   #next(group: string, topic: string, queueId: number): number {
     const next = this.#parts.handedOut.next(group, topic, queueId);
     return Math.max(next, this.#parts.broker.store.minOffsetInQueue(topic, queueId));
@@ -135,7 +135,7 @@ function placeOf(
   return {
     consumerGroup: required(header.consumerGroup, 'consumerGroup'),
     topic: required(header.topic, 'topic'),
-    // What is no number stands for queue 0.
+    // A non-numeric queue id means queue 0.
     queueId: extFields?.queueId === undefined ? required<number>(null, 'queueId') : (header.queueId ?? 0),
   };
 }

@@ -5,17 +5,20 @@ import type { Broker } from '../broker.ts';
 import { withFaq } from '../help-link.ts';
 import { Perm } from '../topics/topic-config.ts';
 
-/** Where a POP consumer wants to read. */
+/** The group, topic and queue of a POP request. */
 export interface PopPlace {
   readonly consumerGroup: string;
   readonly topic: string;
-  /** Negative: any. */
+  /** A negative id means any queue. */
   readonly queueId: number;
 }
 
 type Checked = { readonly topic: TopicConfig } | { readonly refusal: ResponseInit };
 
-/** The checks that requests 200050, 52, 54 and 55 share, in RocketMQ's order. @param zeros header of a refusal */
+/**
+ * The checks shared by POP, PEEK, NOTIFICATION and POLLING_INFO, in Apache RocketMQ's order.
+ * @param zeros the header fields of a refusal
+ */
 export function checkPlace(broker: Broker, place: PopPlace, consumer: string, zeros: ExtFields): Checked {
   const { release, groups, topics } = broker;
   const refuse = (code: ResponseCode, remark: string) => ({ refusal: { code, remark, extFields: zeros } });
@@ -38,19 +41,25 @@ export function checkPlace(broker: Broker, place: PopPlace, consumer: string, ze
   return { topic };
 }
 
-/** The refusal of a broker that may not be read; null when it may. @param what of the consumer it forbids */
+/**
+ * Returns a refusal if the broker lacks read permission, or null.
+ * @param what the operation to name in the remark
+ */
 export function unreadable({ config }: Broker, what: string, zeros: ExtFields): ResponseInit | null {
   if ((config.brokerPermission & Perm.READ) !== 0) return null;
   const remark = `the broker[${config.brokerIP1}] ${what} message is forbidden`;
   return { code: ResponseCode.NO_PERMISSION, remark, extFields: zeros };
 }
 
-/** A message that POP handed out, as requests 200051 and 53 name it. */
+/** A popped message, as identified by an acknowledgement or an invisible time change. */
 export interface PoppedPlace extends PopPlace {
   readonly offset: number;
 }
 
-/** The checks of 200051 and 53. @param offsetEnd first offset behind those that count, relative to the end of the queue */
+/**
+ * The checks shared by ACK_MESSAGE and CHANGE_MESSAGE_INVISIBLETIME.
+ * @param offsetEnd 1 to also accept the queue's max offset
+ */
 export function checkPopped(
   broker: Broker,
   place: PoppedPlace,

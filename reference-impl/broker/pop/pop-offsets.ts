@@ -5,12 +5,15 @@ import type { MessageStore } from '../../store/types.ts';
 import type { OffsetTable } from '../offsets/offset-table.ts';
 import { type CheckPoint, CheckPointTag, readCheckPoint } from './check-point.ts';
 
-/** Its offset in the timer's topic says which check points the consumer offsets count: copied and stored together with them. */
+/**
+ * This group's offset in the timer topic marks which checkpoints the consumer offsets already reflect. As an ordinary
+ * offset, it is saved and replicated together with them.
+ */
 export const HANDED_OUT_GROUP = 'CID_RMQ_SYS_POP_HANDED_OUT';
 
-/** Consumer offsets on disk or copied from a master of RocketMQ are at most so old, ms. */
+/** The assumed maximum age, in ms, of consumer offsets loaded from disk or copied from an Apache master. */
 const tableAgeMax = 120_000;
-/** Records that one step of taking over reads. */
+/** The number of records that one step of `takeOver` reads. */
 const stepMax = 4096;
 const batchMax = 32;
 
@@ -36,24 +39,24 @@ interface Move {
   readonly queueId: number;
   readonly next: number;
   readonly position: Position;
-  /** The log must be confirmed up to here; 0 for a move without a check point. */
+  /** The log offset that must be confirmed first, or 0 for a move without a checkpoint. */
   readonly endOffset: number;
-  /** Offset of the check point in the timer's topic, -1 without. */
+  /** The checkpoint's offset in the timer topic, or -1 if there is none. */
   readonly timerOffset: number;
 }
 
 /**
- * How far the queues are handed out to each group. A consumer offset moves once its check point is confirmed: slaves copy
- * offsets sooner than the log, and a message behind an offset without a check point would never come again.
+ * Tracks how far each group has popped each queue. The consumer offset advances only once the checkpoint is confirmed:
+ * slaves can copy offsets ahead of the log, and a message skipped without a checkpoint would be lost.
  */
 export class HandedOut {
   readonly #options: HandedOutOptions;
-  /** Positions ahead of the consumer offsets. */
+  /** Pop positions that are ahead of the committed offsets. */
   readonly #ahead = new Map<string, Position>();
   #waiting: Move[] = [];
-  /** Next offset in the timer's topic to take over from; null when all is taken over. */
+  /** The next timer topic offset that `takeOver` replays, or null once it is complete. */
   #takeOverFrom: number | null = 0;
-  /** End of the log that another master, or this broker before it was killed, wrote; null while it serves as no master. */
+  /** The end of the log when this broker became master, or null while it is not the master. */
   #takeOverEnd: number | null = null;
 
   constructor(options: HandedOutOptions) {
@@ -64,14 +67,17 @@ export class HandedOut {
     return this.#takeOverEnd !== null && this.#takeOverFrom === null;
   }
 
-  /** The next offset to hand out; -1 when the group is new to the queue. */
+  /** The next offset to deliver, or -1 if the group has none for this queue. */
   next(group: string, topic: string, queueId: number): number {
     const committed = this.#options.offsets.query(group, topic, queueId);
     if (this.#ahead.size === 0) return committed;
     return Math.max(committed, this.#ahead.get(idOf(group, topic, queueId))?.next ?? -1);
   }
 
-  /** Everything before `next` is handed out, or nobody wants it. @param checkPoint where it lies, null when there is none */
+  /**
+   * Advances the pop position to `next`.
+   * @param checkPoint the checkpoint's location, or null if messages were only skipped
+   */
   move(
     group: string,
     topic: string,
@@ -87,12 +93,12 @@ export class HandedOut {
     this.#waiting.push({ group, topic, queueId, next, position, endOffset, timerOffset });
   }
 
-  /** A tool has set the consumer offset. */
+  /** Discards the pop position, after an offset reset. */
   reset(group: string, topic: string, queueId: number): void {
     this.#ahead.delete(idOf(group, topic, queueId));
   }
 
-  /** Moves the consumer offsets whose check points are confirmed by now. */
+  /** Commits the consumer offsets whose checkpoints are confirmed. */
   settle(): void {
     if (this.#waiting.length === 0) return;
     const { store, offsets } = this.#options;
@@ -108,7 +114,7 @@ export class HandedOut {
     }
   }
 
-  /** This broker is no master any more: what another one hands out, its log will say. */
+  /** Discards all state on a role change. `takeOver` rebuilds it from the log. */
   leave(): void {
     this.#ahead.clear();
     this.#waiting = [];
@@ -116,8 +122,8 @@ export class HandedOut {
   }
 
   /**
-   * Moves consumer offsets past what the log says was handed out and they do not count yet. False while there is more to
-   * read, or to be confirmed: nothing may be handed out before.
+   * Advances the consumer offsets past the checkpoints in the log that they do not yet reflect. Returns false while
+   * records remain to be read or confirmed; nothing may be popped until then.
    */
   takeOver(): boolean {
     const { store } = this.#options;
@@ -139,7 +145,9 @@ export class HandedOut {
     return isWhole;
   }
 
-  /** As the table says it, but never further back than a table can be old: its writer may have been a broker that keeps no such mark. */
+  /**
+   * The first checkpoint to replay: the saved mark, but at most `tableAgeMax` back, since Apache brokers keep no mark.
+   */
   #firstUncounted(): number {
     const { store, offsets } = this.#options;
     const end = store.maxOffsetInQueue(WHEEL_TOPIC, 0);

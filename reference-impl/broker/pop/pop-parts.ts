@@ -7,7 +7,7 @@ import type { InHand } from './in-flight.ts';
 import type { OrderTable } from './order-table.ts';
 import type { ReviveLog } from './revive-log.ts';
 
-/** What the requests of POP consumers share. */
+/** The components that the POP request handlers share. */
 export interface PopParts {
   readonly broker: Broker;
   readonly clock: Clock;

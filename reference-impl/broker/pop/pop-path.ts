@@ -17,11 +17,11 @@ import type { PopParts } from './pop-parts.ts';
 import { orderlyReviveQid } from './receipt-handle.ts';
 import { retryTopic, retryTopicsRead } from './retry-topic.ts';
 
-/** A POP as it was asked for. */
+/** A decoded POP request. */
 interface PopRequest extends PopPlace {
   readonly maxMsgNums: number;
   readonly invisibleTime: number;
-  /** When the consumer wants its answer at the latest, ms since the epoch. */
+  /** The response deadline, in ms since the epoch. */
   readonly untilMs: number;
   readonly pollTime: number;
   readonly initMode: number;
@@ -31,20 +31,20 @@ interface PopRequest extends PopPlace {
 }
 
 const maxMsgNumsMax = 32;
-/** A request may be so late that nobody waits for its answer any more, ms. */
+/** A request that arrives more than this many ms past its deadline is refused. */
 const lateMax = 500;
 const initModeLast = 1;
-/** How often a held request looks whether replicas answer again. */
+/** How often a suspended request checks whether replication has resumed. */
 const lookAgainMs = 200;
-/** Has no divisor in common with 100: shares of a hundred turns are spread over them. */
+/** Coprime with 100, so that the retry-first requests are spread evenly over every 100 turns. */
 const spread = 7;
 const zeros = encodeHeader(popMessage.response, { popTime: 0, invisibleTime: 0, reviveQid: 0, restNum: 0 });
 
-/** POP_MESSAGE (200050): hands out messages that stay invisible to the rest of the group for a while. */
+/** Handles POP_MESSAGE (200050): delivers messages and hides them from the rest of the group for the invisible time. */
 export class PopPath {
   readonly #parts: PopParts;
   readonly #sources: HandOutSources;
-  /** Counts requests, so that each queue and the retry topics come first now and then: none may starve the others. */
+  /** A request counter that rotates which queue, or retry topic, is read first, to prevent starvation. */
   #turn = 0;
 
   constructor(parts: PopParts) {
@@ -68,7 +68,7 @@ export class PopPath {
     const header = decodeHeader(popMessage.request, request.extFields);
     const nowMs = clock.nowMs();
     const pollTime = header.pollTime ?? 0;
-    // What is no time counts as one that is long over, but none at all as now.
+    // A missing `bornTime` means now, and an invalid one means long ago.
     const bornTime = request.extFields?.bornTime === undefined ? 0 : (header.bornTime ?? -1);
     const untilMs = (bornTime || nowMs) + pollTime;
     const refuse = (code: ResponseCode, remark: string): ResponseInit => ({ code, remark, extFields: zeros });
@@ -95,7 +95,7 @@ export class PopPath {
       queueId: header.queueId ?? 0,
       maxMsgNums,
       invisibleTime: header.invisibleTime ?? 0,
-      // A clock that is ahead must not hold a request longer than it asked for.
+      // A client clock that is ahead must not extend the wait beyond `pollTime`.
       untilMs: Math.min(untilMs, nowMs + pollTime),
       pollTime,
       initMode: header.initMode ?? 0,
@@ -112,7 +112,7 @@ export class PopPath {
     return this.#run(pop, request, connection);
   }
 
-  /** A group reads its retry topic too. */
+  /** Records the subscription for both the topic and its retry topic. */
   #noteSubscription({ consumerGroup, topic }: PopPlace, exp: string, expType: string | null, nowMs: number): void {
     const { clients, config } = this.#parts.broker;
     clients.requested.note(consumerGroup, topic, exp, expType, nowMs);
@@ -140,7 +140,8 @@ export class PopPath {
     if (restNum > 0) held.wake(pop.consumerGroup, pop.topic);
     const answer = { ...answerOf(ResponseCode.SUCCESS, 'FOUND', terms, found), body };
     if (pop.order) return answer;
-    // Another master may hand them out, too: this consumer gets them when their time is over, or not at all.
+    // If replication fails, respond with no messages: a new master may deliver them, or they return after the invisible
+    // time.
     const nothing = answerOf(
       ResponseCode.POLLING_TIMEOUT,
       'NO_MESSAGE_IN_QUEUE',
@@ -208,7 +209,7 @@ export class PopPath {
     return isHeld ? undefined : nothing(ResponseCode.POLLING_FULL);
   }
 
-  /** What a held request may read can have changed. */
+  /** Retries a suspended request, repeating the checks since permissions may have changed. */
   #again(pop: PopRequest, request: RemotingCommand, connection: Connection): void {
     try {
       const checked = checkPlace(this.#parts.broker, pop, connection.remoteAddress, zeros);
@@ -219,7 +220,7 @@ export class PopPath {
     }
   }
 
-  /** Such a queue is consumed from its beginning, whatever a new group would choose. */
+  /** Whether the queue's first message is still in memory, in which case a new group always starts at offset 0. */
   #isYoung(topic: string, queueId: number): boolean {
     const { broker } = this.#parts;
     const { store, config } = broker;
@@ -229,7 +230,7 @@ export class PopPath {
   }
 }
 
-/** The filter of a request; null when it wants every message. POP never asks enablePropertyFilter. */
+/** Builds a request's filter, or null if it matches everything. POP ignores `enablePropertyFilter`. */
 function filterOf(topic: string, exp: string | null, expType: string | null): MessageFilter | null | 'ILLEGAL' {
   if (exp === null || exp === '') return null;
   const subscription = subscriptionOf(topic, exp, expType);

@@ -23,7 +23,7 @@ import { ReviveLog } from './revive-log.ts';
 const sweepMs = 100;
 const persistMs = 10_000;
 
-/** POP consumption: messages are handed out for a while, acknowledged, or come back. New only. */
+/** POP consumption (release 5): delivered messages stay invisible until they are acknowledged or redelivered. */
 export class PopService implements BrokerService {
   readonly handlers: Handlers;
   readonly mainPortHandlers: Handlers;
@@ -83,7 +83,7 @@ export class PopService implements BrokerService {
       ...assignmentHandlers(broker),
       [RequestCode.PEEK_MESSAGE]: (request, connection) => looking.peek(request, connection),
       [RequestCode.POLLING_INFO]: (request, connection) => looking.countHeld(request, connection),
-      // Everything that is handed out has its check point in the revive topic: there is nothing to put there.
+      // Nothing to roll back: every checkpoint is already written to the revive topic.
       [RequestCode.POP_ROLLBACK]: () => ({ code: ResponseCode.SUCCESS, remark: unsetRemark }),
       [RequestCode.ACK_MESSAGE]: (request, connection) => acks.acknowledge(request, connection),
       [RequestCode.BATCH_ACK_MESSAGE]: (request, connection) => acks.acknowledgeBatches(request, connection),
@@ -92,7 +92,7 @@ export class PopService implements BrokerService {
     this.#roleStamp = this.#stampOfRole();
     store.onProgress(() => this.#progress());
     store.onDispatch((event) => {
-      // First who only asks whether there is something: the others take it.
+      // Wake NOTIFICATION requests first, before a POP takes the message.
       looking.held.arrived(event);
       parts.held.arrived(event);
     });
@@ -135,7 +135,7 @@ export class PopService implements BrokerService {
     return role.name !== 'SLAVE' && !role.fenced;
   }
 
-  /** What is in the log now is as safe as it gets: offsets move, and clients hear. */
+  /** Commits offsets and sends responses for the records that have been confirmed. */
   #progress(): void {
     if (this.#stopped) return;
     this.#parts.handedOut.settle();
@@ -153,7 +153,7 @@ export class PopService implements BrokerService {
     if (this.#stopped || stamp === this.#roleStamp) return;
     this.#roleStamp = stamp;
     const { handedOut, confirmed, held } = this.#parts;
-    // Another master may have written other records where these were.
+    // Discard state derived from the log, which a new master may have truncated and overwritten.
     handedOut.leave();
     this.#revival.leave();
     confirmed.abandon();

@@ -26,12 +26,12 @@ async function heartbeat(replay: Replay, clientID: string, groupName: string): P
 
 const popCodes = new Set([400, 401, 200050, 200051, 200052, 200053, 200054, 200055, 200056, 200151]);
 
-/** Entries about POP; the other requests of the same clients have tests of their own. */
+/** The recorded POP exchanges. These clients' other requests are tested elsewhere. */
 function popEntries(file: string): GoldenEntry[] {
   return readGolden(file).filter(({ hex }) => popCodes.has(decodeWhole(Buffer.from(hex, 'hex')).code));
 }
 
-/** Sends messages that recorded answers to a topic have, each once, in the order of their queues. */
+/** Sends each message that the recorded responses contain for a topic once, in queue order. */
 async function sendRecorded(replay: Replay, entries: readonly GoldenEntry[], topic: string): Promise<void> {
   const messages = entries.flatMap(({ responseHex }) => {
     const { body } = decodeWhole(Buffer.from(responseHex!, 'hex'));
@@ -46,13 +46,13 @@ async function sendRecorded(replay: Replay, entries: readonly GoldenEntry[], top
   }
 }
 
-test('every request of a POP consumer is answered as 5.3.3 did', async () => {
+test('recorded POP requests get the same responses as from 5.3.3', async () => {
   const entries = readGolden('pop/exchanges-5.3.3.json');
   const last = entries.at(-1)!;
   await using replay = await Replay.start(1797785206250);
   await replay.createTopic('Pop85205', 2);
   await replay.createTopic('Pop85205Ord', 1);
-  /** What the recording did between two requests. */
+  /** Setup that happened before certain requests, but is not in the recording. */
   const between = new Map<string, () => Promise<void>>([
     ['notification, messages wait', () => sendAll(replay, 'Pop85205', 'm', 6, 2)],
     ['orderly pop', () => sendAll(replay, 'Pop85205Ord', 'o', 4, 1)],
@@ -67,14 +67,14 @@ test('every request of a POP consumer is answered as 5.3.3 did', async () => {
   assert.deepEqual(failed, []);
 });
 
-test('a new group that wants the newest messages gets all of a young queue', repeated, async () => {
+test('a new group that asks for the latest offset reads a recent queue from the start', repeated, async () => {
   await using replay = await Replay.start(1797786249000);
   await replay.createTopic('Pop86244', 2);
   await sendAll(replay, 'Pop86244', 'm', 6, 2);
   await replay.ask(readGolden('pop/exchanges-5.3.3.json').at(-1)!);
 });
 
-test('a stock push consumer in mode POP gets the answers of 5.3.3', repeated, async () => {
+test('an Apache push consumer in POP mode gets the same responses as from 5.3.3', repeated, async () => {
   const entries = popEntries('pop/client-exchanges-5.3.3.json');
   await using replay = await Replay.start(1797785100000);
   await replay.createTopic('PopT', 2);
@@ -83,13 +83,13 @@ test('a stock push consumer in mode POP gets the answers of 5.3.3', repeated, as
   const mode = { topic: 'PopT', consumerGroup: 'G_PopT', mode: 'POP', popShareQueueNum: 0 };
   assert.equal((await replay.lab.ask(401, {}, JSON.stringify(mode))).code, 0);
   for (const [i, entry] of entries.entries()) {
-    // What had come back was taken before the last POP of the recording.
+    // In the recording, the retried messages were popped before the last POP.
     if (i === 4) await replay.pop(1797785116310, 'G_PopT', 'PopT', 60_000);
     await replay.ask(entry);
   }
 });
 
-test('the first recorded push consumer in mode POP gets its answers, too', repeated, async () => {
+test('the POP consumer in client/exchanges-5.3.3.json gets its recorded responses', repeated, async () => {
   const entries = popEntries('client/exchanges-5.3.3.json');
   await using replay = await Replay.start(1795465460000, 'DefaultCluster');
   await replay.createTopic('TopicPop', 2);
@@ -100,7 +100,7 @@ test('the first recorded push consumer in mode POP gets its answers, too', repea
   }
 });
 
-test('the Proxy gets the answers of 5.3.3', repeated, async () => {
+test("the Proxy's POP requests get the same responses as from 5.3.3", repeated, async () => {
   const entries = popEntries('pop/proxy-exchanges-5.3.3.json').filter(
     ({ description }) => !description.includes('dlq'),
   );
@@ -109,7 +109,7 @@ test('the Proxy gets the answers of 5.3.3', repeated, async () => {
   await replay.createTopic('V5Fifo', 1);
   await sendRecorded(replay, entries, 'V5Normal');
   await sendRecorded(replay, entries, 'V5Fifo');
-  // The recording lists the POP that waited in vain before the one whose messages were still in hand.
+  // Swap two entries: the recording lists the blocked POP before the one that blocks it.
   const [waited, found] = entries.filter(({ description }) => description.includes('fifo'));
   for (const entry of entries) await replay.ask(entry === waited ? found! : entry === found ? waited! : entry);
 });
@@ -129,21 +129,21 @@ test('the Proxy gets a message again that was not acknowledged', async () => {
   for (const entry of entries) await replay.ask(entry);
 });
 
-/** Bodies that a POP gets at once. */
+/** POPs without waiting, and returns the message bodies. */
 async function pop(lab: BrokerLab, more: ExtFields = {}): Promise<string[]> {
   const fields = { consumerGroup: 'G', topic: 'T', queueId: '-1', maxMsgNums: '32', invisibleTime: '10000' };
   const { body } = await lab.ask(200050, { ...fields, pollTime: '0', bornTime: '0', initMode: '0', ...more });
   return body === null ? [] : decodeRecords(body).map((message) => message.body.toString());
 }
 
-/** A broker on what is on the disk of another one now: as after a kill, when its last tables are not written. */
+/** Starts a broker on a copy of a running broker's files, which simulates a kill with unsaved tables. */
 function killed(t: TestContext, lab: BrokerLab, clock: HeldClock): Promise<BrokerLab> {
   const root = temporaryFolder(t);
   cpSync(lab.storePathRootDir, root, { recursive: true });
   return brokerLab('new', {}, root, undefined, clock);
 }
 
-/** Messages that come until nothing more does, ten seconds long. */
+/** POPs repeatedly for ten seconds, and returns all bodies sorted. */
 async function popAll(lab: BrokerLab, clock: HeldClock): Promise<string[]> {
   const all: string[] = [];
   for (let i = 0; i < 20; i++) {
@@ -153,7 +153,7 @@ async function popAll(lab: BrokerLab, clock: HeldClock): Promise<string[]> {
   return all.toSorted();
 }
 
-test('after a kill nothing is handed out again, and what nobody acknowledged comes back once', async (t) => {
+test('after a kill, popped messages stay invisible, and unacknowledged ones are redelivered once', async (t) => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   for (const body of ['m0', 'm1', 'm2']) await lab.send('T', '', { body });
@@ -180,7 +180,7 @@ test('after a kill nothing is handed out again, and what nobody acknowledged com
   assert.deepEqual(await popAll(third, clock), []);
 });
 
-test('a timer message that rolled keeps no message of a POP consumer from coming back', async () => {
+test('a rolled timer message does not block POP redelivery', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', { timerRollWindowSlot: 12 }, undefined, undefined, clock);
   await lab.send('Later', `TIMER_DELIVER_MS\u0001${clock.nowMs() + 50_000}`);
@@ -191,7 +191,7 @@ test('a timer message that rolled keeps no message of a POP consumer from coming
   assert.deepEqual(await popAll(lab, clock), ['m0']);
 });
 
-test('a message comes back whose invisible time was changed in the millisecond in which it was handed out', async () => {
+test('a message is redelivered even if its invisible time was changed in the millisecond of its POP', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   await lab.send('T', '', { body: 'm0' });
@@ -203,7 +203,7 @@ test('a message comes back whose invisible time was changed in the millisecond i
   assert.deepEqual(await popAll(lab, clock), ['m0']);
 });
 
-test('a reset of the consumer offset takes the messages out of the hands of whoever has them', async () => {
+test('an offset reset releases in-flight messages', async () => {
   await using lab = await brokerLab('new');
   for (const body of ['m0', 'm1']) await lab.send('T', '', { body });
   assert.deepEqual(await pop(lab), ['m0', 'm1']);
@@ -217,7 +217,7 @@ test('a reset of the consumer offset takes the messages out of the hands of whoe
   assert.deepEqual([await pop(lab), await pop(lab, other)], [['m1'], ['m1']]);
 });
 
-test('a consumer that waits gets the message behind thousands that it does not want', repeated, async () => {
+test('a long-polling POP finds a match after thousands of filtered messages', repeated, async () => {
   await using lab = await brokerLab('new');
   for (let i = 0; i < 25; i++) {
     await Promise.all(Array.from({ length: 100 }, () => lab.send('T', 'TAGS\u0001Other\u0002')));
@@ -226,7 +226,7 @@ test('a consumer that waits gets the message behind thousands that it does not w
   assert.deepEqual(await pop(lab, { exp: 'Mine', expType: 'TAG', pollTime: '8000' }), ['mine']);
 });
 
-test('a consumer that waits is not woken by what its expression leaves out', async () => {
+test('a long-polling POP is not woken by a message that its filter excludes', async () => {
   await using lab = await brokerLab('new', { enablePropertyFilter: true });
   const queues = { readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
   await lab.ask(17, { topic: 'T', ...queues });

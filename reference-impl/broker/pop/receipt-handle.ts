@@ -1,19 +1,19 @@
-// `<startOffset> <popTime> <invisibleTime> <reviveQid> <retry> <brokerName> <queueId> <offset>`, and what a proxy adds behind it.
-// The broker reads the first six words: queue and offset of the message come in the request.
+// Format: `<startOffset> <popTime> <invisibleTime> <reviveQid> <retry> <brokerName> <queueId> <offset>`, which a proxy
+// may extend. The broker reads the first six fields, and takes the queue and offset from the request.
 import { SwitchlabError } from '../../base/errors.ts';
 import type { RetryKind } from './retry-topic.ts';
 
-/** reviveQid of what is handed out in order. */
+/** The `reviveQid` that marks an orderly POP. */
 export const orderlyReviveQid = 999;
 
-/** What a client shows to acknowledge a message: where and when it got it. */
+/** The token with which a client acknowledges a popped message. */
 export interface ReceiptHandle {
-  /** First offset of the batch that it came with. */
+  /** The first offset of the message's batch. */
   readonly startOffset: number;
   /** ms since the epoch. */
   readonly popTime: number;
   readonly invisibleTime: number;
-  /** Queue of the revive topic that has the check point; `orderlyReviveQid`: there is none. */
+  /** The revive queue that holds the checkpoint, or `orderlyReviveQid` if there is none. */
   readonly reviveQid: number;
   readonly brokerName: string;
 }

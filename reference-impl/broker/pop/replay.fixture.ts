@@ -7,9 +7,9 @@ import { decodeWhole, type GoldenEntry } from '../../remoting/golden.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { type BrokerLab, brokerLab } from '../lab.ts';
 
-// Recorded requests of POP consumers, asked again at the time they were recorded, so that receipt handles fit.
+// Replays recorded POP requests at their recorded times, so that their receipt handles stay valid.
 
-/** Of the machine that was recorded: texts of Java, ports. */
+/** Remarks that are specific to the recording: Java exceptions and client addresses. */
 const foreignText = /^java\./;
 const consumer = /consumer:\[.*\]$/;
 const lists = new Set(['startOffsetInfo', 'msgOffsetInfo']);
@@ -24,7 +24,7 @@ interface RecordedMessage {
 export class Replay implements AsyncDisposable {
   readonly lab: BrokerLab;
   readonly clock: HeldClock;
-  /** Revive queues of this broker by popTime: a receipt handle names the one of the recording. */
+  /** This broker's revive queue by `popTime`, to replace the one in a recorded receipt handle. */
   readonly #reviveQids = new Map<string, string>();
 
   private constructor(lab: BrokerLab, clock: HeldClock) {
@@ -44,7 +44,7 @@ export class Replay implements AsyncDisposable {
     assert.equal(answer.code, 0, answer.remark ?? '');
   }
 
-  /** Takes messages as the recorded consumer did between two requests. */
+  /** Performs a POP that happened between two recorded requests. */
   async pop(atMs: number, consumerGroup: string, topic: string, invisibleTime: number): Promise<void> {
     this.passUntil(atMs);
     const fields = {
@@ -60,14 +60,14 @@ export class Replay implements AsyncDisposable {
     assert.equal(answer.code, 0, `nothing for ${consumerGroup} in ${topic}`);
   }
 
-  /** Sends what a recorded answer has. */
+  /** Sends a message taken from a recorded response. */
   async send({ topic, queueId, properties, body }: RecordedMessage): Promise<void> {
     const own = Object.entries(properties).filter(([name]) => !['MSG_REGION', 'CLUSTER', 'TRACE_ON'].includes(name));
     const answer = await this.lab.send(topic, encodeProperties(own, 'new'), { queueId, body });
     assert.equal(answer.code, 0, answer.remark ?? '');
   }
 
-  /** Asks what was recorded, and compares the answers. */
+  /** Replays a request, and compares the response with the recorded one. */
   async ask({ name, hex, responseHex }: GoldenEntry): Promise<void> {
     const request = decodeWhole(Buffer.from(hex, 'hex'));
     const recorded = decodeWhole(Buffer.from(responseHex!, 'hex'));
@@ -82,7 +82,7 @@ export class Replay implements AsyncDisposable {
     while (this.clock.nowMs() < ms) this.clock.pass(Math.min(100, ms - this.clock.nowMs()));
   }
 
-  /** Time passes while the broker holds the request. */
+  /** Sends a request, advancing the clock while the broker keeps it suspended. */
   async #answer(request: RemotingCommand): Promise<RemotingCommand> {
     const answer = this.lab.client.invoke(this.lab.address, request, 20_000);
     if (!(Number(request.extFields?.pollTime ?? 0) > 0)) return answer;
@@ -106,7 +106,7 @@ export class Replay implements AsyncDisposable {
   }
 }
 
-/** A request that found nothing has waited for its whole pollTime. */
+/** Estimates when a recorded request was sent. One that found nothing had waited for its whole `pollTime`. */
 function askedAt({ extFields }: RemotingCommand, { code, extFields: answered }: RemotingCommand): number {
   const { bornTime = 0, pollTime = 0 } = extFields ?? {};
   const popTime = Number(answered?.popTime ?? 0);
@@ -127,14 +127,14 @@ function fieldsOf({ extFields }: RemotingCommand): object {
   const fields = Object.entries(extFields ?? {}).map(([field, value]) => {
     if (field === 'popTime') return [field, value === '0' ? value : 'any'];
     if (field === 'reviveQid') return [field, extFields!.popTime === '0' || value === '999' ? value : 'any'];
-    // Milliseconds that passed between two requests are part of it.
+    // Round, since the value includes the few ms between two requests.
     if (field === 'invisibleTime') return [field, Math.round(Number(value) / 100)];
     return [field, lists.has(field) ? value.split(';').toSorted() : value];
   });
   return Object.fromEntries(fields) as object;
 }
 
-/** Records and lists have no order between queues. */
+/** Normalizes a body for comparison. Records and lists are sorted, since queues have no defined order. */
 function contentOf({ body }: RemotingCommand): unknown {
   if (body === null) return null;
   if (body[0] === 0x7b) {

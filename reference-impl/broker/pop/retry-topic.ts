@@ -1,11 +1,11 @@
 import type { BrokerConfig } from '../../config/broker.ts';
 import { RETRY_PREFIX } from '../topics/topic-name.ts';
 
-// Where messages come back that nobody acknowledged, one topic for each group and topic:
+// Unacknowledged POP messages are redelivered through a retry topic per group and topic:
 //   1   %RETRY%<group>_<topic>
 //   2   %RETRY%<group>+<topic>   with enableRetryTopicV2
 
-/** Which of them a message lies in, as receipt handles and answers say it; 0: the topic itself. */
+/** The retry topic version, as written in receipt handles and responses. 0 is the original topic. */
 export type RetryKind = '0' | '1' | '2';
 
 export function retryTopic(topic: string, group: string, kind: Exclude<RetryKind, '0'>): string {
@@ -14,7 +14,7 @@ export function retryTopic(topic: string, group: string, kind: Exclude<RetryKind
 
 type RetrySettings = Pick<BrokerConfig, 'enableRetryTopicV2' | 'retrieveMessageFromPopRetryTopicV1'>;
 
-/** The retry topics that a POP reads: with the newer name also what came back before the names changed. */
+/** The retry topics that a POP reads. With V2 names, optionally also the V1 topic, which may have older retries. */
 export function retryTopicsRead(settings: RetrySettings, topic: string, group: string): string[] {
   const { enableRetryTopicV2, retrieveMessageFromPopRetryTopicV1 } = settings;
   const older = retryTopic(topic, group, '1');
@@ -27,13 +27,13 @@ export function retryKindOf(topic: string): RetryKind {
   return topic.includes('+') ? '2' : '1';
 }
 
-/** The topic that holds a message of `topic`, null when `kind` is none. */
+/** The topic that stores a message with this retry kind, or null if the kind is invalid. */
 export function placeOf(topic: string, group: string, kind: string): string | null {
   if (kind === '0') return topic;
   return kind === '1' || kind === '2' ? retryTopic(topic, group, kind) : null;
 }
 
-/** The topic whose messages come back in `topic`; `topic` itself when it is no such one. */
+/** The original topic of a retry topic. Any other topic is returned unchanged. */
 export function originalTopic(topic: string, group: string): string {
   const kind = retryKindOf(topic);
   const prefix = kind === '0' ? '' : retryTopic('', group, kind);

@@ -4,15 +4,15 @@ import { type Host, type MessageToStore, type StoredMessage, toStore } from '../
 import type { CheckPoint } from './check-point.ts';
 import { retryKindOf } from './retry-topic.ts';
 
-/** Property of a message in a retry topic: where it was handed out, and when. Clients do not see it. */
+/** An internal property of a retry message, which identifies its original POP. Hidden from clients. */
 export const REVIVED_FROM = 'POP_REVIVED_FROM';
 
-/** `<retry> <queueId> <offset> <popTime>`: one message of one batch. */
+/** Identifies one message of one popped batch: `<retry> <queueId> <offset> <popTime>`. */
 export function revivedFrom({ topic, queueId, popTime }: CheckPoint, offset: number): string {
   return `${retryKindOf(topic)} ${queueId} ${offset} ${popTime}`;
 }
 
-/** A message that nobody acknowledged, for the retry topic of its group. */
+/** Builds the retry topic's copy of an unacknowledged message. */
 export function returnedMessage(
   message: StoredMessage,
   checkPoint: CheckPoint,

@@ -7,7 +7,7 @@ import { REVIVED_FROM } from './returned-message.ts';
 
 const topicSizeMaxV1 = 127;
 
-/** A record of a retry topic as clients get it: under the name of its own topic, with its receipt handle in POP_CK. */
+/** Rewrites a retry record for clients, with its original topic and its receipt handle in POP_CK. */
 export function returnedRecord(record: Buffer, topic: string, handle: ReceiptHandle): Buffer {
   const message = decodeRecord(record);
   const { queueId, queueOffset, physicalOffset, storeTimestamp } = message;
@@ -19,6 +19,6 @@ export function returnedRecord(record: Buffer, topic: string, handle: ReceiptHan
   const bytes = Buffer.alloc(recordSizeBound(renamed, name));
   const magic = name.length > topicSizeMaxV1 ? magicV2 : magicV1;
   const size = encodeRecord(bytes, viewOf(bytes), 0, renamed, name, magic, queueOffset, physicalOffset, storeTimestamp);
-  // Properties that were full before the handle came: the client makes the handle itself.
+  // If the handle does not fit into the properties, return the record unchanged: the client can derive it.
   return size === -1 ? record : bytes.subarray(0, size);
 }

@@ -12,9 +12,9 @@ import {
   CheckPointTag,
 } from './check-point.ts';
 
-/** A check point comes this long before the messages do: their acknowledgements must find it. */
+/** A checkpoint is due this many ms before its batch expires, so that it precedes its acknowledgements. */
 const ahead = 1000;
-/** A check point always passes through the timer's topic, where a new master looks for them. */
+/** A minimum delay in ms, so that every checkpoint passes through the timer topic, where a new master looks for it. */
 const dueInMin = 50;
 
 export interface ReviveLogOptions {
@@ -26,7 +26,7 @@ export interface ReviveLogOptions {
   readonly put: (message: MessageToStore) => Stored;
 }
 
-/** Writes what was handed out and what was consumed. Both are timer messages, due when the batch becomes visible again. */
+/** Writes POP checkpoints and acknowledgements as timer messages, due when their batch becomes visible again. */
 export class ReviveLog {
   readonly #options: ReviveLogOptions;
 
@@ -41,7 +41,7 @@ export class ReviveLog {
     return this.#put(reviveQid, CheckPointTag.CHECK_POINT, key, dueMs, checkPointBody(checkPoint));
   }
 
-  /** @param dueMs when the batch becomes visible, as the receipt handle says it */
+  /** @param dueMs when the batch becomes visible again, according to the receipt handle */
   acknowledge(acknowledgement: Acknowledgement, reviveQid: number, dueMs: number): Stored {
     const key = keyOf(acknowledgement, acknowledgement.offsets[0]!, 'ack');
     return this.#put(reviveQid, CheckPointTag.ACK, key, dueMs, acknowledgementBody(acknowledgement, false));

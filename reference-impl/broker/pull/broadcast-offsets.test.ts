@@ -4,12 +4,12 @@ import { HeldClock } from '../../base/held-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { type BrokerLab, brokerLab } from '../lab.ts';
 
-/** A broker with ten messages in `T`, and pulls of broadcasting consumers of group `G`. */
+/** Starts a broker with ten messages in `T`, and returns helpers for pulls of the broadcasting group `G`. */
 async function broadcastLab(enableBroadcastOffsetStore = true) {
   const clock = new HeldClock(Date.now());
   const lab = await brokerLab('new', { enableBroadcastOffsetStore }, undefined, undefined, clock);
   for (let i = 0; i < 10; i++) await lab.send('T');
-  /** Offset from which the consumer gets messages, or to which it is sent. */
+  /** Returns the offset if the pull succeeds, or `to <offset>` if it is redirected. */
   const pull = async (offset: number, more = {}) => {
     const { code, extFields } = await lab.pull('T', 0, offset, { consumerGroup: 'G', maxMsgNums: '1', ...more });
     return code === 21 ? `to ${extFields!.nextBeginOffset}` : code === 0 ? offset : `code ${code}`;
@@ -18,7 +18,7 @@ async function broadcastLab(enableBroadcastOffsetStore = true) {
   return { clock, lab, pull, byProxy };
 }
 
-/** The client of the lab broadcasts as `clientID`. */
+/** Registers the test client as a broadcasting consumer with this `clientID`. */
 async function beat(lab: BrokerLab, clientID: string): Promise<void> {
   const subscription = { topic: 'T', subString: '*', expressionType: 'TAG', subVersion: 1, tagsSet: [], codeSet: [] };
   const group = { groupName: 'G', consumeType: 'CONSUME_PASSIVELY', messageModel: 'BROADCASTING' };
@@ -26,7 +26,7 @@ async function beat(lab: BrokerLab, clientID: string): Promise<void> {
   assert.equal((await lab.ask(RequestCode.HEART_BEAT, {}, JSON.stringify({ clientID, consumerDataSet }))).code, 0);
 }
 
-test('a broadcasting consumer goes on where it was when it leaves a Proxy, or comes to one', async () => {
+test('a broadcasting consumer keeps its position when it switches between Proxy and direct connection', async () => {
   const { lab, pull, byProxy } = await broadcastLab();
   await using _ = lab;
   await beat(lab, 'a');
@@ -37,7 +37,7 @@ test('a broadcasting consumer goes on where it was when it leaves a Proxy, or co
   assert.equal(await pull(6), 6);
 });
 
-test('a new broadcasting consumer behind a Proxy begins where the slowest of its group is', async () => {
+test("a new broadcasting consumer behind a Proxy starts at the offset of its group's slowest member", async () => {
   const { clock, lab, pull, byProxy } = await broadcastLab();
   await using _ = lab;
   assert.equal(await pull(-1, byProxy('a')), 'to 0', 'the topic is young');
@@ -52,7 +52,7 @@ test('a new broadcasting consumer behind a Proxy begins where the slowest of its
   assert.equal(await pull(-1, byProxy('a')), 'to 5', 'after its time a consumer is a new one');
 });
 
-test('without enableBroadcastOffsetStore a consumer begins where it asks', async () => {
+test('without enableBroadcastOffsetStore, broadcast positions are not remembered', async () => {
   const { lab, pull, byProxy } = await broadcastLab(false);
   await using _ = lab;
   await beat(lab, 'a');

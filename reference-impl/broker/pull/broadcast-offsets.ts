@@ -7,30 +7,30 @@ import type { BrokerService } from '../service.ts';
 import { inMemory } from './pull-answer.ts';
 import type { PullRequest } from './pull-request.ts';
 
-/** Pulls that a Proxy sends for a broadcasting consumer say so (`RequestSource`). */
+/** The `RequestSource` of a pull that a Proxy sends for a broadcasting consumer. */
 const PROXY_FOR_BROADCAST = 1;
 const commitMs = 5000;
 
-/** Where one broadcasting consumer reads in one topic. */
+/** One broadcasting consumer's offsets in one topic. */
 interface Place {
   readonly topic: string;
   readonly group: string;
   readonly clientId: string;
   fromProxy: boolean;
   readonly offsets: Map<number, number>;
-  /** Of the last pull, ms since the epoch. */
+  /** The time of the last pull, in ms since the epoch. */
   atMs: number;
 }
 
 /**
- * Broadcasting consumers keep their offsets themselves, and those behind a Proxy know none. The broker remembers where each one
- * pulled, so that it can go on after a change between Proxy and broker. New consumers behind a Proxy begin where the slowest of
- * their group is: that is committed for the group `<group>@broadcast`.
+ * Remembers each broadcasting consumer's offsets, so that it can resume after switching between Proxy and direct
+ * connection. Direct consumers store their own offsets; those behind a Proxy have none. A new consumer behind a Proxy
+ * starts at the group's slowest offset, which is committed under the group `<group>@broadcast`.
  */
 export class BroadcastOffsets implements BrokerService {
   readonly handlers = {};
   readonly #broker: Broker;
-  /** By topic and group, then by client. */
+  /** Keyed by `<topic>@<group>`, then by client id. */
   readonly #places = new Map<string, Map<string, Place>>();
   #timer: Timer | undefined;
 
@@ -48,7 +48,7 @@ export class BroadcastOffsets implements BrokerService {
 
   persist(): void {}
 
-  /** Where the consumer has to begin, null when it asked for the right place or does not broadcast. */
+  /** The offset to redirect a broadcasting consumer to, or null if the pull needs no redirection. */
   startOf(pull: PullRequest, connection: Connection): number | null {
     const clientId = this.#broadcaster(pull, connection);
     if (clientId === null) return null;
@@ -59,7 +59,7 @@ export class BroadcastOffsets implements BrokerService {
     return known?.offsets.get(pull.queueId) ?? this.#firstOffset(pull);
   }
 
-  /** The consumer was answered, and goes on at `offset`. */
+  /** Records a broadcasting consumer's offset after a pull. */
   pulled(pull: PullRequest, connection: Connection, offset: number): void {
     const clientId = this.#broadcaster(pull, connection);
     if (clientId === null) return;
@@ -74,7 +74,7 @@ export class BroadcastOffsets implements BrokerService {
     this.#places.set(keyOf(pull), places);
   }
 
-  /** The client that pulls, when it is a broadcasting one. */
+  /** The client id of a broadcasting pull, or null for other pulls. */
   #broadcaster(pull: PullRequest, connection: Connection): string | null {
     if (this.#broker.release === 'old' || !this.#broker.config.enableBroadcastOffsetStore) return null;
     if (pull.requestSource === PROXY_FOR_BROADCAST) return pull.proxyFrowardClientId;
@@ -83,7 +83,7 @@ export class BroadcastOffsets implements BrokerService {
     return group.channels.get(connection)?.clientId ?? null;
   }
 
-  /** A queue whose first message is young is read from the beginning, as no consumer can have missed much of it. */
+  /** The initial offset: the group's committed one, else 0 if the first message is still in memory, else the end. */
   #firstOffset({ topic, consumerGroup, queueId }: PullRequest): number {
     const { offsets, store } = this.#broker;
     const committed = offsets.query(broadcastGroup(consumerGroup), topic, queueId);
@@ -94,7 +94,7 @@ export class BroadcastOffsets implements BrokerService {
     return isYoung ? 0 : store.maxOffsetInQueue(topic, queueId);
   }
 
-  /** Commits where the slowest consumer of each group is, and forgets those that are gone. */
+  /** Commits each group's slowest offsets, and drops expired consumers. */
   #commit(): void {
     const { offsets, config, clock } = this.#broker;
     const slowest = new Map<string, Place>();
@@ -108,7 +108,7 @@ export class BroadcastOffsets implements BrokerService {
       }
       if (places.size === 0) this.#places.delete(key);
     }
-    // A slave has the offsets of its master.
+    // A slave copies these offsets from its master.
     if (isSlave(this.#broker)) return;
     for (const { topic, group, offsets: queues } of slowest.values()) {
       for (const [queueId, offset] of queues) offsets.commit(broadcastGroup(group), topic, queueId, offset);

@@ -4,7 +4,7 @@ import type { PullRequest } from './pull-request.ts';
 
 type HeldPullStore = Pick<MessageStore, 'maxOffsetInQueue' | 'recordAt'>;
 
-/** A pull that found nothing and waits for a message. */
+/** A long-polling pull that is suspended until a message arrives. */
 export interface HeldPull {
   readonly request: RemotingCommand;
   readonly connection: Connection;
@@ -14,8 +14,8 @@ export interface HeldPull {
 }
 
 /**
- * Pulls that wait (long polling), by topic and queue. A message wakes those it is for; a scan wakes those whose time is
- * up or that missed an arrival. Woken pulls are run again once, after everything that arrived in this turn.
+ * Suspended pulls (long polling), by topic and queue. A new message wakes the matching pulls, and a periodic scan wakes
+ * those that timed out or missed a message. A woken pull is retried once, in a microtask.
  */
 export class HeldPulls {
   readonly #capacity: number;
@@ -24,12 +24,12 @@ export class HeldPulls {
   readonly #topics = new Map<string, Map<number, HeldPull[]>>();
   #size = 0;
   #woken: HeldPull[] = [];
-  /** The woken ones are going to run at the end of this turn. */
+  /** Whether a microtask to run the woken pulls is scheduled. */
   #running = false;
 
   /**
-   * @param capacity pulls that may wait in all
-   * @param wake runs a pull again and answers it
+   * @param capacity the maximum number of suspended pulls
+   * @param wake retries a pull and sends its response
    */
   constructor(capacity: number, store: HeldPullStore, wake: (held: HeldPull) => void) {
     this.#capacity = capacity;
@@ -41,7 +41,7 @@ export class HeldPulls {
     return this.#size;
   }
 
-  /** False when too many wait already: the pull is then answered as it is. */
+  /** Suspends a pull. Returns false at capacity, in which case the caller responds immediately. */
   hold(held: HeldPull): boolean {
     if (this.#size >= this.#capacity) return false;
     const { topic, queueId } = held.pull;
@@ -57,7 +57,7 @@ export class HeldPulls {
     return true;
   }
 
-  /** A message became visible. */
+  /** Wakes the pulls that a newly dispatched message matches. */
   arrived(event: DispatchEvent): void {
     if (this.#size === 0) return;
     const waiting = this.#topics.get(event.topic)?.get(event.queueId);
@@ -73,7 +73,7 @@ export class HeldPulls {
     });
   }
 
-  /** Wakes what is due, and what has messages that no arrival told of. Pulls of closed connections go. */
+  /** Wakes pulls that timed out or have unread messages, and drops those of closed connections. */
   scan(nowMs: number): void {
     for (const [topic, queues] of this.#topics) {
       for (const queueId of queues.keys()) {
@@ -87,7 +87,7 @@ export class HeldPulls {
     }
   }
 
-  /** Wakes everything: the role changed, or the broker stops. */
+  /** Wakes all pulls, on a role change or at shutdown. */
   wakeAll(): void {
     for (const [topic, queues] of this.#topics) {
       for (const queueId of queues.keys()) this.#take(topic, queueId, () => true);

@@ -13,12 +13,12 @@ async function settles(answer: Promise<unknown>, ms: number): Promise<boolean> {
 
 async function heldPull(lab: BrokerLab, topic: string, offset: number, more = {}): Promise<Promise<RemotingCommand>> {
   const answer = lab.pull(topic, 0, offset, { ...suspend, ...more });
-  // The broker answers requests of one connection in order: when this one is answered, the pull is held.
+  // Requests on one connection are handled in order, so the pull is suspended once this one returns.
   await lab.ask(30, { topic, queueId: '0' });
   return answer;
 }
 
-// Side by side: several of them wait for the scan every 5 s.
+// Run concurrently, since several tests wait for the 5 s scan.
 describe('long polling', { concurrency: true }, () => {
   for (const release of ['old', 'new'] as const) {
     test(`${release}: a pull at the end of a queue waits for the message`, async () => {
@@ -33,7 +33,7 @@ describe('long polling', { concurrency: true }, () => {
       assert.ok(body!.includes('second'));
     });
 
-    test(`${release}: a pull that waited is checked anew`, async () => {
+    test(`${release}: a suspended pull is checked for permission again when it wakes`, async () => {
       await using lab = await brokerLab(release);
       await lab.send('T');
       const answer = heldPull(lab, 'T', 1);
@@ -43,7 +43,7 @@ describe('long polling', { concurrency: true }, () => {
       assert.equal((await answer).code, 16);
     });
 
-    test(`${release}: a message with another tag wakes nobody; the 5 s scan answers 20`, async () => {
+    test(`${release}: a message with another tag does not wake a pull, and the 5 s scan responds with code 20`, async () => {
       await using lab = await brokerLab(release);
       await lab.send('T');
       const answer = heldPull(lab, 'T', 1, { subscription: 'A || B' });
@@ -53,7 +53,7 @@ describe('long polling', { concurrency: true }, () => {
       assert.deepEqual([code, extFields!.nextBeginOffset], [20, '2']);
     });
 
-    test(`${release}: a matching tag wakes at once, and only what matches is served`, async () => {
+    test(`${release}: a matching tag wakes a pull at once, and only matching messages are returned`, async () => {
       await using lab = await brokerLab(release);
       await lab.send('T');
       const answer = heldPull(lab, 'T', 1, { subscription: 'A || B' });
@@ -64,7 +64,7 @@ describe('long polling', { concurrency: true }, () => {
       assert.ok(body!.includes('mine') && !body!.includes('other'));
     });
 
-    test(`${release}: the time limit is kept, give or take one scan, and the answer is 19`, async () => {
+    test(`${release}: a suspended pull times out with code 19, at most one scan late`, async () => {
       await using lab = await brokerLab(release);
       await lab.send('T');
       const startMs = performance.now();
@@ -74,16 +74,16 @@ describe('long polling', { concurrency: true }, () => {
       assert.ok(waitedMs >= 1000 && waitedMs < 7000, `waited ${waitedMs} ms`);
     });
 
-    test(`${release}: without long polling a pull that finds nothing is answered after shortPollingTimeMills`, async () => {
+    test(`${release}: without long polling, an empty pull returns after shortPollingTimeMills`, async () => {
       await using lab = await brokerLab(release, { longPollingEnable: false, shortPollingTimeMills: 50 });
       await lab.send('T');
       const startMs = performance.now();
       for (let i = 0; i < 3; i++) assert.equal((await lab.pull('T', 0, 1, suspend)).code, 19);
-      // With long polling the second and the third would take 5 s each.
+      // With long polling, the second and third pulls would take 5 s each.
       assert.ok(performance.now() - startMs < 5000);
     });
 
-    test(`${release}: too many waiting pulls are answered as they are`, async () => {
+    test(`${release}: pulls beyond pullThreadPoolQueueCapacity return at once instead of being suspended`, async () => {
       await using lab = await brokerLab(release, { pullThreadPoolQueueCapacity: 1 });
       await lab.send('T');
       const held = heldPull(lab, 'T', 1);

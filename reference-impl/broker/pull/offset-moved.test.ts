@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import { decodeRecord } from '../../message/record.ts';
 import { brokerLab } from '../lab.ts';
 
-// The record as a 4.9.7 broker wrote it for the same pull; 5.3.3 writes none.
+// The expected record is what a 4.9.7 broker wrote for the same pull. 5.3.3 writes none.
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: an offset that is corrected is ${release === 'old' ? '' : 'not '}told in OFFSET_MOVED_EVENT`, async () => {
+  test(`${release}: a corrected offset is ${release === 'old' ? '' : 'not '}recorded in OFFSET_MOVED_EVENT`, async () => {
     await using lab = await brokerLab(release);
     await lab.send('T');
     const moved = await lab.pull('T', 0, 50_000, { consumerGroup: 'G' });

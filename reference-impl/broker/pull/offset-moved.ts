@@ -4,7 +4,7 @@ import type { Broker } from '../broker.ts';
 import { OFFSET_MOVED_TOPIC } from '../topics/topic-name.ts';
 import type { PullRequest } from './pull-request.ts';
 
-/** Old writes a message about every offset that it corrects: what the consumer asked for, and where it is sent. */
+/** Writes the OFFSET_MOVED_EVENT message with which release 4.9 records each corrected offset. */
 export function tellOffsetMoved(broker: Broker, pull: PullRequest, offsetNew: number): void {
   const { store, storeHost, config, release } = broker;
   if (!store.writeable) return;

@@ -8,10 +8,10 @@ import { type Broker, isSlave } from '../broker.ts';
 import type { PullGrant } from './pull-checks.ts';
 import type { PullRequest } from './pull-request.ts';
 
-/** What the store, or a server-side reset, says to a pull. */
+/** The result of a pull: from the store, or from a server-side offset reset. */
 export type PullResult = Omit<GetMessageResult, 'status'> & { readonly status: GetMessageStatus | 'OFFSET_RESET' };
 
-/** The answer to a pull; its remark is the store's status. */
+/** Builds a pull response. Its remark is the store's status. */
 export function pullAnswer(broker: Broker, pull: PullRequest, grant: PullGrant, result: PullResult): ResponseInit {
   const release = broker.release;
   const slow = result.suggestPullingFromSlave && broker.config.slaveReadEnable;
@@ -27,16 +27,16 @@ export function pullAnswer(broker: Broker, pull: PullRequest, grant: PullGrant, 
     groupSysFlag: release === 'new' ? grant.group.groupSysFlag : null,
   });
   return {
-    // A consumer that a slave has nothing for asks the master at once.
+    // If a slave has no messages, the consumer retries on the master at once.
     code: redirected && result.status !== 'FOUND' ? ResponseCode.PULL_RETRY_IMMEDIATELY : code,
-    // RocketMQ makes a queue when it is asked for it.
+    // Apache RocketMQ creates a queue on first access, so it reports a missing queue as empty.
     remark: result.status === 'NO_MATCHED_LOGIC_QUEUE' ? 'NO_MESSAGE_IN_QUEUE' : result.status,
     extFields,
     bodyParts: result.status === 'FOUND' ? bodyParts(result.records) : null,
   };
 }
 
-/** Codes of the statuses that always have the same one. */
+/** Statuses that always map to the same response code. */
 const pullCodes: Readonly<Partial<Record<PullResult['status'], ResponseCode>>> = {
   FOUND: ResponseCode.SUCCESS,
   NO_MATCHED_MESSAGE: ResponseCode.PULL_RETRY_IMMEDIATELY,
@@ -45,7 +45,7 @@ const pullCodes: Readonly<Partial<Record<PullResult['status'], ResponseCode>>> =
   OFFSET_FOUND_NULL: ResponseCode.PULL_NOT_FOUND,
 };
 
-/** Response code of a store status, for a consumer that asked for `pull.queueOffset`. */
+/** Maps a store status to a response code. */
 function pullCode(broker: Broker, pull: PullRequest, status: PullResult['status']): ResponseCode {
   const code = pullCodes[status];
   if (code !== undefined) return code;
@@ -54,7 +54,7 @@ function pullCode(broker: Broker, pull: PullRequest, status: PullResult['status'
   return correctsOffsets(broker) ? ResponseCode.PULL_OFFSET_MOVED : ResponseCode.PULL_RETRY_IMMEDIATELY;
 }
 
-/** Statuses of an offset that the queue does not have, or not yet. */
+/** Statuses that mean the offset is outside the queue. */
 const notThere: ReadonlySet<PullResult['status']> = new Set([
   'NO_MATCHED_LOGIC_QUEUE',
   'NO_MESSAGE_IN_QUEUE',
@@ -66,24 +66,24 @@ function nextOffset(broker: Broker, { queueOffset }: PullRequest, { status, next
   return notThere.has(status) && !correctsOffsets(broker) ? queueOffset : nextBeginOffset;
 }
 
-/** What a slave lacks may be on its way. */
+/** A slave does not correct offsets by default, since the missing messages may still be replicating. */
 function correctsOffsets(broker: Broker): boolean {
   return !isSlave(broker) || broker.config.offsetCheckInSlave;
 }
 
-/** Whether a record is so near the end of the log that RocketMQ takes it to be in memory. */
+/** Whether a record is close enough to the end of the log for Apache RocketMQ to assume that it is in memory. */
 export function inMemory(broker: Broker, physicalOffset: number): boolean {
   const memory = totalmem() * (broker.config.accessMessageInMemoryMaxRatio / 100);
   return broker.store.maxPhyOffset - physicalOffset <= memory;
 }
 
-/** The records back to back: one view where they lie next to each other, a copy where they do not. */
+/** Concatenates records, without copying if they are already adjacent in memory. */
 export function joinRecords(records: readonly Buffer[]): Buffer {
   const parts = bodyParts(records);
   return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
 }
 
-/** The records, as one view where they lie next to each other. */
+/** Returns the records as a single buffer view if they are adjacent in memory, or else unchanged. */
 function bodyParts(records: readonly Buffer[]): readonly Buffer[] {
   const first = records[0]!;
   let end = first.byteOffset;

@@ -14,17 +14,20 @@ import { illegalRequest } from '../send/target-topic.ts';
 import { Perm } from '../topics/topic-config.ts';
 import { type PullRequest, PullSysFlag } from './pull-request.ts';
 
-/** What an admitted pull may read. */
+/** The group, topic and filter of a pull that passed its checks. */
 export interface PullGrant {
   readonly group: GroupConfig;
   readonly topic: TopicConfig;
   readonly filter: MessageFilter | null;
 }
 
-/** Which permission a refusal with code 16 is about (new, `forbiddenType`). */
+/** The `forbiddenType` values with which release 5 explains a NO_PERMISSION response. */
 const Forbidden = { BROKER: 1, GROUP: 2, TOPIC: 3, BROADCASTING: 4, SUBSCRIPTION: 5 } as const;
 
-/** The checks of a pull, in RocketMQ's order. @param lite it came as LITE_PULL_MESSAGE */
+/**
+ * Validates a pull, in Apache RocketMQ's order.
+ * @param lite whether the request is LITE_PULL_MESSAGE
+ */
 export function checkPull(
   broker: Broker,
   pull: PullRequest,
@@ -72,7 +75,7 @@ export function checkPull(
   return 'refusal' in filtered ? filtered : { group, topic, filter: filtered.filter };
 }
 
-/** New: whether the broker wants no pull consumers, and this is one. Those that were online before may stay. */
+/** Whether `rejectPullConsumerEnable` rejects this consumer. Consumers that are already registered are exempt. */
 function isRejectedPull({ release, config, clients }: Broker, group: string, consumer: string): boolean {
   if (release === 'old' || !config.rejectPullConsumerEnable || mayAlwaysPull(group)) return false;
   const online = clients.consumers.get(group);

@@ -5,7 +5,7 @@ import type { RemotingCommand } from '../../remoting/types.ts';
 /** Bits of a pull's sysFlag (`PullSysFlag`). */
 export const PullSysFlag = { COMMIT_OFFSET: 1, SUSPEND: 2, SUBSCRIPTION: 4, CLASS_FILTER: 8, LITE_PULL: 16 } as const;
 
-/** A pull as it was asked for. */
+/** A decoded pull request. */
 export interface PullRequest {
   readonly consumerGroup: string;
   readonly topic: string;
@@ -15,20 +15,20 @@ export interface PullRequest {
   readonly sysFlag: number;
   readonly commitOffset: number;
   readonly suspendTimeoutMillis: number;
-  /** Null when the consumer did not say. */
+  /** Null if the request omits it. */
   readonly subVersion: number | null;
   readonly subscription: string | null;
   readonly expressionType: string | null;
-  /** Which part of a Proxy asks; null for a consumer itself. */
+  /** Identifies a request from a Proxy. Null for a direct consumer. */
   readonly requestSource: number | null;
-  /** The client for which a Proxy asks. */
+  /** The client on whose behalf a Proxy pulls. The misspelling is the protocol's. */
   readonly proxyFrowardClientId: string | null;
 }
 
-/** Decodes the header of 11 or 361. Throws HEADER_FIELD_ILLEGAL. */
+/** Decodes the header of a pull. Throws HEADER_FIELD_ILLEGAL. */
 export function readPullRequest(request: RemotingCommand): PullRequest {
   const header = decodeHeader(pullMessage.request, request.extFields);
-  // These may be missing, but not be something else than numbers.
+  // These fields are optional, but must be numeric if present.
   const given = (name: 'commitOffset' | 'suspendTimeoutMillis') =>
     request.extFields?.[name] === undefined ? 0 : required(header[name], name);
   return {

@@ -4,7 +4,7 @@ import type { HeldPulls } from './held-pulls.ts';
 
 const longPollingScanMs = 5000;
 
-/** Looks at the pulls that wait, from now on: every 5 s, with short polling as often as that answers. */
+/** Starts scanning the suspended pulls every 5 s, or every `shortPollingTimeMills` without long polling. */
 export function scanHeldPulls(
   held: HeldPulls,
   clock: Clock,

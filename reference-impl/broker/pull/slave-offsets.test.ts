@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { brokerLab } from '../lab.ts';
 
-/** What a pull at 8 of a queue that ends at 1 is told: code, and where to go on. */
+/** Pulls offset 8 from a slave whose queue ends at 1. Returns the response code and the next offset. */
 async function pulledBeyond(release: 'old' | 'new', overrides: Parameters<typeof brokerLab>[1]) {
   await using master = await brokerLab(release);
   await master.send('T');
@@ -14,7 +14,7 @@ async function pulledBeyond(release: 'old' | 'new', overrides: Parameters<typeof
 }
 
 for (const release of ['old', 'new'] as const)
-  test(`${release}: a slave moves nobody's offset, unless it is to check offsets`, async () => {
+  test(`${release}: a slave corrects an out-of-range offset only with offsetCheckInSlave`, async () => {
     assert.deepEqual(await pulledBeyond(release, {}), [20, '8']);
     const checking = await pulledBeyond(release, { offsetCheckInSlave: true });
     assert.deepEqual(checking, [release === 'old' ? 21 : 20, '1']);

@@ -12,7 +12,7 @@ export interface RegistrationOptions {
   readonly log: Log;
   readonly config: () => BrokerConfig;
   readonly clock: Clock;
-  /** As announced to clients. */
+  /** The address advertised to clients. */
   readonly brokerAddress: string;
   readonly topics: TopicTable;
   readonly mappings: MappingTable;

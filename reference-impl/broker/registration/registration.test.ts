@@ -13,7 +13,7 @@ import type { ExtFields } from '../../remoting/types.ts';
 import { brokerLab, until } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: every NameServer knows the broker when it serves, and not when it has left`, async () => {
+  test(`${release}: a broker registers with every NameServer before serving, and unregisters at shutdown`, async () => {
     await using first = await namesrvLab(release);
     await using second = await namesrvLab(release);
     const namesrvAddr = `${first.address};${second.address};127.0.0.1:1`;
@@ -30,7 +30,7 @@ for (const release of ['old', 'new'] as const) {
     );
   });
 
-  test(`${release}: a topic that a send creates is in the route${release === 'new' ? ' before the answer' : ' soon'}`, async () => {
+  test(`${release}: a topic created by a send appears in the route${release === 'new' ? ' before the response' : ' soon after'}`, async () => {
     await using namesrv = await namesrvLab(release);
     await using broker = await brokerLab(release, { namesrvAddr: namesrv.address });
     await broker.send('Fresh', '', { more: { d: '3' } });
@@ -43,7 +43,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal((await route())!.queueDatas[0]!.readQueueNums, 3);
   });
 
-  test(`${release}: a permission that is taken away shows in the route`, async () => {
+  test(`${release}: a reduced brokerPermission appears in the route`, async () => {
     await using namesrv = await namesrvLab(release);
     await using broker = await brokerLab(release, { namesrvAddr: namesrv.address });
     await broker.ask(25, null, 'brokerPermission=4');
@@ -54,7 +54,7 @@ for (const release of ['old', 'new'] as const) {
     );
   });
 
-  test(`${release}: a topic that NameServers keep as ordered is ordered in the broker too`, async () => {
+  test(`${release}: a topic in the NameServer's ORDER_TOPIC_CONFIG becomes ordered on the broker`, async () => {
     await using namesrv = await namesrvLab(release);
     const order = { namespace: 'ORDER_TOPIC_CONFIG', key: 'BenchmarkTest', value: 'broker-a:4' };
     await namesrv.ask({ code: RequestCode.PUT_KV_CONFIG, extFields: order });
@@ -64,7 +64,7 @@ for (const release of ['old', 'new'] as const) {
     assert.deepEqual([topicConfigTable.BenchmarkTest!.order, topicConfigTable.TBW102!.order], [true, false]);
   });
 
-  test(`${release}: an ordered topic that NameServers do not keep as ordered ${release === 'old' ? 'loses' : 'keeps'} its order`, async () => {
+  test(`${release}: an ordered topic missing from ORDER_TOPIC_CONFIG ${release === 'old' ? 'loses' : 'keeps'} its order flag`, async () => {
     await using namesrv = await namesrvLab(release);
     const order = { namespace: 'ORDER_TOPIC_CONFIG', key: 'BenchmarkTest', value: 'broker-a:4' };
     await namesrv.ask({ code: RequestCode.PUT_KV_CONFIG, extFields: order });
@@ -86,7 +86,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal(topicConfigTable.Ordered!.order, release === 'new');
   });
 
-  test(`${release}: a slave hears of its master from the NameServer, and registers under its own id`, async () => {
+  test(`${release}: a slave learns its master from the NameServer, and registers under its own id`, async () => {
     await using namesrv = await namesrvLab(release);
     await using master = await brokerLab(release, { namesrvAddr: namesrv.address });
     await using slave = await brokerLab(release, { namesrvAddr: namesrv.address, brokerRole: 'SLAVE', brokerId: 1 });
@@ -100,7 +100,7 @@ for (const release of ['old', 'new'] as const) {
       ],
     );
     await master.send('T', '', { body: 'replicated' });
-    // The slave needs the topic to serve it: old copies it after 3 s, new a minute later.
+    // Check the max offset, since pulls need the topic config: 4.9 copies it after 3 s, release 5 a minute later.
     const held = async () => Number((await slave.ask(30, { topic: 'T', queueId: '0' })).extFields!.offset);
     await until(
       async () => (await held()) === 1,
@@ -116,7 +116,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('new: with enableSingleTopicRegister a new topic leaves the others in the route', async () => {
+test("new: with enableSingleTopicRegister, registering a new topic keeps the other topics' routes", async () => {
   await using namesrv = await namesrvLab('new', { deleteTopicWithBrokerRegistration: true });
   await using broker = await brokerLab('new', { namesrvAddr: namesrv.address, enableSingleTopicRegister: true });
   await broker.send('Orders', '', { more: { d: '3' } });
@@ -129,7 +129,7 @@ for (const { compatibleWithOldNameSrv, code } of [
   { compatibleWithOldNameSrv: true, code: RequestCode.QUERY_DATA_VERSION },
   { compatibleWithOldNameSrv: false, code: RequestCode.BROKER_HEARTBEAT },
 ]) {
-  test(`new: with enableSlaveActingMaster NameServers hear from a broker all the time, by ${code}`, async () => {
+  test(`new: with enableSlaveActingMaster, a broker sends heartbeats to NameServers as request ${code}`, async () => {
     const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
     const heard: (ExtFields | null)[] = [];
     server.handle(RequestCode.REGISTER_BROKER, () => ({ code: 0 }));
@@ -150,7 +150,7 @@ for (const { compatibleWithOldNameSrv, code } of [
   });
 }
 
-test('new: with enableSplitRegistration NameServers hear of all topics, and of what changed in each, a few at a time', async (t) => {
+test('new: with enableSplitRegistration, all topics and their changes are registered in small batches', async (t) => {
   const sizes: number[] = [];
   const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
   server.handle(RequestCode.REGISTER_BROKER, (request) => {
@@ -179,7 +179,7 @@ test('new: with enableSplitRegistration NameServers hear of all topics, and of w
 });
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: with forceRegister=false a broker registers again only where a NameServer lacks a change`, async (t) => {
+  test(`${release}: with forceRegister=false, a broker registers again only if the NameServer's version is outdated`, async (t) => {
     const clock = new HeldClock(Date.now());
     const heard: string[] = [];
     let changed = false;

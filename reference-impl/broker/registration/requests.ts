@@ -13,7 +13,7 @@ import { ReadWrite } from '../topics/topic-config.ts';
 import type { RegistrationOptions } from './options.ts';
 
 /**
- * The requests that register `topics`, to be sent one after the other: one, or with `enableSplitRegistration` one for every
+ * Builds the requests that register `topics`, to be sent in order: one, or with `enableSplitRegistration` one per
  * `splitRegistrationSize` topics.
  */
 export function registrationRequests(
@@ -26,7 +26,8 @@ export function registrationRequests(
   const { counter, stateVersion, timestamp } = options.topics.version;
   return Array.from({ length: parts }, (_, i) => {
     const part = parts === 1 ? topics : topics.slice(i * size, (i + 1) * size);
-    // A NameServer passes over changed topics under a version that it has. The last part has the version of the table.
+    // A NameServer ignores changes under a version it already has, so each part needs its own. The last has the
+    // table's.
     return registrationRequest(options, part, { counter: counter + parts - 1 - i, stateVersion, timestamp });
   });
 }
@@ -56,19 +57,19 @@ function registrationRequest(
     brokerId: role.brokerId,
     enableActingMaster: release === 'new' ? isActing : null,
     heartbeatTimeoutMillis: isActing ? settings.brokerNotActiveTimeoutMillis : null,
-    // Release 5.3.3 compresses and denies it, so that nobody can read the body. That is not worth copying.
+    // Set the flag truthfully. 5.3.3 has a bug that compresses the body but sends false, making it unreadable.
     compressed: settings.compressedRegister,
     bodyCrc32: crc32(bytes) & 0x7fffffff,
   });
   return { code: registerBroker.code, extFields, body: bytes };
 }
 
-/** Whether registrations tell NameServers to forget this broker after `brokerNotActiveTimeoutMillis` of silence. */
+/** Whether acting master mode is on, in which NameServers drop the broker after `brokerNotActiveTimeoutMillis`. */
 export function actsAsMaster({ release, config }: RegistrationOptions): boolean {
   return release === 'new' && config().enableSlaveActingMaster;
 }
 
-/** The topic as clients may use it in this broker. */
+/** The topic config to register, with its permission limited by the broker's. */
 export function announced(topic: TopicConfig, brokerPermission: number): TopicConfig {
   const readWrite = (brokerPermission & ReadWrite) === ReadWrite;
   return readWrite ? topic : { ...topic, perm: topic.perm & brokerPermission };

@@ -6,19 +6,19 @@ import type { SendMessageHeader } from '../../remoting/commands/send-message.ts'
 import { encodeHeader } from '../../remoting/header.ts';
 import type { Broker } from '../broker.ts';
 
-/** A reply as it came. */
+/** A reply message, as received from the replier. */
 export interface Reply {
   readonly header: SendMessageHeader;
   readonly body: Buffer;
   readonly properties: ReadonlyMap<string, string>;
-  /** `ip:port` */
+  /** The replier's `ip:port`. */
   readonly replier: string;
 }
 
-/** How long the requester may take to answer. */
+/** The timeout for the requester to acknowledge a pushed reply. */
 const answerTimeoutMs = 10_000;
 
-/** Hands a reply to the producer that waits for it. Resolves with null when that has it, else with RocketMQ's remark. */
+/** Pushes a reply to the producer that awaits it. Returns null on success, or else Apache RocketMQ's remark. */
 export async function pushReply(broker: Broker, reply: Reply): Promise<string | null> {
   const clientId = reply.properties.get('REPLY_TO_CLIENT');
   if (clientId === undefined) return 'reply message properties[REPLY_TO_CLIENT] is null';

@@ -10,11 +10,11 @@ import { decodeWhole, type GoldenEntry, readGolden } from '../../remoting/golden
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { type BrokerLab, brokerLab, until } from '../lab.ts';
 
-// golden/reply.json: what requester and replier asked a broker of 5.3.3, and were answered.
+// golden/reply.json: the exchanges of a requester and a replier with a 5.3.3 broker.
 const golden = readGolden('reply.json').filter(({ hex }) => hex !== undefined);
 const replyTopic = 'LabCluster_REPLY_TOPIC';
 
-/** A client of its own that answers pushed replies as `answers` says; undefined: not at all. */
+/** A client that responds to pushed replies with the code from `answers`, or not at all if that is undefined. */
 function requester(lab: BrokerLab, answers: () => number | undefined) {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const pushed: RemotingCommand[] = [];
@@ -36,7 +36,7 @@ function named(name: string): RemotingCommand {
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: replies are pushed, stored and answered as 5.3.3 did`, async () => {
+  test(`${release}: replies are pushed, stored and acknowledged as in 5.3.3`, async () => {
     await using lab = await brokerLab(release, { brokerClusterName: 'LabCluster', autoCreateTopicEnable: true });
     let refuses = false;
     await using asker = requester(lab, () => (refuses ? 1 : 0));
@@ -78,7 +78,7 @@ for (const release of ['old', 'new'] as const) {
 
 const unregistered = { clientID: '192.0.2.2@asker', producerGroup: 'P_ask' };
 
-test('a requester that does not answer holds nothing else of the replier', async () => {
+test("an unresponsive requester does not block the replier's other requests", async () => {
   await using lab = await brokerLab('new', { brokerClusterName: 'LabCluster', storeReplyMessageEnable: false });
   const asker = requester(lab, () => undefined);
   await asker.ask(named('heartbeat of the requester'));

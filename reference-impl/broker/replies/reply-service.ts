@@ -13,14 +13,14 @@ import { pushReply } from './push-reply.ts';
 import { storeReply } from './store-reply.ts';
 
 /**
- * Replies to requests between clients: 324 and 325. The reply is pushed to the producer that waits for it, then stored, pushed
- * or not; the answer says whether that producer has it.
+ * Handles request-reply messaging (324, 325). Pushes the reply to the waiting producer, and then stores it whether or
+ * not the push succeeded. The response reports the result of the push.
  */
 export class ReplyService implements BrokerService {
   readonly handlers: Handlers;
   readonly #broker: Broker;
   readonly #storeHostHex: string;
-  /** Replies whose requester has not answered yet. */
+  /** The number of replies that await their requester's response. */
   #waiting = 0;
   #stopped = false;
 
@@ -53,15 +53,15 @@ export class ReplyService implements BrokerService {
 
   async #answer(request: RemotingCommand, connection: Connection): Promise<ResponseInit> {
     const broker = this.#broker;
-    // Fields have the names of a send.
+    // A reply has the same header fields as a send.
     const isV1 = request.code === RequestCode.SEND_REPLY_MESSAGE;
     const sent = request.extFields;
     required(sent?.[isV1 ? 'bornTimestamp' : 'g'] ?? null, 'bornTimestamp');
     if (request.body === null) throw new SwitchlabError('BODY_MALFORMED', 'A reply without a body.');
-    // A reply may leave its flags away.
+    // A reply may omit its flags.
     const fields = { f: '0', ...sent, sysFlag: String(decodeHeader({ sysFlag: 'int' }, sent).sysFlag ?? 0) };
     const header = decodeSendMessage(isV1 ? RequestCode.SEND_MESSAGE : RequestCode.SEND_MESSAGE_V2, fields);
-    // The requester may take its time, and the bytes received are not kept so long.
+    // Copy the body, since the receive buffer is reused while waiting for the requester.
     const body = Buffer.from(request.body);
     const target = targetTopic(broker, header);
     if ('refusal' in target) return target.refusal;

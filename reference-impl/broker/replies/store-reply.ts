@@ -5,7 +5,7 @@ import type { Broker } from '../broker.ts';
 import { storeMessage } from '../send/storing.ts';
 import type { Reply } from './push-reply.ts';
 
-/** Keeps a copy in the reply topic. Null when the store takes none, which changes nothing for the requester. */
+/** Stores a copy in the reply topic. Returns null if the store refuses it, which does not affect the requester. */
 export function storeReply(broker: Broker, reply: Reply, queueId: number): AppendResult | null {
   const { header, body, properties, replier } = reply;
   const { topic, flag, sysFlag, bornTimestamp, reconsumeTimes } = header;

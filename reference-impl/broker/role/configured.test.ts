@@ -21,7 +21,7 @@ import type { RoleDependencies, RoleHost } from './types.ts';
 
 const host: RoleHost = { brokerAddress: '127.0.0.1:1', registerToNamesrv: async () => {}, roleTaken() {} };
 
-/** A real store and what a role needs; closed after the test. */
+/** Creates a role's dependencies with a real store, all closed after the test. */
 async function dependencies(
   t: TestContext,
   release: Release,
@@ -43,7 +43,7 @@ async function dependencies(
     haSendHeartbeatInterval: 200,
     ...config,
   });
-  // The system chooses the port: brokerConfig would derive one from listenPort.
+  // Use an ephemeral port, since `brokerConfig` would derive one from `listenPort`.
   const current = { ...settings, haListenPort: 0 };
   return { release, config: () => current, store, client, addressBook: directDial, log: silentLog, defect };
 }
@@ -62,7 +62,7 @@ function put(store: MessageStore): number {
   return result.endOffset;
 }
 
-test('old SYNC_MASTER: answered at once without a slave, else when the slave has it', async (t) => {
+test('old: a SYNC_MASTER reports SLAVE_NOT_AVAILABLE without a slave, and otherwise waits for it', async (t) => {
   const given = await dependencies(t, 'old', { brokerRole: 'SYNC_MASTER' });
   const master = await roleOf(t, given);
   assert.equal(master.refusal(), 'SLAVE_NOT_AVAILABLE');
@@ -80,7 +80,7 @@ test('old SYNC_MASTER: answered at once without a slave, else when the slave has
   );
 });
 
-test('new SYNC_MASTER: waits for no slave by default, for inSyncReplicas - 1 of them when asked', async (t) => {
+test('new: a SYNC_MASTER waits for inSyncReplicas - 1 slaves, which by default is none', async (t) => {
   const alone = await roleOf(t, await dependencies(t, 'new', { brokerRole: 'SYNC_MASTER' }));
   assert.deepEqual([alone.refusal(), alone.replicatedOffset], [null, Infinity]);
   const given = await dependencies(t, 'new', { brokerRole: 'SYNC_MASTER', inSyncReplicas: 2 });
@@ -95,12 +95,12 @@ test('new SYNC_MASTER: waits for no slave by default, for inSyncReplicas - 1 of 
   );
 });
 
-test('ASYNC_MASTER waits for nobody', async (t) => {
+test('an ASYNC_MASTER waits for no slave', async (t) => {
   const master = await roleOf(t, await dependencies(t, 'new', { brokerRole: 'ASYNC_MASTER', inSyncReplicas: 3 }));
   assert.deepEqual([master.refusal(), master.replicatedOffset, master.brokerId], [null, Infinity, 0]);
 });
 
-test('slave acting master: too few in sync are refused', async (t) => {
+test('in acting master mode, too few in-sync replicas refuse sends unless enableAutoInSyncReplicas is set', async (t) => {
   const settings = { brokerRole: 'SYNC_MASTER', inSyncReplicas: 2, enableSlaveActingMaster: true } as const;
   const master = await roleOf(t, await dependencies(t, 'new', settings));
   assert.equal(master.refusal(), 'IN_SYNC_REPLICAS_NOT_ENOUGH');
@@ -108,20 +108,20 @@ test('slave acting master: too few in sync are refused', async (t) => {
   assert.deepEqual([lowered.refusal(), lowered.replicatedOffset], [null, Infinity]);
 });
 
-test('haMasterAddress is where a slave replicates from, whatever a NameServer says', async (t) => {
+test('haMasterAddress overrides the HA address from the NameServer', async (t) => {
   const settings = { brokerRole: 'SLAVE', brokerId: 1, haMasterAddress: '127.0.0.1:9' } as const;
   const slave = await roleOf(t, await dependencies(t, 'old', settings));
   slave.masterFromNamesrv('127.0.0.1:10911', '127.0.0.1:10');
   assert.equal(slave.ha.slave.masterHaAddress, '127.0.0.1:9');
 });
 
-test('a slave stays slave when its master is gone; with the defect OLD_BROKER_SWITCHES it does not', async (t) => {
+test('a slave promotes itself after losing its master only with the defect OLD_BROKER_SWITCHES', async (t) => {
   for (const defect of [null, 'OLD_BROKER_SWITCHES'] as const) {
     const master = await roleOf(t, await dependencies(t, 'old', { brokerRole: 'ASYNC_MASTER' }));
     const slave = await roleOf(t, await dependencies(t, 'old', { brokerRole: 'SLAVE', brokerId: 1 }, defect));
     slave.masterFromNamesrv('127.0.0.1:10911', master.haServerAddress);
     const begin = Date.now();
-    // The master's second heartbeat: by then the connection is old news to the slave.
+    // Wait for the master's second heartbeat, so that the slave has noticed the connection.
     await until(
       () => slave.ha.slave.lastReadTimestamp > begin + 200,
       () => JSON.stringify(slave.ha.slave),
@@ -142,7 +142,7 @@ test('a slave stays slave when its master is gone; with the defect OLD_BROKER_SW
   }
 });
 
-/** What the handler of `code` answers for this role. */
+/** Calls the role handler for `code`, and returns its response. */
 function answer(
   given: RoleDependencies,
   role: ConfiguredRole | ControlledRole,
@@ -155,7 +155,7 @@ function answer(
   return response;
 }
 
-test('907 and 1007 answer in the words of 5.3.3', async (t) => {
+test('HA status and epoch cache responses match those of 5.3.3', async (t) => {
   const given = await dependencies(t, 'new', { brokerRole: 'ASYNC_MASTER' });
   const master = await roleOf(t, given);
   assert.equal(
@@ -176,7 +176,7 @@ test('907 and 1007 answer in the words of 5.3.3', async (t) => {
   );
 });
 
-test('a master tells where it is copied from, and a slave takes that over', async (t) => {
+test("EXCHANGE_BROKER_HA_INFO returns a master's HA address, and sets it on a slave", async (t) => {
   const given = await dependencies(t, 'new', { brokerRole: 'ASYNC_MASTER' });
   const master = await roleOf(t, given);
   const { extFields } = answer(given, master, 906);

@@ -27,7 +27,7 @@ interface Group {
   readonly masterEpoch?: number;
 }
 
-/** A NameServer, one controller and brokers of one group, all real, in this process. */
+/** A NameServer, a controller and one broker group, all running in this process. */
 class Cluster {
   readonly client: RemotingClient = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   readonly #folder = mkdtempSync(join(tmpdir(), 'controlled-'));
@@ -75,7 +75,7 @@ class Cluster {
     this.client.disconnect(this.#controller);
   }
 
-  /** @returns its address */
+  /** @returns the broker's address */
   async startBroker(name: string, more: Partial<BrokerConfig> = {}, defect: LabDefect | null = null): Promise<string> {
     const config = brokerConfig('new', {
       ...(await labSettings(join(this.#folder, name))),
@@ -130,7 +130,7 @@ class Cluster {
     return this.client.invoke(this.#controller, { code: RequestCode.CONTROLLER_ELECT_MASTER, extFields }, 3000);
   }
 
-  /** Address by registered id, as a client would find it. */
+  /** The brokers' addresses by id, from the NameServer's route. */
   async route(): Promise<Record<string, string>> {
     const route = await this.#namesrv.route('TBW102');
     return Object.fromEntries(route?.brokerDatas[0]?.brokerAddrs ?? []);
@@ -166,7 +166,7 @@ class Cluster {
   }
 }
 
-test('two brokers become a pair, and switch', async (t) => {
+test('two brokers form a SyncStateSet, and swap roles on a designated election', async (t) => {
   const cluster = await Cluster.start(t);
   await cluster.startController();
   const one = await cluster.startBroker('one');
@@ -198,7 +198,7 @@ test('two brokers become a pair, and switch', async (t) => {
   );
 });
 
-test('a broker without controllers is offline, and online once one is there', async (t) => {
+test('a broker stays fenced until a controller is available', async (t) => {
   const cluster = await Cluster.start(t);
   const one = await cluster.startBroker('one');
   assert.deepEqual(await cluster.route(), {});
@@ -211,7 +211,7 @@ test('a broker without controllers is offline, and online once one is there', as
   assert.equal((await cluster.send(one, 'now')).code, 0);
 });
 
-test('the survivor takes over with every acknowledged message, and the old master comes back as its slave', async (t) => {
+test('after a failover the slave has every acknowledged message, and the old master rejoins as a slave', async (t) => {
   const cluster = await Cluster.start(t);
   await cluster.startController();
   const one = await cluster.startBroker('one');
@@ -241,7 +241,7 @@ test('a master keeps its role while there is no controller', async (t) => {
   for (let i = 0; i < 10; i++) assert.equal((await cluster.send(one, `message ${i}`)).code, 0);
 });
 
-test('a slave finds its master that came back at another address while there was no controller', async (t) => {
+test('a slave finds a master that restarted at a new address during a controller outage', async (t) => {
   const cluster = await Cluster.start(t);
   await cluster.startController();
   await cluster.startBroker('one');
@@ -261,7 +261,7 @@ test('a slave finds its master that came back at another address while there was
   );
 });
 
-test('too few in sync: refused before it is stored', async (t) => {
+test('sends are refused while the SyncStateSet is smaller than minInSyncReplicas', async (t) => {
   const cluster = await Cluster.start(t);
   await cluster.startController();
   const one = await cluster.startBroker('one', { minInSyncReplicas: 2 });
@@ -282,7 +282,7 @@ test('too few in sync: refused before it is stored', async (t) => {
   );
 });
 
-test('a learner that comes first waits for a master', async (t) => {
+test('a learner that starts first waits for a master', async (t) => {
   const cluster = await Cluster.start(t);
   await cluster.startController();
   await cluster.startBroker('learner', { asyncLearner: true });

@@ -15,12 +15,12 @@ function propose(answer: () => Partial<RemotingCommand> | null) {
   return new ControllerCalls(controllers, caller).alterSyncStateSet(1, 2, new Set([1, 2]), agreed);
 }
 
-test('a proposal is refused only where it cannot be what the controller has', async () => {
+test('a proposal counts as REFUSED only if the controller cannot have applied it, and otherwise as UNKNOWN', async () => {
   const code = (value: number) => () => ({ code: value, extFields: null, body: null });
   for (const refusal of ['CONTROLLER_FENCED_MASTER_EPOCH', 'CONTROLLER_INVALID_MASTER'] as const) {
     assert.equal(await propose(code(ResponseCode[refusal])), 'REFUSED');
   }
-  // What the second of two equal proposals gets: the controller agreed to the first.
+  // A duplicate proposal gets this code after the controller has accepted the first.
   assert.equal(await propose(code(ResponseCode.CONTROLLER_ALTER_SYNC_STATE_SET_FAILED)), 'UNKNOWN');
   assert.equal(await propose(code(ResponseCode.SYSTEM_ERROR)), 'UNKNOWN');
   assert.equal(await propose(() => null), 'REFUSED');
@@ -31,7 +31,7 @@ test('a proposal is refused only where it cannot be what the controller has', as
   assert.equal(await propose(fails('REMOTING_TIMEOUT')), 'UNKNOWN');
 });
 
-test('an accepted proposal is the set that the controller answers', async () => {
+test("an accepted proposal returns the SyncStateSet from the controller's response", async () => {
   const body = encodeSyncStateSet({ syncStateSet: [1, 2], syncStateSetEpoch: 5 });
   const answer = await propose(() => ({ code: ResponseCode.SUCCESS, extFields: {}, body }));
   assert.deepEqual(answer, { members: new Set([1, 2]), epoch: 5 });

@@ -16,14 +16,14 @@ import type { ControllerList } from './controller-list.ts';
 import type { AppliedIdentity } from './identity.ts';
 import type { ReplicaGroup } from './role-decision.ts';
 
-/** Who asks. */
+/** Identifies the broker in its requests to controllers. */
 export interface CallerIdentity {
   readonly clusterName: string;
   readonly brokerName: string;
   readonly brokerAddress: string;
 }
 
-/** What a heartbeat says of a log. */
+/** The log position and election settings that a heartbeat reports. */
 export interface HeartbeatState {
   readonly brokerId: number;
   readonly epoch: number;
@@ -31,7 +31,7 @@ export interface HeartbeatState {
   readonly confirmOffset: number;
   readonly heartbeatTimeoutMills: number;
   readonly electionPriority: number;
-  /** Null: nothing is said of it. */
+  /** Null omits the field. */
   readonly asyncLearner: true | null;
 }
 
@@ -45,7 +45,7 @@ export class ControllerCalls {
     this.#caller = caller;
   }
 
-  /** 1012: the next free id; nothing is reserved. */
+  /** Returns the next free broker id, without reserving it (request 1012). */
   async nextBrokerId(): Promise<number | null> {
     const { clusterName, brokerName } = this.#caller;
     const extFields = encodeHeader(controllerGetNextBrokerId.request, { clusterName, brokerName });
@@ -54,7 +54,7 @@ export class ControllerCalls {
     return decodeHeader(controllerGetNextBrokerId.response, answer.extFields).nextBrokerId;
   }
 
-  /** 1013: true when the id is this broker's now, false when it is another's, null when nobody decided. */
+  /** Claims a broker id (request 1013). Returns true if granted, false if it is taken, and null if undecided. */
   async applyBrokerId({ brokerId: appliedBrokerId, registerCheckCode }: AppliedIdentity): Promise<boolean | null> {
     const { clusterName, brokerName } = this.#caller;
     const values = { clusterName, brokerName, appliedBrokerId, registerCheckCode };
@@ -64,7 +64,7 @@ export class ControllerCalls {
     return answer?.code === ResponseCode.CONTROLLER_BROKER_ID_INVALID ? false : null;
   }
 
-  /** 1003: the living master of the group, if any. Null: not registered. */
+  /** Registers the broker (request 1003). Returns the group with its live master, if any, or null on failure. */
   async register(brokerId: number): Promise<ReplicaGroup | null> {
     const { clusterName, brokerName, brokerAddress } = this.#caller;
     const values = { clusterName, brokerName, brokerId, brokerAddress, invokeTime: Date.now() };
@@ -75,7 +75,7 @@ export class ControllerCalls {
     return groupOf(header, decodeSyncStateSet(answer.body));
   }
 
-  /** 1002: the master after an election, which may be the one before. Null: nobody was elected. */
+  /** Requests an election (1002). Returns the group, whose master may be unchanged, or null if none was elected. */
   async elect(brokerId: number): Promise<ReplicaGroup | null> {
     const { clusterName, brokerName } = this.#caller;
     const values = { clusterName, brokerName, brokerId, designateElect: false, invokeTime: Date.now() };
@@ -88,7 +88,7 @@ export class ControllerCalls {
     return groupOf(header, { syncStateSet, syncStateSetEpoch: header.syncStateSetEpoch ?? 0 });
   }
 
-  /** 1004: the group as it is now; NOT_REGISTERED when the controllers do not know it, null when nobody answered. */
+  /** Fetches the group's state (request 1004). Returns NOT_REGISTERED for an unknown group, and null on failure. */
   async replicaGroup(): Promise<ReplicaGroup | 'NOT_REGISTERED' | null> {
     const { brokerName } = this.#caller;
     const extFields = encodeHeader(controllerGetReplicaInfo.request, { brokerName });
@@ -98,7 +98,9 @@ export class ControllerCalls {
     return groupOf(decodeHeader(controllerGetReplicaInfo.response, answer.extFields), decodeSyncStateSet(answer.body));
   }
 
-  /** 1001: replaces `agreed` by `members`. Never rejects: what it cannot know is UNKNOWN. */
+  /**
+   * Proposes to replace the SyncStateSet `agreed` with `members` (request 1001). Never rejects; see `ProposalAnswer`.
+   */
   async alterSyncStateSet(
     masterBrokerId: number,
     masterEpoch: number,
@@ -113,12 +115,12 @@ export class ControllerCalls {
       const answer = await this.#controllers.ask({ code: controllerAlterSyncStateSet.code, extFields, body });
       return answer === null ? 'REFUSED' : proposalAnswer(answer);
     } catch (thrown) {
-      // Never sent: surely not applied. Sent and unanswered: it may still be.
+      // A request that was never sent was not applied. One that was sent may have been.
       return thrown instanceof SwitchlabError && thrown.code === 'REMOTING_CONNECT_FAILED' ? 'REFUSED' : 'UNKNOWN';
     }
   }
 
-  /** 904, to every controller; resolves when the leader's is on its way. */
+  /** Sends a heartbeat (904) to every controller. Resolves once the leader's is sent. */
   heartbeat(state: HeartbeatState, timeoutMs: number): Promise<void> {
     const { clusterName, brokerName, brokerAddress: brokerAddr } = this.#caller;
     const extFields = encodeHeader(brokerHeartbeat.request, { clusterName, brokerName, brokerAddr, ...state });
@@ -126,7 +128,7 @@ export class ControllerCalls {
   }
 }
 
-/** The group that a role change (1008) tells of. Throws BODY_MALFORMED. */
+/** Decodes the group state in a role change notification (1008). Throws BODY_MALFORMED. */
 export function notifiedGroup(notification: RemotingCommand): ReplicaGroup {
   const header = decodeHeader(notifyBrokerRoleChanged.request, notification.extFields);
   return groupOf(header, decodeSyncStateSet(notification.body));
@@ -154,7 +156,7 @@ function setOf({ syncStateSet, syncStateSetEpoch }: GroupBody): SyncStateSet {
 
 function proposalAnswer(answer: RemotingCommand): ProposalAnswer {
   if (answer.code === ResponseCode.SUCCESS) return setOf(decodeSyncStateSet(answer.body));
-  // ALTER_SYNC_STATE_SET_FAILED is what a proposal gets that is the controller's set already: it may have been applied before.
+  // ALTER_SYNC_STATE_SET_FAILED is also returned if the set is unchanged, so an earlier attempt may have been applied.
   const { CONTROLLER_FENCED_MASTER_EPOCH, CONTROLLER_ALTER_SYNC_STATE_SET_FAILED } = ResponseCode;
   const refused = answer.code >= CONTROLLER_FENCED_MASTER_EPOCH && answer.code < CONTROLLER_ALTER_SYNC_STATE_SET_FAILED;
   return refused ? 'REFUSED' : 'UNKNOWN';

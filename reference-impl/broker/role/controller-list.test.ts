@@ -8,13 +8,13 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { ControllerList } from './controller-list.ts';
 
-/** Three controllers behind one name; the last of them is alone in knowing the leader. */
+/** Mocks three controllers behind one DNS name. Only the last knows the leader. */
 function bench() {
   const config = brokerConfig('new', { controllerAddr: 'controllers:9878', fetchControllerAddrByDnsLookup: true });
   const world = {
     nowMs: 0,
     lookups: 0,
-    /** What the name is looked up to; null: nothing ever answers. */
+    /** The result of a DNS lookup. Null makes it hang. */
     records: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as readonly string[] | Error | null,
   };
   const told: string[] = [];
@@ -45,7 +45,7 @@ function bench() {
 const request = { code: 904 };
 const all = ['10.0.0.1:9878', '10.0.0.2:9878', '10.0.0.3:9878'];
 
-test('every address behind the name is asked for the leader and gets the heartbeats', async () => {
+test('every address behind the DNS name is asked for the leader and gets heartbeats', async () => {
   const { asked, told, list } = bench();
   assert.equal(await list.findLeader(), '10.0.0.3:9878');
   assert.deepEqual(asked, all);
@@ -53,7 +53,7 @@ test('every address behind the name is asked for the leader and gets the heartbe
   assert.deepEqual(told.toSorted(), all);
 });
 
-test('a lookup that fails leaves the controllers that were known, and the next one that works counts', async () => {
+test('a failed DNS lookup keeps the known controllers until a later one succeeds', async () => {
   const { world, told, list } = bench();
   await list.tellAll(request, 1000);
   const tell = async () => {
@@ -70,7 +70,7 @@ test('a lookup that fails leaves the controllers that were known, and the next o
   assert.deepEqual(await tell(), ['10.0.0.4:9878']);
 });
 
-test('heartbeats go on while a name server says nothing, and one lookup at a time waits for it', async () => {
+test('heartbeats continue while DNS hangs, and only one lookup is pending at a time', async () => {
   const { world, told, list } = bench();
   await list.tellAll(request, 1000);
   world.nowMs = 200_000;

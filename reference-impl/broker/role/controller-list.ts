@@ -10,13 +10,13 @@ import { controllerGetMetadataInfo } from '../../remoting/commands/controller-ge
 import { decodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient, RemotingCommand, RequestInit } from '../../remoting/types.ts';
 
-/** Addresses are read again after this time: `ReplicasManager` waits 2 minutes. At most 12 times syncControllerMetadataPeriod. */
+/** How often addresses are reread: 2 minutes as in `ReplicasManager`, capped at 12 × `syncControllerMetadataPeriod`. */
 const addressesMs = ({ syncControllerMetadataPeriod }: BrokerConfig) =>
   Math.min(120_000, 12 * syncControllerMetadataPeriod);
 
 /**
- * The controllers of one broker and who leads them. Everything is sent to what `controllerAddr` lists: a controller that
- * did not answer just now is asked again next time (RocketMQ keeps a list of reachable ones and forgets the others).
+ * A broker's controllers and their current leader. Every address in `controllerAddr` is always tried, whereas Apache
+ * RocketMQ drops those that were unreachable.
  */
 export class ControllerList {
   readonly #config: () => Readonly<BrokerConfig>;
@@ -50,7 +50,7 @@ export class ControllerList {
     return this.#leader;
   }
 
-  /** Asks all controllers who leads; null while there is no leader or nobody answers. */
+  /** Asks all controllers for the leader. Returns null if there is none or none responds. */
   async findLeader(): Promise<string | null> {
     const addresses = await this.#read();
     this.#leader = await mostNamed(addresses.map((address) => this.#askWhoLeads(address)));
@@ -58,8 +58,8 @@ export class ControllerList {
   }
 
   /**
-   * Sends a request to the leader, looking for it first when it is unknown. Null: there is no leader, or it is none any
-   * more; nothing was done. Rejects like `RemotingClient.invoke`; the leader is then looked for anew next time.
+   * Sends a request to the leader, finding it first if necessary. Returns null, with no effect, if there is no leader
+   * or it has stepped down. Rejects like `RemotingClient.invoke`. After either failure, the leader is looked up again.
    */
   async ask(request: RequestInit): Promise<RemotingCommand | null> {
     const leader = this.#leader ?? (await this.findLeader());
@@ -75,7 +75,7 @@ export class ControllerList {
     return null;
   }
 
-  /** Oneway to every controller; one that cannot be reached does not matter. Resolves when the leader's is on its way. */
+  /** Sends a oneway request to every controller, ignoring failures. Resolves once the leader's is sent. */
   async tellAll(request: RequestInit, timeoutMs: number): Promise<void> {
     const tell = (address: string) => this.#client.invokeOneway(address, request, timeoutMs).catch(() => {});
     const addresses = new Set(await this.#read());
@@ -94,7 +94,7 @@ export class ControllerList {
     return decodeHeader(controllerGetMetadataInfo.response, answer.extFields).controllerLeaderAddress;
   }
 
-  /** The addresses as last read. Only the first time does it wait for names to be looked up: heartbeats must not. */
+  /** Returns the cached addresses, refreshing them in the background. Waits for DNS only while there are none. */
   async #read(): Promise<readonly string[]> {
     const { controllerAddr, fetchControllerAddrByDnsLookup } = this.#config();
     if (this.#clock.nowMs() - this.#readMs >= addressesMs(this.#config()) || this.#addresses.length === 0) {
@@ -110,25 +110,25 @@ export class ControllerList {
     this.#readMs = this.#clock.nowMs();
   }
 
-  /** The whole text is one `name:port`, as in RocketMQ: a list is looked up in vain. */
+  /** As in Apache RocketMQ, `name` must be a single `host:port`. A list fails to resolve. */
   async #lookUp(name: string): Promise<void> {
     try {
       await failpointAsync('look-up-controllers');
       this.#keep(await this.#resolve(name));
     } catch (thrown) {
-      // The former list stays: a name server that fails must not cut the broker off its controllers.
+      // Keep the previous list: a DNS failure must not cut the broker off from its controllers.
       this.#log.warn({ controllers: name, error: errorText(thrown) }, 'The controllers cannot be looked up');
     }
   }
 
-  /** Every address behind a `name:port`. */
+  /** Resolves a `host:port` to all its addresses. */
   async #resolve(name: string): Promise<string[]> {
     const { host, port } = directDial.dial(name);
     return (await this.#lookup(host)).map((address) => `${address}:${port}`);
   }
 }
 
-/** Every IPv4 address of a host name; rejects when it cannot be looked up. */
+/** Resolves a host name to all its IPv4 addresses. Rejects on failure. */
 export type Lookup = (host: string) => Promise<readonly string[]>;
 
 async function everyAddressOf(host: string): Promise<string[]> {
@@ -136,8 +136,8 @@ async function everyAddressOf(host: string): Promise<string[]> {
 }
 
 /**
- * What most of `answers` name. Resolves as soon as a majority agrees, so that one silent controller costs no time, and
- * with all answers at the latest: the one named most often, of which one suffices.
+ * Returns the most frequent answer. Resolves as soon as a majority agrees, so that an unresponsive controller causes no
+ * delay. Otherwise waits for all answers, and even a single vote suffices.
  */
 export function mostNamed(answers: readonly Promise<string | null>[]): Promise<string | null> {
   const votes = new Map<string, number>();

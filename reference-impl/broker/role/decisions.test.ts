@@ -34,7 +34,7 @@ test('identity files are byte for byte those that 5.3.3 wrote', () => {
   for (const text of ['a#b#1', 'a#b#1#']) assert.equal(parseAppliedIdentity(text), null);
 });
 
-test('an id is asked for, applied for with a check code, and kept', (t) => {
+test('a broker id is requested, claimed with a check code, and persisted', (t) => {
   const path = join(folderOf(t), 'store', 'brokerIdentity');
   const files = () => new IdentityFiles(systemDisk, path, 'C', 'b');
   assert.deepEqual(files().step(), { next: 'ASK_NEXT_ID' });
@@ -50,7 +50,7 @@ test('an id is asked for, applied for with a check code, and kept', (t) => {
   assert.throws(() => new IdentityFiles(systemDisk, path, 'C', 'other').step(), { code: 'STORE_CORRUPT' });
 });
 
-test('a damaged temporary file counts as none', (t) => {
+test('a corrupt temporary identity file is ignored', (t) => {
   const path = join(folderOf(t), 'brokerIdentity');
   writeFileSync(`${path}-temp`, 'C#b#');
   assert.deepEqual(new IdentityFiles(systemDisk, path, 'C', 'b').step(), { next: 'ASK_NEXT_ID' });
@@ -62,7 +62,7 @@ function group(masterBrokerId: number | null, masterEpoch: number, setEpoch = ma
   return { masterBrokerId, masterAddress, masterEpoch, syncStateSet: { members, epoch: setEpoch } };
 }
 
-test('a role follows from the larger epoch only', () => {
+test('a broker changes its role only for a higher master epoch', () => {
   const slave = { brokerId: 2, masterEpoch: 3, isMaster: false, masterAddress: '127.0.0.1:1', asyncLearner: false };
   const master = { ...slave, isMaster: true, masterAddress: null };
   const learner = { ...slave, asyncLearner: true };
@@ -82,13 +82,13 @@ test('a role follows from the larger epoch only', () => {
   assert.ok(newerGroup(group(1, 4, 6), group(1, 4, 5)));
 });
 
-test('a slave follows its master to another address, although no epoch began', () => {
+test('a slave follows its master to a new address within the same epoch', () => {
   const slave = { brokerId: 2, masterEpoch: 3, isMaster: false, masterAddress: 'former:1', asyncLearner: false };
   assert.deepEqual(decideRole(slave, group(1, 3)), { take: 'SLAVE', masterBrokerId: 1, masterAddress: '127.0.0.1:1' });
   assert.equal(decideRole(slave, group(1, 2)).take, 'NOTHING');
 });
 
-test('the leader is whom a majority names, as soon as it does', async () => {
+test('the leader is resolved as soon as a majority of controllers agrees', async () => {
   const never = new Promise<string>(() => {});
   const failed = () => Promise.reject(new Error('refused'));
   const names = (...list: (string | null)[]) => list.map((name) => Promise.resolve(name));
@@ -99,7 +99,7 @@ test('the leader is whom a majority names, as soon as it does', async () => {
   assert.equal(await mostNamed([]), null);
 });
 
-test('acks needed, as the parameter table has it', () => {
+test('the number of required acks follows the documented parameter table', () => {
   const plain = {
     inSyncReplicas: 2,
     minInSyncReplicas: 1,
@@ -107,7 +107,7 @@ test('acks needed, as the parameter table has it', () => {
     enableSlaveActingMaster: false,
     haMaxGapNotInSync: 1000,
   };
-  // Plain master and slave: no parameter but inSyncReplicas counts.
+  // Without acting master mode, only `inSyncReplicas` matters.
   assert.equal(acksNeeded({ ...plain, minInSyncReplicas: 5, enableAutoInSyncReplicas: true }, 1), 2);
   const acting = { ...plain, enableSlaveActingMaster: true };
   assert.equal(acksNeeded(acting, 2), 2);
@@ -117,13 +117,13 @@ test('acks needed, as the parameter table has it', () => {
   assert.equal(inSyncCount(acting, 5000, [4001, 4000]), 2);
 });
 
-test('an old slave is available while it is connected and near enough', () => {
+test('in release 4.9, a slave is available while it is connected and within the lag limit', () => {
   assert.equal(slaveAvailable(1000, 0, 1000, 100), false);
   assert.equal(slaveAvailable(1000, 1, 900, 100), false);
   assert.equal(slaveAvailable(1000, 2, 901, 100), true);
 });
 
-test('a notification of an epoch that this broker has begun before is not believed', () => {
+test('a notification for an epoch that this broker has already started must be verified with the controller', () => {
   const told = (masterBrokerId: number, masterEpoch: number): ReplicaGroup => ({
     masterBrokerId,
     masterAddress: 'h:1',
@@ -133,7 +133,7 @@ test('a notification of an epoch that this broker has begun before is not believ
   const restarted = { brokerId: 1, masterEpoch: 0, isMaster: false, masterAddress: null, asyncLearner: false };
   assert.equal(mustAsk(restarted, 2, told(1, 2)), true);
   assert.equal(mustAsk(restarted, 2, told(1, 1)), true);
-  // Nobody can have joined a set whose master has not begun; another master is followed at once.
+  // No check is needed for a new epoch, whose set cannot have grown yet, or if another broker is the master.
   assert.equal(mustAsk(restarted, 2, told(1, 3)), false);
   assert.equal(mustAsk(restarted, 2, told(2, 2)), false);
   assert.equal(mustAsk({ ...restarted, masterEpoch: 2, isMaster: true }, 2, told(1, 2)), false);

@@ -1,5 +1,4 @@
-// Deliberate defects of a broker's role, see base/defect.ts: each breaks one documented promise so that the lab can prove
-// that its features notice. Without a defect every member here does nothing.
+// Deliberate defects in a broker's role handling; see base/defect.ts. Without a defect, all members are no-ops.
 import type { LabDefect } from '../../base/defect.ts';
 import { systemClock, type Timer } from '../../base/clock.ts';
 import { viewOf } from '../../base/bytes.ts';
@@ -7,17 +6,17 @@ import { bodyLengthPosition, propertiesLengthPosition, recordPosition } from '..
 import type { MessageStore } from '../../store/types.ts';
 
 export interface RoleDefects {
-  /** A configured slave whose master is gone makes itself master. */
+  /** A fixed-role slave promotes itself when its master is gone. */
   readonly promotesItself: boolean;
-  /** A mode-on broker registers without a role. */
+  /** A controller-mode broker registers with NameServers before it has a role. */
   readonly registersWithoutController: boolean;
   /** Runs before a new master serves. */
   beforeMaster(store: MessageStore): void;
-  /** Runs when the first role after a start is that of a slave, before it copies anything. */
+  /** Runs before replication starts, if the broker's first role is slave. */
   beforeFirstSlave(store: MessageStore): void;
 }
 
-/** More than a client has in flight: the newest records are those that nobody was told of yet. */
+/** More than a client has in flight, so that some of the dropped records have been acknowledged. */
 const recordsDropped = 64;
 const nothing = () => {};
 
@@ -30,7 +29,7 @@ export function roleDefects(defect: LabDefect | null): RoleDefects {
   };
 }
 
-/** Calls `promote` once a master that was there has been gone for `goneMs`. */
+/** Calls `promote` once a previously connected master has been gone for `goneMs`. */
 export function watchMaster(connected: () => boolean, goneMs: number, promote: () => void): Timer {
   let lostMs: number | null = null;
   let seen = false;
@@ -52,8 +51,8 @@ function dropTail(store: MessageStore): void {
 }
 
 /**
- * Leaves zeros where body and properties of the last records were, as after a loss of pages that were never flushed. The
- * heads are whole, so that nobody who compares offsets, queues or epochs sees it, and replication goes on behind them.
+ * Zeroes the bodies and properties of the last records, as if unflushed pages were lost. The headers stay intact, so
+ * offsets, queues and epochs look normal and replication continues.
  */
 function forgetTail(store: MessageStore): void {
   const end = store.writtenOffset;
@@ -73,7 +72,7 @@ function forgetTail(store: MessageStore): void {
   store.appendRaw(from, tail);
 }
 
-/** Where the last records of the newest segment start: it begins with a record, and each record begins with its size. */
+/** The start offsets of the last records, found by walking the newest segment by record size. */
 function lastRecords(store: MessageStore): readonly number[] {
   const end = store.writtenOffset;
   const starts: number[] = [];

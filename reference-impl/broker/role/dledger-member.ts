@@ -15,12 +15,15 @@ import type { RemotingClient, RemotingServer } from '../../remoting/types.ts';
 import type { DLedgerLog } from '../../store/dledger-log.ts';
 import type { RoleDependencies } from './types.ts';
 
-/** The broker's store as member of its DLedger group: its own port, the driver, and the committed offset of the store. */
+/**
+ * Makes the broker's store a member of its DLedger group: serves the DLedger port, runs Raft, and sets the confirm
+ * offset.
+ */
 export class DLedgerMember {
   readonly #dependencies: RoleDependencies;
   readonly #driver: RaftDriver;
   readonly #server: RemotingServer;
-  /** Members of the old release ask each other without TLS, also those that serve nothing else: then nobody leads. */
+  /** Release 4.9 members never use TLS with each other, so a group that enforces TLS cannot elect a leader. */
   readonly #plainClient: RemotingClient | null;
 
   constructor(dependencies: RoleDependencies, log: DLedgerLog) {
@@ -70,12 +73,12 @@ export class DLedgerMember {
     return this.#driver.status;
   }
 
-  /** Runs after role, leader, term or readiness changed. */
+  /** Registers a listener for changes of role, leader, term or readiness. */
   onStatus(listener: () => void): void {
     this.#driver.onStatus(listener);
   }
 
-  /** Listens and takes part. Rejects with PORT_IN_USE. */
+  /** Starts listening and joins the group. Rejects with PORT_IN_USE. */
   async start(): Promise<void> {
     await this.#server.start();
     this.#driver.start();
@@ -89,7 +92,7 @@ export class DLedgerMember {
   }
 }
 
-/** DLedger listens everywhere; a loopback address among the peers keeps to itself. */
+/** DLedger binds to all interfaces. This binds to loopback if the member's own address is a loopback address. */
 function listening({ selfAddress }: DLedgerMembers): { bindAddress: string; port: number } {
   const { host, port } = parseAddress(selfAddress);
   return { bindAddress: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0', port };

@@ -14,10 +14,10 @@ import { decodeRecords } from '../../message/record.ts';
 import { namesrvLab } from '../../namesrv/lab.ts';
 import { type BrokerLab, brokerLab, until } from '../lab.ts';
 
-// Ten times as fast as DLedger's defaults: a leader is missed after 600 ms.
+// Ten times as fast as DLedger's defaults, so a lost leader is detected after 600 ms.
 process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';
 
-/** A DLedger group of `size` brokers and the NameServer that they register with; members can leave and come back. */
+/** A DLedger group of test brokers, whose members can be stopped and restarted. */
 class Group {
   readonly members = new Map<string, BrokerLab>();
   readonly #root: string;
@@ -70,7 +70,7 @@ class Group {
     return join(this.#root, id);
   }
 
-  /** The member that takes messages, once there is one. */
+  /** Waits for a member that accepts sends, and returns it. */
   async master(topic = 'T'): Promise<[id: string, member: BrokerLab]> {
     let found: [string, BrokerLab] | undefined;
     let seen = 'nothing';
@@ -113,12 +113,12 @@ async function bodies(member: BrokerLab, topic: string): Promise<string[]> {
   }
 }
 
-// A slave of release new refuses before it looks at the message.
+// A release 5 slave refuses a send earlier, with a different code.
 for (const [release, refused] of [
   ['old', 14],
   ['new', 2],
 ] as const) {
-  test(`${release}: three brokers elect a master, replicate, and lose nothing when it goes`, async (t) => {
+  test(`${release}: three brokers elect a master, replicate, and lose nothing on failover`, async (t) => {
     const { brokers, namesrv } = await group(t, 3, release);
     const [firstId, first] = await brokers.master('Warm');
     for (const [id, member] of brokers.members) {
@@ -173,13 +173,13 @@ for (const [release, refused] of [
   });
 }
 
-/** Slaves copy tables every 10 s, when they missed the first time. */
+/** A slave that missed the first table sync retries every 10 s. */
 const copiedMs = 30_000;
 
-test('the slaves of a group have a topic when its creation is answered', async (t) => {
+test('slaves have a new topic by the time its creation is acknowledged', async (t) => {
   const { brokers } = await group(t, 3);
   const queues = { readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG', order: 'false' };
-  /** Slaves that lack the topic; null when this broker is master no more. */
+  /** Creates a topic, and returns the slaves that lack it. Null if this broker is no longer the master. */
   const lacking = async (masterId: string, topic: string): Promise<string[] | null> => {
     const master = brokers.members.get(masterId)!;
     const { code } = await master.ask(17, { topic, defaultTopic: 'TBW102', ...queues });
@@ -191,7 +191,7 @@ test('the slaves of a group have a topic when its creation is answered', async (
     return slaveIds.filter((_, i) => !tables[i]!.includes(`"${topic}"`));
   };
   let asked = 0;
-  /** Answers since the slaves began to copy from this master. */
+  /** The number of topics that all slaves have copied from the current master. */
   let copied = 0;
   let [masterId] = await brokers.master();
   const areCopied = async (): Promise<boolean> => {
@@ -208,7 +208,7 @@ test('the slaves of a group have a topic when its creation is answered', async (
   await until(areCopied, () => `${copied} topics copied by all`, 30_000);
 });
 
-test('the master gives way to the broker that is asked for', async (t) => {
+test('a leadership transfer makes the requested broker the master', async (t) => {
   const { brokers } = await group(t, 3);
   await brokers.master();
   const [, { client }] = [...brokers.members][0]!;
@@ -222,7 +222,7 @@ test('the master gives way to the broker that is asked for', async (t) => {
   const firstId = await leader();
   const wantedId = brokers.ids.find((id) => id !== firstId)!;
   let answer = 'nothing';
-  // Another broker can win the vote, or the role change meanwhile: an operator asks again.
+  // Retry, as an operator would: another broker can win the vote, or the leader can change meanwhile.
   await until(
     async () => {
       if ((await brokers.members.get(wantedId)!.send('T')).code === 0) return true;
@@ -237,7 +237,7 @@ test('the master gives way to the broker that is asked for', async (t) => {
   );
 });
 
-test('a broker that is its own group serves, and its files are those of DLedger', async (t) => {
+test("a single-member group serves, and uses DLedger's file layout", async (t) => {
   const { brokers } = await group(t, 1);
   const [, only] = await brokers.master();
   for (let i = 0; i < 10; i++) assert.equal((await only.send('T', '', { body: `${i}` })).code, 0);
@@ -262,7 +262,7 @@ interface Expected {
 }
 
 for (const name of ['5.3.3-clean', '5.5.0-killed']) {
-  test(`the stores of a real group, ${name}, are served with every message, and the group goes on`, async (t) => {
+  test(`the stores of an Apache group (${name}) are served with every message, and accept new sends`, async (t) => {
     const { brokers } = await stoppedGroup(t, 3, 'new');
     execFileSync('tar', [
       '-xzf',
@@ -271,7 +271,7 @@ for (const name of ['5.3.3-clean', '5.5.0-killed']) {
       join(brokers.store('n0'), '..'),
     ]);
     for (const id of brokers.ids) {
-      // The archive has only the used part.
+      // The archive contains only the used part of the index file.
       truncateSync(join(brokers.store(id), `dledger-${id}/index`, '0'.repeat(20)), 167772160);
       await brokers.start(id, {
         mappedFileSizeCommitLog: 32768,

@@ -7,13 +7,13 @@ import { roleIntervals } from './ha-options.ts';
 import { MasterSearch } from './master-search.ts';
 import type { BrokerRole, BrokerRoleName, MajorityAnswers, RoleDependencies, RoleHost } from './types.ts';
 
-/** Registrations after which the master of before is believed to be master still. */
+/** After this many registrations still name the previous master, accept it as the current one. */
 const oldMasterAnswersMax = 8;
 
 /**
- * The role that the DLedger group gives (`DLedgerRoleChangeHandler`, 4.9.7): the leader serves as master once everything in
- * its log is committed and dispatched, everybody else is a slave. A broker that knows no role yet is a slave too; 4.9.7
- * registers it as broker -1.
+ * A role decided by the DLedger group (`DLedgerRoleChangeHandler` in 4.9.7). The leader becomes master once its whole
+ * log is committed and dispatched. All other members are slaves, including one without a role yet, which 4.9.7
+ * registers as broker -1.
  */
 export class DLedgerRole implements BrokerRole {
   readonly controllerBrokerId = null;
@@ -21,10 +21,10 @@ export class DLedgerRole implements BrokerRole {
   readonly fenced = false;
   readonly ha = null;
   readonly replicas = [];
-  /** DLedger's own limit for a majority, whatever `slaveTimeout` says. */
+  /** DLedger has its own timeout for reaching a majority, and ignores `slaveTimeout`. */
   readonly majority: MajorityAnswers = {
     timeoutMs: 2500,
-    // FLUSH_SLAVE_TIMEOUT would be a success to clients.
+    // Not FLUSH_SLAVE_TIMEOUT, which clients treat as a success.
     late: { code: ResponseCode.SYSTEM_ERROR, remark: '[PC_SYNCHRONIZED]broker busy, start flow control for a while' },
     roleChanged: { code: ResponseCode.SYSTEM_ERROR, remark: 'UNKNOWN_ERROR' },
   };
@@ -33,7 +33,7 @@ export class DLedgerRole implements BrokerRole {
   readonly #followerId: number;
   readonly #changed: (() => void)[] = [];
   #name: BrokerRoleName = 'SLAVE';
-  /** Term that this broker is master in. */
+  /** The term in which this broker is master. */
   #term = -1;
   #leaderId: string | null = null;
   #masterAddress: string | null = null;
@@ -62,7 +62,7 @@ export class DLedgerRole implements BrokerRole {
     return this.#name === 'SLAVE' ? this.#masterAddress : null;
   }
 
-  /** Announced, although nothing listens there. */
+  /** Registered with NameServers, although nothing listens there. */
   get haServerAddress(): string {
     const { brokerIP2, haListenPort } = this.#dependencies.config();
     return `${brokerIP2}:${haListenPort}`;
@@ -76,7 +76,7 @@ export class DLedgerRole implements BrokerRole {
     return this.#dependencies.store.confirmOffset;
   }
 
-  /** The store's own progress tells: its confirm offset is what a majority has. */
+  /** Nothing to do: progress is reported by the store, whose confirm offset is the committed offset. */
   onProgress(): void {}
 
   onChange(listener: () => void): void {
@@ -109,7 +109,9 @@ export class DLedgerRole implements BrokerRole {
     this.#leaderId = leaderId;
   }
 
-  /** Everything in the log is committed, so it is in the queues: they tell the next offsets (`recoverTopicQueueTable`). */
+  /**
+   * The whole log is committed and dispatched, so the next queue offsets can be recomputed (`recoverTopicQueueTable`).
+   */
   #lead(term: number): void {
     this.#search?.stop();
     this.#dependencies.store.countQueues();
@@ -117,7 +119,7 @@ export class DLedgerRole implements BrokerRole {
     this.#changeTo('SYNC_MASTER');
   }
 
-  /** The new master is known by its registration, which may come a moment later. */
+  /** Polls NameServers for the new master's address, since it may register slightly later. */
   #followAnother(): void {
     if (this.#host === null) return;
     this.#search?.stop();

@@ -3,17 +3,17 @@ import type { HaOptions } from '../../ha/types.ts';
 import type { RoleDependencies } from './types.ts';
 
 /**
- * Times that RocketMQ has as constants, ms. Each is capped by the key whose default it equals, so that a lab that
- * shortens its intervals together shortens these too; with RocketMQ's defaults they are RocketMQ's.
+ * Intervals in ms that are constants in Apache RocketMQ. Each is capped by a related setting, so that a profile with
+ * short intervals shortens these too. With default settings they match Apache RocketMQ.
  */
 export interface RoleIntervals {
-  /** A slave dials its master again: `HAClient` waits 5 s. At most haSendHeartbeatInterval. */
+  /** A slave's reconnect delay: 5 s as in `HAClient`, capped at `haSendHeartbeatInterval`. */
   readonly reconnectMs: number;
-  /** A broker without a role tries again: `ReplicasManager` waits 5 s. At most syncBrokerMetadataPeriod. */
+  /** The retry delay without a role: 5 s as in `ReplicasManager`, capped at `syncBrokerMetadataPeriod`. */
   readonly retryMs: number;
-  /** First look at the SyncStateSet after an election: 3 s. At most checkSyncStateSetPeriod. */
+  /** The delay of the first SyncStateSet check after an election: 3 s, capped at `checkSyncStateSetPeriod`. */
   readonly firstCheckMs: number;
-  /** Answer of a controller, as `BrokerOuterAPI` waits. */
+  /** The timeout for controller requests, as in `BrokerOuterAPI`. */
   readonly controllerTimeoutMs: number;
 }
 
@@ -26,7 +26,7 @@ export function roleIntervals(config: BrokerConfig): RoleIntervals {
   };
 }
 
-/** The HA settings of a broker; what an update of the configuration can change, as it is at the moment. */
+/** Builds a broker's HA options. Settings that can change at runtime are getters. */
 export function haOptions(dependencies: RoleDependencies): HaOptions {
   const { config, addressBook, log, clock, disk, haNetwork: network } = dependencies;
   const current = config();

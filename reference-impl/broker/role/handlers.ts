@@ -1,13 +1,12 @@
-// Answers about the role (new only):
-//   GET_BROKER_HA_STATUS (907)   body HARuntimeInfo {haClientRuntimeInfo{lastReadTimestamp,lastWriteTimestamp,masterAddr?,
-//                                masterFlushOffset,maxOffset,transferredByteInSecond},haConnectionInfo[{addr,diff,inSync,
-//                                slaveAckOffset,transferFromWhere,transferredByteInSecond}],inSyncSlaveNums,master,
-//                                masterCommitLogMaxOffset}
-//   GET_BROKER_EPOCH_CACHE (1007)  body {brokerId (role id),brokerName,clusterName,epochList[{endOffset,epoch,startOffset}],
-//                                maxOffset}; the last endOffset is Long.MAX_VALUE. Outside controller mode: code 1.
+// Requests about the role (release 5 only):
+//   GET_BROKER_HA_STATUS (907)     body HARuntimeInfo {haClientRuntimeInfo{lastReadTimestamp,lastWriteTimestamp,
+//     masterAddr?,masterFlushOffset,maxOffset,transferredByteInSecond},haConnectionInfo[{addr,diff,inSync,
+//     slaveAckOffset,transferFromWhere,transferredByteInSecond}],inSyncSlaveNums,master,masterCommitLogMaxOffset}
+//   GET_BROKER_EPOCH_CACHE (1007)  body {brokerId (role id),brokerName,clusterName,epochList[{endOffset,epoch,
+//     startOffset}],maxOffset}; the last endOffset is Long.MAX_VALUE. Outside controller mode: code 1.
 //   NOTIFY_BROKER_ROLE_CHANGED (1008), EXCHANGE_BROKER_HA_INFO (906)  see their command files
-//   NOTIFY_MIN_BROKER_ID_CHANGE (905), RESET_MASTER_FLUSH_OFFSET (908)  are taken and change nothing: slaves here ask
-//                                NameServers for their master, and copy from wherever their own log ends
+//   NOTIFY_MIN_BROKER_ID_CHANGE (905), RESET_MASTER_FLUSH_OFFSET (908)  accepted but ignored: these slaves learn
+//     their master from NameServers, and replicate from the end of their own log
 import { assert } from '../../base/assert.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
@@ -21,7 +20,7 @@ import type { BrokerRole, ControlledBrokerRole } from './types.ts';
 
 const longMax = 9223372036854775807n;
 
-/** What these answers are made of. */
+/** The broker state that the role handlers read. */
 export interface RoleView {
   readonly config: () => Readonly<BrokerConfig>;
   readonly role: BrokerRole | ControlledBrokerRole;
@@ -30,7 +29,7 @@ export interface RoleView {
   readonly address: string;
 }
 
-/** Handlers by request code, for a new broker; an old one knows none of them. */
+/** Handlers for the role requests, which only release 5 supports. */
 export function roleHandlers(view: RoleView): Readonly<Record<number, RequestHandler>> {
   const { role, store } = view;
   const initialOffset = store.maxPhyOffset;
@@ -56,7 +55,7 @@ export function roleHandlers(view: RoleView): Readonly<Record<number, RequestHan
   };
 }
 
-/** A slave takes over where its master is; a master that is asked says so. */
+/** Sets the master's HA address if the request has one. Otherwise a master responds with its own. */
 function exchangeHaInfo({ role, address }: RoleView, initialOffset: number, extFields: ExtFields | null): ResponseInit {
   const { masterAddress, masterHaAddress } = decodeHeader(exchangeBrokerHaInfo.request, extFields);
   if (masterHaAddress !== null) role.masterFromNamesrv(masterAddress, masterHaAddress);
@@ -69,7 +68,10 @@ function isControlled(role: BrokerRole | ControlledBrokerRole): role is Controll
   return 'roleChanged' in role;
 }
 
-/** Body of 907. In sync: in the SyncStateSet, or outside controller mode nearer than haMaxGapNotInSync. */
+/**
+ * The GET_BROKER_HA_STATUS body. A slave is in sync if it is in the SyncStateSet, or without a controller if it lags
+ * less than `haMaxGapNotInSync`.
+ */
 export function haStatus({ config, role, store }: RoleView): string {
   const master = role.name !== 'SLAVE';
   assert(role.ha !== null, 'a broker of a DLedger group has no HA service');
@@ -102,7 +104,7 @@ export function haStatus({ config, role, store }: RoleView): string {
   });
 }
 
-/** Body of 1007. */
+/** The GET_BROKER_EPOCH_CACHE body. */
 export function epochCache({ config, store }: RoleView, role: ControlledBrokerRole): string {
   const { brokerName, brokerClusterName } = config();
   const epochList = role.ha.epochs.map(({ epoch, startOffset, endOffset }) => ({

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { throughPowerFailures } from '../../simulation/power-failure.fixture.ts';
 import { IdentityFiles } from './identity.ts';
 
-test('an id is there after a loss of power, asked for or granted', async () => {
+test('a claimed or granted broker id survives a power failure', async () => {
   const applied = { clusterName: 'c', brokerName: 'b', brokerId: 2, registerCheckCode: 'here;1' };
   const files = (disk: ConstructorParameters<typeof IdentityFiles>[0]) =>
     new IdentityFiles(disk, '/identity/broker', 'c', 'b');

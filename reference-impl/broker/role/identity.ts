@@ -1,8 +1,8 @@
-// The id that a broker got from its controllers, kept for ever. Text without a line end, fields separated by `#`:
+// The permanent id that the controllers assigned to a broker. One line without a newline, separated by `#`:
 //   <storePathBrokerIdentity>        clusterName#brokerName#brokerId
-//   <storePathBrokerIdentity>-temp   clusterName#brokerName#brokerId#registerCheckCode     code: `ip:port;<creation ms>`
-// The temporary file stands between asking for an id and owning it: after a crash the same id and code are sent again,
-// and granted again. Source: BrokerMetadata, TempBrokerMetadata, ReplicasManager, 5.3.3.
+//   <storePathBrokerIdentity>-temp   clusterName#brokerName#brokerId#registerCheckCode   code: `ip:port;<creation ms>`
+// The temporary file exists while an id is being claimed, so that the claim can be repeated after a crash. Source:
+// BrokerMetadata, TempBrokerMetadata, ReplicasManager, 5.3.3.
 import type { Disk } from '../../base/disk.ts';
 import { replaceDurably } from '../../base/durable-file.ts';
 import { SwitchlabError } from '../../base/errors.ts';
@@ -13,7 +13,7 @@ export interface BrokerIdentity {
   readonly brokerId: number;
 }
 
-/** An id asked for, not yet granted. */
+/** An id that was claimed but not yet granted. */
 export interface AppliedIdentity extends BrokerIdentity {
   readonly registerCheckCode: string;
 }
@@ -26,13 +26,13 @@ export function formatAppliedIdentity(applied: AppliedIdentity): string {
   return `${formatIdentity(applied)}#${applied.registerCheckCode}`;
 }
 
-/** Null when the text is no identity. */
+/** Returns null if the text is malformed. */
 export function parseIdentity(text: string): BrokerIdentity | null {
   const fields = text.split('#');
   return fields.length === 3 ? identityOf(fields) : null;
 }
 
-/** Null when the text is no identity with a check code. */
+/** Returns null if the text is malformed or lacks a check code. */
 export function parseAppliedIdentity(text: string): AppliedIdentity | null {
   const fields = text.split('#');
   const identity = fields.length === 4 && fields[3] !== '' ? identityOf(fields) : null;
@@ -44,13 +44,13 @@ function identityOf([clusterName, brokerName, id]: string[]): BrokerIdentity | n
   return clusterName && brokerName && /^\d+$/.test(id!) && brokerId >= 1 ? { clusterName, brokerName, brokerId } : null;
 }
 
-/** What a broker has to do next for its id. */
+/** The next step in obtaining a broker id. */
 export type IdentityStep =
   | { readonly next: 'DONE'; readonly brokerId: number }
   | { readonly next: 'APPLY'; readonly applied: AppliedIdentity }
   | { readonly next: 'ASK_NEXT_ID' };
 
-/** The two files of one broker. */
+/** A broker's identity file and its temporary counterpart. */
 export class IdentityFiles {
   readonly #disk: Disk;
   readonly #path: string;
@@ -76,20 +76,20 @@ export class IdentityFiles {
     return { next: 'APPLY', applied };
   }
 
-  /** Before the id is asked for. */
+  /** Persists a claim. Must be called before the claim is sent. */
   begin(brokerId: number, registerCheckCode: string): AppliedIdentity {
     const applied = { clusterName: this.#clusterName, brokerName: this.#brokerName, brokerId, registerCheckCode };
     replaceDurably(this.#disk, this.#temp, formatAppliedIdentity(applied));
     return applied;
   }
 
-  /** The id was granted: the identity appears whole or not at all, then the temporary file goes. */
+  /** Atomically writes the granted identity, and then removes the temporary file. */
   grant(applied: AppliedIdentity): void {
     replaceDurably(this.#disk, this.#path, formatIdentity(applied));
     this.#disk.remove(this.#temp);
   }
 
-  /** The id was refused: start over. */
+  /** Discards a refused claim. */
   refuse(): void {
     this.#disk.remove(this.#temp);
   }

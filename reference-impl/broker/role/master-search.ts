@@ -1,12 +1,12 @@
 import type { Clock, Timer } from '../../base/clock.ts';
 import type { RoleHost } from './types.ts';
 
-/** The first pause between two registrations; it doubles up to `retryMs`. */
+/** The initial backoff between registrations. It doubles up to `retryMs`. */
 const firstPauseMs = 50;
 
 /**
- * A new slave learns where its master replicates from the answer to its registration, which a NameServer can give only
- * once the master has registered too. RocketMQ asks again every 30 s; this asks again soon, until the address is known.
+ * Re-registers a new slave with backoff until it learns its master's HA address, which a NameServer returns only once
+ * the master has registered. Apache RocketMQ instead waits for the next registration, up to 30 s.
  */
 export class MasterSearch {
   readonly #host: RoleHost;
@@ -15,7 +15,7 @@ export class MasterSearch {
   readonly #retryMs: number;
   #timer: Timer | null = null;
 
-  /** @param found the registrations told what was looked for */
+  /** @param found whether the master's address is known */
   constructor(host: RoleHost, found: () => boolean, clock: Clock, retryMs: number) {
     this.#host = host;
     this.#found = found;

@@ -1,7 +1,7 @@
-// How many replicas an acknowledgement of a SYNC_MASTER needs, outside controller mode. Pure.
+// Pure rules for how many replicas a SYNC_MASTER waits for, outside controller mode.
 // Source: CommitLog.asyncPutMessage, calcNeedAckNums, 5.3.3; HAService.isSlaveOK, 4.9.7.
 
-/** Settings of the three modes, by their keys. */
+/** The broker settings that determine the required acknowledgements. */
 export interface ReplicationRules {
   readonly inSyncReplicas: number;
   readonly minInSyncReplicas: number;
@@ -10,7 +10,7 @@ export interface ReplicationRules {
   readonly haMaxGapNotInSync: number;
 }
 
-/** Replicas, the master included, that a put waits for; 0 and 1: it does not wait. Null: refuse it, too few are in sync. */
+/** The number of replicas, including the master, that a send waits for. Null if too few are in sync to accept it. */
 export function acksNeeded(rules: ReplicationRules, inSync: number): number | null {
   const { inSyncReplicas, minInSyncReplicas, enableAutoInSyncReplicas, enableSlaveActingMaster } = rules;
   if (!enableSlaveActingMaster) return inSyncReplicas;
@@ -20,14 +20,14 @@ export function acksNeeded(rules: ReplicationRules, inSync: number): number | nu
   return needed > inSync ? null : needed;
 }
 
-/** The master and every replica whose gap in bytes is small enough. */
+/** Counts the master and each replica that lags by less than `haMaxGapNotInSync` bytes. */
 export function inSyncCount(rules: ReplicationRules, masterEnd: number, acks: readonly number[]): number {
   return 1 + acks.filter((ack) => masterEnd - ack < rules.haMaxGapNotInSync).length;
 }
 
 /**
- * Old: a put waits only while a slave is connected and slaves were not too far behind, otherwise it is answered at once.
- * @param acked the most that any slave ever had
+ * In release 4.9, a send waits for replication only if a slave is connected and not too far behind.
+ * @param acked the highest offset that any slave has acknowledged
  */
 export function slaveAvailable(
   masterEnd: number,

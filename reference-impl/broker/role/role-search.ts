@@ -6,9 +6,9 @@ import type { ControllerList } from './controller-list.ts';
 import type { IdentityFiles } from './identity.ts';
 import type { ReplicaGroup } from './role-decision.ts';
 
-/** The first pause between two attempts; it doubles up to `retryMs`. */
+/** The initial backoff between attempts. It doubles up to `retryMs`. */
 const firstPauseMs = 50;
-/** Answers that one round of asking for an id may need: the next id, the application, a refusal. */
+/** Bounds the steps of one attempt to obtain an id, since a refused claim starts over. */
 const identityStepsMax = 8;
 
 export interface RoleSearchOptions {
@@ -19,16 +19,18 @@ export interface RoleSearchOptions {
   readonly files: IdentityFiles;
   readonly brokerAddress: string;
   readonly asyncLearner: boolean;
-  /** Longest pause between two attempts, and how long `run` keeps its caller waiting. */
+  /** The maximum backoff, and the longest that `run` blocks its caller. */
   readonly retryMs: number;
   readonly identified: (brokerId: number) => void;
   readonly heartbeat: () => Promise<void>;
   readonly learn: (group: ReplicaGroup) => Promise<void>;
-  /** True once a role was taken. */
+  /** Whether a role has been taken. */
   readonly found: () => boolean;
 }
 
-/** From nothing to the first role: leader, id, registration, heartbeat, election. Tried for ever. */
+/**
+ * Obtains a broker's first role, retrying indefinitely: find the leader, get an id, register, send a heartbeat, elect.
+ */
 export class RoleSearch {
   readonly #options: RoleSearchOptions;
   #stopped = false;
@@ -38,7 +40,7 @@ export class RoleSearch {
     this.#options = options;
   }
 
-  /** Resolves when the role is found, or after `retryMs`; the search then goes on by itself. */
+  /** Resolves once a role is found, or after `retryMs`, in which case the search continues in the background. */
   run(): Promise<void> {
     const patience = new Promise<void>((end) => void this.#options.clock.after(this.#options.retryMs, end));
     return Promise.race([this.#tryForEver(), patience]);
@@ -60,7 +62,7 @@ export class RoleSearch {
     }
   }
 
-  /** One attempt; resolves with what was missing. */
+  /** Makes one attempt. Returns the reason to log if it yields no role. */
   async #attempt(): Promise<string | null> {
     const { calls, controllers, asyncLearner, identified, heartbeat, learn } = this.#options;
     if ((await controllers.findLeader()) === null) return 'no controller leads';
@@ -77,7 +79,7 @@ export class RoleSearch {
     return 'no master could be elected';
   }
 
-  /** The id of this broker, asked for when it has none. Null: nobody decided. */
+  /** Returns the broker's id, claiming one if necessary. Null if the controllers did not decide. */
   async #identify(): Promise<number | null> {
     const { calls, clock, files, brokerAddress } = this.#options;
     for (let i = 0; i < identityStepsMax; i++) {

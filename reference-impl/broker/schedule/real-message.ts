@@ -5,12 +5,14 @@ const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 const realQueueId = propertyPattern(PropertyName.REAL_QID);
 const uniqKey = propertyPattern(PropertyName.UNIQ_KEY);
 
-/** What a waiting message and its delivery share. Not every producer of release 4 gives a UNIQ_KEY. */
+/**
+ * An id shared by a delayed message and its delivered copy. UNIQ_KEY alone is not enough, since release 4 may omit it.
+ */
 export function deliveryId({ bornTimestamp, reconsumeTimes, bodyCrc, properties }: StoredMessage): string {
   return [propertyOf(properties, uniqKey), bornTimestamp, reconsumeTimes, bodyCrc].join(' ');
 }
 
-/** The message under the topic and queue it was meant for. It keeps DELAY, REAL_TOPIC and REAL_QID. */
+/** Restores a delayed message's real topic and queue. The DELAY, REAL_TOPIC and REAL_QID properties are kept. */
 export function realMessage(message: StoredMessage): MessageToStore {
   const { preparedTransactionOffset, properties } = message;
   return {

@@ -18,7 +18,7 @@ import { ScheduleService } from './schedule-service.ts';
 
 const properties = 'DELAY\u00011\u0002REAL_TOPIC\u0001TopicA\u0002REAL_QID\u00010\u0002';
 
-/** A service on a store of its own, `put` places a message that the next `tick` finds due. */
+/** Starts a service on its own store. `put` adds a delayed message that is due at the next `tick`. */
 async function scheduled(t: TestContext, overrides: Partial<StoreOptions> = {}, root = temporaryFolder(t)) {
   const clock = new HeldClock(Date.now());
   const store = await openStore(storeOptions(root, { clock, ...overrides }));
@@ -41,7 +41,7 @@ async function scheduled(t: TestContext, overrides: Partial<StoreOptions> = {}, 
   return { root, store, service, put, tick: () => clock.pass(1000) };
 }
 
-test('what the disk did not take is not counted as delivered', { skip: !existsSync('/dev/full') }, async (t) => {
+test('a delivery whose write fails does not advance the progress', { skip: !existsSync('/dev/full') }, async (t) => {
   const { root, store, service, put, tick } = await scheduled(t);
   put();
   tick();
@@ -55,7 +55,7 @@ test('what the disk did not take is not counted as delivered', { skip: !existsSy
   await store.close();
 });
 
-test('a message that no record of its topic holds is dropped, and those behind it come', async (t) => {
+test('a message with an oversized topic is dropped, and later ones are delivered', async (t) => {
   const { store, service, put, tick } = await scheduled(t);
   put(properties.replace('TopicA', 'T'.repeat(200)));
   put();
@@ -65,7 +65,7 @@ test('a message that no record of its topic holds is dropped, and those behind i
   await store.close();
 });
 
-test('what replicas do not have is delivered once, and not counted as delivered', async (t) => {
+test('an unreplicated delivery is not repeated, but advances the progress only once it is confirmed', async (t) => {
   const { store, service, put, tick } = await scheduled(t, { confirmOffsetLimitsDispatch: true });
   const { endOffset } = put();
   store.setConfirmOffset(endOffset);
@@ -81,7 +81,7 @@ test('what replicas do not have is delivered once, and not counted as delivered'
   await store.close();
 });
 
-test('what was delivered and then cut off the log is delivered again', async (t) => {
+test('a delivery that is truncated from the log is repeated', async (t) => {
   const { store, service, put, tick } = await scheduled(t, { confirmOffsetLimitsDispatch: true });
   const { endOffset } = put();
   store.setConfirmOffset(endOffset);
@@ -98,7 +98,7 @@ test('what was delivered and then cut off the log is delivered again', async (t)
   await store.close();
 });
 
-test('what a killed broker delivered since it wrote its progress is not delivered again', async (t) => {
+test('after a kill, deliveries since the last saved progress are not repeated', async (t) => {
   const killed = await scheduled(t);
   for (const key of ['a', 'b', 'b']) killed.put(`${properties}UNIQ_KEY\u0001${key}\u0002`);
   killed.tick();

@@ -8,7 +8,7 @@ import type { BrokerRole } from '../role/types.ts';
 import { type AcknowledgedWhen, Acknowledgements } from './acknowledgements.ts';
 import { type WaitingAnswer, WaitingAnswers } from './waiting-answers.ts';
 
-/** Progress and role as plain numbers, and the answers that came of them. */
+/** Creates `Acknowledgements` on a fake store and role, and records its responses. */
 function bench(flushDiskType: 'ASYNC_FLUSH' | 'SYNC_FLUSH') {
   const config = brokerConfig('new', { flushDiskType, syncFlushTimeout: 5000, slaveTimeout: 3000 });
   const store = { writtenOffset: 0, flushedOffset: 0, safeOffset: 0, confirmOffset: 0, writeable: true };
@@ -61,7 +61,7 @@ const step = fc.oneof(
   }),
 );
 
-test('every send is answered once, in the order of the log, and only when it is safe', () => {
+test('every send gets one response, in log order, and only once it is sufficiently durable', () => {
   fc.assert(
     fc.property(
       fc.constantFrom('ASYNC_FLUSH' as const, 'SYNC_FLUSH' as const),
@@ -110,7 +110,7 @@ test('every send is answered once, in the order of the log, and only when it is 
   );
 });
 
-test('a late replica and a late flush have their own codes, and the replica counts more', () => {
+test('replication and flush timeouts have separate codes, and the replication timeout takes precedence', () => {
   const { store, role, answers, acknowledgements, wait } = bench('SYNC_FLUSH');
   wait(10, 'replicated', 1000);
   wait(20, 'replicated', 1000);
@@ -129,7 +129,7 @@ test('a late replica and a late flush have their own codes, and the replica coun
 });
 
 for (const flush of ['ASYNC_FLUSH', 'SYNC_FLUSH'] as const) {
-  test(`${flush}: what the disk took down is refused at once; what is stored still waits for its replicas`, () => {
+  test(`${flush}: after a disk failure, unstored sends are refused, and stored ones still wait for replication`, () => {
     const { store, role, answers, acknowledgements, wait } = bench(flush);
     wait(10, 'replicated', 1000);
     wait(20, 'written', 1000);
@@ -184,7 +184,7 @@ test('the ring keeps its order while it grows, and stops at its capacity', () =>
   );
 });
 
-test('a send that no majority took in time, or that its leader leaves behind, does not count as sent', () => {
+test('in DLedger mode, a send fails if no majority confirms it in time or the leader steps down', () => {
   const { store, role, answers, acknowledgements, wait } = bench('ASYNC_FLUSH');
   const refusal = (code: number) => ({ code, remark: '' });
   role.majority = { timeoutMs: 2500, late: refusal(1), roleChanged: refusal(14) };

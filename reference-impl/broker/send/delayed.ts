@@ -4,14 +4,14 @@ import { recordMagic } from '../../message/record.ts';
 import type { MessageToStore } from '../../message/types.ts';
 import { SCHEDULE_TOPIC } from '../topics/topic-name.ts';
 
-/** Whether a delayed message can be stored again under its own topic when it is due: one that cannot must not wait. */
+/** Whether a message's topic fits into a record. If not, it must be refused rather than fail at delivery time. */
 export function fitsItsTopic({ topic }: MessageToStore, release: Release): boolean {
   return recordMagic(topic, Buffer.from(topic), release) !== null;
 }
 
 /**
- * A message with a delay level, moved to the queue of that level: REAL_TOPIC and REAL_QID keep where it belongs.
- * Levels beyond the last one count as the last.
+ * Redirects a message to its delay level's queue, saving its destination in REAL_TOPIC and REAL_QID. A level above the
+ * maximum is capped.
  */
 export function delayed(
   message: MessageToStore,

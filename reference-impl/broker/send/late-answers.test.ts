@@ -15,7 +15,7 @@ import { labSettings, sendFields } from '../lab.ts';
 import { sendBackHandlers } from './send-back.ts';
 import { SendPath } from './send-path.ts';
 
-/** A broker whose NameServers answer when the test says so, and whose role the test can change. */
+/** Creates a broker whose topic registration and role the test controls. */
 async function slowlyAnnouncing(t: TestContext) {
   const root = mkdtempSync(join(tmpdir(), 'announced-'));
   const config = brokerConfig('new', await labSettings(root));
@@ -34,12 +34,12 @@ async function slowlyAnnouncing(t: TestContext) {
   return { broker: slow, announced, changed };
 }
 
-/** Methods with private fields do not run on a proxy. */
+/** Binds methods to their owner, since private fields are not accessible through a Proxy. */
 function bound(owner: object, value: unknown): unknown {
   return typeof value === 'function' ? (value as (...args: unknown[]) => unknown).bind(owner) : value;
 }
 
-/** Asks a handler that answers later. */
+/** Calls a handler that responds asynchronously, and returns its response. */
 function ask(handler: Handlers[number], request: object): Promise<ResponseInit> {
   const { promise, resolve } = Promise.withResolvers<ResponseInit>();
   const connection = {
@@ -56,7 +56,7 @@ function send(path: SendPath): Promise<ResponseInit> {
   return ask(path.handlers()[code]!, request);
 }
 
-test('a broker that became a slave while NameServers heard of the topic stores nothing', async (t) => {
+test('a broker that becomes a slave while registering a new topic does not store the send', async (t) => {
   const { broker, announced, changed } = await slowlyAnnouncing(t);
   const answer = send(new SendPath(broker));
   changed.name = 'SLAVE';
@@ -73,7 +73,7 @@ const majorities = {
   'a master that waits for its slave': null,
 };
 for (const [whom, majority] of Object.entries(majorities))
-  test(`a message that is sent back to ${whom} is confirmed when replicas have it`, async (t) => {
+  test(`a send-back to ${whom} is acknowledged only once it is replicated`, async (t) => {
     const { broker, changed } = await slowlyAnnouncing(t);
     Object.assign(changed, { majority, replicatedOffset: 0 });
     const path = new SendPath(broker);
@@ -96,7 +96,7 @@ for (const [whom, majority] of Object.entries(majorities))
     assert.deepEqual((await never).code, ResponseCode.SYSTEM_ERROR);
   });
 
-test('a topic that NameServers cannot hear of is not sent to', async (t) => {
+test('a send fails if the registration of its new topic throws', async (t) => {
   const { broker, announced } = await slowlyAnnouncing(t);
   const answer = send(new SendPath(broker));
   announced.reject(new Error('nobody there'));

@@ -12,12 +12,12 @@ import { brokerProperties, type PropertiesPolicy, SentProperties, storedProperti
 
 const noBody = Buffer.alloc(0);
 
-/** Makes what the store keeps out of what a producer sent. */
+/** Converts a send request into the message to store. */
 export class MessageBuilder {
   readonly #broker: Broker;
   readonly #policy: () => { readonly policy: PropertiesPolicy; readonly suffix: string };
   readonly #bornHosts = new WeakMap<Connection, Host>();
-  /** Properties of the message that was scanned last. */
+  /** The properties of the most recently scanned message. */
   readonly sent = new SentProperties();
 
   constructor(broker: Broker) {
@@ -31,7 +31,7 @@ export class MessageBuilder {
     });
   }
 
-  /** The message of a 10 or 310, or the part that all messages of a batch share; its properties were scanned. */
+  /** Builds a single message, or the fields shared by a batch. `sent` must already have scanned its properties. */
   build(
     request: RemotingCommand,
     connection: Connection,
@@ -55,7 +55,7 @@ export class MessageBuilder {
     };
   }
 
-  /** The messages of a batch, out of what `build` made of it. Throws BODY_MALFORMED. */
+  /** Splits a batch body into messages with the shared fields from `build`. Throws BODY_MALFORMED. */
   unroll(shared: MessageToStore, body: Buffer | null): MessageToStore[] {
     const messages: MessageToStore[] = [];
     for (const { flag, body: own, properties } of decodeBatch(body ?? noBody)) {

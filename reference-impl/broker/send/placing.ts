@@ -25,29 +25,29 @@ import { storeMessage } from './storing.ts';
 
 const waitProperty = propertyPattern(PropertyName.WAIT);
 
-/** One send on its way through the checks. */
+/** A send request being processed. */
 export interface Send {
   readonly request: RemotingCommand;
   readonly connection: Connection;
   readonly header: SendMessageHeader;
 }
 
-/** Where the message, or each message of a batch, landed; or why it was not stored. */
+/** The append results for a message or batch, or the refusal. */
 export type Placed =
   | {
       readonly topic: string;
       readonly results: readonly AppendResult[];
       readonly recallHandle: string | null;
-      /** Of an inner batch. */
+      /** The UNIQ_KEY of an inner batch. */
       readonly batchUniqId?: string | null;
     }
   | { readonly refusal: ResponseInit };
 
-/** Appends one message where it belongs: its topic, a delay queue, or the dead letters of its group. */
+/** Appends one message to its topic, or to the half, delay, timer or dead-letter topic as required. */
 export function placeOne(broker: Broker, send: Send, message: MessageToStore, sent: SentProperties): Placed {
   let stored = message;
   let { delayLevel } = sent;
-  // Readers would unpack it.
+  // Refuse a message that falsely claims to be an inner batch, since consumers would try to unpack it.
   if (sent.innerBatch && broker.release === 'new' && !isInnerBatch(message.sysFlag))
     return refused(broker, 'MESSAGE_ILLEGAL');
   if (isHalf(send, sent)) return placeHalf(broker, message, sent);
@@ -56,7 +56,7 @@ export function placeOne(broker: Broker, send: Send, message: MessageToStore, se
     if (typeof verdict === 'object') return verdict;
     if (verdict === 'dead') {
       stored = deadLetter(broker, message);
-      // Old keeps the delay that the consumer asked for: its dead letters come that much later.
+      // Release 4.9 keeps the requested delay even for a dead letter.
       if (broker.release === 'new') delayLevel = 0;
     }
   }
@@ -65,7 +65,7 @@ export function placeOne(broker: Broker, send: Send, message: MessageToStore, se
   return { topic: placed.topic, results: [placed.result], recallHandle: placed.recallHandle };
 }
 
-/** Appends a batch: all of it or nothing. */
+/** Appends a batch atomically. */
 export function placeBatch(broker: Broker, messages: readonly MessageToStore[], sent: SentProperties): Placed {
   const topic = messages[0]?.topic ?? '';
   const isPacked = sent.innerBatch && broker.release === 'new';
@@ -76,7 +76,9 @@ export function placeBatch(broker: Broker, messages: readonly MessageToStore[], 
   return typeof results === 'string' ? refused(broker, results) : { topic, results, recallHandle: null };
 }
 
-/** Appends a batch as one record, which clients unpack: so topics with batch queues take those that have a UNIQ_KEY. */
+/**
+ * Appends a batch as one record, which clients unpack. Used for batches with a UNIQ_KEY on topics with batch queues.
+ */
 export function placeInnerBatch(broker: Broker, message: MessageToStore, sent: SentProperties): Placed {
   const count = decodeBatch(message.body as Buffer).length;
   if (count === 0 || sent.delayLevel > 0 || sent.half) return refused(broker, 'MESSAGE_ILLEGAL');
@@ -85,12 +87,12 @@ export function placeInnerBatch(broker: Broker, message: MessageToStore, sent: S
   return { topic: message.topic, results: [result], recallHandle: null, batchUniqId: sent.uniqKey };
 }
 
-/** What a consumer sends back may have been a half message once: clients before 4.6.1 keep its properties. */
+/** A retried message is not a half message, although clients before 4.6.1 keep its transaction properties. */
 function isHalf({ header }: Send, { half, delayLevel }: SentProperties): boolean {
   return half && !header.topic.startsWith(RETRY_PREFIX) && !(header.reconsumeTimes > 0 && delayLevel > 0);
 }
 
-/** Nobody sees a half message before its producer commits it. */
+/** Stores a half message, which is invisible until its producer commits it. */
 function placeHalf(broker: Broker, message: MessageToStore, sent: SentProperties): Placed {
   const { config, release, transactions } = broker;
   if (config.rejectTransactionMessage) {

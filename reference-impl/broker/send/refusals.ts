@@ -3,7 +3,7 @@ import type { ResponseInit } from '../../remoting/types.ts';
 import type { AppendRefusal } from '../../store/types.ts';
 import { type Broker, isSlave } from '../broker.ts';
 
-/** Refusals that depend on the broker alone. */
+/** The refusal with which a release 5 slave rejects a request. */
 export const rejected: ResponseInit = {
   code: ResponseCode.SYSTEM_BUSY,
   remark: '[REJECTREQUEST]system busy, start flow control for a while',
@@ -19,7 +19,7 @@ export const replicasNotEnough: ResponseInit = {
   remark: 'in-sync replicas not enough',
 };
 
-/** Whatever the reason, it says how full the disks of commit log, consume queues and index are. */
+/** The SERVICE_NOT_AVAILABLE response. Its remark always includes the disk usage, whatever the cause. */
 export function notAvailable({ store }: Broker): ResponseInit {
   const used = usedPercent(store);
   const share = (percent: number) => (percent / 100).toFixed(2).padStart(5);
@@ -31,7 +31,7 @@ export function notAvailable({ store }: Broker): ResponseInit {
   return { code: ResponseCode.SERVICE_NOT_AVAILABLE, remark };
 }
 
-/** A disk that cannot be asked counts as -1: it may be the reason of the refusal. */
+/** Reports a usage of -1.00 if the disk cannot be queried, which may be the very cause of the refusal. */
 function usedPercent({ oldFiles }: Broker['store']): ReturnType<typeof oldFiles.usedPercent> {
   try {
     return oldFiles.usedPercent();
@@ -47,7 +47,7 @@ export const timerNotEnabled: ResponseInit = {
   remark: 'accurate timer message is not enabled, timerWheelEnable is false',
 };
 
-/** The due time of a timer message is no number, too far away, or past for what recalls one. */
+/** The refusal for a due time that is invalid or too far away, or that has passed for a recall. */
 export function timerIllegal(timerMaxDelaySec: number): ResponseInit {
   const remark =
     `timer message illegal, the delay time should not be bigger than the max delay ${1000 * timerMaxDelaySec}ms; ` +
@@ -55,7 +55,7 @@ export function timerIllegal(timerMaxDelaySec: number): ResponseInit {
   return { code: ResponseCode.MESSAGE_ILLEGAL, remark };
 }
 
-/** More messages are due at the same time than `timerCongestNumEachSlot` allows. */
+/** The refusal for more messages in one timer slot than `timerCongestNumEachSlot` allows. */
 export function timerCongested(limit: number): ResponseInit {
   const remark =
     `timer message is under flow control, max num limit is ${2 * limit} or the current value is greater than ${limit} ` +
@@ -63,7 +63,7 @@ export function timerCongested(limit: number): ResponseInit {
   return { code: ResponseCode.SYSTEM_ERROR, remark };
 }
 
-/** Of a topic that is to keep the newest message of each key. */
+/** The refusal for a message without a key on a compacted topic. */
 export const keyMissing: ResponseInit = {
   code: ResponseCode.MESSAGE_ILLEGAL,
   remark: 'Required message key is missing',
@@ -73,13 +73,13 @@ export function noBatchesToRetry(topic: string): ResponseInit {
   return { code: ResponseCode.MESSAGE_ILLEGAL, remark: `batch request does not support retry group ${topic}` };
 }
 
-/** Why this broker stores nothing now, whatever the message; null when it does. */
+/** The refusal if the broker's role forbids all writes, or null. */
 export function storeRefusal(broker: Broker): ResponseInit | null {
   if (isSlave(broker)) return broker.release === 'new' ? rejected : notAvailable(broker);
   return broker.role.fenced ? notAvailable(broker) : null;
 }
 
-/** The store's refusal as an answer. */
+/** Converts the store's refusal to a response. */
 export function appendRefusal(broker: Broker, refusal: AppendRefusal): ResponseInit {
   if (refusal === 'SERVICE_NOT_AVAILABLE') return notAvailable(broker);
   if (refusal === 'UNKNOWN_ERROR') return { code: ResponseCode.SYSTEM_ERROR, remark: 'UNKNOWN_ERROR' };

@@ -5,13 +5,13 @@ import type { Broker } from '../broker.ts';
 import { withFaq } from '../help-link.ts';
 import { DLQ_PREFIX, RETRY_PREFIX } from '../topics/topic-name.ts';
 
-/** First client version whose maxReconsumeTimes counts: 3.4.9. */
+/** The ordinal of 3.4.9, the first client version whose `maxReconsumeTimes` is honoured. */
 export const versionWithMaxReconsumeTimes = 121;
 
-/** The verdict on a message sent to a retry topic. */
+/** Whether a message sent to a retry topic is retried, dead-lettered or refused. */
 export type RetryVerdict = 'retry' | 'dead' | { readonly refusal: ResponseInit };
 
-/** Whether a message that a consumer sends to its own retry topic may be tried again. */
+/** Decides whether a message that a consumer sends to its retry topic has retries left. */
 export function retryVerdict(broker: Broker, header: SendMessageHeader, clientVersion: number): RetryVerdict {
   const group = header.topic.slice(RETRY_PREFIX.length);
   const config = broker.groups.findOrCreate(group);
@@ -19,7 +19,7 @@ export function retryVerdict(broker: Broker, header: SendMessageHeader, clientVe
   const given = clientVersion >= versionWithMaxReconsumeTimes ? header.maxReconsumeTimes : null;
   const max = given ?? config.retryMaxTimes;
   if (broker.release === 'old') return header.reconsumeTimes >= max ? 'dead' : 'retry';
-  // A group that holds queue locks consumes in order and has tried often enough when it gives a message back.
+  // A group with queue locks consumes in order, and sends a message back only after exhausting its local retries.
   const orderly = broker.locks.anyHeld(group);
   return header.reconsumeTimes > max || orderly ? 'dead' : 'retry';
 }
@@ -29,7 +29,7 @@ export function groupNotExist(broker: Broker, group: string): ResponseInit {
   return { code: ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, remark };
 }
 
-/** Dead letter topic of a retry topic. */
+/** The dead-letter topic that corresponds to a retry topic. */
 export function deadLetterTopic(retryTopic: string): string {
   return DLQ_PREFIX + retryTopic.slice(RETRY_PREFIX.length);
 }

@@ -26,7 +26,7 @@ async function sendBack(lab: BrokerLab, message: StoredMessage, delayLevel: numb
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: the record holds what the release stores`, async () => {
+  test(`${release}: a stored message has the properties that this release adds`, async () => {
     await using lab = await brokerLab(release);
     await lab.send('T', 'KEYS\u0001k\u0002WAIT\u0001true\u0002TAGS\u0001A\u0002', { body: 'hello' });
     const [message] = await stored(lab, 'T');
@@ -40,7 +40,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal(message!.properties.endsWith('\u0002'), release === 'new');
   });
 
-  test(`${release}: once a send was refused for want of its topic, sends create none any more`, async () => {
+  test(`${release}: once auto-creation has refused a send, re-enabling it creates no topics`, async () => {
     await using lab = await brokerLab(release);
     const sendTo = async (topic: string) => (await lab.send(topic)).code;
     assert.equal(await sendTo('A'), 0);
@@ -50,7 +50,7 @@ for (const release of ['old', 'new'] as const) {
     assert.deepEqual([await sendTo('A'), await sendTo('B')], [0, 17]);
   });
 
-  test(`${release}: a batch lands in one queue with consecutive offsets, or not at all`, async () => {
+  test(`${release}: a batch is stored in one queue with consecutive offsets, or not at all`, async () => {
     await using lab = await brokerLab(release);
     await lab.send('T');
     const messages = ['a', 'b', 'c'].map((text) => ({
@@ -71,7 +71,7 @@ for (const release of ['old', 'new'] as const) {
       ],
     );
     assert.equal(answer.extFields!.msgId!.split(',').length, 3);
-    // The batch as a whole has none.
+    // Each message has its own UNIQ_KEY, but the batch has none.
     const ids = records.map(({ properties }) => decodeProperties(properties).get('UNIQ_KEY'));
     assert.deepEqual([ids, answer.extFields!.transactionId], [['id-a', 'id-b', 'id-c'], undefined]);
     assert.equal(decodeProperties(records[2]!.properties).get('KEYS'), 'c');
@@ -84,7 +84,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal((await stored(lab, 'T')).length, 4);
   });
 
-  test(`${release}: a message with a delay level comes when it is due, and not before`, async () => {
+  test(`${release}: a message with a delay level is delivered when it is due, and not before`, async () => {
     await using lab = await brokerLab(release, { messageDelayLevel: '1s 2s' });
     const sentMs = Date.now();
     const sent = await lab.send('T', 'DELAY\u00011\u0002TAGS\u0001A\u0002', { queueId: 2 });
@@ -105,7 +105,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal(matching.code, 0, 'its tag is hashed anew');
   });
 
-  test(`${release}: what could not be stored under its own topic is not put off`, async () => {
+  test(`${release}: a delayed message is refused if its real topic name is too long to store`, async () => {
     await using lab = await brokerLab(release);
     const group = 'g'.repeat(release === 'old' ? 125 : 250);
     await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, `{"groupName":"${group}","retryQueueNums":1}`);
@@ -115,7 +115,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal((await lab.send(`%RETRY%${group}`, 'DELAY\u00011\u0002')).code, 13);
   });
 
-  test(`${release}: a failed message comes again through the retry topic, then goes to the dead letters`, async () => {
+  test(`${release}: a failed message is redelivered through the retry topic, and then dead-lettered`, async () => {
     await using lab = await brokerLab(release, { messageDelayLevel: '1s 1s 1s 1s' });
     await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"G","retryQueueNums":1}');
     await lab.send('T', 'KEYS\u0001k\u0002', { body: 'again' });
@@ -139,7 +139,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal(await sendBack(lab, message!, 0, { group: 'NOBODY' }), 0, 'groups are created on their way');
   });
 
-  test(`${release}: a consumer that sends its message again too often sends it to the dead letters`, async () => {
+  test(`${release}: a send to the retry topic beyond maxReconsumeTimes is dead-lettered`, async () => {
     await using lab = await brokerLab(release, { messageDelayLevel: '1s 2s' });
     await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"G","retryQueueNums":1}');
     const tried = { more: { j: '17', l: '16' } };
@@ -164,7 +164,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal((await strict.send('Fresh')).code, 17);
   });
 
-  test(`${release}: a broker without write permission still takes sends, except in order`, async () => {
+  test(`${release}: a broker without write permission still accepts sends, except to ordered topics`, async () => {
     await using lab = await brokerLab(release);
     await lab.send('Plain');
     const ordered = {
@@ -177,12 +177,12 @@ for (const release of ['old', 'new'] as const) {
     await lab.ask(17, { topic: 'Ordered', defaultTopic: 'TBW102', ...ordered });
     assert.equal((await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'brokerPermission=4')).code, 0);
     assert.equal((await lab.send('Plain')).code, 0);
-    // Old hears from NameServers alone which topics are ordered.
+    // Release 4.9 learns which topics are ordered only from NameServers.
     assert.equal((await lab.send('Ordered')).code, release === 'old' ? 0 : 16);
   });
 }
 
-test('new refuses before it stores when too many sends wait', async () => {
+test('new: when too many sends are waiting, further ones are refused without being stored', async () => {
   await using lab = await brokerLab('new', { sendThreadPoolQueueCapacity: 10 });
   await lab.send('T');
   const codes = await Promise.all(Array.from({ length: 200 }, () => lab.send('T').then((answer) => answer.code)));
@@ -195,7 +195,7 @@ test('new refuses before it stores when too many sends wait', async () => {
   assert.equal(Number(extFields!.offset), accepted + 1, 'what was refused was not stored');
 });
 
-test('a topic with batch queues takes a batch as one record, and single messages beside it', async () => {
+test('a topic with batch queues stores a batch as one record, alongside single messages', async () => {
   await using lab = await brokerLab('new');
   const fields = {
     topic: 'T',
@@ -238,12 +238,12 @@ test('a topic with batch queues takes a batch as one record, and single messages
   assert.deepEqual([INNER_NUM, INNER_BASE], ['3', '0']);
 });
 
-test('a log that takes nothing more for now is a busy broker to the producers of 5.3, and a failure to older ones', () => {
+test('OS_PAGE_CACHE_BUSY is reported as SYSTEM_BUSY in release 5, and as SYSTEM_ERROR in 4.9', () => {
   const codeAt = (release: Release) => appendRefusal({ release } as Broker, 'OS_PAGE_CACHE_BUSY').code;
   assert.deepEqual([codeAt('old'), codeAt('new')], [ResponseCode.SYSTEM_ERROR, ResponseCode.SYSTEM_BUSY]);
 });
 
-test('new: a slave takes nothing back, and creates no group for it', async () => {
+test('new: a slave refuses a send-back without creating its group', async () => {
   await using lab = await brokerLab('new', { brokerRole: 'SLAVE', brokerId: 1 });
   const fields = { offset: '0', group: 'Unknown', delayLevel: '0' };
   assert.equal((await lab.ask(RequestCode.CONSUMER_SEND_MSG_BACK, fields)).code, ResponseCode.SYSTEM_BUSY);

@@ -34,7 +34,7 @@ function stored(text: string, release: 'old' | 'new', batch = false): { text: st
   return { text: storedProperties(sent, rules, suffix, batch), sent };
 }
 
-test('the scan finds what the decoded map holds', () => {
+test('scanning properties agrees with decoding them', () => {
   fc.assert(
     fc.property(sentText, (text) => {
       const sent = new SentProperties();
@@ -48,7 +48,7 @@ test('the scan finds what the decoded map holds', () => {
   );
 });
 
-test('what is stored is what each release makes of what was sent', () => {
+test('each release adds and removes its own set of properties', () => {
   fc.assert(
     fc.property(sentText, (text) => {
       const map = decodeProperties(text);
@@ -63,7 +63,7 @@ test('what is stored is what each release makes of what was sent', () => {
   );
 });
 
-test('new ends the text with 0x02, old does not, and nothing is written twice', () => {
+test('stored properties end with 0x02 only in release 5, and have no duplicates', () => {
   fc.assert(
     fc.property(sentText, (text) => {
       assert.ok(stored(text, 'new').text.endsWith('\u0002'));
@@ -77,7 +77,7 @@ test('new ends the text with 0x02, old does not, and nothing is written twice', 
   );
 });
 
-test('what RocketMQ drops as it reads properties is not stored', () => {
+test('malformed properties that Apache RocketMQ drops are not stored', () => {
   const part = fc.constantFrom('K', 'KEYS', 'WAIT', 'v', '\u0001', '\u0001', '\u0002', '\u0002');
   const anyText = fc.array(part, { maxLength: 60 }).map((parts) => parts.join(''));
   fc.assert(
@@ -93,7 +93,7 @@ test('what RocketMQ drops as it reads properties is not stored', () => {
   );
 });
 
-test('a batch keeps WAIT in old, and a made UNIQ_KEY is told', () => {
+test('release 4.9 keeps WAIT only for a batch, and a generated UNIQ_KEY is reported', () => {
   assert.equal(stored('WAIT\u0001true', 'old', true).text, 'WAIT\u0001true\u0002CLUSTER\u0001C');
   assert.equal(stored('WAIT\u0001true\u0002n\u00011', 'old').text, 'n\u00011\u0002CLUSTER\u0001C');
   assert.equal(stored('n\u00011\u0002WAIT\u0001true', 'old').text, 'n\u00011\u0002CLUSTER\u0001C');

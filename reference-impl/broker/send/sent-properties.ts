@@ -4,29 +4,29 @@ import { decodeProperties, encodeProperties } from '../../message/properties.ts'
 const nameEnd = '\u0001';
 const entryEnd = '\u0002';
 
-/** A message with more properties is stored by way of a map. */
+/** A message with more properties than this takes the slow path through a map. */
 const comparedNamesMax = 16;
-/** Where the names of the text that is being scanned start and end. */
+/** Start and end positions of the names in the text being scanned. */
 const names = new Uint32Array(2 * comparedNamesMax);
 
 /**
- * What the send path needs to know of a properties text, found in one pass without decoding it. One object serves every
- * message: `scan` overwrites it.
+ * Extracts what the send path needs from a properties string in one pass, without decoding it. One instance is reused
+ * for all messages, and `scan` overwrites it.
  */
 export class SentProperties {
   text = '';
-  /** `WAIT` is anything but `false`. */
+  /** False only if `WAIT` is `false`. */
   waits = true;
   uniqKey: string | null = null;
-  /** 0 without DELAY, NaN when that is no number. */
+  /** 0 without DELAY, and NaN if DELAY is not a number. */
   delayLevel = 0;
   half = false;
   timer = false;
-  /** Says that its body is a batch. */
+  /** Whether the message declares its body to be a batch (INNER_NUM). */
   innerBatch = false;
   /**
-   * The text cannot be stored with a few names appended: it has a name that the broker writes itself, a name twice, or an
-   * entry without a name or a value, which RocketMQ drops.
+   * Whether appending to the text is not enough, because it has a name that the broker sets or removes, a duplicate
+   * name, or an entry with an empty name or value, which Apache RocketMQ drops.
    */
   needsMap = false;
   #count = 0;
@@ -54,7 +54,7 @@ export class SentProperties {
     }
   }
 
-  /** Also true for a message with more names than are worth comparing. */
+  /** Whether a name is a duplicate. Also true beyond `comparedNamesMax` names. */
   #isRepeated(start: number, end: number): boolean {
     if (this.#count === comparedNamesMax) return true;
     const { text } = this;
@@ -101,13 +101,13 @@ export class SentProperties {
   }
 }
 
-/** As Java reads an `int`. */
+/** Parses a Java `int`, or returns NaN. */
 function levelOf(text: string): number {
   const level = /^[+-]?\d+$/.test(text) ? Number(text) : Number.NaN;
   return level === (level | 0) ? level : Number.NaN;
 }
 
-/** How one broker turns the properties that a producer sent into those it stores. */
+/** The settings that determine which properties a broker adds to a message. */
 export interface PropertiesPolicy {
   readonly release: Release;
   readonly cluster: string;
@@ -116,7 +116,7 @@ export interface PropertiesPolicy {
   readonly newUniqKey: () => string;
 }
 
-/** What every message of this broker gets, in its release: appended to what was sent. */
+/** The properties that the broker appends to every message. */
 export function brokerProperties(policy: PropertiesPolicy): readonly (readonly [string, string])[] {
   const cluster = ['CLUSTER', policy.cluster] as const;
   if (policy.release === 'old') return [cluster];
@@ -124,10 +124,11 @@ export function brokerProperties(policy: PropertiesPolicy): readonly (readonly [
 }
 
 /**
- * The text to store. Old adds CLUSTER and drops the last 0x02 and, except for a batch, WAIT; new adds CLUSTER, MSG_REGION
- * and TRACE_ON, UNIQ_KEY when there is none (each message of a batch has its own), and drops POP_CK. Sets `sent.uniqKey`
- * when it made one.
- * @param suffix `brokerProperties` encoded with its last 0x02
+ * Returns the properties string to store.
+ * - Release 4.9 adds CLUSTER, and drops the final 0x02 and, except for a batch, WAIT.
+ * - Release 5 adds CLUSTER, MSG_REGION and TRACE_ON, and drops POP_CK. Except for a batch, it generates a missing
+ * UNIQ_KEY and sets `sent.uniqKey`.
+ * @param suffix `brokerProperties`, encoded with a final 0x02
  */
 export function storedProperties(
   sent: SentProperties,

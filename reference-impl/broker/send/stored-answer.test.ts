@@ -29,7 +29,7 @@ function frame(answer: StoredAnswer, isDirect: boolean): string {
   return String(writer.take()[0]);
 }
 
-test('the fields written straight into the frame are the bytes of extFields', () => {
+test('the fast path writes the same bytes as serializing extFields', () => {
   const others: Partial<WaitingAnswer>[] = [
     {},
     { physicalOffset: 2 ** 40 + 0xfedcba98, queueOffset: 2 ** 33 },
@@ -43,7 +43,7 @@ test('the fields written straight into the frame are the bytes of extFields', ()
   }
 });
 
-test('a batch names every message; batches and timer messages take the general way', () => {
+test('a batch response lists every message id, and batches and timer messages skip the fast path', () => {
   const batch = new StoredAnswer(texts, { ...stored, physicalOffsets: [1, 2] }, 0);
   assert.equal(batch.extFields.msgId, `${offsetMsgId(host, 1)},${offsetMsgId(host, 2)}`);
   const timer = new StoredAnswer(texts, { ...stored, recallHandle: 'handle' }, 0);
@@ -52,7 +52,7 @@ test('a batch names every message; batches and timer messages take the general w
   assert.deepEqual([batch.jsonFields, timer.jsonFields, inner.jsonFields], [null, null, null]);
 });
 
-test('a copy with other fields keeps nothing of the first ones', () => {
+test('a spread copy with other extFields does not inherit the fast path', () => {
   const answer: ResponseInit = new StoredAnswer(texts, stored, 10);
   const copy = { ...answer, extFields: { queueId: '9' } };
   assert.deepEqual(copy, { code: 10, extFields: { queueId: '9' } });

@@ -11,25 +11,25 @@ import { delayed, fitsItsTopic } from './delayed.ts';
 import { appendRefusal, timerCongested, timerIllegal, timerNotEnabled } from './refusals.ts';
 import { SentProperties } from './sent-properties.ts';
 
-/** When a message is due, as far as its properties say so. */
+/** The delay that a message's properties request. */
 export type Delay = Pick<SentProperties, 'delayLevel' | 'timer'>;
 
-/** A message in the log. */
+/** A message that was appended to the log. */
 export interface InLog {
-  /** Its own topic only when it is due. */
+  /** The topic under which it was stored. For a delayed message, this is an internal topic. */
   readonly topic: string;
   readonly result: AppendResult;
-  /** Of a timer message: what its producer recalls it with. */
+  /** For a timer message, the handle with which its producer can recall it. */
   readonly recallHandle: string | null;
 }
 
-/** Where a message landed; or why it was not stored. */
+/** The result of storing a message, or the refusal. */
 export type Stored = InLog | { readonly refusal: ResponseInit };
 
 /**
- * Appends a message under its own topic, or first where it waits for its delay (`HookUtils.handleScheduleMessage`). Every
- * message that clients can give a delay comes through here: sent, committed, or sent back.
- * @param delay what the caller knows already; default: read from the properties
+ * Appends a message to its topic, or to the schedule or timer topic if it is delayed
+ * (`HookUtils.handleScheduleMessage`). Used for all messages that clients can delay.
+ * @param delay the already scanned delay; by default it is read from the properties
  */
 export function storeMessage(broker: Broker, message: MessageToStore, delay: Delay = delayOf(message)): Stored {
   const { release, schedule } = broker;
@@ -41,7 +41,7 @@ export function storeMessage(broker: Broker, message: MessageToStore, delay: Del
   return append(broker, message, null);
 }
 
-/** A message with a `TIMER_*` property, which may be due already. */
+/** Stores a message with a `TIMER_*` property, directly if it is already due. */
 function storeTimed(broker: Broker, message: MessageToStore): Stored {
   const { config, release, timer, clock } = broker;
   const properties = decodeProperties(message.properties);

@@ -8,12 +8,12 @@ import { withFaq } from '../help-link.ts';
 import { Perm, ReadWrite, topicConfig, topicConfigText } from '../topics/topic-config.ts';
 import { AUTO_CREATE_TEMPLATE, notAllowedToSend, RETRY_PREFIX, topicNameRefusal } from '../topics/topic-name.ts';
 
-/** Where a send may go: a topic, or why not. `created` topics are not announced to the NameServers yet. */
+/** A send's topic, or the refusal. A `created` topic is not yet registered with the NameServers. */
 export type TargetTopic =
   | { readonly topic: TopicConfig; readonly created: boolean }
   | { readonly refusal: ResponseInit };
 
-/** The checks of a send that lead to its topic, in RocketMQ's order; creates the topic when it may. */
+/** Validates a send's topic in Apache RocketMQ's order, and auto-creates it if allowed. */
 export function targetTopic(broker: Broker, header: SendMessageHeader): TargetTopic {
   const { config, topics, release } = broker;
   if (config.startAcceptSendRequestTimeStamp > 0 && broker.clock.nowMs() < config.startAcceptSendRequestTimeStamp) {
@@ -38,14 +38,14 @@ export function targetTopic(broker: Broker, header: SendMessageHeader): TargetTo
   );
 }
 
-/** `2026-01-31 09:46:39,999` in the time of this machine. */
+/** Formats as `2026-01-31 09:46:39,999` in local time. */
 function localTime(ms: number): string {
   const date = new Date(ms);
   date.setMinutes(date.getMinutes() - date.getTimezoneOffset());
   return date.toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
 }
 
-/** Refuses a queue that the topic has not. */
+/** Returns a refusal if the queue id is out of range, or null. */
 export function queueRefusal(
   broker: Broker,
   topic: TopicConfig,
@@ -58,7 +58,7 @@ export function queueRefusal(
   return { code: illegalRequest(broker), remark };
 }
 
-/** Code of a request that names something impossible: new has one of its own. */
+/** The response code for an invalid parameter, which only release 5 distinguishes from SYSTEM_ERROR. */
 export function illegalRequest(broker: Broker): ResponseCode {
   return broker.release === 'new' ? ResponseCode.INVALID_PARAMETER : ResponseCode.SYSTEM_ERROR;
 }
@@ -66,7 +66,7 @@ export function illegalRequest(broker: Broker): ResponseCode {
 function createTopic(broker: Broker, header: SendMessageHeader): TopicConfig | null {
   const { topics, config } = broker;
   let template = topics.get(header.defaultTopic);
-  // As in RocketMQ the template stays unusable, also once `autoCreateTopicEnable` is on again.
+  // As in Apache RocketMQ, the template stays unusable even after `autoCreateTopicEnable` is turned on again.
   if (template?.topicName === AUTO_CREATE_TEMPLATE && !config.autoCreateTopicEnable && template.perm !== ReadWrite) {
     template = { ...template, perm: ReadWrite };
     topics.put(template);
@@ -82,7 +82,7 @@ function createTopic(broker: Broker, header: SendMessageHeader): TopicConfig | n
     return created;
   }
   if (!header.topic.startsWith(RETRY_PREFIX)) return null;
-  // A consumer that cannot send a message back sends it to its retry topic itself.
+  // A consumer whose send-back fails sends directly to its retry topic, so that is always created.
   const retryTopic = topicConfig(header.topic, 1, ReadWrite, header.unitMode ? 2 : 0);
   topics.put(retryTopic);
   return retryTopic;

@@ -5,7 +5,7 @@ import type { ResponseInit } from '../../remoting/types.ts';
 import { type BrokerLab, brokerLab } from '../lab.ts';
 import { topicFields } from './operator-changes.fixture.ts';
 
-/** A master that knows `lab.client` as a slave; `copy` answers when the master tells it of changes. */
+/** Starts a master that treats `lab.client` as a slave. `copy` handles its change notifications. */
 async function masterOf(t: TestContext, copy: () => Promise<ResponseInit>): Promise<BrokerLab> {
   const lab = await brokerLab('new');
   t.after(() => lab[Symbol.asyncDispose]());
@@ -14,7 +14,7 @@ async function masterOf(t: TestContext, copy: () => Promise<ResponseInit>): Prom
   return lab;
 }
 
-test('changes that come during a copy are taken together by the next one', async (t) => {
+test('changes made during a copy are batched into the next one', async (t) => {
   let copies = 0;
   const lab = await masterOf(t, async () => {
     copies++;
@@ -27,7 +27,7 @@ test('changes that come during a copy are taken together by the next one', async
   assert.ok(copies > 0 && copies < 20, `${copies} copies`);
 });
 
-test('a slave that does not copy is waited for once', async (t) => {
+test('the master waits only once for a slave that does not respond', async (t) => {
   let asked = 0;
   const lab = await masterOf(t, () => {
     asked++;

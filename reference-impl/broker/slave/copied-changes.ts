@@ -9,12 +9,12 @@ import { allTopics } from '../topics/handlers.ts';
 import { isOfElectable } from './electable.ts';
 
 const onewayFlag = 2;
-/** Later, an operator is answered all the same. */
+/** After this timeout, the admin request succeeds without the slave's confirmation. */
 const copyTimeoutMs = 1000;
 
 const { GET_ALL_CONSUMER_OFFSET, GET_ALL_MESSAGE_REQUEST_MODE, GET_ALL_SUBSCRIPTIONGROUP_CONFIG } = RequestCode;
 
-/** What operators change besides topics, by their request: codes with which a slave copies it. */
+/** For each admin request, the codes of the tables that a slave must copy, in addition to the topics. */
 const changedTables: Readonly<Record<number, readonly number[]>> = {
   [RequestCode.UPDATE_AND_CREATE_TOPIC]: [],
   [RequestCode.UPDATE_AND_CREATE_TOPIC_LIST]: [],
@@ -33,18 +33,18 @@ const changedTables: Readonly<Record<number, readonly number[]>> = {
 interface ElectableSlave {
   readonly connection: Connection;
   readonly brokerId: number;
-  /** Version of the topics that it has. */
+  /** The version of the slave's topic table. */
   topicsVersion: DataVersion;
 }
 
-/** Answers an operator's change once every slave that may become master has it. */
+/** Delays the response to an admin change until every electable slave has copied it. */
 export class CopiedChanges {
   readonly #broker: Broker;
   readonly #slaves = new Map<Connection, ElectableSlave>();
-  /** Tables that changed after the slaves were told last. */
+  /** The tables that changed since the slaves were last notified. */
   readonly #changed = new Set<number>();
   #copying: Promise<void> = Promise.resolve();
-  /** The copy that begins when the one under way is done: it takes all that changes until then. */
+  /** The next copy, which starts after the current one and covers all changes until then. */
   #next: Promise<void> | null = null;
 
   constructor(broker: Broker) {
@@ -70,7 +70,7 @@ export class CopiedChanges {
       const isWaiting = this.#electable.length > 0 && this.#isOfOperator(request);
       const answer = handler(request, connection);
       if (!isWaiting) return answer;
-      // The tables have changed by now. What an answer still waits for are the NameServers.
+      // The tables are already changed. A pending `answer` only waits for NameServers.
       return Promise.all([answer, this.#copied(tables)]).then(([response]) => response!);
     };
   }
@@ -89,7 +89,7 @@ export class CopiedChanges {
     return [...this.#slaves.values()].filter(isElectable);
   }
 
-  /** Consumers commit offsets too, but forward, and most do not wait for an answer. */
+  /** An offset update counts as an admin change only if it moves backwards and is not oneway, unlike a consumer's. */
   #isOfOperator({ code, flag, extFields }: RemotingCommand): boolean {
     if (code !== RequestCode.UPDATE_CONSUMER_OFFSET) return true;
     if ((flag & onewayFlag) !== 0) return false;
@@ -111,7 +111,7 @@ export class CopiedChanges {
     await Promise.all(this.#electable.map((slave) => this.#tellOne(slave, tables)));
   }
 
-  /** Who does not copy is not waited for again until it asks for the topics the next time. */
+  /** Notifies one slave. If it fails, it is not waited for again until its next topic request. */
   async #tellOne(slave: ElectableSlave, tables: string): Promise<void> {
     const { connection, topicsVersion } = slave;
     const { log, topics } = this.#broker;

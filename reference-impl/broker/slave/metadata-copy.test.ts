@@ -24,7 +24,7 @@ import { topicConfig } from '../topics/topic-config.ts';
 import { MetadataCopy } from './metadata-copy.ts';
 import { changes, queue, topicFields, topics } from './operator-changes.fixture.ts';
 
-/** Members of a JSON answer. */
+/** Requests a table, and parses the JSON response. */
 async function table(lab: BrokerLab, code: number): Promise<Record<string, Record<string, unknown>>> {
   const { body } = await lab.ask(code);
   return parseFastjson(body!.toString('utf8')) as Record<string, Record<string, unknown>>;
@@ -34,7 +34,7 @@ async function hasTopic(lab: BrokerLab, topic: string): Promise<boolean> {
   return topic in (await table(lab, 21)).topicConfigTable!;
 }
 
-/** A topic with attributes, a group and an offset. */
+/** Creates a topic with attributes, a group and an offset. */
 async function fill(lab: BrokerLab): Promise<void> {
   const queues = { readQueueNums: '2', writeQueueNums: '2', perm: '6', topicFilterType: 'SINGLE_TAG', order: 'false' };
   const topic = { topic: 'Typed', defaultTopic: 'TBW102', ...queues, attributes: '+message.type=NORMAL' };
@@ -45,7 +45,7 @@ async function fill(lab: BrokerLab): Promise<void> {
   assert.equal((await lab.ask(15, offset)).code, 0);
 }
 
-/** A NameServer and a controller, and the settings of brokers under them. */
+/** Starts a NameServer and a controller, and returns the settings for brokers that use them. */
 async function controllerLab(t: TestContext): Promise<Partial<BrokerConfig>> {
   const folder = mkdtempSync(join(tmpdir(), 'copy-'));
   const controllerAddr = `127.0.0.1:${await freePort()}`;
@@ -77,7 +77,7 @@ async function controllerLab(t: TestContext): Promise<Partial<BrokerConfig>> {
   };
 }
 
-/** A topic whose logical queue 0 is the physical queue 1 from offset 50 on, and one with batch queues. */
+/** Creates a static topic (logical queue 0 is physical queue 1 from offset 50), and a topic with batch queues. */
 async function fillSpecial(master: BrokerLab): Promise<void> {
   const fields = {
     defaultTopic: 'TBW102',
@@ -95,7 +95,7 @@ async function fillSpecial(master: BrokerLab): Promise<void> {
   await master.ask(320, sendFields('Packed', 'UNIQ_KEY\u0001B\u0002', { more: { m: 'true' } }), batch);
 }
 
-/** What a group that consumes in order takes. */
+/** The fields of an orderly POP. */
 const orderly = {
   consumerGroup: 'Fifo',
   topic: 'Typed',
@@ -109,7 +109,7 @@ const orderly = {
   attemptId: 'one',
 };
 
-test('a slave of a controller group has topics, groups and offsets when it becomes master (CTL-REG-01, CTL-REG-02)', async (t) => {
+test("an elected slave has its master's topics, groups and offsets (CTL-REG-01, CTL-REG-02)", async (t) => {
   const settings = await controllerLab(t);
   const master = await brokerLab('new', settings);
   await using slave = await brokerLab('new', settings);
@@ -167,7 +167,7 @@ test('a slave of a controller group has topics, groups and offsets when it becom
   assert.equal(other.code, 210, 'the queue is in the hands of the first attempt');
 });
 
-test('who becomes master makes the topics that only its log knows of (CTL-PAR-10)', async (t) => {
+test('a new master recreates the topics that appear only in its log (CTL-PAR-10)', async (t) => {
   const settings = { ...(await controllerLab(t)), autoCreateTopicEnable: true };
   const folder = mkdtempSync(join(tmpdir(), 'copy-'));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
@@ -214,7 +214,7 @@ async function pair(t: TestContext): Promise<{ master: BrokerLab; slave: BrokerL
   return { master, slave };
 }
 
-test('what an operator changed is on the slave when the change is answered, and survives the master', async (t) => {
+test('an admin change is on the slave by the time it is acknowledged, and survives a failover', async (t) => {
   const { master, slave } = await pair(t);
   for (const { what, code, ext, body, look, wanted } of changes) {
     if (code === RequestCode.INVOKE_BROKER_TO_RESET_OFFSET) {
@@ -236,7 +236,7 @@ test('what an operator changed is on the slave when the change is answered, and 
   assert.equal(pulled.extFields!.nextBeginOffset, '1');
 });
 
-/** A slave of a master that has `tables`, by request code, and knows nothing of ours. */
+/** Creates a slave of a mock master that serves `tables` by request code, without Switchlab's extensions. */
 async function slaveOf(
   t: TestContext,
   tables: Record<number, () => object>,
@@ -260,7 +260,7 @@ async function slaveOf(
   return broker;
 }
 
-test('a slave loses nothing to the tables of a master that has not taken its role yet', async (t) => {
+test('a slave deletes no topics or groups based on a master that has not yet taken its role', async (t) => {
   let stateVersion = 4;
   const dataVersion = () => ({ counter: 9, stateVersion, timestamp: 1 });
   const broker = await slaveOf(t, {
@@ -294,7 +294,7 @@ test('a slave loses nothing to the tables of a master that has not taken its rol
   );
 });
 
-test('a slave asks a master of RocketMQ for its topics once a second', async (t) => {
+test('a slave polls an Apache master for its topics once a second', async (t) => {
   const clock = new HeldClock(Date.now());
   const asked: string[] = [];
   const tables = {

@@ -25,13 +25,13 @@ interface Change {
   readonly code: number;
   readonly ext?: ExtFields;
   readonly body?: object;
-  /** What the slave has then. */
+  /** Reads the changed value from the slave. */
   readonly look: (lab: BrokerLab) => Promise<unknown>;
   readonly wanted: unknown;
 }
 
 export const queue = { topic: 'Kept', queueId: '0' };
-/** Requests of operators, in order. */
+/** Admin changes, in the order in which they are applied. */
 export const changes: readonly Change[] = [
   {
     what: 'a new topic',

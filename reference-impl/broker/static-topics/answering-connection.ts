@@ -1,6 +1,6 @@
 import type { AnswerListener, Connection, RemotingCommand, RequestInit, ResponseInit } from '../../remoting/types.ts';
 
-/** A connection whose answers are rewritten: for handlers that answer later. */
+/** A connection wrapper that rewrites responses, including those that a handler sends later. */
 export class AnsweringConnection implements Connection {
   readonly #inner: Connection;
   readonly #rewrite: (response: ResponseInit) => ResponseInit;

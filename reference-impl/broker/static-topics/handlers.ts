@@ -9,7 +9,7 @@ import type { Broker, Handlers } from '../broker.ts';
 import { createdTopic, nameRefusal } from '../topics/handlers.ts';
 import { MappingRefusal } from './merged-mapping.ts';
 
-/** `updateStaticTopic` and `remappingStaticTopic` of mqadmin: 513, to every broker of the cluster. */
+/** Handles request 513, which mqadmin's `updateStaticTopic` and `remappingStaticTopic` send to every broker. */
 export function staticTopicHandlers(broker: Broker): Handlers {
   return { [RequestCode.UPDATE_AND_CREATE_STATIC_TOPIC]: (request) => updateStaticTopic(broker, request) };
 }

@@ -6,8 +6,8 @@ import type {
 type Item = LogicQueueMappingItem;
 
 /**
- * One queue of a static topic as clients see it: the physical queues that hold its messages one after the other, perhaps in
- * several brokers. Offsets that clients know are logical ones (`TopicQueueMappingUtils`).
+ * A static topic's queue as clients see it: a sequence of physical queues, possibly on different brokers. Clients use
+ * only logical offsets (`TopicQueueMappingUtils`).
  */
 export class LogicalQueue {
   readonly globalId: number;
@@ -18,29 +18,29 @@ export class LogicalQueue {
     this.#items = items;
   }
 
-  /** The physical queue that takes messages now. */
+  /** The physical queue that currently accepts writes. */
   get leader(): Item | undefined {
     return this.#items.at(-1);
   }
 
-  /** Physical queues whose place in the logical one is decided, oldest first. */
+  /** The physical queues that have been assigned a logical offset, oldest first. */
   get decided(): readonly Item[] {
     return this.#items.filter((item) => item.logicOffset >= 0);
   }
 
-  /** The physical queue that holds the message at a logical offset; the first one for what is before all. */
+  /** The physical queue that contains a logical offset, or the first one if the offset precedes them all. */
   itemAt(offset: number): Item | undefined {
     return this.decided.findLast((item) => offset >= item.logicOffset) ?? this.decided[0];
   }
 }
 
-/** Undefined when this broker does not know the queue. */
+/** Returns undefined if this broker does not host the queue. */
 export function logicalQueue(detail: TopicQueueMappingDetail, globalId: number): LogicalQueue | undefined {
   const items = detail.hostedQueues.get(globalId);
   return items === undefined || items.length === 0 ? undefined : new LogicalQueue(globalId, items);
 }
 
-/** What a physical offset is in the logical queue; -1 while that is not decided. */
+/** Converts a physical offset to a logical one. Returns -1 if the queue has no logical offset yet. */
 export function toLogical({ logicOffset, startOffset, endOffset }: Item, physicalOffset: number): number {
   if (logicOffset < 0) return -1;
   const end = endOffset > startOffset ? endOffset : Infinity;

@@ -13,23 +13,23 @@ import type { MappingTable } from './mapping-table.ts';
 import type { OtherBrokers } from './other-brokers.ts';
 import { logicalPullAnswer } from './pull-answer.ts';
 
-/** A request for a logical queue that this broker takes messages for. */
+/** A request for a logical queue that this broker leads. */
 interface Logical {
   readonly request: RemotingCommand;
   readonly connection: Connection;
   readonly queue: LogicalQueue;
   readonly fields: ExtFields;
-  /** Asks the broker of a physical queue, perhaps this one, with some fields of the request changed. */
+  /** Sends the request, with some fields replaced, to the broker of a physical queue, which may be this one. */
   readonly ask: (item: LogicQueueMappingItem, fields: ExtFields, code?: number) => Promise<ResponseInit>;
-  /** Handles the request here. */
+  /** Handles the request locally. */
   readonly handle: (fields: ExtFields, rewrite: (response: ResponseInit) => ResponseInit) => Answer;
 }
 
 type Answer = ReturnType<RequestHandler>;
 
 /**
- * Lets handlers, which know physical queues alone, serve static topics too: queue ids and offsets of a request are made
- * physical, those of its answer logical. What an earlier broker of the queue holds is fetched from there.
+ * Adapts handlers for physical queues to static topics, by translating queue ids and offsets in requests and responses.
+ * Requests for earlier parts of a logical queue are forwarded to their brokers.
  */
 export class LogicalRequests {
   readonly #mappings: MappingTable;
@@ -40,7 +40,7 @@ export class LogicalRequests {
     this.#others = others;
   }
 
-  /** The handlers, with those for requests about one queue in front of which this stands. */
+  /** Wraps the handlers of requests that address a single queue. */
   wrap(handlers: Handlers): Handlers {
     const wrapped: Record<number, RequestHandler> = { ...handlers };
     for (const [code, answer] of answers) {
@@ -56,7 +56,7 @@ export class LogicalRequests {
       if (mappings.size === 0) return handler(request, connection);
       const fields = request.extFields ?? {};
       const mapping = mappings.get(fields[isShort(request) ? 'b' : 'topic'] ?? '');
-      // Another broker asks with physical ids already.
+      // `lo=false` marks a forwarded request whose ids are already physical.
       if (mapping === undefined || (fields.lo ?? 'true').toLowerCase() !== 'true') return handler(request, connection);
       const queue = queueOf(mapping, request);
       if (queue === undefined || queue.leader?.bname !== mapping.bname) return notLeader(mapping, request);
@@ -97,7 +97,7 @@ export class LogicalRequests {
 
 const shortSends: ReadonlySet<number> = new Set([RequestCode.SEND_MESSAGE_V2, RequestCode.SEND_BATCH_MESSAGE]);
 
-/** Sends have one letter for each field. */
+/** Whether the request uses single-letter field names. */
 function isShort({ code }: RemotingCommand): boolean {
   return shortSends.has(code);
 }
@@ -106,7 +106,7 @@ function queueIdOf(request: RemotingCommand): string | undefined {
   return request.extFields?.[isShort(request) ? 'e' : 'queueId'];
 }
 
-/** A producer may leave the choice to the broker. */
+/** Finds the request's logical queue. For a send with a negative queue id, picks one that this broker leads. */
 function queueOf(mapping: TopicQueueMappingDetail, request: RemotingCommand): LogicalQueue | undefined {
   const globalId = Number(queueIdOf(request));
   const isSend = isShort(request) || request.code === RequestCode.SEND_MESSAGE;
@@ -164,9 +164,9 @@ function pull({ queue, fields, ask, handle }: Logical): Answer {
   const rewrite = (response: ResponseInit) => logicalPullAnswer(queue, item, queueOffset, response);
   const commitOffset = toPhysical(item, Number(fields.commitOffset ?? 0));
   let sysFlag = Number(fields.sysFlag);
-  // Consumers commit by requests of their own as well.
+  // Skip the commit if it belongs to an earlier queue. Consumers also commit with separate requests.
   if (commitOffset < item.startOffset) sysFlag &= ~PullSysFlag.COMMIT_OFFSET;
-  // Nothing comes to an earlier queue any more: there is no use in waiting.
+  // An earlier physical queue gets no new messages, so do not suspend the pull.
   if (item !== queue.leader) sysFlag &= ~(PullSysFlag.SUSPEND | PullSysFlag.COMMIT_OFFSET);
   const physical = {
     queueId: String(item.queueId),
@@ -174,7 +174,7 @@ function pull({ queue, fields, ask, handle }: Logical): Answer {
     commitOffset: String(commitOffset),
     sysFlag: String(sysFlag),
   };
-  // At once: records that this broker has read may change when it reads on.
+  // Handle local reads synchronously, since the store reuses its read buffers.
   if (item.bname === queue.leader!.bname) return handle(physical, rewrite);
   return ask(item, physical).then(rewrite);
 }
@@ -184,7 +184,7 @@ async function oneOffset({ ask }: Logical, item: LogicQueueMappingItem | undefin
   return logicalOffset(item, await ask(item, {}));
 }
 
-/** LOWER: the first message at or after the time; UPPER: the last one by then. */
+/** LOWER finds the first message at or after the timestamp, and UPPER the last one at or before it. */
 async function offsetByTime({ queue, fields, ask }: Logical): Promise<ResponseInit> {
   const { decided } = queue;
   const isUpper = fields.boundaryType?.toUpperCase() === 'UPPER';
@@ -203,7 +203,7 @@ async function offsetByTime({ queue, fields, ask }: Logical): Promise<ResponseIn
   return answer;
 }
 
-/** The newest physical queue that the group has an offset in: earlier ones are consumed. */
+/** Returns the group's offset from the newest physical queue in which it has one. */
 async function committedOffset({ queue, ask, handle }: Logical): Promise<ResponseInit> {
   const { decided } = queue;
   const [only] = decided;

@@ -12,7 +12,7 @@ import type { TableVersion } from '../config-files/data-version.ts';
 import { type FileValue, writePretty } from '../config-files/pretty.ts';
 import { mergedMapping } from './merged-mapping.ts';
 
-/** Static topics of this broker; `config/topicQueueMapping.json`, written at each change. */
+/** The broker's static topic mappings, saved to `config/topicQueueMapping.json` on each change. */
 export class MappingTable {
   readonly version: TableVersion;
   readonly #file: ConfigFile;
@@ -27,7 +27,7 @@ export class MappingTable {
     if (stored !== null) this.#take(stored.topicQueueMappingInfoMap, readDataVersion(stored.dataVersion, 'new'));
   }
 
-  /** Runs after each change: where messages come in may be another broker now. */
+  /** Registers a listener that runs after each change, since a queue's leader may have moved. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }
@@ -40,7 +40,10 @@ export class MappingTable {
     return this.#mappings.get(topic);
   }
 
-  /** Takes what a tool decided. Throws `MappingRefusal`. @param force replace whatever is known */
+  /**
+   * Applies a mapping from mqadmin. Throws `MappingRefusal`.
+   * @param force skip the checks against the existing mapping
+   */
   update(mapping: TopicQueueMappingDetail, force: boolean): void {
     this.#mappings.set(mapping.topic, mergedMapping(this.#mappings.get(mapping.topic), mapping, force));
     this.#changed();
@@ -50,14 +53,14 @@ export class MappingTable {
     if (this.#mappings.delete(topic)) this.#changed();
   }
 
-  /** Slave: becomes a copy of the master's table, version included. */
+  /** On a slave, replaces the table and its version with the master's. */
   replace(table: unknown, version: DataVersion): void {
     this.#mappings.clear();
     this.#take(table, version);
     this.#persist();
   }
 
-  /** What NameServers hear of these topics: the logical queues that this broker takes messages for. */
+  /** The mapping info to register with NameServers: the logical queues that this broker leads. */
   infos(topics: Iterable<string>): Map<string, TopicQueueMappingInfo> {
     const infos = new Map<string, TopicQueueMappingInfo>();
     for (const topic of topics) {
@@ -67,7 +70,7 @@ export class MappingTable {
     return infos;
   }
 
-  /** Table as it goes over the wire. */
+  /** The table's JSON fields. */
   fields(): Record<string, object> {
     return Object.fromEntries(Array.from(this.#mappings, ([topic, mapping]) => [topic, mappingDetailFields(mapping)]));
   }

@@ -6,14 +6,15 @@ import { toLogical } from './logical-queue.ts';
 
 type Item = LogicQueueMappingItem;
 
-/** A mapping that does not fit what is known. */
+/** Thrown for a mapping that is invalid or conflicts with the existing one. */
 export class MappingRefusal extends Error {
   override name = 'MappingRefusal';
 }
 
 /**
- * What a broker knows of a static topic once a tool sent `sent` (`TopicQueueMappingManager.updateTopicQueueMapping`): logical
- * queues that it does not name stay. The past of a queue never changes, unless `force` is set. Throws `MappingRefusal`.
+ * Merges a new mapping into the existing one, keeping the logical queues that it omits
+ * (`TopicQueueMappingManager.updateTopicQueueMapping`). A queue's history may change only with `force`. Throws
+ * `MappingRefusal`.
  */
 export function mergedMapping(
   known: TopicQueueMappingDetail | undefined,
@@ -46,14 +47,14 @@ function checkSuccession(known: TopicQueueMappingDetail, sent: TopicQueueMapping
   }
 }
 
-/** The logical offset of a queue is decided once, after its mapping. */
+/** Whether an item is unchanged, except that its logical offset may be assigned once. */
 function isSamePlace(before: Item, item: Item): boolean {
   const isDecided = before.logicOffset === -1 || before.logicOffset === item.logicOffset;
   const { bname, queueId, startOffset } = item;
   return isDecided && before.bname === bname && before.queueId === queueId && before.startOffset === startOffset;
 }
 
-/** Physical queues follow each other, in time and in logical offsets; only the last may be without one. */
+/** Checks that generations and logical offsets increase, and that only the last item lacks a logical offset. */
 function checkOrder(globalId: number, items: readonly Item[]): void {
   items.forEach((item, i) => {
     const { startOffset, endOffset, gen, queueId, logicOffset } = item;

@@ -8,11 +8,11 @@ import type { RemotingClient, RemotingCommand, RequestInit } from '../../remotin
 
 const routeTimeoutMs = 3000;
 
-/** Asks brokers by their names, which the route of a topic leads to. */
+/** Sends requests to other brokers by name, resolving them through a topic's route. */
 export class OtherBrokers {
   readonly #config: () => BrokerConfig;
   readonly #client: RemotingClient;
-  /** Addresses by broker name, as a route told last. */
+  /** Cached addresses, by broker name. */
   readonly #addresses = new Map<string, string>();
 
   constructor(config: () => BrokerConfig, client: RemotingClient) {
@@ -20,14 +20,14 @@ export class OtherBrokers {
     this.#client = client;
   }
 
-  /** Rejects with what the client rejects with, or with CONSUMER_NO_BROKER when no NameServer knows the broker. */
+  /** Rejects with the client's errors, or with CONSUMER_NO_BROKER if no NameServer knows the broker. */
   async ask(brokerName: string, topic: string, request: RequestInit): Promise<RemotingCommand> {
     const known = this.#addresses.get(brokerName);
     if (known !== undefined) {
       try {
         return await this.#client.invoke(known, request, this.#config().forwardTimeout);
       } catch {
-        // Another one may be master by now.
+        // The master may have changed, so resolve the name again.
         this.#addresses.delete(brokerName);
       }
     }
@@ -38,7 +38,7 @@ export class OtherBrokers {
     return await this.#client.invoke(address, request, this.#config().forwardTimeout);
   }
 
-  /** As the first NameServer says that knows it. */
+  /** Returns the address from the first NameServer that knows the broker. */
   async #find(brokerName: string, topic: string): Promise<string | undefined> {
     const extFields = encodeHeader(getRouteinfoByTopic.request, { topic });
     const asked = listedAddresses(this.#config().namesrvAddr).map(async (address) => {

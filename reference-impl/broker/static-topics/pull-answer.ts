@@ -4,10 +4,10 @@ import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { type LogicalQueue, toLogical } from './logical-queue.ts';
 
 /**
- * The answer of a physical queue as one of the logical queue: where one physical queue ends, the consumer goes on with the
- * next (`PullMessageProcessor.rewriteResponseForStaticTopic`).
+ * Translates a physical queue's pull response to logical offsets. At the end of one physical queue, redirects the
+ * consumer to the next (`PullMessageProcessor.rewriteResponseForStaticTopic`).
  * @param item the physical queue that was read
- * @param queueOffset physical offset that was asked for
+ * @param queueOffset the physical offset that was requested
  */
 export function logicalPullAnswer(
   queue: LogicalQueue,
@@ -35,14 +35,14 @@ export function logicalPullAnswer(
   const begin = toLogical(item, Number(extFields.nextBeginOffset));
   return {
     ...answer,
-    // The reason is one of the physical queue.
+    // Drop a failure's remark, which describes the physical queue.
     remark: answer.code === ResponseCode.SUCCESS ? (answer.remark ?? null) : null,
     code: isEnd ? ResponseCode.PULL_NOT_FOUND : codeOf(answer.code, queueOffset < minOffset, item === decided[0]),
     extFields: logicalFields(extFields, queue, item, begin, min, max),
   };
 }
 
-/** What is gone of a later physical queue is skipped; only before the first one the consumer is told that it moved. */
+/** Expired messages give PULL_OFFSET_MOVED only in the first physical queue. In later ones they are just skipped. */
 function codeOf(code: number, isGone: boolean, isFirst: boolean): number {
   if (code === ResponseCode.SUCCESS || !isGone) return code;
   return isFirst ? ResponseCode.PULL_OFFSET_MOVED : ResponseCode.PULL_RETRY_IMMEDIATELY;
@@ -61,7 +61,7 @@ function logicalFields(
     nextBeginOffset: String(begin),
     minOffset: String(min),
     maxOffset: String(Math.max(max, decided.at(-1)!.logicOffset)),
-    // Consumers add it to the offsets in the records.
+    // Consumers add this delta to the physical offsets in the records.
     offsetDelta: String(item.logicOffset - item.startOffset),
   };
 }

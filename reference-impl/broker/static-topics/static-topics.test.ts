@@ -18,7 +18,7 @@ import type { OtherBrokers } from './other-brokers.ts';
 
 type Place = readonly [bname: string, queueId: number, logicOffset: number];
 
-/** Maps logical queues to places, oldest first, as mqadmin does with each broker. */
+/** Sends a broker the mapping of logical queues to physical ones (oldest first), as mqadmin does. */
 function map(
   lab: BrokerLab,
   bname: string,
@@ -73,7 +73,7 @@ async function offset(lab: BrokerLab, code: number, fields: ExtFields = {}): Pro
   return Number(answer.extFields!.offset);
 }
 
-/** What a consumer gets from `offset` on: bodies by logical offset. */
+/** Consumes `count` messages starting at `from`, and returns their logical offsets and bodies. */
 async function consume(lab: BrokerLab, from: number, count: number): Promise<[number, string][]> {
   const got: [number, string][] = [];
   let next = from;
@@ -89,7 +89,7 @@ async function consume(lab: BrokerLab, from: number, count: number): Promise<[nu
   return got;
 }
 
-test('a logical queue goes on in another broker, and its consumers miss nothing', async () => {
+test('a logical queue can move to another broker without its consumers missing a message', async () => {
   await using lab = await twoBrokers();
   const { namesrv, a, b } = lab;
   const old: Place = ['broker-a', 1, 0];
@@ -113,7 +113,7 @@ test('a logical queue goes on in another broker, and its consumers miss nothing'
   await a.ask(200, null, '{"groupName":"CG"}');
   await a.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...queue, consumerGroup: 'CG', commitOffset: '2' });
 
-  // As remappingStaticTopic does: the new place takes messages before its logical offset is decided.
+  // As with remappingStaticTopic, the new physical queue accepts messages before it has a logical offset.
   await map(b, 'broker-b', 2, { 0: [old, ['broker-b', 3, -1]] });
   await map(a, 'broker-a', 2, { 0: [old, ['broker-b', 3, -1]], 1: [['broker-a', 0, 0]] });
   assert.equal((await sendTo(b, '3')).extFields!.queueOffset, '-1');
@@ -159,7 +159,7 @@ test('a logical queue goes on in another broker, and its consumers miss nothing'
   assert.equal(stored.extFields!.offset, '1', 'kept as a physical offset');
 });
 
-test('a logical queue may come back to a former broker', async () => {
+test('a logical queue can move back to an earlier broker', async () => {
   await using lab = await twoBrokers();
   const { a, b } = lab;
   const places: Place[] = [
@@ -186,12 +186,12 @@ test('a logical queue may come back to a former broker', async () => {
     const timestamp = String(record!.storeTimestamp);
     const first = await offset(a, 29, { timestamp });
     const last = await offset(a, 29, { timestamp, boundaryType: 'UPPER' });
-    // Messages of one millisecond cannot be told apart by time.
+    // Messages stored in the same millisecond are indistinguishable by time.
     assert.ok(first <= at && at <= last, `${at} is not from ${first} to ${last}`);
   }
 });
 
-test('what a broker has read of a former queue of its own is answered before it reads on', () => {
+test('a pull of an earlier local physical queue is handled synchronously', () => {
   const places = ['broker-a', 'broker-b', 'broker-a'];
   const items = places.map((bname, gen) => ({ bname, gen, queueId: gen, logicOffset: gen }));
   const detail = { topic: 'ST', bname: 'broker-a', hostedQueues: new Map([[0, items]]) };
@@ -203,7 +203,7 @@ test('what a broker has read of a former queue of its own is answered before it 
   assert.equal(handlers[code]!(request as unknown as RemotingCommand, {} as Connection), answer);
 });
 
-test('a static topic leaves the others in the route, and topics leave it there', async () => {
+test("static and ordinary topics do not remove each other's routes when they register", async () => {
   await using namesrv = await namesrvLab('new', { deleteTopicWithBrokerRegistration: true });
   await using lab = await brokerLab('new', { namesrvAddr: namesrv.address, enableSingleTopicRegister: true });
   await lab.send('Before');
@@ -216,7 +216,7 @@ test('a static topic leaves the others in the route, and topics leave it there',
   );
 });
 
-test('a held pull gets the next message of its logical queue', async () => {
+test('a suspended pull gets the next message of its logical queue', async () => {
   await using lab = await brokerLab('new');
   await map(lab, 'broker-a', 1, { 0: [['broker-a', 2, 50]] });
   const waiting: Promise<RemotingCommand> = lab.pull('ST', 0, 50, { sysFlag: '6', suspendTimeoutMillis: '15000' });
@@ -235,7 +235,7 @@ test('a held pull gets the next message of its logical queue', async () => {
   assert.equal((await left).code, ResponseCode.PULL_NOT_FOUND, 'nothing comes here any more');
 });
 
-test('the file is read and written as 5.3.3 writes it', (t) => {
+test('topicQueueMapping.json from 5.3.3 round-trips', (t) => {
   const root = mkdtempSync(join(tmpdir(), 'mappings-'));
   t.after(() => rmSync(root, { recursive: true }));
   const text = readFileSync(new URL('../../../golden/client/topicQueueMapping-5.3.3.json', import.meta.url), 'utf8');
@@ -249,7 +249,7 @@ test('the file is read and written as 5.3.3 writes it', (t) => {
   assert.equal(readFileSync(path, 'utf8'), text);
 });
 
-test('a mapping that contradicts the past of a queue is refused, unless it is forced; a good one survives a restart', async () => {
+test("a mapping that changes a queue's history is refused unless forced, and mappings survive a restart", async () => {
   const first = await brokerLab('new');
   const places: Place[] = [['broker-a', 1, 0]];
   assert.equal((await map(first, 'broker-a', 5, { 0: places })).code, 0);

@@ -7,7 +7,7 @@ import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: what comes later counts for its own topic, and what is sent back for the one it comes from`, async () => {
+  test(`${release}: a delayed message is counted for its real topic, and a send-back for its original topic`, async () => {
     const clock = new HeldClock(Date.now());
     await using lab = await brokerLab(release, { messageDelayLevel: '1s' }, undefined, silentLog, clock);
     const isCounted = async (statsName: string, statsKey: string) =>
@@ -33,7 +33,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('a timer message counts for its own topic when it is due', async () => {
+test('a timer message is counted for its real topic when it is due', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, silentLog, clock);
   const countOf = async () =>

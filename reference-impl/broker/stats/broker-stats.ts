@@ -3,7 +3,7 @@ import { Latencies } from './latencies.ts';
 import { Rates, type Totals } from './rates.ts';
 import { StatsItem, type StatsWindow, windows } from './stats-item.ts';
 
-/** What VIEW_BROKER_STATS_DATA can be asked for; each has one counter per key. */
+/** The statistics that VIEW_BROKER_STATS_DATA offers. Each has one counter per key. */
 export const statsNames = [
   'TOPIC_PUT_NUMS',
   'TOPIC_PUT_SIZE',
@@ -17,14 +17,14 @@ export const statsNames = [
 ] as const;
 export type StatsName = (typeof statsNames)[number];
 
-/** Messages put or got in all, at three moments. */
+/** Cumulative message counts: now, and at the start of yesterday and of today. */
 export interface DayTotals {
   now: number;
   yesterdayMorning: number;
   todayMorning: number;
 }
 
-/** Hears of the same messages, for who tells them apart in other ways. */
+/** Receives the same events as `BrokerStats`, for the metrics exporter. */
 export interface StatsListener {
   put(topic: string, count: number, bytes: number): void;
   got(topic: string, group: string, count: number, bytes: number): void;
@@ -37,7 +37,7 @@ const sampleMs = 1000;
 const dayCheckMs = 10_000;
 const latencyWindowMs = 60_000;
 
-/** Counters of one broker. Counting is a map look-up and an addition; rates come from a timer. */
+/** A broker's counters. An update costs a map lookup and an addition; rates are sampled by timers. */
 export class BrokerStats {
   readonly rates = new Rates();
   readonly putLatencies = new Latencies();
@@ -58,9 +58,10 @@ export class BrokerStats {
   #today: number;
 
   /**
-   * @param cluster key of the counters of the whole broker
-   * @param isOfUsers new: whether a topic counts in `…_WITHOUT_SYSTEM_TOPIC` and in the totals of a day. Null: all do in these
-   * @param nameOf name under which a topic or a group is counted
+   * @param cluster the key of the broker-wide counters
+   * @param isOfUsers whether a topic counts in `…_WITHOUT_SYSTEM_TOPIC` and the daily totals. Null in release 4.9,
+   * where all topics count in the daily totals.
+   * @param nameOf maps a topic or group to its statistics key
    */
   constructor(
     cluster: string,
@@ -100,13 +101,13 @@ export class BrokerStats {
     for (const timer of this.#timers) timer.cancel();
   }
 
-  /** `count` messages of `bytes` in all were stored. */
+  /** Counts `count` stored messages, totalling `bytes`. */
   put(topic: string, count: number, bytes: number): void {
     this.#listener?.put(topic, count, bytes);
     this.delivered(topic, count, bytes);
   }
 
-  /** The same of messages that the broker had, and stored where they belong when their time came. */
+  /** Like `put`, for delayed messages delivered by the broker itself. The listener is not called. */
   delivered(topic: string, count: number, bytes: number): void {
     this.#totals.put += count;
     this.putTimes += count;
@@ -121,7 +122,7 @@ export class BrokerStats {
     this.putFailures += 1;
   }
 
-  /** A pull found `count` messages of `bytes` in all. */
+  /** Counts a pull that found `count` messages, totalling `bytes`. */
   got(topic: string, group: string, count: number, bytes: number): void {
     this.#listener?.got(topic, group, count, bytes);
     this.#totals.getFound += 1;
@@ -142,17 +143,17 @@ export class BrokerStats {
     this.#add('SNDBCK_PUT_NUMS', this.#keyOf(topic, group), 1);
   }
 
-  /** The counter, undefined while nothing was counted. */
+  /** Returns a counter, or undefined if nothing has been counted for the key. */
   item(name: string, key: string): StatsItem | undefined {
     return name in this.#items ? this.#items[name as StatsName].get(key) : undefined;
   }
 
-  /** Messages per second that `group` took from `topic` in the last minute. */
+  /** The messages per second that `group` pulled from `topic` in the last minute. */
   consumeTps(topic: string, group: string): number {
     return this.item('GROUP_GET_NUMS', this.#keyOf(topic, group))?.snapshot('statsMinute').tps ?? 0;
   }
 
-  /** Topics from which messages were taken, each with a group that did. */
+  /** The topic and group pairs that have pulled messages. */
   readers(): (readonly [topic: string, group: string])[] {
     return Array.from(this.#items.GROUP_GET_NUMS.keys(), (key) => {
       const at = key.indexOf('@');
@@ -160,7 +161,7 @@ export class BrokerStats {
     });
   }
 
-  /** A topic or a group is gone. */
+  /** Deletes the counters of a deleted topic or group. */
   forget(matches: (key: string) => boolean): void {
     for (const items of Object.values(this.#items)) {
       for (const key of items.keys()) if (matches(key)) items.delete(key);

@@ -1,6 +1,6 @@
 const finestMs = 10_000;
 
-/** Ends of the ranges of `putMessageDistributeTime`, ms, with their names. */
+/** The upper bounds in ms and the labels of the `putMessageDistributeTime` buckets. */
 const ranges = [
   [0, '<=0ms'],
   [10, '0~10ms'],
@@ -17,7 +17,7 @@ const ranges = [
   [Infinity, '10s~'],
 ] as const;
 
-/** How long puts took, by whole milliseconds, over the last minute that ended. */
+/** A latency histogram in whole milliseconds, which reports the last complete minute. */
 export class Latencies {
   max = 0;
   #counts = new Uint32Array(finestMs + 2);
@@ -28,13 +28,13 @@ export class Latencies {
     this.#counts[Math.min(Math.max(0, ms), finestMs + 1)]!++;
   }
 
-  /** Begins another minute. */
+  /** Starts a new minute. */
   rotate(): void {
     this.#previous = this.#counts;
     this.#counts = new Uint32Array(finestMs + 2);
   }
 
-  /** The latency that `share` of the puts stayed within, ms. */
+  /** The latency in ms at quantile `share`, from 0 to 1. */
   percentile(share: number): number {
     const total = this.#previous.reduce((sum, count) => sum + count, 0);
     let seen = 0;
@@ -42,7 +42,7 @@ export class Latencies {
     return total === 0 ? 0 : ms;
   }
 
-  /** `[<=0ms]:n [0~10ms]:n …` as RocketMQ prints it. */
+  /** Formats the buckets like Apache RocketMQ: `[<=0ms]:n [0~10ms]:n …`. */
   text(): string {
     let from = 0;
     return ranges

@@ -1,4 +1,4 @@
-/** Totals that rates are taken from. */
+/** The cumulative counts from which rates are computed. */
 export type Totals = Readonly<Record<'put' | 'getFound' | 'getMiss' | 'getTransferred', number>>;
 
 interface Sample {
@@ -18,7 +18,7 @@ export class Rates {
     if (this.#samples.length > samplesMax) this.#samples.shift();
   }
 
-  /** Rates per second over 10 s, 1 min and 10 min; those that the broker is too young for are missing. */
+  /** Rates per second over 10 s, 1 min and 10 min. Windows longer than the uptime are omitted. */
   of(amount: (totals: Totals) => number): number[] {
     const last = this.#samples.at(-1);
     return windowsSeconds.flatMap((seconds) => {

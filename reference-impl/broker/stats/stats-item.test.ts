@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { StatsItem } from './stats-item.ts';
 
-test('a counter tells its rate from the first sample on', () => {
+test('a counter reports a rate from its first sample', () => {
   const item = new StatsItem();
   for (let i = 0; i < 3; i++) item.add(1);
   assert.deepEqual(item.snapshot('statsMinute'), { sum: 0, tps: 0, avgpt: 0 });

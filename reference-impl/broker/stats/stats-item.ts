@@ -3,7 +3,7 @@ export interface StatsSnapshot {
   readonly sum: number;
   /** Per second. */
   readonly tps: number;
-  /** Amount per call of `add`. */
+  /** The average amount per call of `add`. */
   readonly avgpt: number;
 }
 
@@ -13,7 +13,7 @@ interface Sample {
   readonly times: number;
 }
 
-/** The windows of VIEW_BROKER_STATS_DATA: how often all counters take a sample for each, and how many they keep. */
+/** The windows of VIEW_BROKER_STATS_DATA, each with its sampling interval and the number of samples kept. */
 export const windows = {
   statsMinute: { everyMs: 10_000, keep: 7 },
   statsHour: { everyMs: 600_000, keep: 7 },
@@ -22,7 +22,7 @@ export const windows = {
 
 export type StatsWindow = keyof typeof windows;
 
-/** One counter of a broker, seen over a minute, an hour and a day (`StatsItem`). */
+/** A counter with statistics over the last minute, hour and day (`StatsItem`). */
 export class StatsItem {
   #value = 0;
   #times = 0;
@@ -33,7 +33,7 @@ export class StatsItem {
     this.#times += 1;
   }
 
-  /** Takes a sample for one window. Before the first comes one of 0, as if the counter had stood there a period ago. */
+  /** Takes a sample for one window. The first is preceded by a zero sample, dated one period earlier. */
   sample(name: StatsWindow, nowMs: number): void {
     const samples = this.#samples[name];
     if (samples.length === 0) samples.push({ atMs: nowMs - windows[name].everyMs, value: 0, times: 0 });

@@ -5,35 +5,35 @@ import type { MessageStore } from '../../store/types.ts';
 
 type Store = Pick<MessageStore, 'offsetByTime' | 'getMessages'>;
 
-/** Records that one call reads before the event loop goes on. */
+/** The most records that one call reads, to keep the event loop responsive. */
 const recordsMax = 4096;
 const batchMax = 32;
 
-/** Deliveries of one queue, by what tells them apart, with how often each was made. */
+/** The deliveries found in one queue, counted by identity. */
 interface Deliveries {
   readonly counts: Map<string, number>;
-  /** Store time and queue offset from which they are counted. */
+  /** The store time and queue offset from which deliveries are counted. */
   sinceMs: number;
   from: number;
-  /** Queue offsets that are not read yet. */
+  /** The ranges of queue offsets that remain to be read. */
   readonly unread: { next: number; readonly end: number }[];
 }
 
 export interface DeliveriesOptions {
   readonly store: Store;
-  /** Store time from which they count: when the first message was due that may have been delivered. */
+  /** The store time to scan from: the earliest due time of a message that may have been delivered. */
   readonly sinceMs: number;
-  /** End of the log when this broker took over: what stands behind it is its own work. Everything before must be in the queues. */
+  /** The end of the log when this broker became master. Earlier records must already be dispatched. */
   readonly endOffset: number;
-  /** Text that the properties of every delivery hold. */
+  /** A string in every delivery's properties, used to skip other records cheaply. */
   readonly mark: string;
-  /** What a waiting message and its delivery share; null for other messages. */
+  /** Returns the identity that a delayed message and its delivery share, or null for other messages. */
   readonly identify: (message: StoredMessage) => string | null;
 }
 
 /**
- * What another master, or this broker before it was killed, has delivered: the log shows it, exactly as far as replicas have
- * it. Marks on disk or copied over the wire are always a little behind.
+ * Finds the deliveries made by a previous master, or by this broker before a kill, so that they are not repeated. The
+ * log is exact, whereas saved or copied progress always lags.
  */
 export class DeliveriesInLog {
   readonly #options: DeliveriesOptions;
@@ -43,7 +43,10 @@ export class DeliveriesInLog {
     this.#options = options;
   }
 
-  /** Reads on in a queue; false while there is more to read. @param sinceMs earlier than the default for a message that was due before */
+  /**
+   * Scans more of a queue. Returns false while records remain.
+   * @param sinceMs an earlier start time than the default, for a message that was due earlier
+   */
   read(topic: string, queueId: number, sinceMs = this.#options.sinceMs): boolean {
     const { store } = this.#options;
     const id = `${topic} ${queueId}`;
@@ -62,7 +65,7 @@ export class DeliveriesInLog {
     return deliveries.unread.length === 0;
   }
 
-  /** Whether a message was delivered to that queue, which is read. Two equal ones were delivered when two deliveries are there. */
+  /** Whether a message was already delivered to a fully scanned queue. Each call consumes one matching delivery. */
   take(topic: string, queueId: number, identity: string): boolean {
     const counts = this.#queues.get(`${topic} ${queueId}`)!.counts;
     const count = counts.get(identity) ?? 0;

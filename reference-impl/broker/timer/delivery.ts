@@ -13,14 +13,21 @@ import { slotOf } from './slots.ts';
 import type { TimerUnit } from './files/timer-unit.ts';
 import { deliveryId, leaving } from './timer-message.ts';
 
-/** A message must have so much time left to go round once more: it has to be stored and taken before it is due. */
+/**
+ * A message is rolled only if it has this much time left, since it must be stored and enqueued again before it is due.
+ */
 const rollsAheadMs = 60_000;
 
-/** Messages of one slot that a planned stop still delivers: turns, and how many in each. */
+/** Limits for finishing the current slot at shutdown: the number of turns, and the messages per turn. */
 const lastTurnsMax = 200;
 const lastTurn = 1000;
 
-/** MISSING: the log has no such message. READING: the log has to be read further before anybody knows whether it was delivered. REFUSED: it is tried again. */
+/**
+ * The result of delivering one unit:
+ * - MISSING: the commit log does not have its message
+ * - READING: the scan for previous deliveries is not complete yet
+ * - REFUSED: the store refused the append, which is retried
+ */
 type Outcome = 'DONE' | 'MISSING' | 'READING' | 'REFUSED';
 
 export interface DeliveryOptions {
@@ -31,20 +38,20 @@ export interface DeliveryOptions {
   readonly precisionMs: number;
 }
 
-/** Empties the slots of the wheel from `readMs` on. It lasts as long as this broker is master without a break. */
+/** Delivers the wheel's slots from `readMs` onward. An instance lives for one uninterrupted period as master. */
 export class Delivery {
   readonly #options: DeliveryOptions;
-  /** What was delivered before this broker took over. */
+  /** The deliveries made before this broker became master. */
   readonly #before: DeliveriesInLog;
-  /** End of the log at that time. */
+  /** The end of the log when this broker became master. */
   readonly #beforeOffset: number;
   #slot: Slot | null = null;
   readonly #moved = new MovedUnits();
-  /** First slot from which a unit was moved that is not delivered yet. */
+  /** The earliest slot with a moved unit that is not yet delivered. */
   #movedSinceMs = Number.POSITIVE_INFINITY;
-  /** Next slot to empty. */
+  /** The next slot to deliver. */
   readMs: number;
-  /** End of the last message that was delivered. */
+  /** The log end offset of the last delivered message. */
   endOffset = 0;
 
   constructor(options: DeliveryOptions, readMs: number) {
@@ -59,24 +66,24 @@ export class Delivery {
     });
   }
 
-  /** Everything before it is delivered, and needs no more look. */
+  /** All slots before this time are completely delivered, including their moved units. */
   get doneMs(): number {
     return Math.min(this.readMs, this.#movedSinceMs);
   }
 
-  /** First slot in which a message can still be hung. */
+  /** The earliest slot to which a message can still be added. */
   get openMs(): number {
     return this.#slot === null ? this.readMs : this.readMs + this.#options.precisionMs;
   }
 
-  /** Everything that the former master wrote is in the queues. Before that nobody knows what it delivered. */
+  /** Whether all of the previous master's records are dispatched, so that its deliveries can be found. */
   get isReady(): boolean {
     return this.#options.store.confirmOffset >= this.#beforeOffset;
   }
 
   /**
-   * Delivers at most `count` messages of slots before `writeMs`.
-   * @returns whether it can rest: all of them are empty, or the log takes nothing now
+   * Delivers at most `count` messages from the slots before `writeMs`.
+   * @returns true if there is nothing more to do now: the slots are empty, or the store refuses appends
    */
   empty(count: number, writeMs: number, nowMs: number): boolean {
     const { files, store, precisionMs } = this.#options;
@@ -105,7 +112,7 @@ export class Delivery {
     return false;
   }
 
-  /** Delivers what is left of the slot that is being emptied, as long as it can be stored. */
+  /** Delivers the rest of the current slot, as far as the store accepts it. */
   finishSlot(nowMs: number): void {
     for (let turn = 0; this.#slot !== null && turn < lastTurnsMax; turn++) {
       this.empty(lastTurn, this.readMs + this.#options.precisionMs, nowMs);
@@ -123,7 +130,7 @@ export class Delivery {
     const properties = decodeProperties(message.properties);
     const rolls = slot.rolls(unit);
     const outMs = slotOf(Number(properties.get('TIMER_OUT_MS')), precisionMs);
-    // Another message took the place of one that was cut off; it hangs where it belongs, too.
+    // A stale unit: its message was truncated, and the one now at that offset has its own unit.
     if (!rolls && outMs > this.readMs) return 'MISSING';
     const realTopic = properties.get(PropertyName.REAL_TOPIC) ?? '';
     if (!rolls && slot.isRecalled(realTopic, properties.get(PropertyName.UNIQ_KEY))) return 'DONE';
@@ -146,7 +153,7 @@ export class Delivery {
   #append(next: MessageToStore, { properties }: StoredMessage): Outcome {
     const { store, log } = this.#options;
     let result = store.append(next);
-    // The stamps of the timer did not fit: only a message of another broker can be so close to the limit.
+    // If the timer's added properties do not fit, use the original ones. Only another broker could have accepted this.
     if (result === 'PROPERTIES_SIZE_EXCEEDED') result = store.append({ ...next, properties });
     if (result === 'MESSAGE_ILLEGAL' || result === 'PROPERTIES_SIZE_EXCEEDED') {
       log.error({ topic: next.topic, result }, 'a timer message that no record holds is dropped');

@@ -1,7 +1,7 @@
 import type { MessageToStore } from '../../message/types.ts';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 
-/** Properties that make a timer message, the one that counts first. */
+/** The properties that make a timer message, in order of precedence. */
 export const timerProperties = ['TIMER_DELAY_SEC', 'TIMER_DELAY_MS', 'TIMER_DELIVER_MS'] as const;
 
 /** Settings of a broker's timer, as MessageStoreConfig names them. */
@@ -10,14 +10,14 @@ export interface DueTimeLimits {
   readonly timerMaxDelaySec: number;
 }
 
-/** ms since the epoch; or that the message is no timer message, or is due already, or that no broker takes it. */
+/** A time in ms since the epoch, or that the message has no timer, is already due, or has an invalid time. */
 export type DueTime = number | 'NOT_TIMED' | 'DUE' | 'ILLEGAL';
 
 const javaLong = /^[+-]?\d{1,19}$/;
 
 /**
- * Time at which a timer message leaves the wheel (`HookUtils.handleScheduleMessage`). One that was delivered before and
- * is sent on is none.
+ * Computes the time of a timer message's slot (`HookUtils.handleScheduleMessage`). A message that has already been
+ * through the timer and is forwarded is not timed again.
  */
 export function dueTime(
   { topic }: Pick<MessageToStore, 'topic'>,
@@ -33,6 +33,6 @@ export function dueTime(
   const deliverMs = name === 'TIMER_DELIVER_MS' ? value : nowMs + (name === 'TIMER_DELAY_SEC' ? 1000 * value : value);
   if (deliverMs <= nowMs) return properties.has('TIMER_DEL_UNIQKEY') ? 'ILLEGAL' : 'DUE';
   if (deliverMs - nowMs > 1000 * timerMaxDelaySec) return 'ILLEGAL';
-  // A slot is emptied one period after its time: a message on the very edge of one belongs to the slot before.
+  // A slot is delivered at the end of its period, so a time exactly on a boundary belongs to the previous slot.
   return Math.ceil(deliverMs / timerPrecisionMs - 1) * timerPrecisionMs;
 }

@@ -5,7 +5,7 @@ import { variants } from '../../base/repeated.fixture.ts';
 import { until } from '../lab.ts';
 import { countKeys, pendingLab, unpackPending } from '../pending.fixture.ts';
 
-/** A slot of the wheel is emptied a second after its time, and the timer looks ten times a second. */
+/** A slot is delivered one second after its time, and the timer ticks every 100 ms. */
 const lateMaxMs = 1200;
 
 for (const [name, withWheel] of variants([
@@ -14,7 +14,7 @@ for (const [name, withWheel] of variants([
   ['new-5.3.3', false],
   ['new-5.3.3-running', false],
 ] as const)) {
-  test(`${name}${withWheel ? '' : ' without its wheel'}: what waited for its time comes once, and not before`, async (t) => {
+  test(`${name}${withWheel ? '' : ' without its wheel'}: pending messages are delivered once, and not early`, async (t) => {
     await using pending = await pendingLab(t, name, {}, unpackPending(t, name, withWheel));
     const { clock, expected, added } = pending;
     const topic = expected.topics.timer!;
@@ -42,7 +42,7 @@ for (const [name, withWheel] of variants([
   });
 }
 
-test('a store that is opened months later delivers what RocketMQ loses after a week', async (t) => {
+test('a store opened months later still delivers the messages that Apache RocketMQ loses after a week', async (t) => {
   await using pending = await pendingLab(t, 'new-5.3.3');
   const { clock, expected, added } = pending;
   const waiting = expected.messages.filter(({ kind, expect }) => kind !== 'half' && expect.added > 0);

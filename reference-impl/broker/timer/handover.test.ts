@@ -8,7 +8,7 @@ import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab, until } from '../lab.ts';
 import { decodeTimerCheck } from './files/timer-check.ts';
 
-test('a planned stop waits until a slave of RocketMQ has the last marks, and delivers nothing after them', async () => {
+test('a graceful shutdown waits until an Apache slave has the final timer checkpoint', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   const slave = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
@@ -33,7 +33,7 @@ test('a planned stop waits until a slave of RocketMQ has the last marks, and del
   await slave.close();
 });
 
-test('a planned stop does not wait for a slave that is gone', async () => {
+test('a graceful shutdown does not wait for a slave that has stopped polling', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   await lab.ask(RequestCode.GET_TIMER_CHECK_POINT);

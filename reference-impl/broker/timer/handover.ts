@@ -1,18 +1,18 @@
 import type { Clock } from '../../base/clock.ts';
 
-/** A slave of RocketMQ asks every 3 s. */
+/** An Apache slave polls the timer checkpoint every 3 s. */
 const askMs = 3000;
 const askLateMs = 1000;
 
 /**
- * Slaves that copy how far the timer is, and believe it when they take over: those of RocketMQ. Before a planned stop each of
- * them gets the last marks, or it would deliver again what came since its last copy.
+ * Delays a graceful shutdown until each Apache slave has fetched the final timer checkpoint. Such slaves trust their
+ * copy when they become master, and would otherwise deliver messages twice.
  */
 export class Handover {
   readonly #clock: Clock;
-  /** When each asked last, ms, by its address. */
+  /** The time of each slave's last poll, by address. */
   readonly #askedMs = new Map<string, number>();
-  /** Slaves without the last marks; null while the broker runs. */
+  /** The slaves that still lack the final checkpoint. Null until shutdown. */
   #waitingFor: Set<string> | null = null;
   #done = () => {};
   #finished: Promise<void> | null = null;
@@ -21,13 +21,16 @@ export class Handover {
     this.#clock = clock;
   }
 
-  /** @param isLast the answer has the last marks */
+  /**
+   * Records a slave's poll.
+   * @param isLast whether the response contains the final checkpoint
+   */
   asked(address: string, isLast: boolean): void {
     this.#askedMs.set(address, this.#clock.nowMs());
     if (isLast && this.#waitingFor?.delete(address) === true && this.#waitingFor.size === 0) this.#done();
   }
 
-  /** Resolves when all have them, or ask no more. */
+  /** Resolves when all slaves have the final checkpoint, or after a timeout. */
   finish(): Promise<void> {
     return (this.#finished ??= this.#wait());
   }

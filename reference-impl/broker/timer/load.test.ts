@@ -3,27 +3,35 @@ import { test } from 'node:test';
 import { repeated } from '../../base/repeated.fixture.ts';
 import { TimerLab } from './timer.fixture.ts';
 
-/** Of this process, so that others on the machine do not count. */
+/** This process's CPU time, which other load on the machine does not affect. */
 function processorMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }
 
-test('many messages wait in little memory, and 20,000 in a second leave time for others', repeated, async (t) => {
-  const store = { mappedFileSizeCommitLog: 1 << 28, mappedFileSizeConsumeQueue: 6_000_000, messageIndexEnable: false };
-  const lab = await TimerLab.open(t, { store, config: { mappedFileSizeTimerLog: 104_857_600 } });
-  const waiting = 200_000;
-  lab.putAll(waiting, (i) => 60_000 + 1000 * (i % 172_000));
-  const before = process.memoryUsage().arrayBuffers;
-  while (lab.timer.check().lastTimerQueueOffset < waiting) lab.clock.pass(1);
-  const bytes = process.memoryUsage().arrayBuffers - before;
-  assert.ok(bytes < 20 * 1024 * 1024, `${waiting} messages take ${bytes} bytes`);
+test(
+  '200,000 pending messages use little memory, and delivering 20,000 takes under a second of CPU',
+  repeated,
+  async (t) => {
+    const store = {
+      mappedFileSizeCommitLog: 1 << 28,
+      mappedFileSizeConsumeQueue: 6_000_000,
+      messageIndexEnable: false,
+    };
+    const lab = await TimerLab.open(t, { store, config: { mappedFileSizeTimerLog: 104_857_600 } });
+    const waiting = 200_000;
+    lab.putAll(waiting, (i) => 60_000 + 1000 * (i % 172_000));
+    const before = process.memoryUsage().arrayBuffers;
+    while (lab.timer.check().lastTimerQueueOffset < waiting) lab.clock.pass(1);
+    const bytes = process.memoryUsage().arrayBuffers - before;
+    assert.ok(bytes < 20 * 1024 * 1024, `${waiting} messages take ${bytes} bytes`);
 
-  lab.putAll(20_000, () => 5000);
-  while (lab.timer.check().lastTimerQueueOffset < waiting + 20_000) lab.clock.pass(1);
-  const sinceMs = processorMs();
-  lab.clock.pass(7000);
-  while (lab.store.maxOffsetInQueue('TopicA', 0) < 20_000) lab.clock.pass(1);
-  const tookMs = processorMs() - sinceMs;
-  assert.ok(tookMs < 1000, `they took ${tookMs} ms of the processor`);
-});
+    lab.putAll(20_000, () => 5000);
+    while (lab.timer.check().lastTimerQueueOffset < waiting + 20_000) lab.clock.pass(1);
+    const sinceMs = processorMs();
+    lab.clock.pass(7000);
+    while (lab.store.maxOffsetInQueue('TopicA', 0) < 20_000) lab.clock.pass(1);
+    const tookMs = processorMs() - sinceMs;
+    assert.ok(tookMs < 1000, `they took ${tookMs} ms of the processor`);
+  },
+);

@@ -7,14 +7,14 @@ import { TimerLab } from './timer.fixture.ts';
 interface Sent {
   readonly key: string;
   readonly dueMs: number;
-  /** Sent twice with one key: both are to come. */
+  /** How often the message is sent with the same key. Every copy must be delivered. */
   readonly copies: number;
   recalled: boolean;
 }
 
 const seeds = variants(Array.from({ length: 60 }, (_, i) => i));
 
-test('a timer that is stopped, killed, demoted and held up at random delivers everything once', async (t) => {
+test('a timer that is randomly restarted, killed, demoted and paused delivers every message exactly once', async (t) => {
   for (const seed of seeds) await play(t, seed);
 });
 
@@ -31,7 +31,7 @@ async function play(t: TestContext, seed: number): Promise<void> {
       for (let copy = 0; copy < message.copies; copy++) lab.put(message.key, delayMs);
       sent.push({ ...message, recalled: false });
     } else if (dice < 11) {
-      // One that is due too soon may be on its way already.
+      // Do not recall a message that is due soon, since it may already be delivered.
       const message = sent.findLast(({ dueMs }) => dueMs > lab.clock.nowMs() + 1000);
       if (message === undefined) continue;
       const named = random.int(2) === 0 ? message.key : `TopicA+${message.key}`;

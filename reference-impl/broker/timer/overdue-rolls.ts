@@ -1,14 +1,14 @@
 /**
- * Messages that were to go round once more, and are due before the wheel could take them again: after a long stop. They count
- * as hanging in the slot of their time, where an order to drop them hangs too. Memory alone knows of them.
+ * Units that should roll, but after a long downtime are due too soon for that. They are treated as part of their due
+ * slot, which is also where a recall would be. Kept only in memory.
  */
 export class MovedUnits {
   /** Positions in the timer log, by slot. */
   readonly #positions = new Map<number, number[]>();
-  /** Slots, the earliest last. */
+  /** The slot times, in descending order. */
   readonly #slots: number[] = [];
 
-  /** The earliest slot, infinity without one. */
+  /** The earliest slot, or Infinity if there is none. */
   get firstMs(): number {
     return this.#slots.at(-1) ?? Number.POSITIVE_INFINITY;
   }
@@ -21,7 +21,7 @@ export class MovedUnits {
     }
     this.#positions.set(slotMs, [pos]);
     let at = this.#slots.length;
-    // Messages of a slot were mostly sent together, and are due close to each other.
+    // A linear search is enough, since units usually arrive with similar due times.
     while (at > 0 && this.#slots[at - 1]! < slotMs) at--;
     this.#slots.splice(at, 0, slotMs);
   }

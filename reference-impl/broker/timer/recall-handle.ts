@@ -1,10 +1,10 @@
 // URL-safe Base64, padded, of:  v1 <topic> <brokerName> <TIMER_OUT_MS + 1> <UNIQ_KEY>
 
-/** What a send answer names a timer message by. */
+/** Identifies a timer message for recall. Returned in the send response. */
 export interface RecallHandle {
   readonly topic: string;
   readonly brokerName: string;
-  /** As written; nobody has checked that it is a number. */
+  /** Not validated as a number. */
   readonly timestamp: string;
   readonly uniqKey: string;
 }
@@ -14,7 +14,7 @@ export function recallHandle(topic: string, brokerName: string, timestampMs: num
   return bytes.toString('base64').replaceAll('+', '-').replaceAll('/', '_');
 }
 
-/** Null for what no broker gave out. */
+/** Returns null for a malformed handle. */
 export function parseRecallHandle(text: string): RecallHandle | null {
   if (!/^[\w-]*=*$/.test(text)) return null;
   const [version, topic, brokerName, timestamp, uniqKey] = Buffer.from(text, 'base64url').toString().split(' ');

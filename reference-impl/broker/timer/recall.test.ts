@@ -14,7 +14,7 @@ function essence({ code, remark, extFields }: RemotingCommand) {
   return { code, remark, extFields };
 }
 
-test('RECALL_MESSAGE is answered as 5.3.3 does', async (t) => {
+test('RECALL_MESSAGE gets the same responses as from 5.3.3', async (t) => {
   await using pending = await pendingLab(t, 'new-5.3.3');
   const { lab } = pending;
   const enable = (value: boolean) =>
@@ -27,7 +27,7 @@ test('RECALL_MESSAGE is answered as 5.3.3 does', async (t) => {
   assert.equal(recalls.length, 11);
 });
 
-test('timer messages are refused as 5.3.3 does', async (t) => {
+test('invalid timer messages get the same refusals as from 5.3.3', async (t) => {
   await using pending = await pendingLab(t, 'new-5.3.3');
   const { lab, clock } = pending;
   const refused = exchanges.filter(({ description }) => description.startsWith('timer message refused'));
@@ -45,7 +45,7 @@ test('timer messages are refused as 5.3.3 does', async (t) => {
   assert.equal(refused.length, 5);
 });
 
-test('a recalled message does not come, and those beside it do', async (t) => {
+test('a recalled message is not delivered, but others in its slot are', async (t) => {
   await using pending = await pendingLab(t, 'new-5.3.3', { recallMessageEnable: true });
   const { lab, clock, added } = pending;
   const send = (key: string) => lab.send('T', `KEYS\u0001${key}\u0002TIMER_DELAY_SEC\u00015\u0002`);

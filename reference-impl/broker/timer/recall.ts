@@ -13,7 +13,7 @@ import { storeMessage } from '../send/storing.ts';
 import { Perm } from '../topics/topic-config.ts';
 import { parseRecallHandle, type RecallHandle } from './recall-handle.ts';
 
-/** Sends after which the order is in the log. */
+/** Response codes that mean the recall was stored. */
 const storedCodes: readonly number[] = [
   ResponseCode.SUCCESS,
   ResponseCode.FLUSH_DISK_TIMEOUT,
@@ -24,8 +24,8 @@ const storedCodes: readonly number[] = [
 const notAvailable = 'recall failed, broker service not available';
 
 /**
- * RECALL_MESSAGE (370): stores an order to drop a timer message, which waits in the slot of that message. Whether there is
- * one, nobody looks.
+ * Handles RECALL_MESSAGE (370) by storing a deletion marker in the timer message's slot. Does not check that the
+ * message exists.
  */
 export function recall(
   broker: Broker,
@@ -76,7 +76,10 @@ function handleRefusal({ config, clock }: Broker, topic: string, handle: RecallH
   return leftMs <= 0 || leftMs >= 1000 * config.timerMaxDelaySec ? 'recall failed, timestamp invalid' : null;
 }
 
-/** A timer message of its own, due with the one that it names: with the topic, as 5.3.2 and 5.3.3 write it. */
+/**
+ * Builds the deletion marker: a timer message with the same due time. Its key includes the topic, as in 5.3.2 and
+ * 5.3.3.
+ */
 function order(broker: Broker, handle: RecallHandle, group: string, { remoteAddress }: Connection): MessageToStore {
   const { release, storeHost, clock } = broker;
   const { topic, uniqKey, timestamp } = handle;

@@ -4,26 +4,28 @@ import type { MessageStore } from '../../store/types.ts';
 import { type TimerLog } from './files/timer-log.ts';
 import { type TimerUnit, UnitMagic } from './files/timer-unit.ts';
 
-/** Units of a chain that one look reads. */
+/** The most units of a chain that one call reads. */
 const readMax = 64;
 
-/** The messages of one slot, oldest first. Orders to drop some of them are read before, wherever they hang. */
+/** Iterates over one slot's messages, oldest first. All the slot's recalls are collected before any delivery. */
 export class Slot {
   readonly #slotMs: number;
   readonly #units: TimerLog;
   readonly #store: MessageStore;
-  /** Positions, newest first; the last one is next. */
+  /** Timer log positions, newest first, so the last is next. */
   readonly #positions: number[] = [];
   readonly #recalled = new Set<string>();
-  /** Next unit of the chain, -1 behind the oldest. */
+  /** The position of the next unit in the chain, or -1 after the oldest. */
   #chain: number;
   #oldestOffset = Number.POSITIVE_INFINITY;
-  /** Places that were delivered, once a message is seen to hang twice: RocketMQ does that after a kill. */
+  /**
+   * The delivered commit log offsets. Tracked only if a message has two units, as Apache RocketMQ causes after a kill.
+   */
   #delivered: Set<number> | null = null;
 
   /**
-   * @param lastPos newest unit, -1 without one
-   * @param moved positions of units that hang elsewhere and count as hanging here
+   * @param lastPos the position of the newest unit, or -1 if there is none
+   * @param moved the positions of units from other slots that are treated as part of this one
    */
   constructor(slotMs: number, units: TimerLog, store: MessageStore, lastPos: number, moved: readonly number[]) {
     this.#slotMs = slotMs;
@@ -33,7 +35,7 @@ export class Slot {
     for (const pos of moved) this.#add(units.read(pos)!, pos);
   }
 
-  /** The unit whose turn it is until `taken`; null behind the last one; MORE while the chain is being read. */
+  /** The current unit, until `taken` is called. Null at the end, and MORE while the chain is still being read. */
   next(): TimerUnit | 'MORE' | null {
     if (this.#chain >= 0) {
       for (let read = 0; read < readMax && this.#chain >= 0; read++) this.#follow();
@@ -47,23 +49,26 @@ export class Slot {
     }
   }
 
-  /** @param wasThere its message was in the log; otherwise another unit may name the right one */
+  /**
+   * Advances past the current unit.
+   * @param wasThere whether its message was in the log. If not, another unit with this offset may be valid.
+   */
   taken(wasThere: boolean): void {
     const pos = this.#positions.pop()!;
     if (wasThere) this.#delivered?.add(this.#units.read(pos)!.physicalOffset);
   }
 
-  /** Whether a unit is due later, and has to go round once more. */
+  /** Whether a unit is due later and must be rolled. */
   rolls({ magic, slotMs }: TimerUnit): boolean {
     return (magic & UnitMagic.ROLLS) !== 0 && slotMs === this.#slotMs;
   }
 
-  /** Position of the unit whose turn it is. */
+  /** The timer log position of the current unit. */
   get position(): number {
     return this.#positions.at(-1)!;
   }
 
-  /** Releases name the message with its topic, or without. */
+  /** Depending on the release, a recall's key does or does not include the topic. */
   isRecalled(topic: string, uniqKey: string | undefined): boolean {
     if (this.#recalled.size === 0 || uniqKey === undefined) return false;
     return this.#recalled.has(uniqKey) || this.#recalled.has(`${topic}+${uniqKey}`);
@@ -72,7 +77,7 @@ export class Slot {
   #follow(): void {
     const pos = this.#chain;
     const unit = this.#units.read(pos);
-    // Older units are cleared away with the messages that they name.
+    // The chain also ends at a unit that retention has deleted.
     this.#chain = unit === null || unit.prevPos >= pos ? -1 : unit.prevPos;
     if (unit !== null) this.#add(unit, pos);
   }

@@ -6,7 +6,7 @@ import { placeOf, precisionInEffect, rollWindow } from './slots.ts';
 const nowMs = 1_800_000_000_500;
 const hourMs = 3_600_000;
 
-test('a message leaves the wheel in the slot before its time', () => {
+test('a message is put in the slot that ends at or after its due time', () => {
   const limits = { timerPrecisionMs: 1000, timerMaxDelaySec: 259_200 };
   const due = (properties: Readonly<Record<string, string>>) =>
     dueTime({ topic: 'T' }, new Map(Object.entries(properties)), nowMs, limits);
@@ -21,7 +21,7 @@ test('a message leaves the wheel in the slot before its time', () => {
   assert.equal(due({ TIMER_DEL_UNIQKEY: 'k' }), 'NOT_TIMED');
 });
 
-test('what is due in two days or later goes round more than once', () => {
+test('a message due in two days or more is rolled', () => {
   const slotMs = 1_800_000_000_000;
   const place = (hours: number) => {
     const { slotMs: at, rolls } = placeOf(slotMs + hours * hourMs, slotMs, rollWindow(172_800), 1000);

@@ -1,18 +1,18 @@
-// The wheel has one slot for each period of `timerPrecisionMs`; a slot is named by the time at which its period begins, and
-// emptied when the period is over. It goes round in 14 days at the default precision.
+// The wheel has one slot per period of `timerPrecisionMs`. A slot is identified by its start time, and delivered when
+// its period ends. At the default precision, the wheel spans 14 days.
 
-/** Slots that a wheel can tell apart, whatever the precision. */
+/** The number of slots, which is independent of the precision. */
 export const slotCount = 1_209_600;
 const periodsMs = [1000, 500, 200, 100];
-/** RocketMQ keeps so many slots between the furthest message and the past. */
+/** The margin of slots that Apache RocketMQ keeps free when it limits the roll window. */
 const slotsApart = 60;
 
-/** The precision in effect: there are four, and what lies between counts as the next finer one. */
+/** Rounds the configured precision down to one of the four supported values, with a minimum of 100 ms. */
 export function precisionInEffect(timerPrecisionMs: number): number {
   return periodsMs.find((periodMs) => timerPrecisionMs >= periodMs) ?? 100;
 }
 
-/** The furthest that a message is put ahead, in slots. */
+/** How many slots ahead a message can be placed. */
 export function rollWindow(timerRollWindowSlot: number): number {
   const slotsMax = slotCount / 2 - slotsApart;
   return timerRollWindowSlot > slotsMax || timerRollWindowSlot < 2 ? slotsMax : timerRollWindowSlot;
@@ -22,17 +22,17 @@ export function slotOf(timeMs: number, precisionMs: number): number {
   return Math.floor(timeMs / precisionMs) * precisionMs;
 }
 
-/** Where a message hangs. */
+/** The slot in which a message is placed. */
 export interface Place {
   readonly slotMs: number;
-  /** It is due later than that, and goes round once more. */
+  /** Whether the message is due after this slot, and must be enqueued again from it. */
   readonly rolls: boolean;
 }
 
 /**
- * Place of a message that is due at `outMs`. One that is further away than the window rolls: it comes back when there is
- * enough time left for another round.
- * @param nowMs the slot of now
+ * Places a message that is due at `outMs`. A message beyond the window rolls, from a slot that leaves enough time for
+ * another round.
+ * @param nowMs the current slot
  */
 export function placeOf(outMs: number, nowMs: number, windowSlots: number, precisionMs: number): Place {
   const beyondMs = outMs - nowMs - windowSlots * precisionMs;

@@ -12,10 +12,10 @@ interface Sent {
 }
 
 const seeds = variants(Array.from({ length: 60 }, (_, i) => i));
-/** What is confirmed is in the queues; the rest may be lost with the master. */
+/** Only confirmed messages are dispatched. The rest may be lost with the master. */
 const store = { confirmOffsetLimitsDispatch: true };
 
-test('a slave that takes over at random moments, with old marks, delivers everything once', async (t) => {
+test('with random failovers and stale checkpoints, every message is delivered exactly once', async (t) => {
   for (const seed of seeds) await play(t, seed);
 });
 
@@ -40,12 +40,12 @@ async function play(t: TestContext, seed: number): Promise<void> {
     else if (dice < 18) slave.timer.follow(master.timer.check());
     else if (dice < 19) {
       const former = master;
-      // One that is only cut off goes on alone for a moment, and has to give that up.
+      // A partitioned master keeps accepting messages briefly, which it must later truncate.
       const isCutOff = random.int(2) === 0;
       if (isCutOff) for (let i = random.int(4); i > 0; i--) former.put('alone', 1 + random.int(15_000));
       else await former.stop();
       const kept = slave.store.truncateIncompleteTail();
-      // What the new master has is never lost; what it lacks comes from nowhere.
+      // Messages that the new master has count as acknowledged, and the others as lost.
       for (const message of sent) message.acknowledged ||= message.endOffset <= kept;
       const lost = sent.filter(({ acknowledged }) => !acknowledged);
       for (const message of lost) sent.splice(sent.indexOf(message), 1);
@@ -68,7 +68,7 @@ async function play(t: TestContext, seed: number): Promise<void> {
   await slave.stop();
 }
 
-test('messages that take the place of others in a log come once and at their time, however soon they are there', async (t) => {
+test('messages that reuse truncated log offsets are delivered once and on time', async (t) => {
   for (const [goneMs, nextMs] of [
     [20_000, 40_000],
     [40_000, 20_000],
@@ -76,7 +76,7 @@ test('messages that take the place of others in a log come once and at their tim
     const former = await TimerLab.open(t, { store });
     const master = await TimerLab.open(t, { store, clock: former.clock, isSlave: true });
     for (const key of ['a', 'b', 'c']) former.put(key, goneMs);
-    // Nobody copies them, and the master takes them for confirmed: it is alone.
+    // Confirm them without replication, as a master does when it is alone.
     former.store.setConfirmOffset(former.store.maxPhyOffset);
     former.pass(500);
     former.isSlave = true;

@@ -4,13 +4,13 @@ import { propertiesSizeMax } from '../../message/record.ts';
 import { type MessageToStore, type StoredMessage, toStore } from '../../message/types.ts';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 
-/** TIMER_ENQUEUE_MS of a message that was due when the timer took it: `Long.MAX_VALUE`. */
+/** The TIMER_ENQUEUE_MS of a message that was already due when enqueued: `Long.MAX_VALUE`. */
 const neverInWheel = '9223372036854775807';
 
-/** What delivery adds: TIMER_ROLL_TIMES, TIMER_ENQUEUE_MS, TIMER_DEQUEUE_MS with their values. */
+/** The bytes that delivery adds to the properties: TIMER_ROLL_TIMES, TIMER_ENQUEUE_MS and TIMER_DEQUEUE_MS. */
 const addedByDelivery = 96;
 
-/** A timer message as it waits for its time: REAL_TOPIC and REAL_QID keep where it belongs. */
+/** Redirects a message to the timer topic, saving its destination in REAL_TOPIC and REAL_QID. */
 export function waiting(
   message: MessageToStore,
   properties: Map<string, string>,
@@ -23,21 +23,21 @@ export function waiting(
   return { ...message, topic: WHEEL_TOPIC, queueId: 0, properties: encodeProperties(properties, release) };
 }
 
-/** Whether there is room for what is added when the message is due: one that could not be delivered must not wait. */
+/** Whether the properties have room for those added at delivery. If not, the message must be refused. */
 export function canBeDelivered(message: MessageToStore): boolean {
   return Buffer.byteLength(message.properties) + addedByDelivery <= propertiesSizeMax;
 }
 
-/** A waiting message on its way out of the wheel. */
+/** How a timer message is dequeued from the wheel. */
 export interface Leaving {
-  /** It is due later than the wheel reaches, and goes into it for another round. */
+  /** Whether it is due beyond the wheel's window, and is enqueued again. */
   readonly rolls: boolean;
-  /** When the timer took it, ms. */
+  /** When it was enqueued, in ms since the epoch. */
   readonly enqueueMs: number;
   readonly nowMs: number;
 }
 
-/** The message under its own topic and queue; or once more under the timer's. `properties` are its own, and change. */
+/** Builds the message for its real topic, or for the timer topic if it rolls. Modifies `properties`. */
 export function leaving(
   message: StoredMessage,
   properties: Map<string, string>,
@@ -56,7 +56,7 @@ export function leaving(
   };
 }
 
-/** What tells one delivery, or one more round in the wheel, from every other; null for a message that was never in a timer. */
+/** Identifies one delivery or roll. Null for a message that never went through the timer. */
 export function deliveryId(properties: ReadonlyMap<string, string>): string | null {
   const outMs = properties.get('TIMER_OUT_MS');
   if (outMs === undefined) return null;

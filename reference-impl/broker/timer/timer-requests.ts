@@ -7,7 +7,7 @@ import { MarksCopy } from './timer-sync.ts';
 import { recall } from './recall.ts';
 import { encodeTimerCheck } from './files/timer-check.ts';
 
-/** What brokers and producers ask of a timer: requests 60, 61 and 370. Delivery itself is `broker.timer`. */
+/** Handles the timer checkpoint, timer metrics and recall requests (60, 61, 370). `broker.timer` does the delivery. */
 export function timerRequests(broker: Broker, acknowledgements: Acknowledgements): BrokerService {
   const { timer } = broker;
   const copy = new MarksCopy(broker);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { variants } from '../../base/repeated.fixture.ts';
 import { TimerLab } from './timer.fixture.ts';
 
-test('messages come in the order of their time, at most a period and a tick late', async (t) => {
+test('messages are delivered in order of due time, at most one period and one tick late', async (t) => {
   const lab = await TimerLab.open(t);
   const delaysMs = [5000, 1500, 300, 3999, 86_400_000, 1500, 2 * 86_400_000, 60 * 3_600_000, 259_200_000];
   const dueMs = new Map(delaysMs.map((delayMs, i) => [`m${i}`, lab.clock.nowMs() + delayMs]));
@@ -19,7 +19,7 @@ test('messages come in the order of their time, at most a period and a tick late
   }
 });
 
-test('nothing is delivered for disappearTimeAfterStart, and then all that was due', async (t) => {
+test('delivery pauses for disappearTimeAfterStart, and then catches up', async (t) => {
   const lab = await TimerLab.open(t, { config: { disappearTimeAfterStart: 10_000 } });
   lab.put('a', 1000);
   lab.put('b', 4000);
@@ -29,7 +29,7 @@ test('nothing is delivered for disappearTimeAfterStart, and then all that was du
   assert.deepEqual(lab.keys(), ['a', 'b']);
 });
 
-test('an order to drop a message counts with its topic and without, before the message and behind it', async (t) => {
+test('a recall works with or without the topic in its key, and before or after its message', async (t) => {
   const lab = await TimerLab.open(t);
   lab.put('drop-a', 5000, { TIMER_DEL_UNIQKEY: 'a' });
   for (const key of ['a', 'b', 'c', 'd']) lab.put(key, 5000);
@@ -40,7 +40,7 @@ test('an order to drop a message counts with its topic and without, before the m
 });
 
 for (const end of variants(['killed', 'restarted'] as const)) {
-  test(`${end}: nothing comes twice, nothing is lost, however long it takes`, async (t) => {
+  test(`${end}: no message is duplicated or lost, however long the downtime`, async (t) => {
     let lab = await TimerLab.open(t);
     for (let i = 0; i < 30; i++) lab.put(`m${i}`, 1000 + 500 * i);
     lab.pass(8050);

@@ -7,16 +7,18 @@ import { decodeTimerCheck } from './files/timer-check.ts';
 const lookMs = 3000;
 const metricsMs = 60_000;
 const requestTimeoutMs = 3000;
-/** This slave believes its log before the marks: a master need not wait until it has the last ones. Others ignore the field. */
+/**
+ * Tells the master that this slave finds duplicates in the log, so shutdown need not wait for it. Apache ignores it.
+ */
 const extFields = { checksLog: 'true' };
 
-/** A slave's copy of how far its master's timer is, and of what waits there (`SlaveSynchronize`). */
+/** Copies the master's timer checkpoint and metrics to a slave (`SlaveSynchronize`). */
 export class MarksCopy {
   readonly #broker: Broker;
   #timer: Timer | undefined;
   #asking = false;
   #metricsSinceMs = 0;
-  /** A master that has no timer to tell of. */
+  /** The last master found to have no timer, so that the warning is logged once. */
   #silentMaster: string | null = null;
 
   constructor(broker: Broker) {

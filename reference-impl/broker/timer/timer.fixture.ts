@@ -17,7 +17,7 @@ import { waiting } from './timer-message.ts';
 export const startMs = 1_800_000_000_000;
 
 export interface TimerLabOptions {
-  /** Default: an empty one. */
+  /** Defaults to a new empty folder. */
   readonly root?: string;
   readonly clock?: HeldClock;
   readonly config?: Partial<BrokerConfig>;
@@ -25,7 +25,7 @@ export interface TimerLabOptions {
   readonly isSlave?: boolean;
 }
 
-/** A timer on a store of its own, without a broker. */
+/** A timer service with its own store, without a broker. */
 export class TimerLab {
   readonly root: string;
   readonly clock: HeldClock;
@@ -66,14 +66,20 @@ export class TimerLab {
     return lab;
   }
 
-  /** Stores a timer message as a send does; returns the end of its record. @param more properties besides */
+  /**
+   * Stores a timer message like a send, and returns its end offset.
+   * @param more additional properties
+   */
   put(key: string, delayMs: number, more: Readonly<Record<string, string>> = {}): number {
     const endOffset = this.#append(key, delayMs, more);
     this.store.writeNow();
     return endOffset;
   }
 
-  /** Many at once. @param delayMs of each, by its number */
+  /**
+   * Stores many timer messages.
+   * @param delayMs returns the delay of message `i`
+   */
   putAll(count: number, delayMs: (i: number) => number): void {
     for (let i = 0; i < count; i++) {
       this.#append(`m${i}`, delayMs(i), {});
@@ -91,12 +97,12 @@ export class TimerLab {
     return placed(this.store.append(waiting(sent, properties, outMs, 'new'))).endOffset;
   }
 
-  /** Lets time pass in steps, so that whatever is due happens on the way. */
+  /** Advances the clock in steps, so that the timer ticks along the way. */
   pass(ms: number, stepMs = 100): void {
     for (let left = ms; left > 0; left -= stepMs) this.clock.pass(Math.min(stepMs, left));
   }
 
-  /** What was delivered: the keys in their order, each with its store time. */
+  /** The keys and store times of the delivered messages, in order. */
   delivered(): { key: string; atMs: number }[] {
     const end = this.store.maxOffsetInQueue('TopicA', 0);
     return Array.from({ length: end }, (_, offset) => {
@@ -109,7 +115,7 @@ export class TimerLab {
     return this.delivered().map(({ key }) => key);
   }
 
-  /** Brings a slave's log up to this one, and confirms so much. */
+  /** Copies the log to a slave, and confirms it on both. */
   replicateTo(slave: TimerLab): void {
     const { store } = slave;
     for (;;) {
@@ -121,17 +127,17 @@ export class TimerLab {
     for (const replica of [this.store, store]) replica.setConfirmOffset(store.maxPhyOffset);
   }
 
-  /** A broker on what a SIGKILL at this moment leaves; this one ends. */
+  /** Simulates SIGKILL: stops this timer, and returns a new one on a copy of the files from just before. */
   async killed(options: TimerLabOptions = {}): Promise<TimerLab> {
     const next = await this.copied(options);
     await this.stop();
     return next;
   }
 
-  /** Another broker on a copy of the files as they are now. */
+  /** Opens another timer on a copy of the current files. */
   copied(options: TimerLabOptions): Promise<TimerLab> {
     const root = join(temporaryFolder(this.#t), 'store');
-    // Most of the wheel is no data.
+    // The wheel file is mostly holes.
     execFileSync('cp', ['-r', '--sparse=always', this.root, root]);
     return TimerLab.open(this.#t, { root, clock: this.clock, config: this.config, ...options });
   }

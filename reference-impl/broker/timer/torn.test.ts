@@ -10,7 +10,7 @@ import { TimerLab } from './timer.fixture.ts';
 
 const segmentSize = 100 * unitBytes + 16;
 
-test('a message whose entry in the timer log was written in part comes all the same, once', async (t) => {
+test('a message with a torn timer log entry is still delivered exactly once', async (t) => {
   const lab = await TimerLab.open(t);
   for (const key of ['a', 'b', 'c']) lab.put(key, 3000);
   lab.pass(500);
@@ -30,7 +30,7 @@ test('a message whose entry in the timer log was written in part comes all the s
   }
 });
 
-test('a message that takes the place of one that a power failure took comes at its own time', async (t) => {
+test('a message that reuses the offset of one lost in a power failure is delivered at its own time', async (t) => {
   const lab = await TimerLab.open(t);
   lab.put('lost', 2000);
   lab.pass(300);

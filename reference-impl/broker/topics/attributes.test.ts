@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab, type BrokerLab } from '../lab.ts';
 
-// Answers of a 5.3.3 broker to the same requests.
+// The expected responses are those of a 5.3.3 broker.
 const messageTypes = '[UNSPECIFIED, TRANSACTION, FIFO, MIXED, DELAY, NORMAL]';
 const stored = 'not set any response code';
 const refusedAtFirst: readonly (readonly [attributes: string, code: number, remark: string])[] = [
@@ -36,7 +36,7 @@ async function attributesOf(lab: BrokerLab, name: string): Promise<unknown> {
   return code === 0 ? (JSON.parse(String(body)) as { attributes: object }).attributes : code;
 }
 
-test('attributes of a topic are those that there are, and are altered as each allows', async () => {
+test('only known topic attributes are accepted, and only changeable ones can be altered', async () => {
   await using lab = await brokerLab('new');
   for (const [attributes, code, remark] of refusedAtFirst) {
     const answer = await topic(lab, 'T', attributes);
@@ -50,7 +50,7 @@ test('attributes of a topic are those that there are, and are altered as each al
   assert.deepEqual(await attributesOf(lab, 'T'), { 'message.type': 'DELAY', 'queue.type': 'BatchCQ' });
 });
 
-test('a list of topics alters attributes too', async () => {
+test('a topic list request also applies attributes', async () => {
   await using lab = await brokerLab('new');
   const list = async (topicName: string, attributes: object) => {
     const queues = { readQueueNums: 4, writeQueueNums: 4, perm: 6, topicFilterType: 'SINGLE_TAG', order: false };

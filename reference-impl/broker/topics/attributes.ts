@@ -1,11 +1,11 @@
-/** A change that RocketMQ refuses, in its words. */
+/** An invalid attribute change. The message is Apache RocketMQ's remark. */
 export class AttributeRefusal extends Error {
   override name = 'AttributeRefusal';
 }
 
-/** What one attribute may be. */
+/** The definition of an attribute. */
 interface Attribute {
-  /** Whether what is there already may get it, change it and lose it. */
+  /** Whether it can be added, changed or removed on an existing topic or group. */
   readonly changeable: boolean;
   readonly refusal: (value: string) => string | null;
 }
@@ -34,10 +34,10 @@ export const topicAttributes: Allowed = new Map([
   ['reserve.time', { changeable: true, refusal: reserveTime }],
 ]);
 
-/** `SubscriptionGroupAttributes` of release 5.3.3: there are none. */
+/** `SubscriptionGroupAttributes` of release 5.3.3, which defines none. */
 export const groupAttributes: Allowed = new Map();
 
-/** Text of `+key=value,-key` as the keys with their signs, and values. Throws `AttributeRefusal`. */
+/** Parses `+key=value,-key` into a map whose keys keep their sign. Throws `AttributeRefusal`. */
 export function parseChanges(text: string | null): Map<string, string> {
   const changes = new Map<string, string>();
   for (const item of (text ?? '').split(',').filter((part) => part !== '')) {
@@ -53,8 +53,8 @@ export function parseChanges(text: string | null): Map<string, string> {
 }
 
 /**
- * Changes, `+key` with its value and `-key`, applied to the attributes of a topic or a group.
- * @param known null when it is not there yet. Throws `AttributeRefusal`.
+ * Applies `+key` and `-key` changes to the attributes of a topic or group. Throws `AttributeRefusal`.
+ * @param known the existing attributes, or null if the topic or group is new
  */
 export function alterAttributes(
   allowed: Allowed,

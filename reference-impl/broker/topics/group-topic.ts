@@ -3,16 +3,19 @@ import type { Broker } from '../broker.ts';
 import { ReadWrite, topicConfig } from './topic-config.ts';
 
 export interface GroupTopicOptions {
-  /** Default 1. */
+  /** Defaults to 1. */
   readonly queues?: number;
   readonly unitMode?: boolean;
-  /** Default: as it is, at first false. */
+  /** By default, an existing topic keeps its flag and a new one is unordered. */
   readonly order?: boolean;
 }
 
 const unitSubFlag = 2;
 
-/** A topic that brokers write to by themselves, such as the retry topic of a group: created, or given its order, and announced to the NameServers. */
+/**
+ * Ensures that a broker-managed topic, such as a group's retry topic, exists with the given order flag, and registers
+ * any change with the NameServers.
+ */
 export function groupTopic(
   broker: Pick<Broker, 'topics' | 'registration'>,
   name: string,

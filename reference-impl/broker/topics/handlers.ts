@@ -18,7 +18,7 @@ import { systemPrefix, systemTopicNames } from './system-topics.ts';
 import { retryTopic } from '../pop/retry-topic.ts';
 import { topicNameRefusal } from './topic-name.ts';
 
-/** Requests of tools about topics: 17, 18 (new), 215, 21, 351 (new), 305. */
+/** Handlers for admin requests about topics. */
 export function topicHandlers(broker: Broker): Handlers {
   const { release } = broker;
   const shared: Handlers = {
@@ -48,12 +48,12 @@ async function createTopic(broker: Broker, extFields: ExtFields | null): Promise
   if (broker.release === 'new') {
     return await refusing(async () => storeAltered(broker, [{ ...sent, attributes: parseChanges(header.attributes) }]));
   }
-  // Old takes the order from the NameServers alone.
+  // Release 4.9 takes the order flag only from the NameServers.
   await store(broker, [{ ...sent, order: false }]);
   return created;
 }
 
-/** The topic that a tool asks for, still without attributes. */
+/** Builds the topic config from a create request, without attributes. */
 export function createdTopic(header: HeaderOf<typeof updateAndCreateTopic.request>, topicName: string): TopicConfig {
   return {
     topicName,
@@ -67,7 +67,7 @@ export function createdTopic(header: HeaderOf<typeof updateAndCreateTopic.reques
   };
 }
 
-/** In a list an unknown type counts as none. */
+/** In a topic list request, an unknown filter type defaults to SINGLE_TAG. */
 function withFilterType(topic: TopicConfig): TopicConfig {
   return isFilterType(topic.topicFilterType) ? topic : { ...topic, topicFilterType: 'SINGLE_TAG' };
 }
@@ -81,7 +81,7 @@ function legalFilterType(type: string | null): string {
   throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `topicFilterType is ${type}, not SINGLE_TAG or MULTI_TAG.`);
 }
 
-/** A list with an entry that equals a known topic is answered 0 and not applied, as 5.3.3 does. */
+/** As in 5.3.3, a list that contains an unchanged topic succeeds without being applied. */
 async function createTopics(broker: Broker, request: RemotingCommand): Promise<ResponseInit> {
   const fields = requiredFields(request.body, 'CreateTopicListRequestBody').topicConfigList;
   if (!Array.isArray(fields)) throw new SwitchlabError('BODY_MALFORMED', 'There is no topicConfigList.');
@@ -96,7 +96,7 @@ async function createTopics(broker: Broker, request: RemotingCommand): Promise<R
 
 const created: ResponseInit = { code: ResponseCode.SUCCESS, remark: unsetRemark };
 
-/** New: attributes say how to alter those that are there. Throws `AttributeRefusal`. */
+/** Applies the requested attribute changes and stores the topics (release 5). Throws `AttributeRefusal`. */
 async function storeAltered(broker: Broker, sent: readonly TopicConfig[]): Promise<ResponseInit> {
   const isMixed = sent.some(({ attributes }) => attributes.get('+message.type') === 'MIXED');
   if (isMixed && !broker.config.enableMixedMessageType) {
@@ -119,7 +119,7 @@ async function refusing(work: () => Promise<ResponseInit>): Promise<ResponseInit
   }
 }
 
-/** Old tells the NameServers and goes on, new waits for them. */
+/** Stores and registers topics. Only release 5 waits for the NameServers. */
 async function store(broker: Broker, topics: readonly TopicConfig[]): Promise<void> {
   broker.topics.put(...topics);
   const announced = broker.registration.announce(topics);
@@ -130,7 +130,7 @@ function deleteTopic(broker: Broker, extFields: ExtFields | null): ResponseInit 
   const refusal = slaveRefusal(broker);
   if (refusal !== null) return refusal;
   const topic = decodeHeader(deleteTopicInBroker.request, extFields).topic ?? '';
-  // New deletes retry topics too, and whatever else has no name that a tool may give.
+  // Release 5 skips name validation here, so that long retry topics can be deleted.
   const isNew = broker.release === 'new' && topic.trim() !== '';
   const illegal = isNew ? systemRefusal(broker, topic) : nameRefusal(broker, topic);
   if (illegal !== null) return illegal;
@@ -146,7 +146,7 @@ function deleteOne({ topics, mappings, store, offsets, stats }: Broker, topic: s
   stats.forget((key) => key === topic || key.startsWith(`${topic}@`));
 }
 
-/** Where messages of a topic come back to the POP consumers that have read it (new). */
+/** The POP retry topics to delete along with a topic (release 5). */
 function retryTopicsOf({ release, config, offsets, topics }: Broker, topic: string): string[] {
   if (release === 'old' || !config.clearRetryTopicWhenDeleteTopic) return [];
   const names = offsets
@@ -155,7 +155,7 @@ function retryTopicsOf({ release, config, offsets, topics }: Broker, topic: stri
   return names.filter((name) => topics.get(name) !== undefined);
 }
 
-/** @param known version that a slave has: it gets what changed since; null: all of them */
+/** @param known a slave's version, to send only the changes since then, or null to send all topics */
 export function allTopics(broker: Broker, known: DataVersion | null): ResponseInit {
   const fields = known === null ? broker.topics.fields() : broker.topics.fieldsSince(known);
   if (broker.release === 'old') return { ...jsonAnswer(fields), extFields: {} };
@@ -177,7 +177,7 @@ function oneTopic(broker: Broker, extFields: ExtFields | null): ResponseInit {
   return jsonAnswer({ mappingDetail, ...topicConfigFields(topic, 'new') });
 }
 
-/** Refuses names that no tool may give a topic. */
+/** Returns a refusal for an invalid or reserved topic name, or null. */
 export function nameRefusal(broker: Broker, topic: string): ResponseInit | null {
   const illegal = topicNameRefusal(topic);
   return illegal === null ? systemRefusal(broker, topic) : { code: illegalRequest(broker), remark: illegal };

@@ -2,22 +2,22 @@ import { type DataVersion, sameDataVersion } from '../../remoting/bodies/data-ve
 
 const keptMax = 10_000;
 
-/** Which names of a table changed at which version: a slave that has one of these versions gets nothing else. */
+/** Records which names changed at each table version, so that a slave can be sent only the differences. */
 export class RecentChanges {
   #changes: { readonly from: DataVersion; readonly names: readonly string[] }[] = [];
 
-  /** @param from version before the change */
+  /** @param from the version before the change */
   add(from: DataVersion, names: readonly string[]): void {
     if (this.#changes.length === keptMax) this.#changes = this.#changes.slice(keptMax / 2);
     this.#changes.push({ from, names });
   }
 
-  /** What changed since is not known by name. */
+  /** Clears the history, after a change whose names are unknown. */
   forget(): void {
     this.#changes = [];
   }
 
-  /** Null: nobody remembers that version. */
+  /** The names changed since `version`, or null if that version is not in the history. */
   since(version: DataVersion): ReadonlySet<string> | null {
     const first = this.#changes.findLastIndex(({ from }) => sameDataVersion(from, version));
     return first === -1 ? null : new Set(this.#changes.slice(first).flatMap(({ names }) => names));

@@ -6,10 +6,10 @@ import { GIVEN_UP_TOPIC, HALF_TOPIC, OP_HALF_TOPIC } from '../../message/transac
 import { REVIVE_TOPIC_PREFIX, WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 import { AUTO_CREATE_TEMPLATE, OFFSET_MOVED_TOPIC, SCHEDULE_TOPIC } from './topic-name.ts';
 
-/** Names that begin with it belong to brokers, listed or not. */
+/** The prefix of internal topics, including those not listed here. */
 export const systemPrefix = 'rmq_sys_';
 
-/** Topics that every start of a broker makes sure of. */
+/** The topics that a broker creates at startup if they are missing. */
 export function systemTopics(config: BrokerConfig, release: Release): TopicConfig[] {
   const { brokerClusterName: cluster, brokerName } = config;
   const shared = ReadWrite | Perm.INHERIT;
@@ -38,14 +38,14 @@ export function systemTopics(config: BrokerConfig, release: Release): TopicConfi
   return topics;
 }
 
-/** Names that code 305 lists and that tools may neither create nor delete. */
+/** The reserved topic names, which request 305 lists and admin requests may not create or delete. */
 export function systemTopicNames(config: BrokerConfig, release: Release): string[] {
   const reserved = ['RMQ_SYS_TRACE_TOPIC', HALF_TOPIC, OP_HALF_TOPIC, GIVEN_UP_TOPIC, AUTO_CREATE_TEMPLATE];
   if (release === 'new') reserved.push('CHECKPOINT_TOPIC');
   return [...new Set([...systemTopics(config, release).map((topic) => topic.topicName), ...reserved])];
 }
 
-/** Whether a topic is none of the broker's own. */
+/** Returns a predicate for topics that are not internal. */
 export function userTopics(config: BrokerConfig, release: Release): (topic: string) => boolean {
   const own = new Set(systemTopicNames(config, release));
   return (topic) => !own.has(topic) && !topic.startsWith(systemPrefix);

@@ -12,7 +12,7 @@ import { TopicTable } from './topic-table.ts';
 
 const size = 1200;
 
-/** A large table that was written just now, then changed: one topic more, one replaced, one deleted. */
+/** Creates and saves a large table, and then adds, replaces and deletes one topic each. */
 function changedTable(t: TestContext) {
   const folder = temporaryFolder(t);
   const clock = new HeldClock(1_000_000);
@@ -27,7 +27,7 @@ function changedTable(t: TestContext) {
   return { table, open, clock, file, written, changes: join(folder, 'config', 'topics.changes') };
 }
 
-test('a large table is written once for all changes of a while', (t) => {
+test('changes to a large table are batched into one write', (t) => {
   const { table, clock, file, written, changes } = changedTable(t);
   assert.equal(readFileSync(file, 'utf8'), written);
   clock.pass(size);
@@ -40,7 +40,7 @@ test('a large table is written once for all changes of a while', (t) => {
   assert.match(readFileSync(file, 'utf8'), /"Later"/);
 });
 
-test('a process that is killed before loses no change, not even when the table was written meanwhile', (t) => {
+test('journalled changes survive a kill, even if the table was rewritten in the meantime', (t) => {
   const { table, open, changes, clock } = changedTable(t);
   const after = open();
   assert.deepEqual(after.fields(), table.fields());
@@ -53,20 +53,20 @@ test('a process that is killed before loses no change, not even when the table w
   assert.deepEqual(open().fields(), after.fields());
 });
 
-test('changes of a table that another program has written since do not count', (t) => {
+test('the journal is ignored if another program has rewritten the table', (t) => {
   const { open, file, written } = changedTable(t);
   writeFileSync(file, written.replace(/"counter":\d+/, '"counter":77'));
   const table = open();
   assert.deepEqual([table.size, table.version.counter, table.get('More')], [size, 77, undefined]);
 });
 
-test('a line that a crash cut short does not count', (t) => {
+test('a torn last line of the journal is ignored', (t) => {
   const { table, open, changes } = changedTable(t);
   writeFileSync(changes, `${readFileSync(changes, 'utf8')}{"from":{"coun`);
   assert.deepEqual(open().fields(), table.fields());
 });
 
-test('changes count up to one that a loss of power damaged', (t) => {
+test('the journal is replayed only up to a corrupt line', (t) => {
   const { open, changes } = changedTable(t);
   const [first, second, third] = readFileSync(changes, 'utf8').split('\n');
   writeFileSync(changes, `${first}\n${'\0'.repeat(second!.length)}\n${third}\n`);

@@ -1,7 +1,7 @@
-// config/topics.changes: what changed since topics.json was written, a line of JSON for each change, in order:
+// config/topics.changes: a journal of the changes since topics.json was written, one JSON line each:
 //   {"from":DataVersion,"to":DataVersion,"topics":[TopicConfig],"deleted":[name]}
-// A line counts where the table has the version `from`: those of an older table, or of one that another program has
-// written since, do not.
+// A line applies only if the table has the version `from`. This skips stale lines, and protects a table that another
+// program has rewritten.
 import type { DiskFile } from '../../base/disk.ts';
 import { errorText } from '../../base/errors.ts';
 import type { Log } from '../../base/log.ts';
@@ -12,12 +12,12 @@ import type { ConfigFolder } from '../config-files/config-folder.ts';
 export interface TopicChange {
   readonly from: DataVersion;
   readonly to: DataVersion;
-  /** As `topicConfigFields` makes them. */
+  /** In the format of `topicConfigFields`. */
   readonly topics: readonly object[];
   readonly deleted: readonly string[];
 }
 
-/** Keeps a change for the cost of that change, whatever the size of the table. */
+/** The journal of topic changes, which persists a change without rewriting the whole table. */
 export class TopicChanges {
   readonly #folder: ConfigFolder;
   readonly #log: Log;
@@ -33,7 +33,7 @@ export class TopicChanges {
     this.#isThere = folder.disk.exists(this.#path);
   }
 
-  /** What the last process did not get into the table any more. A loss of power can damage the end. */
+  /** Reads the changes left by the previous process, up to any corruption from a power failure. */
   *load(): Generator<TopicChange> {
     if (!this.#isThere) return;
     const lines = this.#folder.disk.readText(this.#path).split('\n');
@@ -47,7 +47,7 @@ export class TopicChanges {
     }
   }
 
-  /** False when the disk refused. */
+  /** Appends a change. Returns false on an I/O error. */
   add(change: TopicChange): boolean {
     const line = Buffer.from(`${JSON.stringify(change)}\n`);
     try {
@@ -62,7 +62,7 @@ export class TopicChanges {
     }
   }
 
-  /** The table holds them all. */
+  /** Deletes the journal, once the table file contains all its changes. */
   forget(): void {
     if (!this.#isThere) return;
     this.#file?.close();

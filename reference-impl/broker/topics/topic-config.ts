@@ -26,18 +26,18 @@ export function topicConfig(
   };
 }
 
-/** Type of its queues; null for no topic. */
+/** A topic's queue type, or null for an unknown topic. */
 export function queueTypeOf(topic: TopicConfig | undefined): QueueType | null {
   if (topic === undefined) return null;
   return topic.attributes.get('queue.type') === 'BatchCQ' ? 'BatchCQ' : 'SimpleCQ';
 }
 
-/** Whether a topic is to keep the newest message of each key: its messages must have one. */
+/** Whether a topic is compacted, in which case its messages must have a key. */
 export function isCompacted({ attributes }: TopicConfig): boolean {
   return attributes.size > 0 && attributes.get('cleanup.policy') === 'COMPACTION';
 }
 
-/** `TopicConfig.toString`, which refusals quote. */
+/** Mimics `TopicConfig.toString`, which some remarks include. */
 export function topicConfigText(topic: TopicConfig, release: Release): string {
   const attributes = Array.from(topic.attributes, ([key, text]) => `${key}=${text}`);
   const tail = release === 'old' ? '' : `, attributes={${attributes.join(', ')}}`;

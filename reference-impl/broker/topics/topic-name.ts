@@ -8,11 +8,11 @@ export const SCHEDULE_TOPIC = 'SCHEDULE_TOPIC_XXXX';
 export const AUTO_CREATE_TEMPLATE = 'TBW102';
 export const OFFSET_MOVED_TOPIC = 'OFFSET_MOVED_EVENT';
 
-/** What tools may give. Retry topics can be longer. */
+/** The limit for names in requests. Generated retry topics can be longer. */
 const topicLengthMax = 127;
 const legal = /^[%|a-zA-Z0-9_-]+$/;
 
-/** Why `topic` is no topic name (`TopicValidator`), or null. */
+/** Returns why a topic name is invalid (`TopicValidator`), or null. */
 export function topicNameRefusal(topic: string): string | null {
   if (topic.trim() === '') return 'The specified topic is blank.';
   if (!legal.test(topic)) return 'The specified topic contains illegal characters, allowing only ^[%|a-zA-Z0-9_-]+$';

@@ -10,11 +10,11 @@ import { ConfigFolder } from '../config-files/config-folder.ts';
 import { type FileValue, writePretty } from '../config-files/pretty.ts';
 import { TopicTable } from './topic-table.ts';
 
-/** What reaches the other side. */
+/** Round-trips fields through JSON, as a receiver would see them. */
 const received = (fields: object) => JSON.parse(writeFastjson(fields)) as { readonly [key: string]: FileValue };
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: after each change the file holds every topic as it is`, (t) => {
+  test(`${release}: the file matches the table after each change`, (t) => {
     const folder = temporaryFolder(t);
     const topics = new TopicTable(new ConfigFolder(folder, silentLog), release);
     const topic = (name: string, fields: object) => readTopicConfig({ topicName: name, perm: 6, ...fields }, name);
@@ -33,7 +33,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('what a slave has taken from its master is there after a kill', (t) => {
+test('changes that a slave copied from its master survive a kill', (t) => {
   const tableIn = (folder: string) => new TopicTable(new ConfigFolder(folder, silentLog), 'new');
   const master = tableIn(temporaryFolder(t));
   const folder = temporaryFolder(t);

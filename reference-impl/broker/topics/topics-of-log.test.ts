@@ -15,7 +15,7 @@ import { addTopicsOfLog } from './topics-of-log.ts';
 const host = { ip: Buffer.from([127, 0, 0, 1]), port: 1 };
 const minuteMs = 60_000;
 
-/** A broker without ports, whose log has messages in queues 0 and 5 of a topic. */
+/** Creates an unstarted broker with messages in queues 0 and 5 of a topic. */
 async function brokerWithMessages(t: TestContext): Promise<Broker> {
   const folder = mkdtempSync(join(tmpdir(), 'topics-'));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
@@ -45,7 +45,7 @@ async function brokerWithMessages(t: TestContext): Promise<Broker> {
 
 for (const isConfirmed of [true, false]) {
   const which = isConfirmed ? 'messages' : 'messages that consumers may not get yet';
-  test(`a new master has the queues that a topic got after the last copy of the table, by its ${which}`, async (t) => {
+  test(`a new master restores the queues added since its last table copy, based on its ${which}`, async (t) => {
     const { store, topics, ...broker } = await brokerWithMessages(t);
     topics.put({ ...topicConfig('Orders', 4), order: true });
     topics.version.timestamp -= minuteMs;
@@ -57,7 +57,7 @@ for (const isConfirmed of [true, false]) {
   });
 }
 
-test('queues that an operator took away stay away, whoever becomes master', async (t) => {
+test('a new master does not restore queues that an operator removed', async (t) => {
   const broker = await brokerWithMessages(t);
   broker.topics.put(topicConfig('Orders', 4));
   broker.store.setConfirmOffset(broker.store.maxPhyOffset);

@@ -3,15 +3,14 @@ import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import type { KnownQueue } from '../../store/types.ts';
 import { topicConfig } from './topic-config.ts';
 
-/** How far the clocks of two brokers may differ: so much older than the table a message may be and still be newer. */
+/** The assumed maximum clock skew between brokers, when comparing store times with the table's timestamp. */
 const clockSkewMs = 60_000;
 
 /**
- * Makes the table of a new master whole: no message that its former masters acknowledged may lie where no route leads. It adds
- * topics that only the log has, and queues that a topic got after the last copy of the table. RocketMQ leaves such messages
- * without a route until somebody makes the topic again. What was deleted on a former master while its messages are still here
- * comes back too.
- * A topic of producers gets as many queues as a new one: its last queues may be empty yet, and messages for them on their way.
+ * Adds to a new master's table the topics and queues that appear only in its log, so that every acknowledged message
+ * has a route. Apache RocketMQ leaves such messages unreachable until the topic is recreated. A topic deleted on the
+ * previous master also returns if its messages are still here.
+ * An ordinary topic gets at least the default number of queues, since its last queues may still be empty.
  */
 export function addTopicsOfLog(broker: Broker): void {
   const { store, topics, log, config } = broker;
@@ -41,7 +40,7 @@ export function addTopicsOfLog(broker: Broker): void {
   log.warn({ topics: [...queueNums.keys()] }, 'topics or queues that only the log knew of');
 }
 
-/** Whether the queue got messages since the table changed. Older ones are there because an operator took their queue away. */
+/** Whether a queue has messages newer than the table. If not, an operator removed the queue on purpose. */
 function isNewerThanTable({ store, topics }: Broker, { topic, queueId, maxOffset, nextOffset }: KnownQueue): boolean {
   if (nextOffset > maxOffset) return true;
   return store.storeTimestampAt(topic, queueId, maxOffset - 1) > topics.version.timestamp - clockSkewMs;

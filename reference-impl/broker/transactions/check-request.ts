@@ -10,10 +10,7 @@ import { encodeHeader } from '../../remoting/header.ts';
 import type { RequestInit } from '../../remoting/types.ts';
 import type { AppendResult } from '../../store/types.ts';
 
-/**
- * The question to a producer how a half message ended. The record in it has the offsets of its newest copy, and otherwise what the
- * record before had.
- */
+/** Builds the CHECK_TRANSACTION_STATE request for a half message, with the offsets of its newest copy. */
 export function checkRequest(
   half: StoredMessage,
   checkTimes: number,
@@ -35,7 +32,7 @@ export function checkRequest(
   return { code: checkTransactionState.code, extFields, body: realRecord(half, properties, copy, release) };
 }
 
-/** The half message under its real topic and queue. */
+/** Encodes the half message with its real topic and queue. */
 function realRecord(
   half: StoredMessage,
   properties: ReadonlyMap<string, string>,

@@ -9,30 +9,31 @@ import type { OpenHalf, OpenHalves } from './open-halves.ts';
 import type { Pieces } from './slices.ts';
 import { type CheckLimits, verdict } from './verdict.ts';
 
-/** Half messages that may follow an open one in their queue before it is moved to the end: the next master reads them all. */
+/** An open half message this far behind the end of its queue is copied forward, to bound what the next master reads. */
 const queueLagMax = 50_000;
 
-/** What a round of checks works with. */
+/** The dependencies of a round of transaction checks. */
 export interface CheckSources {
   readonly release: Release;
   readonly brokerName: string;
   readonly store: Pick<MessageStore, 'append' | 'writeNow' | 'lookMessage' | 'confirmOffset'>;
   readonly nowMs: number;
   readonly limits: CheckLimits;
-  /** A connection of the group, null when none of its producers is there. */
+  /** Returns a connection to one of the group's producers, or null if none is online. */
   readonly producer: (group: string) => Pick<Connection, 'oneway'> | null;
-  /** Puts a half record behind all others. */
+  /** Appends a half record to the half queue. */
   readonly place: (copy: MessageToStore) => AppendResult | AppendRefusal;
-  /** The message is not asked about any more. */
+  /** Called when a half message is given up and will not be checked again. */
   readonly gaveUp: (half: OpenHalf) => void;
 }
 
-/** Questions that leave together, after one write. */
+/** The number of check requests sent after one write. */
 const questionsMax = 16;
 
 /**
- * Asks once about each half message that had time enough. The question names a new copy of the half record, which counts the
- * questions; it is written first, or the answer could come before it. Nobody there to ask does not count.
+ * Sends one check for each half message that is due. Each check refers to a new copy of the half record with an
+ * incremented count, which is written first so that the response cannot precede it. A check counts only if a producer
+ * is online.
  */
 export function* checkRound(halves: OpenHalves, sources: CheckSources): Pieces<void> {
   const { store } = sources;
@@ -57,7 +58,7 @@ export function* checkRound(halves: OpenHalves, sources: CheckSources): Pieces<v
 
 const nothing = () => {};
 
-/** Null when it is not time yet, else what is left to do once everything is written. */
+/** Returns null if nothing is due, or else the action to run after the records are written. */
 function check(half: OpenHalf, last: number, sources: CheckSources): (() => void) | 'STORE_REFUSES' | null {
   const { store, release, brokerName, nowMs, limits, producer, place, gaveUp } = sources;
   const next = verdict(half, nowMs, limits);
@@ -65,7 +66,7 @@ function check(half: OpenHalf, last: number, sources: CheckSources): (() => void
   const asked = next === 'ASK' ? producer(half.producerGroup) : null;
   if (half.physicalOffset >= store.confirmOffset || (next !== 'GIVE_UP' && asked === null && !isLate)) return null;
   const bytes = store.lookMessage(half.physicalOffset);
-  // Without its record, because the log is cleared from its beginning, there is nothing to keep.
+  // If retention has deleted the record, give the message up without saving a copy.
   const record = bytes === null ? null : decodeRecord(bytes);
   if (record === null || next === 'GIVE_UP') {
     if (record !== null && typeof store.append(givenUpMessage(record)) === 'string') return 'STORE_REFUSES';

@@ -18,7 +18,7 @@ const startMs = 1_800_000_000_000;
 const limits = { transactionTimeOut: 6000, transactionCheckMax: 3, fileReservedTime: 72 };
 const intervalMs = 30_000;
 
-/** The transactions of a master without a broker. What `online` says decides whether there is somebody to ask. */
+/** Creates a master's `Transactions` without a broker. `state.online` controls whether a producer is connected. */
 function master(store: MessageStore, clock: HeldClock, offsets = new Map<string, number>()) {
   const state = { online: true, mayCheck: true, asked: [] as string[], counts: new Map<string, number>() };
   const add = (topic: string, count: number) => void state.counts.set(topic, (state.counts.get(topic) ?? 0) + count);
@@ -64,7 +64,7 @@ function checkTimes({ properties }: StoredMessage): string | undefined {
   return decodeProperties(properties).get('TRANSACTION_CHECK_TIMES');
 }
 
-test('only questions that somebody could answer count, and only so many are asked', async (t) => {
+test('transaction checks count only while a producer is online, and stop at transactionCheckMax', async (t) => {
   const clock = new HeldClock(startMs);
   const store = await freshStore(t, { clock });
   const { transactions, state, round } = master(store, clock);
@@ -82,7 +82,7 @@ test('only questions that somebody could answer count, and only so many are aske
   assert.deepEqual([transactions.openCount, state.counts.get('TopicA')], [0, 0]);
 });
 
-test('a new master with pointers that are too old asks once, and not about what the log shows to be decided', async (t) => {
+test('a new master with stale offsets checks each open message once, and none that the log shows as decided', async (t) => {
   const clock = new HeldClock(startMs);
   const store = await freshStore(t, { clock });
   const first = master(store, clock);
@@ -116,7 +116,7 @@ test('a new master with pointers that are too old asks once, and not about what 
   second.transactions.stop();
 });
 
-test('a pointer that is ahead of the log loses no half message, and what was given up stays so', async (t) => {
+test('an offset that is ahead of the log loses no half message, and revives none that was given up', async (t) => {
   const clock = new HeldClock(startMs);
   const store = await freshStore(t, { clock });
   const first = master(store, clock);
@@ -132,7 +132,7 @@ test('a pointer that is ahead of the log loses no half message, and what was giv
   second.transactions.stop();
 });
 
-test('a producer that uses one message twice has two half messages', async (t) => {
+test('sending the same message twice creates two half messages', async (t) => {
   const clock = new HeldClock(startMs);
   const store = await freshStore(t, { clock });
   const { transactions } = master(store, clock);
@@ -144,7 +144,7 @@ test('a producer that uses one message twice has two half messages', async (t) =
   assert.deepEqual([transactions.isCommitted(first), transactions.isCommitted(second)], [true, false]);
 });
 
-test('the verdict on a half message follows from its age and its questions', () => {
+test("whether to wait, check or give up depends on a half message's age and check count", () => {
   const born = { bornTimestamp: startMs, immunityMs: null, checkTimes: 0 };
   const after = (ms: number, more = {}) => verdict({ ...born, ...more }, startMs + ms, limits);
   assert.deepEqual([after(5999), after(6000), after(-1)], ['WAIT', 'ASK', 'ASK']);

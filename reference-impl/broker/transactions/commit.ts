@@ -9,7 +9,7 @@ import { storeMessage } from '../send/storing.ts';
 import { finalMessage } from './half-message.ts';
 
 const committed: ResponseInit = { code: ResponseCode.SUCCESS };
-/** Of sends whose message is stored all the same. */
+/** Send response codes that still mean the message was stored. */
 const storedCodes: readonly number[] = [
   ResponseCode.SUCCESS,
   ResponseCode.FLUSH_DISK_TIMEOUT,
@@ -18,8 +18,8 @@ const storedCodes: readonly number[] = [
 ];
 
 /**
- * Stores a half message where it belongs and answers when it is as safe as its sender asked. One that is there already is not
- * stored again: producers commit twice when an answer and a check cross.
+ * Stores a half message under its real topic, and responds once it is as durable as its sender requested. Idempotent,
+ * because a producer commits twice if a check crosses its commit.
  */
 export function commit(
   broker: Broker,
@@ -63,7 +63,7 @@ export function commit(
   return undefined;
 }
 
-/** Turns the answer to a send into that to a commit, which has neither fields nor codes for what is late. */
+/** Converts a send response to a commit response, which has no fields and no timeout codes. */
 function answering(connection: Connection): Pick<Connection, 'reply'> {
   return {
     reply(request, { code, remark }) {
@@ -72,7 +72,7 @@ function answering(connection: Connection): Pick<Connection, 'reply'> {
   };
 }
 
-/** The store's refusal in the words that the end of a transaction has for it. */
+/** Rewords a store refusal to match Apache RocketMQ's END_TRANSACTION remarks. */
 export function commitRefusal({ code, remark }: ResponseInit): ResponseInit {
   if (code === ResponseCode.SERVICE_NOT_AVAILABLE) return { code, remark: 'Service not available now.' };
   return { code, remark: remark?.replace(/^the message/, 'The message') };

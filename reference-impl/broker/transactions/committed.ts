@@ -5,17 +5,17 @@ import { type StoredMessage, SysFlag } from '../../message/types.ts';
 import type { MessageStore } from '../../store/types.ts';
 import { halfKey } from './half-message.ts';
 
-// What became of a half message, found by its UNIQ_KEY in the key index. A producer that sent none, and a broker without index
-// (`messageIndexEnable=false`), leave it unknown.
+// Looks up a half message's outcome by its UNIQ_KEY in the key index. This finds nothing if the producer sent no key,
+// or with `messageIndexEnable=false`.
 
-/** Records of one key that are looked at. RocketMQ can have stored several, one for each commit. */
+/** The most records examined per key. Apache RocketMQ can store several, one for each commit. */
 const recordsMax = 32;
-/** The first half record can be older than the one that is known by all checks of a message. */
+/** How far back to search, since checks copy a half record and the first one can be much older. */
 const earlierMs = 3_600_000;
 
 type KeyIndex = Pick<MessageStore, 'queryByKey'>;
 
-/** Whether the log has the final record of a half message. */
+/** Whether the log contains the committed record of a half message. */
 export function isCommitted(store: KeyIndex, half: StoredMessage): boolean {
   const topic = decodeProperties(half.properties).get(PropertyName.REAL_TOPIC);
   if (topic === undefined) return false;
@@ -23,12 +23,12 @@ export function isCommitted(store: KeyIndex, half: StoredMessage): boolean {
   return records.some(({ sysFlag }) => (sysFlag & SysFlag.TRANSACTION_ROLLBACK) === SysFlag.TRANSACTION_COMMIT);
 }
 
-/** Whether it was given up after this half record was written: an operator can bring it back. */
+/** Whether the message was given up after this half record was written. An operator may have resumed it since. */
 export function isGivenUp(store: KeyIndex, half: StoredMessage): boolean {
   return recordsOf(store, half, GIVEN_UP_TOPIC).some(({ physicalOffset }) => physicalOffset > half.physicalOffset);
 }
 
-/** Records of the same half message in another topic. */
+/** Finds the records of the same transaction in another topic. */
 function recordsOf(store: KeyIndex, half: StoredMessage, topic: string): StoredMessage[] {
   const properties = decodeProperties(half.properties);
   const uniqKey = properties.get(PropertyName.UNIQ_KEY);

@@ -19,7 +19,7 @@ type Header = HeaderOf<typeof endTransaction.request>;
 const notFound = failed('Find prepared transaction message failed');
 const rolledBack: ResponseInit = { code: ResponseCode.SUCCESS, remark: unsetRemark };
 
-/** END_TRANSACTION (37), with the checks of RocketMQ in its order. Undefined: the answer comes later, or never. */
+/** Handles END_TRANSACTION (37), with Apache RocketMQ's checks in order. Undefined means a later response, or none. */
 export function endOfTransaction(
   broker: Broker,
   sendPath: SendPath,
@@ -34,7 +34,7 @@ export function endOfTransaction(
   if (decision === 0) return undefined;
   if (broker.role.fenced) return commitRefusal(notAvailable(broker));
   const record = broker.store.lookMessage(required(header.commitLogOffset, 'commitLogOffset'));
-  // RocketMQ trusts the offset; here a record has to begin there.
+  // Unlike Apache RocketMQ, verify that a record starts at the offset.
   if (record === null) return notFound;
   const half = decodeRecord(record);
   const { transactions } = broker;

@@ -15,8 +15,8 @@ import { pendingLab } from '../pending.fixture.ts';
 import { checkRequest } from './check-request.ts';
 import { TransactionProducer } from './producer.fixture.ts';
 
-// Requests 37, 39 and 323 as real brokers answered and asked them: golden/pending/exchanges-*.json. The pending stores hold the
-// half messages that most of them name.
+// Replays requests 37, 39 and 323 from golden/pending/exchanges-*.json. The golden stores hold the half messages that
+// most of them refer to.
 
 const releases = [
   ['old', '4.9.7'],
@@ -27,13 +27,13 @@ function exchanges(version: string, code: number): GoldenEntry[] {
   return readGolden(`pending/exchanges-${version}.json`).filter(({ name }) => name.startsWith(`${code} `));
 }
 
-/** What can be compared: the Java machine has texts of its own. */
+/** The comparable part of a response, without Java exception texts. */
 function essence({ code, remark, extFields }: RemotingCommand) {
   return { code, remark: remark?.startsWith('java.') ? '' : remark, extFields };
 }
 
 for (const [release, version] of releases) {
-  test(`${release}: END_TRANSACTION is answered, and a producer asked, as by ${version}`, async (t) => {
+  test(`${release}: END_TRANSACTION responses and check requests match those of ${version}`, async (t) => {
     await using pending = await pendingLab(t, `${release}-${version}`);
     const { lab } = pending;
     let compared = 0;
@@ -53,7 +53,7 @@ for (const [release, version] of releases) {
     assert.equal(compared, 10);
     assert.deepEqual(await pending.added(pending.expected.topics.transactions), [], 'what was committed is there once');
 
-    // And the questions about the half messages in this store.
+    // Also compare the check requests for this store's half messages.
     const halves = decodeRecords((await lab.pull(HALF_TOPIC, 0, 0)).body!);
     const questions = exchanges(version, RequestCode.CHECK_TRANSACTION_STATE);
     for (const { description, hex } of questions) {
@@ -72,7 +72,7 @@ for (const [release, version] of releases) {
 }
 
 for (const [release, version] of variants(releases)) {
-  test(`${release}: late decisions and given up messages are answered as ${version} does`, async () => {
+  test(`${release}: late decisions and resumed messages get the same responses as from ${version}`, async () => {
     const clock = new HeldClock(Date.now());
     await using lab = await brokerLab(release, { transactionCheckMax: 1 }, undefined, undefined, clock);
     const producer = new TransactionProducer(lab, 'PG', () => 'unknown');
@@ -108,7 +108,7 @@ for (const [release, version] of variants(releases)) {
   });
 }
 
-/** The newest message of a topic, once it is the one with this body. */
+/** Waits until a topic's newest message has this body, and returns it. */
 async function last(lab: BrokerLab, topic: string, text: string): Promise<StoredMessage> {
   let message: StoredMessage | undefined;
   const look = async () => {
@@ -120,7 +120,7 @@ async function last(lab: BrokerLab, topic: string, text: string): Promise<Stored
   return message!;
 }
 
-/** A record without the order of its properties. */
+/** Normalizes a record so that the order of its properties does not matter. */
 function content(message: StoredMessage) {
   return { ...message, size: 0, properties: Object.fromEntries(decodeProperties(message.properties)) };
 }

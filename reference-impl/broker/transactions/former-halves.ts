@@ -9,26 +9,26 @@ import { openHalf, type OpenHalf } from './open-halves.ts';
 import type { Pieces } from './slices.ts';
 
 const batchMax = 32;
-/** What is read again before the pointer: so much time, and at most so many records. */
+/** How far before the saved offset to reread: a time span, and a maximum number of records. */
 const againMs = 60_000;
 const againMax = 10_000;
-/** How often the progress of the replicas is looked at. */
+/** The polling interval while waiting for replication. */
 const confirmMs = 50;
 const checkTimes = propertyPattern(PropertyName.TRANSACTION_CHECK_TIMES);
 
-/** What a former master left in the half queue. */
+/** The half messages left by a previous master. */
 export interface FormerHalves {
   readonly open: readonly OpenHalf[];
-  /** Committed, and no op record says so: the master ended before it was written or replicated. */
+  /** Committed, but the op record was not written or replicated before the master stopped. */
   readonly committed: readonly OpenHalf[];
-  /** Given up, for which RocketMQ writes no op record. */
+  /** Given up. Apache RocketMQ writes no op record for these. */
   readonly givenUp: readonly OpenHalf[];
 }
 
 /**
- * Reads the half queue from `start` to the end of the log as it was when this master's term began. Op records can be missing
- * and pointers too old, after a crash and in stores of RocketMQ; final records and younger copies tell as much. Waits
- * first until the replicas have that end.
+ * Scans the half queue from `start` to `logEnd`, the end of the log when this broker became master, after waiting for
+ * that to be replicated. Op records can be missing and offsets stale, so final records and newer copies are consulted
+ * too.
  */
 export function* formerHalves(store: MessageStore, start: number, logEnd: number): Pieces<FormerHalves> {
   while (Math.min(store.confirmOffset, store.writtenOffset) < logEnd) yield confirmMs;
@@ -45,7 +45,7 @@ export function* formerHalves(store: MessageStore, start: number, logEnd: number
       if (record.physicalOffset >= logEnd) break;
       const half = openHalf(record);
       open.delete(half.key);
-      // A decision on one record is one on its copies, unless an operator brought the message back.
+      // A decision also covers later copies, unless an operator resumed the message, which resets the check count.
       if (propertyOf(record.properties, checkTimes) === '0') ended.delete(half.key);
       if (settled.has(half.queueOffset)) ended.add(half.key);
       if (!ended.has(half.key)) open.set(half.key, half);
@@ -65,8 +65,8 @@ export function* formerHalves(store: MessageStore, start: number, logEnd: number
 }
 
 /**
- * A master of RocketMQ moves its pointer before its replicas, or the disk, have the copies that it moved it for. So this reads
- * again what was written shortly before.
+ * Starts somewhat before the saved offset, because an Apache master advances it before the copies that justify it are
+ * flushed or replicated.
  */
 function firstToRead(store: MessageStore, start: number): number {
   const min = store.minOffsetInQueue(HALF_TOPIC, 0);
@@ -77,7 +77,10 @@ function firstToRead(store: MessageStore, start: number): number {
   return Math.max(min, end - againMax, Math.min(end, since));
 }
 
-/** Where the op queue has to be read from, to know what is settled at and behind `halfOffset`: an op record is younger. */
+/**
+ * The first op queue offset that can settle half messages from `halfOffset` onward. An op record follows its half
+ * record in the log.
+ */
 export function opOffsetOf(store: MessageStore, halfOffset: number): number {
   const half = store.recordAt(HALF_TOPIC, 0, halfOffset);
   let low = store.minOffsetInQueue(OP_HALF_TOPIC, 0);

@@ -14,11 +14,11 @@ const stores = [
   ['new-5.3.3', 'new'],
 ] as const;
 
-/** Committed without an op record: a broker of RocketMQ asks again, and stores it twice. */
+/** This message is committed without an op record, so an Apache broker checks it again and stores it twice. */
 const knownFromLog = 'tx-late-commit';
 
 for (const [name, release] of variants(stores)) {
-  test(`${name}, opened by ${release}: every half message ends as its producer says, once`, async (t) => {
+  test(`${name}, opened by ${release}: every half message is resolved once, as its producer decides`, async (t) => {
     await using pending = await pendingLab(t, name, {}, undefined, undefined, release);
     const { lab, clock, expected, added } = pending;
     const producer = new TransactionProducer(lab, expected.producerGroup, (key) => expected.checkAnswers[key]!);
@@ -34,7 +34,7 @@ for (const [name, release] of variants(stores)) {
       return producer.questions.length >= asked.length && (await added(topic)).length >= committed.length;
     };
     await until(isDone, () => `asked about ${producer.questions.map(({ key }) => key).join()}`);
-    // Another two rounds have nothing to add.
+    // Two more rounds must change nothing.
     for (let i = 0; i < 2; i++) {
       clock.pass(60_000);
       await producer.beat();

@@ -3,12 +3,12 @@ import { OP_HALF_TOPIC } from '../../message/transaction-topics.ts';
 import { encodeProperties, PropertyName } from '../../message/properties.ts';
 import type { Host, MessageToStore } from '../../message/types.ts';
 
-// Op record: offsets in the half queue whose messages are committed or rolled back. Body in old `24`, in new `6,7,11,`.
+// An op record lists the half queue offsets that are committed or rolled back: `24` in 4.9, `6,7,11,` in release 5.
 
-/** Offsets in one record; new writes texts of at most 4096 bytes. */
+/** The most offsets per record. Release 5 limits the body to 4096 bytes. */
 const offsetsMax = { old: 1, new: 200 } as const;
 
-/** The records that settle `queueOffsets`, in the form of the release. */
+/** Builds the op records that settle `queueOffsets`, in the release's format. */
 export function opRecords(
   queueOffsets: readonly number[],
   release: Release,
@@ -39,7 +39,7 @@ export function opRecords(
   return records;
 }
 
-/** Offsets that a record of either form lists. */
+/** Parses the offsets from an op record of either release. */
 export function settledOffsets(body: Uint8Array): number[] {
   const texts = Buffer.from(body).toString('latin1').split(',');
   return texts.map((text) => Number.parseInt(text, 10)).filter((offset) => offset >= 0);

@@ -2,9 +2,9 @@ import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import { halfKey, type HalfRecord } from './half-message.ts';
 import type { WaitingHalf } from './verdict.ts';
 
-/** A half message without a decision: where its newest record is, and what the check needs to know of it. */
+/** An undecided half message: the location of its newest record, and the data that a check needs. */
 export interface OpenHalf extends WaitingHalf {
-  /** Shared by all of its records. */
+  /** The `halfKey`, which all its records share. */
   readonly key: string;
   readonly queueOffset: number;
   readonly physicalOffset: number;
@@ -12,13 +12,10 @@ export interface OpenHalf extends WaitingHalf {
   readonly producerGroup: string;
 }
 
-/** Decisions that are remembered: more than can wait for replicas, until when the key index does not know them. */
+/** How many commits are remembered. Must exceed the number that can await replication, which the key index lacks. */
 const committedMax = 20_000;
 
-/**
- * The half messages of one master's term that nobody has decided on, in the order of their queue, and its latest commits.
- * Memory grows with what is open.
- */
+/** A master's undecided half messages in queue order, and its most recent commits. */
 export class OpenHalves {
   readonly #open = new Map<string, OpenHalf>();
   readonly #committed = new Set<string>();
@@ -28,12 +25,12 @@ export class OpenHalves {
     return this.#open.size;
   }
 
-  /** The one that stands first in the queue. */
+  /** The oldest open half message in the queue. */
   get first(): OpenHalf | undefined {
     return this.#open.values().next().value;
   }
 
-  /** The newest record of all, open or not any more. */
+  /** The most recently added record, which may no longer be open. */
   get last(): OpenHalf | undefined {
     return this.#last;
   }
@@ -42,19 +39,19 @@ export class OpenHalves {
     return this.#open.get(key);
   }
 
-  /** In the order of the queue; those that come meanwhile are visited too. */
+  /** Iterates in queue order, including messages added during the iteration. */
   values(): Iterable<OpenHalf> {
     return this.#open.values();
   }
 
-  /** Adds a record that stands behind all others, in the place of older ones of the same message. */
+  /** Adds a record at the end, replacing any older record of the same message. */
   add(half: OpenHalf): void {
     this.#open.delete(half.key);
     this.#open.set(half.key, half);
     this.#last = half;
   }
 
-  /** Takes a message out on which somebody decided. */
+  /** Removes a decided message. */
   end(key: string): OpenHalf | undefined {
     const half = this.#open.get(key);
     this.#open.delete(key);
@@ -70,7 +67,7 @@ export class OpenHalves {
     return this.#committed.has(key);
   }
 
-  /** Puts what a former master left before everything else. */
+  /** Inserts a previous master's half messages before all others. */
   addFormer(former: Iterable<OpenHalf>): void {
     const own = [...this.#open.values()];
     this.#open.clear();
@@ -78,7 +75,7 @@ export class OpenHalves {
   }
 }
 
-/** What is to be known of a half record. */
+/** Extracts the check data from a half record. */
 export function openHalf(record: HalfRecord): OpenHalf {
   const properties = decodeProperties(record.properties);
   const immunity = properties.get(PropertyName.CHECK_IMMUNITY_TIME_IN_SECONDS);
@@ -94,7 +91,7 @@ export function openHalf(record: HalfRecord): OpenHalf {
   };
 }
 
-/** 0 for what is no number, as RocketMQ takes it. */
+/** As in Apache RocketMQ, a non-numeric value is 0. */
 function integer(text: string | undefined): number {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : 0;
 }

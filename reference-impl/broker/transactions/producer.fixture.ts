@@ -12,22 +12,22 @@ import { type BrokerLab, until } from '../lab.ts';
 export const Decision = { unknown: 0, commit: 8, rollback: 12 } as const;
 export type Decision = keyof typeof Decision;
 
-/** Where a half message is, as its producer knows it. */
+/** A half message's location, from its send response. */
 export interface SentHalf {
   readonly uniqKey: string;
   readonly queueOffset: number;
   readonly physicalOffset: number;
 }
 
-/** What a producer was asked. */
+/** A transaction check that the producer received. */
 export interface Question {
   readonly header: HeaderOf<typeof checkTransactionState.request>;
   readonly message: StoredMessage;
-  /** Property KEYS. */
+  /** The KEYS property. */
   readonly key: string;
 }
 
-/** A producer of half messages that answers questions as it is told, by the property KEYS. */
+/** A test producer of half messages, whose `answers` callback decides each check by the KEYS property. */
 export class TransactionProducer {
   readonly questions: Question[] = [];
   readonly #lab: BrokerLab;
@@ -51,7 +51,7 @@ export class TransactionProducer {
     });
   }
 
-  /** Lets the broker know whom to ask. One that is silent for two minutes is forgotten. */
+  /** Sends a heartbeat, so that the broker can send checks. It expires after two minutes. */
   async beat(): Promise<void> {
     const body = JSON.stringify({
       clientID: 'client',
@@ -61,7 +61,7 @@ export class TransactionProducer {
     await this.#lab.ask(RequestCode.HEART_BEAT, null, body);
   }
 
-  /** Waits until it was asked so often about a message. */
+  /** Waits until a message has been checked `times` times. */
   async asked(key: string, times = 1): Promise<void> {
     const count = () => this.questions.filter((question) => question.key === key).length;
     await until(

@@ -1,7 +1,7 @@
 import type { Connection } from '../../remoting/types.ts';
 import type { ProducerRegistry } from '../clients/producer-registry.ts';
 
-/** Finds whom to ask: the producers of a group in turn. A connection that closed is not one of them. */
+/** Returns a function that picks a group's open producer connections round-robin. */
 export function producersInTurn(producers: ProducerRegistry): (group: string) => Connection | null {
   let turn = 0;
   return (group) => {

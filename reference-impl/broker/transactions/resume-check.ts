@@ -11,12 +11,14 @@ import type { Broker } from '../broker.ts';
 import { storeRefusal } from '../send/refusals.ts';
 import { halfCopy } from './half-message.ts';
 
-/** RESUME_CHECK_HALF_MESSAGE (323): a half message that was given up goes back to its queue, with no question counted. */
+/**
+ * Handles RESUME_CHECK_HALF_MESSAGE (323): returns a given-up half message to its queue, with its check count reset.
+ */
 export function resumeCheck(broker: Broker, { extFields }: RemotingCommand): ResponseInit {
   const { msgId } = decodeHeader(resumeCheckHalfMessage.request, extFields);
   const half = recordOf(broker, msgId ?? '');
   if (half === null) return failed(`Exception was thrown when putting message back to ${HALF_TOPIC}.`);
-  // Its producer committed it after all.
+  // The producer has committed it in the meantime.
   if (broker.transactions.isCommitted(half)) return { code: ResponseCode.SUCCESS };
   const placed = storeRefusal(broker) === null && broker.transactions.place(halfCopy(half, 0, broker.release));
   return typeof placed === 'object'
@@ -24,7 +26,7 @@ export function resumeCheck(broker: Broker, { extFields }: RemotingCommand): Res
     : failed(`Put message back to ${HALF_TOPIC} failed.`);
 }
 
-/** Any record of a half message will do; the id is meant to be that of the one that was given up. */
+/** Accepts any record of a half message, although the id should be that of the given-up one. */
 function recordOf({ store }: Broker, msgId: string): StoredMessage | null {
   const id = parseOffsetMsgId(msgId);
   const record = id === null ? null : store.lookMessage(id.physicalOffset);

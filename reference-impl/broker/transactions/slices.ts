@@ -1,13 +1,13 @@
 import type { Clock } from '../../base/clock.ts';
 
-/** Long work that yields after each small piece: how long to wait before the next one, ms; 0 to go on. */
+/** Long-running work as a generator. Each step yields the ms to wait before the next, or 0 to continue. */
 export type Pieces<T> = Generator<number, T, undefined>;
 
-/** Pieces that are done at once, and the pause after them in which other requests get their turn. */
+/** The steps per slice, and the pause between slices in which other requests run. */
 const sliceMax = 16;
 const pauseMs = 5;
 
-/** Does the work slice by slice, as long as `lasts`. `done` hears the result, or null when the work failed or has to end. */
+/** Runs `work` in slices while `lasts` is true. `done` gets the result, or null if the work failed or was cancelled. */
 export function inSlices<T>(
   clock: Clock,
   work: Pieces<T>,

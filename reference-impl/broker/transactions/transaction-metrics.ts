@@ -12,7 +12,7 @@ interface TopicCount {
   timeStamp: number;
 }
 
-/** Half messages without a decision, by real topic. For tools; nothing is decided by it. */
+/** Counts undecided half messages by real topic. Informational only. */
 export class TransactionMetrics {
   readonly #clock: Clock;
   readonly #version: TableVersion;
@@ -48,7 +48,7 @@ export class TransactionMetrics {
     this.#version.next();
   }
 
-  /** Counts anew, from the half messages that a new master found. */
+  /** Resets the counts to the half messages that a new master found. */
   restart(open: Iterable<{ readonly realTopic: string }>): void {
     for (const topic of this.#counts.keys()) this.add(topic, -this.count(topic));
     for (const { realTopic } of open) this.add(realTopic, 1);

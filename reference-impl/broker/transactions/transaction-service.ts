@@ -6,11 +6,11 @@ import type { BrokerService } from '../service.ts';
 import { endOfTransaction } from './end-transaction.ts';
 import { resumeCheck } from './resume-check.ts';
 
-/** Half messages: requests 37 and 323, and the questions to producers (39). */
+/** Handles END_TRANSACTION and RESUME_CHECK_HALF_MESSAGE, and runs the transaction checks. */
 export function transactionService(broker: Broker, sendPath: SendPath): BrokerService {
   const { transactions, transactionMetrics: metrics, clock, release, role } = broker;
   let timer: Timer | undefined;
-  // Old has no such file.
+  // Release 4.9 has no transaction metrics file.
   const persist = () => release === 'new' && metrics.persist();
   return {
     handlers: {

@@ -15,7 +15,7 @@ async function messages(lab: BrokerLab, topic: string, queueId = 0): Promise<Sto
 }
 
 for (const release of variants(['new', 'old'] as const)) {
-  test(`${release}: consumers see a half message once it is committed, and once only`, async () => {
+  test(`${release}: a half message becomes visible exactly once, when it is committed`, async () => {
     await using lab = await brokerLab(release);
     const producer = new TransactionProducer(lab, 'PG', () => 'unknown');
     const half = await producer.send('T', 'a', 'DELAY\u00013\u0002TIMER_DELAY_SEC\u0001100\u0002', 2);
@@ -53,7 +53,7 @@ for (const release of variants(['new', 'old'] as const)) {
     );
   });
 
-  test(`${release}: a producer is asked until it decides`, async () => {
+  test(`${release}: a producer gets transaction checks until it decides`, async () => {
     const clock = new HeldClock(Date.now());
     await using lab = await brokerLab(release, {}, undefined, undefined, clock);
     const producer = new TransactionProducer(lab, 'PG', (key) => {

@@ -8,7 +8,7 @@ const pullOfNewGroup =
   async (lab) =>
     (await lab.pull('Ten', 0, 0, { consumerGroup: fresh(prefix) })).code;
 
-/** Members of a group after the heartbeat of one, and `laterMs`. */
+/** Probe: the response code for a group's consumer list, `laterMs` after its only member's heartbeat. */
 const members =
   (consumeType: string, laterMs = 0): Look =>
   async (lab) => {
@@ -19,7 +19,7 @@ const members =
     return (await lab.ask(RequestCode.GET_CONSUMER_LIST_BY_GROUP, { consumerGroup })).code;
   };
 
-/** How often a consumer hears that its group changed, when it comes. */
+/** Probe: the number of change notifications that a consumer gets on joining. */
 const told: Look = async (lab) => {
   await using consumer = heartbeat(lab, fresh('Told'));
   await consumer.beat();
@@ -39,14 +39,14 @@ const locked: Look = async (lab) => {
   return readLockedQueues((await lab.ask(RequestCode.LOCK_BATCH_MQ, null, request)).body).length;
 };
 
-/** A reset of a group that is not online: the broker can do it alone, or must tell the clients. */
+/** Probe: the response code for resetting an offline group, which only a server-side reset can do. */
 const reset: Look = async (lab) => {
   const group = fresh('Reset');
   await lab.pull('Ten', 0, 0, { consumerGroup: group });
   return codeOf(222, { topic: 'Ten', group, timestamp: '-1', isForce: 'true' })(lab);
 };
 
-/** Queues of a topic that a group has read, and named in no heartbeat for a minute. */
+/** Probe: the number of queues in the consume stats of a topic that was pulled a minute ago but never subscribed. */
 const subscribed: Look = async (lab) => {
   const consumerGroup = fresh('Reads');
   await using consumer = heartbeat(lab, consumerGroup, [{ topic: 'T', subString: '*' }]);
@@ -59,7 +59,7 @@ const subscribed: Look = async (lab) => {
   return Object.keys((parseFastjson(String(body)) as { offsetTable: object }).offsetTable).length;
 };
 
-/** A pull of a group that was far behind at the last check. */
+/** Probe: the response code for a pull by a group that lagged at the last check. */
 const slowPull: Look = async (lab) => {
   const slow = { consumerGroup: fresh('Slow'), sysFlag: '5', commitOffset: '2' };
   await lab.pull('Ten', 0, 2, slow);
@@ -67,7 +67,7 @@ const slowPull: Look = async (lab) => {
   return (await lab.pull('Ten', 0, 2, slow)).code;
 };
 
-/** Where a broadcasting consumer goes on behind a Proxy that read up to 7, a minute ago, while another one is at 5. */
+/** Probe: where a proxied broadcasting client resumes, a minute after it pulled at offset 7 and another client at 5. */
 const broadcastPlace =
   (isOnline: boolean): Look =>
   async (lab) => {

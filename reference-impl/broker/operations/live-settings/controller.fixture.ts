@@ -9,7 +9,7 @@ import { elsewhere } from './outside.fixture.ts';
 import { sendLate } from './replicas.fixture.ts';
 import { type Look, type Row } from './row.fixture.ts';
 
-// What a master sends to its controllers, and what it does while a broker of its SyncStateSet is not there.
+// Cases for a master's requests to its controllers, and for its behaviour while a SyncStateSet member is offline.
 
 const {
   BROKER_HEARTBEAT: heartbeat,
@@ -18,7 +18,7 @@ const {
   CONTROLLER_ALTER_SYNC_STATE_SET: proposal,
 } = RequestCode;
 
-/** A field of the next heartbeat. */
+/** Probe: a field of the next heartbeat. */
 const beat =
   (field: string): Look =>
   async (lab) => {
@@ -31,9 +31,9 @@ const beat =
     return lab.outside.last(heartbeat)[field];
   };
 
-/** Seconds until the master wants a broker out of the set that just came there, and never lived. */
+/** Probe: the seconds until the master proposes to remove a new SyncStateSet member that never connects. */
 const proposedAfter: Look = async (lab) => {
-  // The rounds that were due by other settings.
+  // Run the timers that were scheduled under the previous settings.
   lab.clock.pass(130_000);
   lab.outside.replaceMissing();
   const before = lab.outside.count(proposal);
@@ -45,13 +45,13 @@ const proposedAfter: Look = async (lab) => {
   return 'never';
 };
 
-/** Whether the master asks again soon after a proposal was refused. */
+/** Probe: whether the master soon retries a refused proposal. */
 const insists: Look = async (lab) => {
   lab.outside.replaceMissing();
   return Number(await heard(20, [proposal])(lab)) > 2;
 };
 
-/** Whether a message can be consumed that the missing broker lacks. */
+/** Probe: whether a message that the offline replica lacks becomes visible to consumers. */
 const isRead: Look = async (lab) => {
   const end = async () => (await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'T', queueId: '0' })).extFields!.offset;
   const before = await end();
@@ -59,7 +59,7 @@ const isRead: Look = async (lab) => {
   return (await end()) !== before;
 };
 
-/** Who is asked which controller leads: the address at the start, or another. */
+/** Probe: which controller is asked for the leader, the initial one or the other. */
 const asked: Look = async (lab) => {
   const count = () => [lab.outside.count(whoLeads), elsewhere.count(whoLeads)] as const;
   const [here, there] = count();
@@ -71,10 +71,10 @@ const asked: Look = async (lab) => {
   return count()[1] > there ? 'elsewhere' : 'here';
 };
 
-/** Heartbeats in five rounds to a controller that is listed by its name, and calls itself by its address. */
+/** Probe: the heartbeats in five periods to a controller that is configured by host name but reports its IP address. */
 const beatsByName: Look = async (lab) => {
   lab.clock.pass(130_000);
-  // As often as names are looked up at the same time, and once more.
+  // Wait for pending DNS lookups, by making one more than can run concurrently.
   for (let i = 0; i < 5; i++) await lookup('localhost');
   await announce(lab);
   const before = elsewhere.count(heartbeat);
@@ -85,7 +85,7 @@ const beatsByName: Look = async (lab) => {
   return elsewhere.count(heartbeat) - before;
 };
 
-/** Whether the broker waits just so long for the connection to a controller that hangs up. */
+/** Probe: whether the broker uses a timeout of `ms` when connecting to a controller. */
 const waitsFor =
   (ms: number): Look =>
   async (lab) => {
@@ -98,14 +98,14 @@ const waitsFor =
     return timers.mock.calls.some((call) => call.arguments[1] === ms);
   };
 
-/** Hangs up on everybody. */
+/** A server that closes every connection. */
 const refuser = createServer((socket) => socket.destroy())
   .listen(0, '127.0.0.1')
   .unref();
 await once(refuser, 'listening');
 const { port: refusing } = refuser.address() as AddressInfo;
 const byName = elsewhere.address.replace('127.0.0.1', 'localhost');
-/** After a refused proposal the master waits for long. */
+/** This setting makes the master wait a long time after a refused proposal. */
 const quiet = 'haMaxTimeSlaveNotCatchup=90000000';
 
 export const controllerRows: readonly Row[] = [

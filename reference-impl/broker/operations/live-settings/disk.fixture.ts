@@ -1,21 +1,21 @@
 import { systemDisk } from '../../../base/disk.ts';
 import { until } from '../../lab.ts';
 
-// The disk of the brokers, as their tests need it: half full, and it tells what is made durable.
+// Patches `systemDisk` for these tests: it reports being half full, and counts flushes.
 
 interface Counts {
   begun: number;
   ended: number;
 }
 
-/** How often each kind of file was made durable. What came before a checkpoint may be deleted. */
+/** Flush counts by kind of file. Retention can delete only data that precedes a checkpoint. */
 export const flushes: Readonly<Record<'commitlog' | 'timer' | 'checkpoint', Counts>> = {
   commitlog: { begun: 0, ended: 0 },
   timer: { begun: 0, ended: 0 },
   checkpoint: { begun: 0, ended: 0 },
 };
 
-/** Nothing of this kind is being made durable any more. */
+/** Waits until no flush of this kind is in progress. */
 export const settled = (kind: keyof typeof flushes) =>
   until(
     () => flushes[kind].ended === flushes[kind].begun,
@@ -25,7 +25,7 @@ export const settled = (kind: keyof typeof flushes) =>
 const waiting: (() => void)[] = [];
 let isHeld = false;
 
-/** While `work` is done nothing gets durable. */
+/** Runs `work` with the counted flushes stalled. */
 export async function withoutFlushes<T>(work: () => Promise<T>): Promise<T> {
   isHeld = true;
   try {
@@ -37,7 +37,7 @@ export async function withoutFlushes<T>(work: () => Promise<T>): Promise<T> {
 }
 
 systemDisk.usedPercent = () => 50;
-/** For brokers that share a disk: a store takes more than the hundredth part of it. */
+/** Small enough that a store exceeds its share when 100 replicas share the disk. */
 systemDisk.totalBytes = () => 400_000;
 
 const open = systemDisk.open.bind(systemDisk);

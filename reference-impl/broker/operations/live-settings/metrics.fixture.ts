@@ -1,7 +1,7 @@
 import { RequestCode } from '../../../remoting/codes.ts';
 import { fresh, heartbeat, type LiveLab, type Look, type Row } from './row.fixture.ts';
 
-/** How many messages of topic `Ten` a group has before it, as the metrics say it; null where they say nothing of it. */
+/** A group's lag in topic `Ten` according to the metrics, or null if it is not reported. */
 async function lagOf(lab: LiveLab, group: string): Promise<number | null> {
   const offset = { consumerGroup: group, topic: 'Ten', queueId: '0', commitOffset: '0' };
   await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, offset);
@@ -10,7 +10,7 @@ async function lagOf(lab: LiveLab, group: string): Promise<number | null> {
   return line === null ? null : Number(line[1]);
 }
 
-/** Of a group that wants none of the messages. */
+/** Probe: the lag of a group whose filter matches no message. */
 const lagOfChoosy: Look = async (lab) => {
   const group = fresh('Choosy');
   const subscription = { topic: 'Ten', subString: 'none', tagsSet: ['none'], codeSet: [1], subVersion: 1 };
@@ -19,7 +19,7 @@ const lagOfChoosy: Look = async (lab) => {
   return await lagOf(lab, group);
 };
 
-/** Of a group that is not online, and whose configuration says what it reads. */
+/** Probe: the lag of an offline group with a static subscription. */
 const lagOfAbsent: Look = async (lab) => {
   const groupName = fresh('Absent');
   const subscriptionDataSet = [{ topic: 'Ten', expression: '*', expressionType: 'TAG', version: 1 }];

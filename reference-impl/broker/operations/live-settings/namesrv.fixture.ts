@@ -5,12 +5,12 @@ import { createTopic, topicFields } from './sends.fixture.ts';
 import { fresh, type LiveLab, type Look, type Row, update } from './row.fixture.ts';
 import { elsewhere } from './outside.fixture.ts';
 
-// What a NameServer hears.
+// Cases for the broker's requests to NameServers.
 
-/** Makes a topic: whatever the broker told before is heard when that is answered. */
+/** Creates a topic. Serves as a barrier: on return, the NameServer has received all earlier requests. */
 export const announce = (lab: LiveLab) => createTopic(fresh('Announced'))(lab);
 
-/** A field of the registration of a new topic. */
+/** Probe: a field of the registration that a new topic triggers. */
 const registered =
   (field: string): Look =>
   async (lab) => {
@@ -18,7 +18,7 @@ const registered =
     return lab.outside.last(RequestCode.REGISTER_BROKER)[field];
   };
 
-/** The requests that a new topic costs. */
+/** Probe: the codes of the requests that a new topic triggers. */
 const announcement: Look = async (lab) => {
   await announce(lab);
   const before = lab.outside.heard.length;
@@ -29,11 +29,11 @@ const announcement: Look = async (lab) => {
     .join();
 };
 
-/** How often the broker sends each of the requests while time passes, in so many steps. */
+/** Probe: how often the broker sends each request code while the clock advances by `steps` steps. */
 export const heard =
   (steps: number, codes: readonly number[], stepMs = 1000): Look =>
   async (lab) => {
-    // The round that was due by another setting.
+    // Run the timer that was scheduled under the previous setting.
     lab.clock.pass(130_000);
     await announce(lab);
     const count = () => codes.map((code) => lab.outside.count(code));
@@ -47,14 +47,14 @@ export const heard =
     return after.map((number, i) => number - before[i]!).join(' ');
   };
 
-/** Whether somebody was waited for in vain for longer than a tenth of a second. */
+/** Whether a timeout error reports a wait of more than 100 ms. */
 function waitedLong(reason: string): boolean {
   const [, ms] = / in (-?\d+) ms/.exec(reason) ?? [];
   assert.ok(ms !== undefined, reason);
   return Number(ms) > 100;
 }
 
-/** Whether a new topic waits so long for a NameServer that does not answer. */
+/** Probe: whether topic creation waits more than 100 ms for an unresponsive NameServer. */
 const waitsForNamesrv: Look = async (lab) => {
   lab.outside.isSilent = true;
   await announce(lab);
@@ -62,7 +62,7 @@ const waitsForNamesrv: Look = async (lab) => {
   return waitedLong(lab.reasons.at(-1)!);
 };
 
-/** Whether a question about a static topic waits so long for the broker that has the beginning of the queue. */
+/** Probe: whether a forwarded static topic request waits more than 100 ms for an unresponsive broker. */
 const waitsForOther: Look = async (lab) => {
   const topic = 'Static';
   const places = [
@@ -88,18 +88,18 @@ const waitsForOther: Look = async (lab) => {
   return waitedLong((await lab.ask(RequestCode.GET_MIN_OFFSET, { topic, queueId: '0' })).remark!);
 };
 
-/** How often a NameServer hears of a new topic that the broker did not know at its start. */
+/** Probe: the registrations that a new topic triggers at the second NameServer. */
 const toldOther: Look = async (lab) => {
   const before = elsewhere.count(RequestCode.REGISTER_BROKER);
   await announce(lab);
   return elsewhere.count(RequestCode.REGISTER_BROKER) - before;
 };
 
-/** Whether one request has all the topics. */
+/** Probe: whether all topics are registered in a single request. */
 const isWhole: Look = async (lab) => {
   await announce(lab);
   const before = lab.outside.heard.length;
-  // A broker registers when its permission is set.
+  // Setting the permission triggers a full registration.
   await update(lab, 'brokerPermission=6');
   await announce(lab);
   return lab.outside.heard.slice(before).some(({ bytes }) => bytes > 1000);
@@ -137,7 +137,7 @@ export const namesrvRows: readonly Row[] = [
   },
   { given: 'forwardTimeout=200', set: 'forwardTimeout=10', look: waitsForOther, before: true, now: false },
   { set: `namesrvAddr=${elsewhere.address}`, look: toldOther, before: 0, now: 1 },
-  // A blank is a part of the address, which leads nowhere.
+  // The space becomes part of the second address, which is therefore unreachable.
   { set: `namesrvAddr=${elsewhere.address}; ${elsewhere.address}`, look: toldOther, before: 0, now: 1 },
   {
     at: 'acting',

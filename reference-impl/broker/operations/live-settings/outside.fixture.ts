@@ -8,16 +8,16 @@ import type { ExtFields, ResponseInit } from '../../../remoting/types.ts';
 interface Heard {
   readonly code: number;
   readonly extFields: ExtFields;
-  /** Of the body. */
+  /** The size of the request body. */
   readonly bytes: number;
 }
 
-/** The NameServer and the controller of one broker, as one server that remembers what it is told and asked. */
+/** A mock NameServer and controller in one server, which records the requests it receives. */
 export class Outside {
   readonly heard: Heard[] = [];
-  /** Registrations get no answer. */
+  /** If set, registrations get no response. */
   isSilent = false;
-  /** What the controller calls in sync: the broker, and one that is never there. */
+  /** The id of a SyncStateSet member that never connects. */
   missing = 2;
   #epoch = 1;
   readonly #server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
@@ -61,7 +61,7 @@ export class Outside {
     return this.heard.findLast((one) => one.code === code)!.extFields;
   }
 
-  /** From now on another broker is in sync that is not there. */
+  /** Replaces the offline SyncStateSet member with a new one. */
   replaceMissing(): void {
     this.missing++;
     this.#epoch++;
@@ -89,7 +89,7 @@ export class Outside {
   }
 }
 
-/** Where a broker is not at first. */
+/** A second mock server, with which no broker is configured initially. */
 export const elsewhere = await Outside.start();
 
 function routeTo(address: string): Buffer {

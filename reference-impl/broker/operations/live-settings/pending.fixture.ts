@@ -5,11 +5,11 @@ import { RequestCode } from '../../../remoting/codes.ts';
 import { flushes, settled } from './disk.fixture.ts';
 import { answersWithin, fileOf, fresh, heartbeat, type LiveLab, type Look, type Row, update } from './row.fixture.ts';
 
-// Timer messages and half messages.
+// Cases for timer messages and transactional half messages.
 
 const sendTimer: Look = async (lab) => (await lab.send('T', 'TIMER_DELAY_SEC\u0001100\u0002')).code;
 
-/** Whether a message that is due in a second is there after three. */
+/** Probe: whether a message due in one second is delivered within three. */
 const delivered: Look = async (lab) => {
   const topic = fresh('Timer');
   await lab.send(topic, 'TIMER_DELAY_SEC\u00011\u0002');
@@ -17,7 +17,7 @@ const delivered: Look = async (lab) => {
   return (await lab.pull(topic, 0, 0)).code === 0;
 };
 
-/** The second of two messages that are due at the same time. */
+/** Probe: the response code for the second of two messages with the same due time. */
 const secondOfSlot: Look = async (lab) => {
   lab.clock.pass(5000);
   const due = `TIMER_DELIVER_MS\u0001${lab.clock.nowMs() + 50_000}\u0002`;
@@ -41,10 +41,10 @@ const sendHalf = (lab: LiveLab, group: string, key: string) => {
   return lab.send('T', texts.join(''), { more: { g: String(lab.clock.nowMs()) } });
 };
 
-/** How often the producer of a half message is asked in ten seconds, which pass one by one. */
+/** Probe: the number of transaction checks that a producer gets in ten seconds. */
 const asked: Look = async (lab) => {
   const group = fresh('Halves');
-  // The check that was due by another setting.
+  // Run the check that was scheduled under the previous setting.
   for (let i = 0; i < 4; i++) lab.clock.pass(30_000);
   await using producer = heartbeat(lab, group);
   await producer.beat();
@@ -53,18 +53,18 @@ const asked: Look = async (lab) => {
     lab.clock.pass(1000);
     for (let step = 0; step < 5; step++) lab.clock.pass(1);
   }
-  // What it was asked came before the answer to this.
+  // All checks arrive before this response, since they share the connection.
   await producer.beat();
   return producer.told(RequestCode.CHECK_TRANSACTION_STATE);
 };
 
 /**
- * Whether a decision is answered that comes while a new master reads what its predecessor left: it waits for that, or is
- * refused.
+ * Probe: whether END_TRANSACTION gets an immediate response while a new master is still loading half messages. The
+ * request is either queued or refused.
  */
 const decisionAtSwitch: Look = async (lab) => {
   const producerGroup = fresh('Halves');
-  // So many that they are not read in one go.
+  // Enough half messages that loading them takes several steps.
   for (let i = 0; i < 20; i++) await sendHalf(lab, producerGroup, fresh('half'));
   const { extFields } = await sendHalf(lab, producerGroup, fresh('half'));
   const { physicalOffset } = parseOffsetMsgId(extFields!.msgId!)!;
@@ -75,7 +75,7 @@ const decisionAtSwitch: Look = async (lab) => {
   return answersWithin(lab, 0, RequestCode.END_TRANSACTION, decision);
 };
 
-/** Whether a file has what happened a second ago. */
+/** Probe: whether a change is saved to a file within a second. */
 const kept =
   (file: string, happen: (lab: LiveLab, name: string) => Promise<unknown>): Look =>
   async (lab) => {
@@ -92,7 +92,7 @@ const committed = async (lab: LiveLab, consumerGroup: string) => {
   assert.equal((await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, offset)).code, 0);
 };
 
-/** Whether the file knows a delayed message that was delivered two seconds ago. */
+/** Probe: whether delayOffset.json is updated within two seconds of a delivery. */
 const delayKept: Look = async (lab) => {
   lab.clock.pass(60_000);
   const before = fileOf(lab, 'delayOffset.json');
@@ -104,7 +104,7 @@ const delayKept: Look = async (lab) => {
   return fileOf(lab, 'delayOffset.json') !== before;
 };
 
-/** Whether a timer message is made durable within three seconds. */
+/** Probe: whether a timer message is flushed within three seconds. */
 const timerKept: Look = async (lab) => {
   lab.clock.pass(60_000);
   await settled('timer');

@@ -15,7 +15,7 @@ async function pop(lab: LiveLab, group: string, topic: string, more: ExtFields =
   return body === null ? [] : decodeRecords(body);
 }
 
-/** Messages that came back to a group before retry topics had new names, as a POP of their topic gives them. */
+/** Probe: the number of messages that a POP returns from the V1 retry topic. */
 const returned: Look = async (lab) => {
   const group = fresh('Returned');
   await lab.send(`%RETRY%${group}_Ten`, '', { body: 'returned' });
@@ -23,7 +23,7 @@ const returned: Look = async (lab) => {
   return messages.filter(({ body }) => String(body) === 'returned').length;
 };
 
-/** The topic that a consumer is told of a message that came back. */
+/** Probe: the topic that a consumer sees on a retried message. */
 const topicOfReturned: Look = async (lab) => {
   const group = fresh('Named');
   await lab.send(`%RETRY%${group}_Ten`, '', { body: 'returned' });
@@ -31,7 +31,7 @@ const topicOfReturned: Look = async (lab) => {
   return topic.split('%').length > 1 ? 'the retry topic' : topic;
 };
 
-/** What a POP of one message gives that could give one that came back, three times. */
+/** Probe: how many of three single-message POPs take the retry message first. */
 const firstOfBoth: Look = async (lab) => {
   let count = 0;
   for (let i = 0; i < 3; i++) {
@@ -43,10 +43,10 @@ const firstOfBoth: Look = async (lab) => {
   return count;
 };
 
-/** What a new group gets that wants the newest messages only. */
+/** Probe: the number of messages for a new group that starts from the latest offset. */
 const ofYoungQueue: Look = async (lab) => (await pop(lab, fresh('Young'), 'Ten', { initMode: '1' })).length;
 
-/** Messages of a queue for a group that has five of it in hand. */
+/** Probe: the number of further messages for a group that has five in flight from the queue. */
 const moreOfQueue: Look = async (lab) => {
   const group = fresh('InHand');
   const queue = { queueId: '0', maxMsgNums: '5' };
@@ -54,7 +54,7 @@ const moreOfQueue: Look = async (lab) => {
   return (await pop(lab, group, 'Ten', queue)).length;
 };
 
-/** Whether a POP is answered at once that could wait for a message. */
+/** Probe: whether a long-polling POP of an empty topic returns immediately. */
 const comesBack: Look = async (lab) => {
   const topic = fresh('Quiet');
   await lab.send(topic);
@@ -62,10 +62,10 @@ const comesBack: Look = async (lab) => {
   return answersWithin(lab, 0, RequestCode.POP_MESSAGE, popFields('Waits', topic, { pollTime: '10000' }));
 };
 
-/** Whether a message that nobody acknowledges is there again after 15 seconds. */
+/** Probe: whether an unacknowledged message is redelivered within 15 seconds. */
 const revived: Look = async (lab) => {
   const [group, topic] = [fresh('Revived'), fresh('Revived')];
-  // The round that was due by another setting.
+  // Run the timer that was scheduled under the previous setting.
   lab.clock.pass(60_000);
   await lab.send(topic);
   assert.equal((await pop(lab, group, topic)).length, 1);
@@ -85,7 +85,7 @@ async function assigned(lab: LiveLab, consumerGroup: string, messageModel: strin
 
 const mode: Look = async (lab) => (await assigned(lab, 'Modes', 'BROADCASTING'))[0]!.mode;
 const queuesOfStranger: Look = async (lab) => (await assigned(lab, fresh('Stranger'), 'CLUSTERING')).length;
-/** Queues of one of three clients: -1 is any. */
+/** Probe: the queue ids assigned to one of three clients, where -1 means all queues. */
 const queuesOfOne: Look = async (lab) => {
   const group = fresh('Three');
   await using first = heartbeat(lab, group, [], 'CONSUME_POP', 'a');

@@ -7,15 +7,15 @@ const pulled: Look = async (lab) => decodeRecords((await lab.pull('Ten', 0, 0)).
 const pullBySql: Look = async (lab) =>
   (await lab.pull('Ten', 0, 0, { expressionType: 'SQL92', subscription: "KEYS = 'k'" })).code;
 const litePull: Look = async (lab) => (await lab.ask(RequestCode.LITE_PULL_MESSAGE, pullFields('Ten', 0, 0))).code;
-/** Where a pull goes on that looked for a tag in vain. */
+/** Probe: the next offset after a pull whose tag matches nothing. */
 const examined: Look = async (lab) =>
   (await lab.pull('Ten', 0, 0, { subscription: 'None', maxMsgNums: '1' })).extFields!.nextBeginOffset;
 const suggested: Look = async (lab) => (await lab.pull('Ten', 0, 0)).extFields!.suggestWhichBrokerId;
 const correctedOffset: Look = async (lab) => (await lab.pull('Ten', 0, 99)).extFields!.nextBeginOffset;
 
-/** Whether a pull that may wait 15 seconds for a message comes back without one after two seconds. */
+/** Probe: whether an empty pull that may wait 15 seconds returns within two. */
 const comesBack: Look = (lab) => {
-  // The held pulls are looked through in rounds: the next one is under the present setting.
+  // Let the next scan of suspended pulls be scheduled under the current setting.
   lab.clock.pass(10_000);
   const waiting = { sysFlag: '6', suspendTimeoutMillis: '15000' };
   return answersWithin(lab, 2000, RequestCode.PULL_MESSAGE, pullFields('Ten', 0, 10, waiting));
@@ -24,7 +24,7 @@ const comesBack: Look = (lab) => {
 const sql = (topic: string, subString: string) => ({ topic, subString, subVersion: 1, expressionType: 'SQL92' });
 const registered = { sysFlag: '0', expressionType: 'SQL92', subVersion: '1' };
 
-/** Messages that came back to a group: the filter of their own topic wants none of them, that of the retry topic all. */
+/** Probe: the response code for a retry message that matches the retry topic's filter but not the original topic's. */
 const returned: Look = async (lab) => {
   const consumerGroup = fresh('Filtered');
   const retry = `%RETRY%${consumerGroup}`;
@@ -34,7 +34,7 @@ const returned: Look = async (lab) => {
   return (await lab.pull(retry, 0, 0, { ...registered, consumerGroup })).code;
 };
 
-/** Whether the filter of a group is kept half a minute after its last member left. */
+/** Probe: whether a group's filter is still saved 30 seconds after its last member left. */
 const keepsFilter: Look = async (lab) => {
   const consumerGroup = fresh('Left');
   await using consumer = heartbeat(lab, consumerGroup, [sql('Ten', "KEYS = 'k'")]);

@@ -5,16 +5,16 @@ import { RequestCode } from '../../../remoting/codes.ts';
 import { sendFields, until } from '../../lab.ts';
 import { answersWithin, type LiveLab, type Look, type Row } from './row.fixture.ts';
 
-// Sends that wait for slaves, and replication as a slave sees it that keeps nothing.
+// Cases for sends that wait for slaves, and for replication to a fake slave that stores nothing.
 
-/** offset i64, size i32 */
+/** The size of a transfer header: offset i64, size i32. */
 const headerBytes = 12;
 
-/** A slave that asks for the whole log, and has seen the first frame of it. */
+/** Connects a fake slave that requests the whole log, and waits for the first frame. */
 async function slaveOf({ address }: LiveLab) {
   const [host, port] = address.split(':');
   const socket = connect(Number(port) + 1, host);
-  /** Bytes of the log in each frame; 0 is a heartbeat. */
+  /** The body size of each frame. 0 is a heartbeat. */
   const frames: number[] = [];
   let received = Buffer.alloc(0);
   socket.on('data', (chunk) => {
@@ -35,7 +35,7 @@ async function slaveOf({ address }: LiveLab) {
   return { socket, frames, [Symbol.dispose]: () => void socket.destroy() };
 }
 
-/** What a slave sees that has the log, while ten seconds pass one by one, and until the next message comes to it. */
+/** Observes a caught-up slave's connection for ten seconds, and until the next message arrives. */
 async function tenSeconds(lab: LiveLab) {
   using slave = await slaveOf(lab);
   const { socket, frames } = slave;
@@ -70,7 +70,7 @@ const inSync: Look = async (lab) => {
 };
 
 const send: Look = async (lab) => (await lab.send('T')).code;
-/** The answer to a send for which five seconds pass. */
+/** Probe: the response code of a send, with the clock advanced five seconds while it is pending. */
 export const sendLate: Look = async (lab) => {
   const sent = lab.send('T');
   await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'Ten', queueId: '0' });
@@ -79,7 +79,7 @@ export const sendLate: Look = async (lab) => {
 };
 const isSentInASecond: Look = (lab) =>
   answersWithin(lab, 1000, RequestCode.SEND_MESSAGE_V2, sendFields('T', '', {}), 'b');
-/** Whether a send waits for a slave that has nothing. */
+/** Probe: whether a send completes without waiting for a slave that acknowledges nothing. */
 const isSentAtOnce: Look = async (lab) => {
   using _slave = await slaveOf(lab);
   return answersWithin(lab, 0, RequestCode.SEND_MESSAGE_V2, sendFields('T', '', {}), 'b');

@@ -12,9 +12,9 @@ async function logStart(lab: LiveLab): Promise<number> {
   return Number((JSON.parse(String(body)) as { table: { commitLogMinOffset: string } }).table.commitLogMinOffset);
 }
 
-/** Lets minutes pass, after which everything that came before is on the disk. */
+/** Advances the clock until a checkpoint covers everything written so far. */
 async function checkpoint(lab: LiveLab): Promise<void> {
-  // The first one may have begun before.
+  // Wait for two, since the first may have started earlier.
   for (let i = 0; i < 2; i++) {
     const before = flushes.checkpoint.ended;
     lab.clock.pass(100_000);
@@ -25,19 +25,19 @@ async function checkpoint(lab: LiveLab): Promise<void> {
   }
 }
 
-/** Deletes in small steps what may go. */
+/** Advances the clock by `ms`, and then in small steps so that deletion can proceed. */
 const pass = (lab: LiveLab, ms: number) => {
   lab.clock.pass(ms);
   for (let i = 0; i < 20; i++) lab.clock.pass(100);
 };
 
 /**
- * What is deleted in twenty seconds after five messages, each of which fills a segment: the segments before the last one, and
- * the first files of the two queues.
+ * Sends five messages that each fill a segment, and counts the segments and first queue files that are deleted within
+ * twenty seconds.
  */
 async function deletion(lab: LiveLab): Promise<{ segments: number; queueFiles: number }> {
   const topic = fresh('Old');
-  // The pass that was due by other settings.
+  // Run the deletion pass that was scheduled under the previous settings.
   await checkpoint(lab);
   pass(lab, 0);
   const before = await logStart(lab);
@@ -51,7 +51,7 @@ async function deletion(lab: LiveLab): Promise<{ segments: number; queueFiles: n
 const deleted: Look = async (lab) => (await deletion(lab)).segments;
 const queueFilesDeleted: Look = async (lab) => (await deletion(lab)).queueFiles;
 
-/** The answer to a send while every disk is half full. */
+/** Probe: the response code of a send while the disk is half full. */
 const sendHalfFull: Look = async (lab) => {
   pass(lab, 120_000);
   return (await lab.send('T')).code;

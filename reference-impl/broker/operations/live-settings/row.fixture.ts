@@ -11,25 +11,25 @@ import type { ExtFields } from '../../../remoting/types.ts';
 import { type BrokerLab, brokerLab } from '../../lab.ts';
 import { elsewhere, Outside } from './outside.fixture.ts';
 
-/** A running broker whose time stands still. */
+/** A running test broker with a manual clock. */
 export interface LiveLab extends BrokerLab {
   readonly clock: HeldClock;
-  /** Its NameServer and controller. */
+  /** The broker's mock NameServer and controller. */
   readonly outside: Outside;
-  /** Why something failed, as it logs that. */
+  /** The `reason` fields of the broker's logged warnings. */
   readonly reasons: readonly string[];
 }
 
-/** What somebody outside sees of a setting. */
+/** A probe: observes the externally visible effect of a setting. */
 export type Look = (lab: LiveLab) => unknown;
 
-/** One setting, changed while the broker runs. */
+/** A test case: a setting changed at runtime, and the probe's results before and after. */
 export interface Row {
-  /** Which of the shared brokers. Default: `new`. */
+  /** The shared broker to use. Defaults to `new`. */
   readonly at?: LabName;
-  /** Lines that are set before, where the key alone shows nothing. */
+  /** Settings to apply first, if the key has no visible effect on its own. */
   readonly given?: string;
-  /** The line that is tried. */
+  /** The `key=value` line under test. */
   readonly set: string;
   readonly look: Look;
   readonly before: unknown;
@@ -38,22 +38,22 @@ export interface Row {
 
 type LabSettings = readonly [Release, Partial<BrokerConfig>];
 
-/** How the shared brokers start. */
+/** The release and initial settings of each shared broker. */
 const labs = {
   new: ['new', {}],
   old: ['old', {}],
-  /** Tells the NameServer all the time that it lives, and lets everything but its file's path be changed. */
+  /** Sends heartbeats to the NameServer, and has a minimal config black list. */
   acting: ['new', { enableSlaveActingMaster: true, configBlackList: 'brokerConfigPath' }],
   controlled: ['new', { enableControllerMode: true }],
   measured: ['new', { metricsExporterType: 'PROM', metricsPromExporterHost: '127.0.0.1', metricsPromExporterPort: 0 }],
-  /** One message fills a segment, and a file of a queue. */
+  /** One message fills both a commit log segment and a consume queue file. */
   small: ['new', { mappedFileSizeCommitLog: 8192, mappedFileSizeConsumeQueue: 20, fileReservedTime: 1000 }],
 } satisfies Record<string, LabSettings>;
 export type LabName = keyof typeof labs;
 
 const running = new Map<LabName, Promise<LiveLab>>();
 
-/** One broker for all rows that name it, with ten messages in queue 0 of topic `Ten`. */
+/** Returns the broker shared by all cases with this name. It has ten messages in queue 0 of topic `Ten`. */
 export function sharedLab(name: LabName): Promise<LiveLab> {
   const known = running.get(name) ?? start(labs[name]);
   running.set(name, known);
@@ -82,22 +82,22 @@ async function start([release, settings]: LabSettings): Promise<LiveLab> {
 
 export const update = (lab: BrokerLab, lines: string) => lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, lines);
 
-/** The code that a request is answered with. */
+/** Probe: the response code of a request. */
 export const codeOf =
   (code: number, extFields: ExtFields | null, body = ''): Look =>
   async (lab) =>
     (await lab.ask(code, extFields, body)).code;
 
-/** A table as it is on disk. */
+/** Reads a file from the broker's config folder. */
 export const fileOf = (lab: LiveLab, name: string) => readFileSync(join(lab.storePathRootDir, 'config', name), 'utf8');
 
 let names = 0;
-/** A name that no other look has. */
+/** Returns a unique name with the given prefix. */
 export const fresh = (prefix: string) => `${prefix}${names++}`;
 
 /**
- * Whether a request is answered within `ms`. What is answered before another request of the same connection has its answer
- * first.
+ * Whether a request gets its response within `ms` on the manual clock. Detects this by racing it against a later
+ * request on the same connection.
  */
 export async function answersWithin(
   lab: LiveLab,
@@ -111,13 +111,13 @@ export async function answersWithin(
   if (await Promise.race([asked, next()])) return true;
   lab.clock.pass(ms);
   const isAnswered = await Promise.race([asked, next()]);
-  // Nothing of it is left for the next look.
+  // Let the request time out, so that it cannot affect the next probe.
   if (!isAnswered) lab.clock.pass(60_000);
   await asked;
   return isAnswered;
 }
 
-/** A client on a connection of its own that is a consumer and a producer of `group`. */
+/** Creates a client with its own connection, as both a consumer and a producer of `group`. */
 export function heartbeat(
   lab: LiveLab,
   group: string,
@@ -136,7 +136,7 @@ export function heartbeat(
   return {
     beat: () => ask(RequestCode.HEART_BEAT, null, beat),
     leave: () => ask(RequestCode.UNREGISTER_CLIENT, { clientID, consumerGroup: group }, null),
-    /** How often it was told or asked something by itself. */
+    /** The number of requests with this code that the broker has pushed to the client. */
     told: (code: number) => told.filter((other) => other === code).length,
     [Symbol.asyncDispose]: () => client.close(),
   };

@@ -34,7 +34,7 @@ const retryTopicOfDeleted: Look = async (lab) => {
   assert.equal((await lab.ask(RequestCode.DELETE_TOPIC_IN_BROKER, { topic })).code, 0);
   return (await lab.ask(RequestCode.GET_TOPIC_CONFIG, { topic: retry })).code;
 };
-/** A send that is refused shuts the template for new topics for good, as in RocketMQ: a tool opens it again. */
+/** As in Apache RocketMQ, a refused send permanently removes TBW102's inherit permission, so restore it. */
 const sendToNewTopic: Look = async (lab) => {
   const { code } = await lab.send(fresh('Created'));
   const template = { ...topicFields('TBW102'), perm: '7' };

@@ -5,11 +5,11 @@ import { sendFields } from '../../lab.ts';
 import { flushes, settled, withoutFlushes } from './disk.fixture.ts';
 import { answersWithin, fresh, type Look, type Row } from './row.fixture.ts';
 
-/** Whether a send is answered within a second while the disk makes nothing durable. */
+/** Probe: whether a send completes within a second while flushes are stalled. */
 const isSent: Look = (lab) =>
   withoutFlushes(() => answersWithin(lab, 1000, RequestCode.SEND_MESSAGE_V2, sendFields('T', '', {}), 'body'));
 
-/** Whether the log is flushed in each of ten seconds that have a message of so many bytes. */
+/** Probe: whether the log is flushed every second, given one message of `bytes` per second. */
 const flushed =
   (bytes: number): Look =>
   async (lab) => {
@@ -19,13 +19,13 @@ const flushed =
     for (let i = 0; i < 10; i++) {
       await lab.send('T', '', { body: 'x'.repeat(bytes) });
       lab.clock.pass(1000);
-      // A flush that lasts takes the next one with it.
+      // Wait for the flush, or it would be merged with the next one.
       await settled('commitlog');
     }
     return flushes.commitlog.begun - before >= 10;
   };
 
-/** Whether a queue has its file two seconds after its first message. */
+/** Probe: whether a queue's file exists two seconds after its first message. */
 const queueWritten: Look = async (lab) => {
   const topic = fresh('Written');
   lab.clock.pass(60_000);

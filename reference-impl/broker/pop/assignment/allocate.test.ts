@@ -6,7 +6,7 @@ const queues = (count: number) =>
   Array.from({ length: count }, (_, queueId) => ({ brokerName: 'broker-a', queueId, topic: 'T' }));
 const clients = (count: number) => Array.from({ length: count }, (_, i) => `c${i}`);
 
-/** Queue ids of each client. */
+/** Returns the queue ids assigned to each client. */
 function shared(queueCount: number, clientCount: number, strategyName: string, share: number | null = null) {
   const all = clients(clientCount);
   return all.map((clientId) => {
@@ -17,7 +17,7 @@ function shared(queueCount: number, clientCount: number, strategyName: string, s
   });
 }
 
-test('queues are shared as the strategies of stock clients do', () => {
+test("queues are allocated as by the Apache client's strategies", () => {
   assert.deepEqual(shared(5, 3, 'AVG'), [[0, 1], [2, 3], [4]]);
   assert.deepEqual(shared(2, 3, 'AVG'), [[0], [1], []]);
   assert.deepEqual(shared(5, 3, 'AVG_BY_CIRCLE'), [[0, 3], [1, 4], [2]]);
@@ -25,7 +25,7 @@ test('queues are shared as the strategies of stock clients do', () => {
   assert.deepEqual(allocate(queues(1), { strategyName: 'AVG', clientId: 'gone', clients: ['c0'] }), []);
 });
 
-test('clients that pop share queues with as many others as they are told', () => {
+test('POP clients share queues according to popShareQueueNum', () => {
   assert.deepEqual(shared(4, 4, 'AVG', 0), [[-1], [-1], [-1], [-1]]);
   assert.deepEqual(shared(4, 4, 'AVG', 3), [[-1], [-1], [-1], [-1]]);
   assert.deepEqual(shared(4, 4, 'AVG', 1), [

@@ -1,10 +1,10 @@
 import type { MessageQueue } from '../../clients/queue-locks.ts';
 
-/** How a broker shares queues among the clients of a group, by the names that clients use. All of them are sorted. */
+/** A queue allocation strategy: returns the queues of the client at `index`. Queues and clients are sorted. */
 type Strategy = (queues: readonly MessageQueue[], clients: number, index: number) => readonly MessageQueue[];
 
 const strategies: Readonly<Record<string, Strategy>> = {
-  // Neighbours, as evenly as it goes; the first clients get one more.
+  // Contiguous ranges of equal size. The first clients get the remainder, one each.
   AVG: (queues, clients, index) => {
     const size = Math.floor(queues.length / clients);
     const larger = queues.length % clients;
@@ -17,11 +17,11 @@ const strategies: Readonly<Record<string, Strategy>> = {
 export interface Sharing {
   readonly strategyName: string;
   readonly clientId: string;
-  /** Every client of the group that is online. */
+  /** The sorted ids of the group's online clients. */
   readonly clients: readonly string[];
 }
 
-/** The queues of one client; null for a strategy that nobody knows. A client that is not online gets none. */
+/** Returns a client's queues, or null for an unknown strategy. An offline client gets none. */
 export function allocate(queues: readonly MessageQueue[], sharing: Sharing): readonly MessageQueue[] | null {
   const strategy = Object.hasOwn(strategies, sharing.strategyName) ? strategies[sharing.strategyName]! : null;
   if (strategy === null) return null;
@@ -30,8 +30,8 @@ export function allocate(queues: readonly MessageQueue[], sharing: Sharing): rea
 }
 
 /**
- * The queues that one client pops. Queue -1: any queue of that broker.
- * @param popShareQueueNum how many clients share the queues of one besides itself; 0 or less: all share all
+ * Returns the queues that a POP client reads. Queue id -1 means any queue of that broker.
+ * @param popShareQueueNum the number of other clients whose queues it also reads; 0 or less means all
  */
 export function allocateForPop(
   queues: readonly MessageQueue[],
@@ -47,7 +47,7 @@ export function allocateForPop(
   }
   const index = clients.indexOf(clientId);
   if (index === -1) return [];
-  // Every client gets one, and several share it.
+  // With more clients than queues, each client gets one queue, shared with others.
   if (clients.length > queues.length) return [queues[index % queues.length]!];
   const sharers = Array.from({ length: popShareQueueNum + 1 }, (_, i) => clients[(index + i) % clients.length]!);
   return sharers.flatMap((sharer) => allocate(queues, { ...sharing, clientId: sharer }) ?? []);

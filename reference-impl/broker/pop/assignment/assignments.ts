@@ -22,10 +22,10 @@ import { readRequestMode, type RequestMode } from './request-modes.ts';
 
 const routeTimeoutMs = 3000;
 
-/** Fields of a 402 that wants to hear of orderly consumption, too: a slave may have to go on with it. */
+/** Fields with which a slave's GET_ALL_MESSAGE_REQUEST_MODE also asks for the orderly POP state, for failover. */
 export const withOrders: ExtFields = { withOrderInfo: 'true' };
 
-/** Requests of consumers that let a broker share the queues (`clientRebalance=false`), and of who chooses how they consume. */
+/** Handlers for server-side queue assignment (`clientRebalance=false`) and for message request modes. */
 export function assignmentHandlers(broker: Broker): Handlers {
   const { requestModes, orders } = broker;
   return {
@@ -71,18 +71,18 @@ function share(
   return mode === 'POP' ? allocateForPop(queues, sharing, popShareQueueNum) : allocate(queues, sharing);
 }
 
-/** What came back is pulled, whatever the group does with the rest. */
+/** Retry topics default to PULL, regardless of `defaultMessageRequestMode`. */
 function defaultMode({ config }: Broker, topic: string, consumerGroup: string): RequestMode {
   const mode = topic.startsWith(RETRY_PREFIX) ? 'PULL' : config.defaultMessageRequestMode;
   return { topic, consumerGroup, mode, popShareQueueNum: mode === 'POP' ? config.defaultPopShareQueueNum : 0 };
 }
 
-/** Readable queues of the topic in the whole cluster, sorted. Null: nobody knows the topic, or no NameServer answers. */
+/** The topic's readable queues on all brokers, sorted. Null if the topic is unknown or no NameServer responds. */
 async function queuesOf({ config, remotingClient, topics }: Broker, topic: string): Promise<MessageQueue[] | null> {
   const known = topics.get(topic);
-  // No NameServer has light queues.
+  // Light queues are not registered with NameServers.
   if (config.enableLmq && isLightQueue(topic)) return [{ topic, brokerName: config.brokerName, queueId: 0 }];
-  // What no NameServer has yet.
+  // Fall back to the local config for a topic that is not registered yet.
   const own = known === undefined ? null : [{ ...known, brokerName: config.brokerName }];
   const addresses = listedAddresses(config.namesrvAddr);
   const extFields = encodeHeader(getRouteinfoByTopic.request, { topic });

@@ -8,10 +8,10 @@ import { type FileValue, writePretty } from '../../config-files/pretty.ts';
 
 const modes = ['PULL', 'POP'] as const;
 
-/** How a group consumes a topic. */
+/** Whether a group consumes a topic by PULL or POP. */
 export interface RequestMode {
   readonly consumerGroup: string;
-  /** Null: one that does not exist was asked for. The group then pulls. */
+  /** Null if an unknown mode was set, in which case the group pulls. */
   readonly mode: (typeof modes)[number] | null;
   readonly popShareQueueNum: number;
   readonly topic: string;
@@ -50,17 +50,17 @@ export class RequestModes {
     this.#persist();
   }
 
-  /** The table as it goes to disk and, compact, to slaves. */
+  /** The table's JSON fields, for the file and for slaves. */
   fields(): object {
     const topics = Array.from(this.#modes, ([topic, groups]) => [topic, Object.fromEntries(groups)] as const);
     return { messageRequestModeMap: Object.fromEntries(topics) };
   }
 
-  /** Slave: becomes a copy of the master's table. Throws BODY_MALFORMED. */
+  /** On a slave, replaces the table with the master's. Throws BODY_MALFORMED. */
   replace(table: Fields): void {
     const wasEmpty = this.#modes.size === 0;
     this.#take(table);
-    // Without a mode there is no file, as in RocketMQ.
+    // As in Apache RocketMQ, no file is created until a mode is set.
     if (!wasEmpty || this.#modes.size > 0) this.#persist();
   }
 

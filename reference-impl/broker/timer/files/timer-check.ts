@@ -3,22 +3,22 @@ import type { Disk, DiskFile } from '../../../base/disk.ts';
 import type { DataVersion } from '../../../remoting/bodies/data-version.ts';
 import { readFully, writeFully } from '../../../base/file-io.ts';
 
-// config/timercheck, 4096 bytes, and the answer to request 60, the first 56 of them, big-endian:
+// config/timercheck is 4096 bytes. Its first 56 are also the response to GET_TIMER_CHECK_POINT. Big-endian:
 //    0 lastReadTimeMs i64         | 8 lastTimerLogFlushPos i64 | 16 lastTimerQueueOffset i64
 //   24 masterTimerQueueOffset i64 | 32 stateVersion i64 | 40 timestamp i64 | 48 counter i64
 
 const fileBytes = 4096;
 const checkBytes = 56;
 
-/** How far a timer came. */
+/** The timer's checkpoint. */
 export interface TimerCheck {
-  /** The next slot to be emptied, ms; 0 before the first one. */
+  /** The next slot to deliver, in ms, or 0 before the first. */
   readonly lastReadTimeMs: number;
-  /** The wheel on disk knows every unit of the timer log before it. */
+  /** The wheel file reflects all timer log units before this position. */
   readonly lastTimerLogFlushPos: number;
-  /** Next record of the timer's queue to be taken. */
+  /** The next offset of the timer topic to enqueue. */
   readonly lastTimerQueueOffset: number;
-  /** The same of the master: a slave goes no further. */
+  /** The master's `lastTimerQueueOffset`, beyond which a slave does not enqueue. */
   readonly masterTimerQueueOffset: number;
   readonly dataVersion: DataVersion;
 }
@@ -39,7 +39,7 @@ export function encodeTimerCheck(check: TimerCheck): Buffer {
   return bytes;
 }
 
-/** Fields behind the end of `bytes` are 0: early releases have no version. */
+/** Missing trailing fields are 0, since early releases write no version. */
 export function decodeTimerCheck(bytes: Uint8Array): TimerCheck {
   const view = viewOf(bytes);
   const field = (i: number) => (8 * i + 8 <= bytes.length ? readInt64(view, 8 * i) : 0);
@@ -52,7 +52,7 @@ export function decodeTimerCheck(bytes: Uint8Array): TimerCheck {
   };
 }
 
-/** Null without a file: no broker with a timer has run here. */
+/** Returns null if there is no checkpoint file. */
 export function readTimerCheck(disk: Disk, path: string): TimerCheck | null {
   if (!disk.exists(path)) return null;
   const bytes = Buffer.alloc(checkBytes);
@@ -65,8 +65,8 @@ export function readTimerCheck(disk: Disk, path: string): TimerCheck | null {
 }
 
 /**
- * Writes the marks beside the file. Once they are durable, `placeTimerCheck` puts them into its place: a process that dies in
- * between leaves the old ones, and never a time that nobody meant.
+ * Writes the checkpoint to a temporary file. Sync it, and then call `placeTimerCheck`, so that a crash leaves either
+ * the old checkpoint or the new one.
  */
 export function writeTimerCheck(disk: Disk, path: string, check: TimerCheck): DiskFile {
   const file = disk.open(`${path}.tmp`, 'w+');
@@ -75,7 +75,7 @@ export function writeTimerCheck(disk: Disk, path: string, check: TimerCheck): Di
   return file;
 }
 
-/** @param file from `writeTimerCheck` */
+/** Renames the temporary file from `writeTimerCheck` into place. */
 export function placeTimerCheck(disk: Disk, path: string, file: DiskFile): void {
   file.close();
   disk.rename(`${path}.tmp`, path);

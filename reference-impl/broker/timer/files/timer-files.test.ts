@@ -19,7 +19,7 @@ function open(storePathRootDir: string, disk = systemDisk): TimerFiles {
   return new TimerFiles({ ...options, storePathRootDir, mappedFileSizeTimerLog: segmentSize });
 }
 
-/** Hangs messages at places 0, 100, 200 … of the log into two slots by turns. */
+/** Adds messages at commit log offsets 0, 100, 200, … to two slots alternately. */
 function hang(files: TimerFiles, from: number, to: number): void {
   for (let i = from; i < to; i++) {
     const unit = { magic: UnitMagic.MESSAGE, writeMs: slotMs - 5000, slotMs: slotMs + 1000 * (i % 2), size: 100 };
@@ -27,7 +27,7 @@ function hang(files: TimerFiles, from: number, to: number): void {
   }
 }
 
-/** Places of the messages in a slot, newest first. */
+/** The commit log offsets of a slot's messages, newest first. */
 function placesIn({ wheel, units }: TimerFiles, ms: number): number[] {
   const places: number[] = [];
   for (let pos = wheel.lastPos(ms); pos >= 0; ) {
@@ -56,7 +56,7 @@ function closed(t: TestContext, count: number): string {
   return root;
 }
 
-test('what hangs in the wheel is there again, and goes on over segments', (t) => {
+test('the wheel survives reopening, and its chains span segments', (t) => {
   const root = closed(t, 25);
   assert.equal(statSync(join(root, 'timerwheel')).size, 38_707_200);
   const files = open(root);
@@ -67,10 +67,10 @@ test('what hangs in the wheel is there again, and goes on over segments', (t) =>
   files.close(marks);
 });
 
-test('a slot that names units which a power failure took holds those that are left', (t) => {
+test('a slot that refers to units lost in a power failure keeps the surviving ones', (t) => {
   const root = closed(t, 25);
   const last = join(root, 'timerlog', String(2 * segmentSize).padStart(20, '0'));
-  // One of them was written in part.
+  // Leave one unit torn.
   truncateSync(last, 2 * unitBytes + 36);
   truncateSync(last, segmentSize);
   const files = open(root);
@@ -80,7 +80,7 @@ test('a slot that names units which a power failure took holds those that are le
   files.close(marks);
 });
 
-test('segments go with the messages that they name', (t) => {
+test('a timer log segment is deleted once all its messages have expired', (t) => {
   const root = closed(t, 25);
   const files = open(root);
   files.units.clear(100 * unitsInSegment - 100);
@@ -94,7 +94,7 @@ test('segments go with the messages that they name', (t) => {
   again.close(marks);
 });
 
-test('a loss of power takes nothing from the wheel, and not the folder that the marks share with tables', async () => {
+test('the wheel, its checkpoint and the config folder survive a power failure', async () => {
   const table = '/store/config/topics.json';
   await throughPowerFailures(
     ({ disk }) => {

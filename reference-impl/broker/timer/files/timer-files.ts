@@ -10,7 +10,7 @@ import { type TimerUnit, UnitMagic } from './timer-unit.ts';
 import { readTimerMetrics, type TimerMetrics } from './timer-metrics.ts';
 import { TimerWheel } from './timer-wheel.ts';
 
-/** A broker that takes over empties the slots of the last seconds again: the marks it has may be ahead of what is durable. */
+/** A new master redelivers the slots of this many ms, since its checkpoint may be ahead of what is durable. */
 export const lookBackMs = 10_000;
 
 export interface TimerFilesOptions {
@@ -19,18 +19,18 @@ export interface TimerFilesOptions {
   readonly storePathRootDir: string;
   readonly mappedFileSizeTimerLog: number;
   readonly precisionMs: number;
-  /** Whether the commit log has the message of a unit, or had it before it was cleared. */
+  /** Whether a unit's message is in the commit log, or was removed from it by retention. */
   readonly isInLog: (unit: TimerUnit) => boolean;
 }
 
-/** The files of a timer: units, the wheel that they hang in, marks and counts. Either release 5 goes on with them. */
+/** The timer's log, wheel, checkpoint and metrics files, in a format compatible with Apache RocketMQ 5. */
 export class TimerFiles {
   readonly units: TimerLog;
   readonly wheel: TimerWheel;
   readonly metrics: TimerMetrics;
-  /** As the last broker left it; null when none has written any. */
+  /** The checkpoint found at startup, or null if there was none. */
   readonly check: TimerCheck | null;
-  /** The timer log was shorter than the marks say: something was lost. */
+  /** Whether the timer log was shorter than its checkpoint, which means that units were lost. */
   readonly isCut: boolean;
   readonly #options: TimerFilesOptions;
   readonly #checkPath: string;
@@ -39,7 +39,7 @@ export class TimerFiles {
   #flushing = false;
   #closed = false;
 
-  /** Reads what is there and hangs up again what the wheel does not know. Throws STORE_CORRUPT for files of another length. */
+  /** Opens the files, and replays the units that the wheel lacks. Throws STORE_CORRUPT for a wrong file size. */
   constructor(options: TimerFilesOptions) {
     const { disk, storePathRootDir: root, mappedFileSizeTimerLog, precisionMs } = options;
     this.#options = options;
@@ -60,27 +60,27 @@ export class TimerFiles {
     });
   }
 
-  /** Hangs a message up in its slot. */
+  /** Appends a unit to the timer log, and links it into its slot. */
   hang(unit: Omit<TimerUnit, 'prevPos'>): void {
     const pos = this.units.append({ ...unit, prevPos: this.wheel.lastPos(unit.slotMs) });
     this.wheel.hang(unit.slotMs, pos, countOf(unit));
     this.#changed = true;
   }
 
-  /** Takes down what hangs for messages from `physicalOffset` on: the commit log has them no more. */
+  /** Removes the units of messages from `physicalOffset` onward, after the commit log was truncated. */
   cut(physicalOffset: number): void {
     this.units.cut(physicalOffset, (unit, pos) => this.wheel.takeDown(unit, pos, countOf(unit)));
     this.#changed = true;
   }
 
-  /** Marks moved that the next start should know. */
+  /** Marks the checkpoint as changed, so that the next flush writes it. */
   touch(): void {
     this.#changed = true;
   }
 
   /**
-   * Makes durable what changed, in an order that a power failure cannot turn round: units, the slots that name them, the
-   * marks that vouch for both.
+   * Flushes the timer log, then the wheel that refers to it, then the checkpoint that covers both. This order keeps
+   * them consistent after a power failure.
    */
   async flush(check: Omit<TimerCheck, 'lastTimerLogFlushPos'>): Promise<void> {
     if (!this.#changed || this.#flushing) return;
@@ -91,7 +91,7 @@ export class TimerFiles {
       this.units.write();
       const lastTimerLogFlushPos = this.units.end;
       await this.units.sync();
-      // What `close` writes is newer.
+      // Skip the wheel if `close` has written a newer state in the meantime.
       const wheel = this.#closed ? null : this.wheel.write(check.lastReadTimeMs - lookBackMs);
       if (wheel !== null) await datasync(wheel);
       if (this.#closed) return;
@@ -109,7 +109,7 @@ export class TimerFiles {
     }
   }
 
-  /** The last flush, durable when it returns. Nothing was ever in this timer: it leaves no file. */
+  /** Flushes synchronously and closes. A timer that was never used leaves no files. */
   close(check: Omit<TimerCheck, 'lastTimerLogFlushPos'>): void {
     const { disk } = this.#options;
     this.#closed = true;
@@ -129,7 +129,7 @@ export class TimerFiles {
     this.#closeLate();
   }
 
-  /** @param marks durable */
+  /** @param marks the synced temporary checkpoint file */
   #place(marks: DiskFile): void {
     const { disk } = this.#options;
     placeTimerCheck(disk, this.#checkPath, marks);
@@ -140,7 +140,7 @@ export class TimerFiles {
     this.#options.log.error({ reason: errorText(thrown) }, 'files of the timer were not written');
   }
 
-  /** Not while a flush uses them. */
+  /** Closes the files, unless a flush is still using them. */
   #closeLate(): void {
     if (!this.#closed || this.#flushing) return;
     this.units.close();
@@ -148,7 +148,7 @@ export class TimerFiles {
   }
 }
 
-/** What a unit adds to the number of its slot: an order to drop a message takes one away. */
+/** A unit's contribution to its slot's count, which is -1 for a recall. */
 function countOf({ magic }: Pick<TimerUnit, 'magic'>): number {
   return (magic & UnitMagic.DROPS) === 0 ? 1 : -1;
 }

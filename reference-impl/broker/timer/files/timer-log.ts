@@ -6,23 +6,23 @@ import { Segments } from '../../../base/segments.ts';
 import { UnitLog } from '../../../store/unit-log.ts';
 import { isEndMark, markBytes, type TimerUnit, unitAt, unitBytes, writeEndMark, writeUnit } from './timer-unit.ts';
 
-/** Units that lie together are mostly read together. */
+/** The size of the read cache in units, since adjacent units are usually read together. */
 const windowUnits = 78;
 const tailUnits = 800;
 const nothing = viewOf(Buffer.alloc(0));
 
-/** All units ever hung, in the order of the timer's queue. What `append` takes is in memory until `write`. */
+/** The append-only log of timer units, in the order of the timer topic. Appends are buffered until `write`. */
 export class TimerLog {
   readonly #disk: Disk;
   readonly #directory: string;
   readonly #segmentSize: number;
   readonly #files: OpenFiles;
   readonly #units: UnitLog;
-  /** Read last, from `#windowStart` on. */
+  /** The read cache, which starts at `#windowStart`. */
   #window = nothing;
   #windowStart = 0;
 
-  /** Throws STORE_CORRUPT for files of another size. `recover` comes before anything else. */
+  /** Throws STORE_CORRUPT for a wrong file size. Call `recover` before anything else. */
   constructor(disk: Disk, directory: string, segmentSize: number) {
     this.#disk = disk;
     this.#directory = directory;
@@ -32,7 +32,7 @@ export class TimerLog {
     this.#units = new UnitLog({ segments, unitBytes, tailUnits, waitsForWrite: true });
   }
 
-  /** Where the next unit begins. */
+  /** The position of the next unit. */
   get end(): number {
     return this.#units.end;
   }
@@ -42,8 +42,8 @@ export class TimerLog {
   }
 
   /**
-   * Finds the end, and cuts off what is no unit, and the last ones if their messages were lost: others will take those places.
-   * @param from position behind which nobody has looked yet
+   * Finds the end of the log. Truncates invalid data, and trailing units whose messages were lost.
+   * @param from the position from which to validate
    */
   recover(from: number, isInLog: (unit: TimerUnit) => boolean): void {
     this.#units.recover(this.#walkStart(from), (view, at, pos) => this.#lengthAt(view, at, pos));
@@ -56,7 +56,7 @@ export class TimerLog {
     this.#window = nothing;
   }
 
-  /** Cuts off the units of messages from `physicalOffset` on, and shows each, the newest first. */
+  /** Truncates the units of messages from `physicalOffset` onward, passing each to `gone`, newest first. */
   cut(physicalOffset: number, gone: (unit: TimerUnit, pos: number) => void): void {
     let { end } = this;
     for (const [unit, pos] of this.#backwards()) {
@@ -68,7 +68,7 @@ export class TimerLog {
     this.#window = nothing;
   }
 
-  /** Shows every written unit from `from` on, and perhaps some before it. */
+  /** Visits every written unit from `from` onward, and possibly some earlier ones. */
   walk(from: number, found: (unit: TimerUnit, pos: number) => void): void {
     this.#units.walk(this.#walkStart(from), (view, at, pos) => {
       const length = this.#lengthAt(view, at, pos);
@@ -90,7 +90,7 @@ export class TimerLog {
     return pos;
   }
 
-  /** Null where no unit is: the log was damaged, or cleared from its beginning. */
+  /** Returns null if there is no unit at `pos`, because it is corrupt or has expired. */
   read(pos: number): TimerUnit | null {
     if (pos < this.begin || pos + unitBytes > this.end) return null;
     const { view, tailStart } = this.#units;
@@ -115,7 +115,7 @@ export class TimerLog {
     }
   }
 
-  /** Hands the units in memory to the kernel. Throws what the system throws; they stay then, for another try. */
+  /** Writes the buffered units without syncing. On an I/O error, throws and keeps them for a retry. */
   write(): void {
     if (this.#units.unwritten) makeFolder(this.#disk, this.#directory);
     this.#units.write();
@@ -126,7 +126,7 @@ export class TimerLog {
     return this.#units.segments.sync();
   }
 
-  /** The same, before it returns. */
+  /** The synchronous version of `sync`. */
   syncNow(): void {
     this.#units.segments.syncNow();
   }
@@ -151,12 +151,12 @@ export class TimerLog {
   }
 
   #readWindow(pos: number): void {
-    // A chain is followed backwards, and then read forwards: the unit stands in the middle.
+    // Centre the window, because a chain is traversed backwards and then read forwards.
     this.#windowStart = pos - Math.min(pos % this.#segmentSize, (windowUnits / 2) * unitBytes);
     this.#window = this.#units.units(this.#windowStart, windowUnits).view;
   }
 
-  /** `from` when a unit can begin there; otherwise the start of its segment, or of the last one. */
+  /** Returns `from` if it is a unit boundary, or else the start of its segment or of the last one. */
   #walkStart(from: number): number {
     const { segments } = this.#units;
     const start = segments.all.findLast(({ startOffset }) => startOffset <= from)?.startOffset;

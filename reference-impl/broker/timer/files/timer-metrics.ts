@@ -1,4 +1,4 @@
-// config/timermetrics and the answer to request 61, one line:
+// config/timermetrics, and the response to GET_TIMER_METRICS, in one line:
 //   {"dataVersion":{"counter":…,"stateVersion":…,"timestamp":…},"timingCount":{"TopicA":{"count":2,"timeStamp":…}}}
 import type { Disk } from '../../../base/disk.ts';
 import { readDataVersion } from '../../../remoting/bodies/data-version.ts';
@@ -8,11 +8,11 @@ import { TableVersion } from '../../config-files/data-version.ts';
 
 interface Count {
   count: number;
-  /** Of the last change, ms. */
+  /** The time of the last change, in ms. */
   timeStamp: number;
 }
 
-/** Messages that wait in the timer by topic. For tools alone: orders to drop a message that never was make them wrong. */
+/** Counts pending timer messages by topic. Informational only, since a recall of a nonexistent message skews it. */
 export class TimerMetrics {
   readonly version = new TableVersion();
   readonly #counts = new Map<string, Count>();
@@ -33,7 +33,7 @@ export class TimerMetrics {
     return writeFastjson({ dataVersion: this.version.fields('new'), timingCount });
   }
 
-  /** Takes over what is on disk or what a master answers. Throws BODY_MALFORMED. */
+  /** Replaces the counts with those from the file or the master. Throws BODY_MALFORMED. */
   replace(text: Buffer): void {
     const fields = parseFields(text, 'timer metrics');
     const counts = Object.entries(fieldsOf(fields.timingCount ?? {}, 'timingCount'));
@@ -47,14 +47,14 @@ export class TimerMetrics {
   }
 }
 
-/** Counts that cannot be read are begun anew. */
+/** Loads the counts, starting from zero if the file is unreadable. */
 export function readTimerMetrics(disk: Disk, path: string): TimerMetrics {
   const metrics = new TimerMetrics();
   if (!disk.exists(path)) return metrics;
   try {
     metrics.replace(Buffer.from(disk.readText(path)));
   } catch {
-    // Nothing is decided by them.
+    // The counts are informational, so losing them is harmless.
   }
   return metrics;
 }

@@ -1,11 +1,12 @@
 import { readInt64, writeInt64 } from '../../../base/bytes.ts';
 import { recordSizeMin } from '../../../message/record.ts';
 
-// timerlog/<20 digits>, segments of mappedFileSizeTimerLog bytes, sparse; units of 52 bytes, big-endian:
-//    0 size i32 = 52             | 4 prevPos i64: older unit of the same slot, -1 = none | 12 magic i32: 1, +2 rolls, +4 drops
-//   16 currWriteTime i64, ms     | 24 delay i32: slot = currWriteTime + delay            | 28 place in the commit log i64
-//   36 size of the record i32    | 40 Java hash of the real topic i32                    | 44 0 i64
-// A segment without room for a unit and a mark ends with the mark:  0 bytes left i32 | 4 0 i64 | 12 blankMagic i32
+// timerlog/<20 digits>: sparse segments of mappedFileSizeTimerLog bytes. Units of 52 bytes, big-endian:
+//    0 size i32 = 52         | 4 prevPos i64: previous unit of the slot, -1 = none | 12 magic i32: 1, +2 roll, +4
+// recall
+//   16 currWriteTime i64, ms | 24 delay i32: slot = currWriteTime + delay          | 28 commit log offset i64
+//   36 record size i32       | 40 Java hash of the real topic i32                  | 44 0 i64
+// A full segment ends with a marker:  0 bytes left i32 | 4 0 i64 | 12 blankMagic i32
 
 export const unitBytes = 52;
 export const markBytes = 16;
@@ -13,7 +14,7 @@ const blankMagic = 0xcbd43194 | 0;
 const magicMax = 15;
 export const UnitMagic = { MESSAGE: 1, ROLLS: 2, DROPS: 4 } as const;
 
-/** A message that hangs in the wheel. */
+/** A timer log entry, which places one message in a slot. */
 export interface TimerUnit {
   readonly prevPos: number;
   readonly magic: number;
@@ -36,7 +37,7 @@ export function writeUnit(view: DataView, at: number, unit: TimerUnit): void {
   writeInt64(view, at + 44, 0);
 }
 
-/** Null where no unit begins, and for one that was not written whole: the end of it is zeros. */
+/** Returns null if no unit starts here, or if it is torn, in which case its tail is zeros. */
 export function unitAt(view: DataView, at: number): TimerUnit | null {
   const magic = view.getInt32(at + 12);
   const size = view.getInt32(at + 36);
@@ -53,7 +54,7 @@ export function unitAt(view: DataView, at: number): TimerUnit | null {
   };
 }
 
-/** @param left bytes of the segment from here on */
+/** @param left the bytes remaining in the segment */
 export function writeEndMark(view: DataView, at: number, left: number): void {
   for (let i = 0; i < left; i++) view.setUint8(at + i, 0);
   view.setInt32(at, left);

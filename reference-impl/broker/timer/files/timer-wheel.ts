@@ -6,9 +6,9 @@ import { slotCount } from '../slots.ts';
 import type { TimerLog } from './timer-log.ts';
 import type { TimerUnit } from './timer-unit.ts';
 
-// timerwheel, 2 * 604800 slots of 32 bytes, big-endian, sparse; slot of a time = time / precision % slots:
+// timerwheel: 2 * 604800 slots of 32 bytes, big-endian, sparse. A time's slot is time / precision % slots:
 //   0 time / precision i64 | 8 firstPos i64 | 16 lastPos i64 | 24 num i32 | 28 magic i32 = 0
-//   positions in the timer log; num counts messages less orders to drop one. A slot with another time is empty.
+// Positions are in the timer log, and num counts messages minus recalls. A slot with another time is empty.
 
 const slotBytes = 32;
 const fileBytes = slotCount * slotBytes;
@@ -16,7 +16,7 @@ const pageBytes = 4096;
 const slotsInPage = pageBytes / slotBytes;
 
 const unused = Buffer.alloc(pageBytes);
-/** Takes what is read, one page at a time. */
+/** A scratch buffer for reading one page. */
 const onDisk = Buffer.alloc(pageBytes);
 
 interface Page {
@@ -25,19 +25,22 @@ interface Page {
   dirty: boolean;
 }
 
-/** The messages of each slot, as the newest unit of a chain in the timer log. A page is in memory once it is looked at. */
+/** Maps each slot to the newest unit of its chain in the timer log. Pages are loaded on demand. */
 export class TimerWheel {
   readonly #disk: Disk;
   readonly #path: string;
   readonly #precisionMs: number;
   readonly #units: TimerLog;
-  /** End of the timer log when the file was opened: what the file says of units behind it is wrong. */
+  /** The end of the timer log at startup. Slots on disk that point beyond it are invalid. */
   readonly #knownEnd: number;
-  /** Undefined: not read yet; null: no slot is used. */
+  /** Undefined for a page that is not loaded yet, and null for one without used slots. */
   readonly #pages: (Page | null | undefined)[];
   #file: DiskFile | null = null;
 
-  /** Throws STORE_CORRUPT for a file of another length. @param units recovered */
+  /**
+   * Throws STORE_CORRUPT for a wrong file size.
+   * @param units the timer log, already recovered
+   */
   constructor(disk: Disk, path: string, precisionMs: number, units: TimerLog) {
     this.#disk = disk;
     this.#path = path;
@@ -51,21 +54,21 @@ export class TimerWheel {
     this.#pages = Array.from({ length: fileBytes / pageBytes }, () => (size === 0 ? null : undefined));
   }
 
-  /** Newest unit of a slot, -1 when it is empty. */
+  /** The position of a slot's newest unit, or -1 if it is empty. */
   lastPos(slotMs: number): number {
     const page = this.#pageOf(slotMs);
     const at = this.#at(slotMs);
     return page !== null && this.#timeAt(page, at) === slotMs ? readInt64(page.view, at + 16) : -1;
   }
 
-  /** Messages of a slot, as RocketMQ counts them: for flow control alone. */
+  /** A slot's message count, computed as in Apache RocketMQ. Used only for flow control. */
   num(slotMs: number): number {
     const page = this.#pageOf(slotMs);
     const at = this.#at(slotMs);
     return page !== null && this.#timeAt(page, at) === slotMs ? page.view.getInt32(at + 24) : 0;
   }
 
-  /** Messages of all slots from `fromMs` on. Only used pages are looked at. */
+  /** The message count of all slots from `fromMs` onward. */
   numFrom(fromMs: number): number {
     let num = 0;
     for (let i = 0; i < this.#pages.length; i++) {
@@ -78,7 +81,7 @@ export class TimerWheel {
     return num;
   }
 
-  /** The first slot from `slotMs` on that holds nothing of another time which is not emptied yet. */
+  /** The first slot from `slotMs` onward that is not occupied by undelivered messages of another revolution. */
   freeFrom(slotMs: number, readMs: number): number {
     for (let freeMs = slotMs; ; freeMs += this.#precisionMs) {
       const page = this.#pageOf(freeMs);
@@ -87,7 +90,10 @@ export class TimerWheel {
     }
   }
 
-  /** Makes the unit at `pos` the newest of a slot. @param count 1, -1 for an order to drop a message, 0 when it was counted */
+  /**
+   * Makes the unit at `pos` the newest of its slot.
+   * @param count 1 for a message, -1 for a recall, or 0 if the unit is already counted
+   */
   hang(slotMs: number, pos: number, count: number): void {
     const page = this.#pageOf(slotMs) ?? this.#makePage(slotMs);
     const { view } = page;
@@ -126,8 +132,8 @@ export class TimerWheel {
   }
 
   /**
-   * Hands what changed to the kernel, and forgets pages whose slots all lie before `keptMs`.
-   * @returns the file to make durable, null when nothing had changed
+   * Writes dirty pages without syncing, and evicts pages whose slots all precede `keptMs`.
+   * @returns the file to sync, or null if nothing changed
    */
   write(keptMs: number): DiskFile | null {
     let changed = false;
@@ -158,7 +164,7 @@ export class TimerWheel {
 
   #read(i: number): Page | null {
     readFully(this.#open(), onDisk, 0, pageBytes, i * pageBytes);
-    // Most of the file is no data.
+    // Most pages are empty.
     if (onDisk.equals(unused)) return null;
     const bytes = Buffer.from(onDisk);
     const page = { bytes, view: viewOf(bytes), dirty: false };
@@ -166,7 +172,7 @@ export class TimerWheel {
     return page;
   }
 
-  /** After a power failure a slot may name units that were lost: the newest one that is left takes their place. */
+  /** After a power failure, a slot may point to lost units. Points it to its newest surviving unit instead. */
   #repair(page: Page): void {
     const broken = new Map<number, number>();
     let from = this.#knownEnd;
