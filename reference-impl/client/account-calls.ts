@@ -13,15 +13,15 @@ import { bareCommand, call, jsonBody } from './call.ts';
 
 const getBrokerClusterAclConfig = bareCommand(RequestCode.GET_BROKER_CLUSTER_ACL_CONFIG);
 
-/** Fields of an account by their names in plain_acl.yml; lists have commas. What is not given stays as it is. */
+/** An account's fields, named as in plain_acl.yml, with comma-separated lists. Omitted fields are unchanged. */
 export type AccountChange = HeaderInit<typeof updateAndCreateAclConfig.request>;
 
-/** Versions of the files with accounts of one broker. */
+/** The versions of one broker's ACL files. */
 export interface AccountVersions {
   readonly clusterName: string;
   readonly brokerName: string;
   readonly brokerAddr: string;
-  /** By path. `timestamp`: ms since the epoch. */
+  /** Keyed by path. `timestamp` is in ms since the epoch. */
   readonly files: ReadonlyMap<string, { readonly counter: number; readonly timestamp: number }>;
 }
 
@@ -31,14 +31,17 @@ export interface StoredAccounts {
   readonly plainAccessConfigs: readonly Readonly<Record<string, unknown>>[];
 }
 
-/** What tools ask a broker with `aclEnable` about its accounts. Each throws RefusedError with the broker's code. */
+/** ACL 1.0 admin requests. Each throws `RefusedError` if the broker refuses. */
 export interface AccountCalls {
   putAccount(address: string, account: AccountChange): Promise<void>;
   deleteAccount(address: string, accessKey: string): Promise<void>;
-  /** @param patterns with commas @param file the main one when null */
+  /**
+   * @param patterns a comma-separated list
+   * @param file the ACL file, or null for the default one
+   */
   putWhiteAddresses(address: string, patterns: string, file: string | null): Promise<void>;
   accountVersions(address: string): Promise<AccountVersions>;
-  /** Old brokers only. */
+  /** Release 4.9 only. */
   accounts(address: string): Promise<StoredAccounts>;
 }
 

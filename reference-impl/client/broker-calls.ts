@@ -30,7 +30,7 @@ export interface TopicConfig {
   readonly perm: number;
   readonly order?: boolean;
   readonly topicSysFlag?: number;
-  /** `+key=value,-key`, new brokers only. */
+  /** `+key=value,-key`. Release 5 only. */
   readonly attributes?: string;
 }
 
@@ -60,7 +60,7 @@ export interface EpochEntry {
 export interface BrokerEpochs {
   readonly clusterName: string;
   readonly brokerName: string;
-  /** Role id: 0 for the master. */
+  /** The role id, which is 0 for the master. */
   readonly brokerId: number;
   readonly epochList: readonly EpochEntry[];
   readonly maxOffset: number;
@@ -90,27 +90,27 @@ export interface HaStatus {
   };
 }
 
-/** What a client asks one broker, by its address. Each throws RefusedError with the broker's code. */
+/** Requests to one broker, by address. Each throws `RefusedError` if the broker refuses. */
 export interface BrokerCalls {
   createTopic(address: string, topic: TopicConfig): Promise<void>;
-  /** Also for a topic that is not there. */
+  /** Also succeeds if the topic does not exist. */
   deleteTopic(address: string, topic: string): Promise<void>;
-  /** By name. */
+  /** All topic configs, keyed by name. */
   topicConfigs(address: string): Promise<Readonly<Record<string, Omit<TopicConfig, 'topicName'>>>>;
   /** GET_BROKER_RUNTIME_INFO: every value is text. */
   brokerRuntimeInfo(address: string): Promise<Readonly<Record<string, string>>>;
   minOffset(address: string, topic: string, queueId: number): Promise<number>;
   maxOffset(address: string, topic: string, queueId: number): Promise<number>;
   topicStats(address: string, topic: string): Promise<readonly TopicOffset[]>;
-  /** Null from an old broker, which does not say. */
+  /** Null from a 4.9 broker, which does not report it. */
   topicPutTps(address: string, topic: string): Promise<number | null>;
   brokerEpoch(address: string): Promise<BrokerEpochs>;
   haStatus(address: string): Promise<HaStatus>;
-  /** Asks the broker inside the offset message id. */
+  /** Fetches a message from the broker whose address is encoded in the id. */
   viewMessage(offsetMsgId: string): Promise<StoredMessage>;
-  /** The message that begins at this place of the log of a broker. */
+  /** Fetches the message that starts at a commit log offset. */
   messageAt(address: string, physicalOffset: number): Promise<StoredMessage>;
-  /** Messages whose index entry has the key's hash, oldest first: compare the keys. None: refused with 22. */
+  /** Finds messages by key hash, oldest first, so callers must compare the keys. No match is refused with code 22. */
   queryMessage(address: string, query: MessageQuery): Promise<readonly StoredMessage[]>;
   pull(address: string, request: PullRequest): Promise<PullResult>;
   readQueue(address: string, range: QueueRange): AsyncGenerator<readonly StoredMessage[]>;
@@ -175,7 +175,7 @@ export function createBrokerCalls(remoting: RemotingClient): BrokerCalls {
     async brokerEpoch(address) {
       const { body } = await call(remoting, address, getBrokerEpochCache, {});
       const cache = jsonBody(body) as BrokerEpochs;
-      // Long.MAX_VALUE, beyond what a number can hold, stands for "still growing".
+      // The current epoch ends at Long.MAX_VALUE, which is parsed as a bigint.
       const epochList = cache.epochList.map(({ epoch, startOffset, endOffset }) => ({
         epoch,
         startOffset,

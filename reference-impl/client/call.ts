@@ -4,16 +4,16 @@ import { parseFastjson } from '../base/fastjson.ts';
 import type { RemotingClient, RequestInit } from '../remoting/types.ts';
 import { expectSuccess } from './refused.ts';
 
-/** Time-out of one call: `DefaultMQAdminExt` and the producer both wait this long. */
+/** The timeout of one call, as in `DefaultMQAdminExt`. */
 export const callTimeoutMs = 5000;
 
-/** A successful answer. */
+/** A successful response. */
 export interface Answer<R extends HeaderSchema> {
   readonly header: HeaderOf<R>;
   readonly body: Buffer | null;
 }
 
-/** A command whose request and response have no header fields: only its code and body count. */
+/** Defines a command without header fields. */
 export function bareCommand(code: number): Command<HeaderSchema, HeaderSchema> {
   return defineCommand({ code, request: {}, response: {} });
 }
@@ -27,7 +27,7 @@ export function requestOf<Q extends HeaderSchema, R extends HeaderSchema>(
   return { code: command.code, extFields: encodeHeader(command.request, header), body };
 }
 
-/** One request to one address. Throws RefusedError for any answer but success, and what `RemotingClient.invoke` throws. */
+/** Sends one request. Throws `RefusedError` for any response but success, and the errors of `RemotingClient.invoke`. */
 export async function call<Q extends HeaderSchema, R extends HeaderSchema>(
   remoting: RemotingClient,
   address: string,
@@ -40,7 +40,7 @@ export async function call<Q extends HeaderSchema, R extends HeaderSchema>(
   return { header: decodeHeader(command.response, answer.extFields), body: answer.body };
 }
 
-/** The body as fastjson text; null when there is none. Throws BODY_MALFORMED. */
+/** Parses a body as fastjson, or returns null if there is none. Throws BODY_MALFORMED. */
 export function jsonBody(body: Buffer | null): unknown {
   return body === null ? null : parseFastjson(body.toString('utf8'));
 }

@@ -14,12 +14,12 @@ import { RefusedError } from './refused.ts';
 
 const topic = 'T';
 
-/** A NameServer and a broker of our own with one topic of 2 queues. */
+/** Starts a NameServer and a broker with one topic of 2 queues. */
 async function cluster(release: Release) {
   const stack = new AsyncDisposableStack();
   const namesrv = stack.use(await namesrvLab(release));
   const broker = stack.use(await brokerLab(release, { namesrvAddr: namesrv.address }));
-  // The first NameServer never answers: every call has to find the second.
+  // The first NameServer closes every connection, so each client must fail over to the second.
   const deaf = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
   stack.defer(() => void deaf.close());
   await once(deaf, 'listening');
@@ -33,7 +33,7 @@ async function cluster(release: Release) {
 const timings = { sendMsgTimeout: 2000, pollNameServerInterval: 30_000 };
 
 for (const release of releases) {
-  test(`${release}: what a producer sent, alone and as a batch, a consumer and an operator read`, async () => {
+  test(`${release}: a consumer and an operator read the single and batched messages that a producer sent`, async () => {
     await using lab = await cluster(release);
     await using producer = createProducer({ ...lab.client, ...timings, producerGroup: 'PG' });
     const [queue] = await producer.publishQueues(topic);
@@ -85,7 +85,7 @@ for (const release of releases) {
     assert.deepEqual(read, [1, 2]);
   });
 
-  test(`${release}: a held pull is answered by the message that arrives`, async () => {
+  test(`${release}: a suspended pull returns when a message arrives`, async () => {
     await using lab = await cluster(release);
     await using producer = createProducer({ ...lab.client, ...timings, producerGroup: 'PG' });
     const options = {
@@ -105,7 +105,7 @@ for (const release of releases) {
     );
   });
 
-  test(`${release}: every end of a send is an outcome`, async () => {
+  test(`${release}: a failed send resolves with an outcome instead of rejecting`, async () => {
     await using lab = await cluster(release);
     await using producer = createProducer({ ...lab.client, ...timings, producerGroup: 'PG' });
     const [queue] = await producer.publishQueues(topic);
@@ -122,7 +122,7 @@ for (const release of releases) {
     assert.ok(kinds.size > 0);
   });
 
-  test(`${release}: hundreds in flight on one connection are all answered`, async () => {
+  test(`${release}: hundreds of concurrent sends on one connection all get a response`, async () => {
     await using lab = await cluster(release);
     await using producer = createProducer({ ...lab.client, ...timings, producerGroup: 'PG' });
     const queues = await producer.publishQueues(topic);

@@ -2,7 +2,7 @@ import { RequestCode } from '../remoting/codes.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { bareCommand, call } from './call.ts';
 
-/** Who keeps a configuration that tools read and change. */
+/** The kind of server whose configuration is read or changed. */
 export type ConfigOwner = 'broker' | 'namesrv' | 'controller';
 
 const commands = {
@@ -14,11 +14,11 @@ const commands = {
   },
 } as const;
 
-/** Configuration of one running process, by its address. Each throws RefusedError with the process's code. */
+/** Reads and changes a running server's configuration. Each call throws `RefusedError` if the server refuses. */
 export interface ConfigCalls {
-  /** Keys and values as text, in the order of the answer: sorted from a new process, in no order from an old one. */
+  /** The settings in response order, which is sorted in release 5 and arbitrary in 4.9. */
   config(owner: ConfigOwner, address: string): Promise<ReadonlyMap<string, string>>;
-  /** Refused with 16 for a key of the black list; a key that the process does not know is ignored. */
+  /** A key in the black list is refused with code 16, and an unknown key is ignored. */
   updateConfig(owner: ConfigOwner, address: string, key: string, value: string): Promise<void>;
 }
 
@@ -34,7 +34,7 @@ export function createConfigCalls(remoting: RemotingClient): ConfigCalls {
   };
 }
 
-/** Both sides write plain `key=value` lines: no escapes, though Java reads them as java.util.Properties. */
+/** Parses plain `key=value` lines. Servers write no escapes, although Java reads the text as java.util.Properties. */
 function configLines(text: string): [key: string, value: string][] {
   const lines = text.split('\n').filter((line) => line.includes('='));
   return lines.map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]);

@@ -20,49 +20,55 @@ import { createRouteCache } from './route-cache.ts';
 export interface ConsumerOptions extends ClientOptions {
   readonly consumerGroup: string;
   readonly topic: string;
-  /** ms; 30000 in RocketMQ. */
+  /** In ms. Apache RocketMQ's default is 30000. */
   readonly pollNameServerInterval: number;
-  /** ms; 30000 in RocketMQ. Brokers forget a client after 120000. */
+  /** In ms. Apache RocketMQ's default is 30000, and brokers expire a client after 120000. */
   readonly heartbeatBrokerInterval: number;
-  /** Which broker of each set is read. Default: the master. */
+  /** The broker to read from in each group. Defaults to the master. */
   readonly brokerId?: number;
   readonly clock?: Clock;
 }
 
-/** What a poll brought, and where from. */
+/** The result of a poll, and the broker that served it. */
 export interface Polled {
   readonly address: string;
   readonly messages: readonly StoredMessage[];
-  /** Position of the consumer now; a broker that lost messages moves it back. */
+  /** The consumer's new position, which moves backwards if the broker has lost messages. */
   readonly nextBeginOffset: number;
   readonly pullStatus: PullResult['pullStatus'];
 }
 
-/** A pull consumer with queues assigned by its caller: no rebalance. */
+/** A pull consumer without rebalancing, whose caller assigns the queues. */
 export interface Consumer extends AsyncDisposable {
-  /** Readable queues of the topic by the cached route. */
+  /** The topic's readable queues, according to the cached route. */
   queues(): Promise<readonly MessageQueue[]>;
-  /** The next poll of the queue begins here. */
+  /** Sets the offset of the queue's next poll. */
   seek(queue: MessageQueue, queueOffset: number): void;
   /**
-   * Pulls once and moves the position behind what it got. Without a position it begins at the committed offset, or at
-   * the start of the queue. Throws CONSUMER_NO_BROKER while the route does not list the broker, and RefusedError.
-   * @param suspendTimeoutMillis how long the broker may wait for a message; 0 not at all
+   * Pulls once and advances the position. The first poll starts at the committed offset, or else at 0. Throws
+   * CONSUMER_NO_BROKER if the route lacks the broker, and `RefusedError`.
+   * @param suspendTimeoutMillis how long the broker may wait for a message
    */
   poll(queue: MessageQueue, suspendTimeoutMillis: number): Promise<Polled>;
-  /** The next poll of the queue begins as the first one did: at the committed offset. */
+  /** Discards the position, so that the next poll starts at the committed offset. */
   forget(queue: MessageQueue): void;
-  /** Stores the position of the queue in its broker. @param address default: the broker in the route */
+  /**
+   * Commits the queue's position.
+   * @param address defaults to the broker in the route
+   */
   commit(queue: MessageQueue, address?: string): Promise<void>;
-  /** The offset stored in the broker, null when there is none. @param address default: the broker in the route */
+  /**
+   * The committed offset, or null if there is none.
+   * @param address defaults to the broker in the route
+   */
   committed(queue: MessageQueue, address?: string): Promise<number | null>;
-  /** Leaves the group at every broker that it beat to. */
+  /** Unregisters from every broker that received a heartbeat. */
   close(): Promise<void>;
 }
 
 let clients = 0;
 
-/** Announces itself to every broker of the topic before it resolves: a broker that cannot be reached is only logged. */
+/** Resolves after sending a heartbeat to every broker of the topic. An unreachable broker is only logged. */
 export async function createConsumer(options: ConsumerOptions): Promise<Consumer> {
   const { release, log, consumerGroup, topic, brokerId = MASTER_ID, clock = systemClock } = options;
   const remoting = createRemotingClient(options);

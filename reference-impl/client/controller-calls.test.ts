@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { replicasIn } from './controller-calls.ts';
 
-test('the SyncStateSet is read from the answer of 5.0.0 as from those of later releases', () => {
+test('the SyncStateSet responses of 5.0.0 and of later releases are parsed alike', () => {
   const own = { masterAddress: 'a:1', masterEpoch: 2, syncStateSetEpoch: 3 };
   const members = [{ address: 'a:1', brokerId: 0 }];
   const first = replicasIn({ inSyncStateTable: { 'broker-a': { ...own, inSyncMembers: members } } });

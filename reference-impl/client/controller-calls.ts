@@ -26,7 +26,7 @@ export interface ReplicaIdentity {
   readonly alive: boolean;
 }
 
-/** What the controller's leader knows of one broker set. */
+/** The controller leader's state for one broker group. */
 export interface ReplicasInfo {
   readonly masterBrokerId: number | null;
   readonly masterAddress: string | null;
@@ -37,7 +37,7 @@ export interface ReplicasInfo {
 }
 
 export interface ElectMasterRequest {
-  /** Any controller: the leader is asked for. */
+  /** Any controller. The request goes to the leader that it names. */
   readonly controllerAddress: string;
   readonly clusterName: string;
   readonly brokerName: string;
@@ -45,13 +45,13 @@ export interface ElectMasterRequest {
 }
 
 export interface CleanBrokersRequest {
-  /** Any controller: the leader is asked for. */
+  /** Any controller. The request goes to the leader that it names. */
   readonly controllerAddress: string;
   readonly clusterName: string | null;
   readonly brokerName: string;
-  /** Controller ids with ";" between them, null: the whole set. */
+  /** Broker ids separated by ";", or null for the whole group. */
   readonly brokerControllerIdsToClean: string | null;
-  /** The whole set, whoever of it lives. */
+  /** Whether to clean the group even if its brokers are alive. */
   readonly cleanLivingBroker: boolean;
 }
 
@@ -60,23 +60,23 @@ export interface ElectedMaster {
   readonly masterAddress: string;
   readonly masterEpoch: number;
   readonly syncStateSetEpoch: number;
-  /** Address by broker id of the set, as the controller knows them. */
+  /** The group's addresses by broker id, according to the controller. */
   readonly brokerAddrs: Readonly<Record<string, string>>;
 }
 
-/** What a client asks controllers. Throws RefusedError with the controller's code, CONTROLLER_NO_LEADER during an election. */
+/** Requests to controllers. Each throws `RefusedError` if refused, or CONTROLLER_NO_LEADER during an election. */
 export interface ControllerCalls {
   controllerMetadata(controllerAddress: string): Promise<ControllerMetadata>;
-  /** What exactly this controller has on record. Refused with CONTROLLER_NOT_LEADER by one that does not lead. */
+  /** Queries this specific controller, which refuses with CONTROLLER_NOT_LEADER unless it is the leader. */
   ownSyncStateSet(
     controllerAddress: string,
     brokerNames: readonly string[],
   ): Promise<ReadonlyMap<string, ReplicasInfo>>;
-  /** Asks the leader that `controllerAddress` names; a set it does not know is absent. */
+  /** Queries the leader that `controllerAddress` names. Unknown groups are omitted. */
   syncStateSet(controllerAddress: string, brokerNames: readonly string[]): Promise<ReadonlyMap<string, ReplicasInfo>>;
-  /** Asks the leader to make exactly this broker master (designateElect). */
+  /** Asks the leader to elect this specific broker (`designateElect`). */
   electMaster(request: ElectMasterRequest): Promise<ElectedMaster>;
-  /** The leader forgets a set, or some of its brokers. Refused with 2009 for one that lives. */
+  /** Deletes the metadata of a group or of some of its brokers. Refused with 2009 for a live broker. */
   cleanBrokers(request: CleanBrokersRequest): Promise<void>;
 }
 
@@ -131,7 +131,7 @@ export function createControllerCalls(remoting: RemotingClient): ControllerCalls
   };
 }
 
-/** A replica as controllers up to 5.1.0 know it, by its address, or as the later ones do. */
+/** A replica in a response. Controllers up to 5.1.0 identify it only by `address`. */
 interface ReplicaBody extends Partial<ReplicaIdentity> {
   readonly address?: string;
 }
@@ -141,13 +141,13 @@ interface ReplicasInfoBody extends Omit<ReplicasInfo, 'inSyncReplicas' | 'notInS
   readonly notInSyncReplicas: readonly ReplicaBody[];
 }
 
-/** Up to 5.1.0 nothing is said of life: whoever is listed counts as alive. */
+/** Controllers up to 5.1.0 do not report liveness, so every listed replica counts as alive. */
 function asReplica({ brokerName, brokerId, brokerAddress, address, alive }: ReplicaBody): ReplicaIdentity {
   const known = brokerAddress ?? address ?? '';
   return { brokerName: brokerName ?? '', brokerId: brokerId ?? 0, brokerAddress: known, alive: alive ?? true };
 }
 
-/** What a controller has on record, by broker name; 5.0.0 has names of its own for it. */
+/** The sync state response, keyed by broker name. 5.0.0 uses different field names. */
 interface RecordBody {
   readonly replicasInfoTable?: Readonly<Record<string, Partial<ReplicasInfoBody>>>;
   readonly inSyncStateTable?: Readonly<

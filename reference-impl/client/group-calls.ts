@@ -15,14 +15,14 @@ const lockBatchMq = bareCommand(RequestCode.LOCK_BATCH_MQ);
 const getAllSubscriptionGroupConfig = bareCommand(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG);
 const updateAndCreateSubscriptionGroup = bareCommand(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP);
 
-/** Where a group stands in one queue. */
+/** A group's progress in one queue. */
 export interface QueueProgress {
   readonly queue: MessageQueue;
   readonly brokerOffset: number;
   readonly consumerOffset: number;
-  /** Position of the last pull; null from an old broker. */
+  /** The offset of the last pull. Null from a 4.9 broker. */
   readonly pullOffset: number | null;
-  /** Store time of the last consumed message, 0 when unknown. */
+  /** The store time of the last consumed message, or 0 if unknown. */
   readonly lastTimestamp: number;
 }
 
@@ -44,32 +44,32 @@ export interface ConsumerConnection {
   >;
 }
 
-/** Queues that one client wants for itself, to consume them in order. */
+/** The queues that a client wants to lock for orderly consumption. */
 export interface QueueLock {
   readonly consumerGroup: string;
   readonly clientId: string;
   readonly queues: readonly MessageQueue[];
 }
 
-/** What a client asks one broker about consumer groups. Each throws RefusedError with the broker's code. */
+/** Requests to one broker about consumer groups. Each throws `RefusedError` if the broker refuses. */
 export interface GroupCalls {
   /** Groups that consume the topic, online or with stored offsets. */
   consumerGroupsOf(address: string, topic: string): Promise<readonly string[]>;
-  /** Of one topic, or of all that the group has offsets of. */
+  /** Covers one topic, or if it is null, all topics in which the group has offsets. */
   consumeStats(address: string, consumerGroup: string, topic: string | null): Promise<ConsumeStats>;
   /** Refused with 206 when no member is online. */
   consumerConnection(address: string, consumerGroup: string): Promise<ConsumerConnection>;
-  /** Resolves with the ids of the queues that the client has now, for a minute. */
+  /** Returns the ids of the queues that the client now holds. A lock lasts one minute. */
   lockQueues(address: string, lock: QueueLock): Promise<readonly number[]>;
   createSubscriptionGroup(address: string, group: SubscriptionGroup): Promise<void>;
-  /** By name. */
+  /** All groups, keyed by name. */
   subscriptionGroups(address: string): Promise<Readonly<Record<string, SubscriptionGroup>>>;
   /**
-   * Whether the group may read the topic; new brokers only.
-   * @param readable from now on; default: as it was
+   * Whether the group may read the topic. Release 5 only.
+   * @param readable if given, sets the permission first
    */
   mayRead(address: string, group: string, topic: string, readable?: boolean): Promise<boolean>;
-  /** Also for a group that is not there. */
+  /** Also succeeds if the group does not exist. */
   deleteSubscriptionGroup(address: string, groupName: string, withOffsets: boolean): Promise<void>;
 }
 

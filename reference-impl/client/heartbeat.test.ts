@@ -7,13 +7,13 @@ for (const [version, release] of [
   ['4.9.7', 'old'],
   ['5.3.3', 'new'],
 ] as const) {
-  test(`a heartbeat is written as by the classes of ${version}`, () => {
+  test(`a heartbeat is serialized exactly as by the client of ${version}`, () => {
     const golden = readGolden('client/heartbeat.json').find((entry) => entry.version === version);
     const stock = Buffer.from(golden!.hex, 'hex').toString();
     const { clientID: clientId } = JSON.parse(stock);
     const beat = { clientId, consumerGroup: 'CG_A', topic: 'TopicA', subVersion: 1700000000000 };
     const own = consumerHeartbeat(beat, release);
-    // What the two consumers differ in: type, subscription, and the producers beside them.
+    // Adjust for the recorded client's different consume type, subscription and producer group.
     const expected = stock
       .replace('CONSUME_PASSIVELY', 'CONSUME_ACTIVELY')
       .replace('"codeSet":[2598919,2598920]', '"codeSet":[]')
@@ -25,7 +25,7 @@ for (const [version, release] of [
   });
 }
 
-test('a producer announces its group', () => {
+test("a producer's heartbeat names its group", () => {
   const { body } = producerHeartbeat('c', 'PG_A', 'new');
   const text =
     '{"clientID":"c","consumerDataSet":[],"heartbeatFingerprint":0,"producerDataSet":[{"groupName":"PG_A"}],"withoutSub":false}';

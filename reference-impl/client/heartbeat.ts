@@ -12,9 +12,9 @@ export interface ConsumerBeat {
   readonly clientId: string;
   readonly consumerGroup: string;
   readonly topic: string;
-  /** Of the subscription: ms at which it was made. */
+  /** The subscription's version: its creation time in ms. */
   readonly subVersion: number;
-  /** An SQL92 expression about properties. Default: every message. */
+  /** An SQL92 filter. By default, all messages match. */
   readonly expression?: string;
 }
 
@@ -43,7 +43,7 @@ export function consumerHeartbeat(
   return heartbeat({ clientId, consumers: [consumer], producerGroups: [] }, release);
 }
 
-/** The heartbeat of a producer: a broker asks its group how transactions ended. */
+/** A producer's heartbeat, which lets the broker send it transaction checks. */
 export function producerHeartbeat(clientId: string, producerGroup: string, release: Release): RequestInit {
   return heartbeat({ clientId, consumers: [], producerGroups: [producerGroup] }, release);
 }

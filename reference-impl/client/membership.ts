@@ -12,21 +12,21 @@ export interface MembershipOptions {
   readonly clock: Clock;
   /** The HEART_BEAT request. */
   readonly beat: RequestInit;
-  /** ms; 30000 in RocketMQ. */
+  /** In ms. Apache RocketMQ's default is 30000. */
   readonly heartbeatBrokerInterval: number;
-  /** Brokers that must know the client now. */
+  /** Returns the brokers that currently need heartbeats. */
   readonly brokers: () => Promise<readonly string[]>;
-  /** Who it is, as UNREGISTER_CLIENT names it. */
+  /** The client's fields for UNREGISTER_CLIENT. */
   readonly member: { readonly clientID: string; readonly consumerGroup?: string; readonly producerGroup?: string };
 }
 
-/** A client that brokers count to its group. */
+/** A client's group membership, kept alive by heartbeats. */
 export interface Membership {
-  /** Leaves the group at every broker that it beat to. */
+  /** Unregisters from every broker that received a heartbeat. */
   leave(): Promise<void>;
 }
 
-/** Announces itself to every broker before it resolves: a broker that cannot be reached is only logged. */
+/** Resolves after sending a heartbeat to every broker. An unreachable broker is only logged. */
 export async function joinGroup(options: MembershipOptions): Promise<Membership> {
   const { remoting, log, beat, brokers, member } = options;
   const beaten = new Set<string>();
@@ -50,7 +50,7 @@ export async function joinGroup(options: MembershipOptions): Promise<Membership>
   return {
     async leave() {
       heartbeats.cancel();
-      // A broker that is gone has forgotten us already.
+      // Ignore failures: an unreachable broker drops the client anyway.
       await Promise.allSettled([...beaten].map((address) => call(remoting, address, unregisterClient, member)));
     },
   };

@@ -16,9 +16,9 @@ import type { RemotingClient } from '../remoting/types.ts';
 import { type Answer, bareCommand, call } from './call.ts';
 import { refusalCode } from './refused.ts';
 
-/** What a client asks NameServers. Each call goes to the one that answered last; when it does not answer, to the next. */
+/** Requests to any NameServer. Each call tries the one that last responded, and fails over to the next. */
 export interface NamesrvCalls {
-  /** Throws RefusedError 17 when no broker serves the topic. */
+  /** Throws `RefusedError` (TOPIC_NOT_EXIST) if no broker serves the topic. */
   topicRoute(topic: string): Promise<TopicRouteData>;
   clusterInfo(): Promise<ClusterInfo>;
   topicList(): Promise<readonly string[]>;
@@ -26,7 +26,7 @@ export interface NamesrvCalls {
 
 const getAllTopicList = bareCommand(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER);
 
-/** @param namesrvAddrs `host:port`; without any every call throws NAMESRV_ADDR_ILLEGAL */
+/** @param namesrvAddrs `host:port` addresses. If empty, every call throws NAMESRV_ADDR_ILLEGAL. */
 export function createNamesrvCalls(remoting: RemotingClient, namesrvAddrs: readonly string[]): NamesrvCalls {
   let chosen = 0;
 
@@ -40,7 +40,7 @@ export function createNamesrvCalls(remoting: RemotingClient, namesrvAddrs: reado
       try {
         return await call(remoting, namesrvAddrs[current]!, command, header);
       } catch (thrown) {
-        // An answer is an answer, whatever its code: only silence leads to another NameServer.
+        // Fail over only if there is no response, not on a refusal.
         if (refusalCode(thrown) !== null) throw thrown;
         failure = thrown;
         chosen = (current + 1) % namesrvAddrs.length;

@@ -13,7 +13,7 @@ const getAllConsumerOffset = bareCommand(RequestCode.GET_ALL_CONSUMER_OFFSET);
 /** Offsets of all groups by `<topic>@<group>`, then by queue. */
 export type OffsetTable = Readonly<Record<string, Readonly<Record<number, number>> | undefined>>;
 
-/** A group's place in one queue. */
+/** A group's offset in one queue. */
 export interface GroupOffset {
   readonly topic: string;
   readonly consumerGroup: string;
@@ -24,13 +24,13 @@ export interface GroupOffset {
 export interface ResetRequest {
   readonly topic: string;
   readonly group: string;
-  /** Store time, ms since the epoch; -1: the end. */
+  /** A store time in ms since the epoch, or -1 for the end of the queue. */
   readonly timestamp: number;
-  /** False: never forward. */
+  /** If false, offsets only move backwards. */
   readonly isForce: boolean;
-  /** -1: all. Old brokers do not know it and take all. */
+  /** -1 for all queues. A 4.9 broker ignores this field and resets all. */
   readonly queueId?: number;
-  /** -1: by time. */
+  /** -1 to reset by timestamp. */
   readonly offset?: number;
 }
 
@@ -39,13 +39,13 @@ export interface ResetOffset {
   readonly offset: number;
 }
 
-/** What tools ask a broker about the offsets of a group. Each throws RefusedError with the broker's code. */
+/** Requests to one broker about consumer offsets. Each throws `RefusedError` if the broker refuses. */
 export interface OffsetCalls {
   /** The first offset stored at or after a time (ms since the epoch). */
   searchOffset(address: string, topic: string, queueId: number, timestamp: number): Promise<number>;
   consumerOffsets(address: string): Promise<OffsetTable>;
   commitOffset(address: string, place: GroupOffset): Promise<void>;
-  /** Sets the offsets of a group, tells its members, and resolves with what was set. */
+  /** Resets a group's offsets, and returns the new ones. */
   resetOffset(address: string, request: ResetRequest): Promise<readonly ResetOffset[]>;
 }
 

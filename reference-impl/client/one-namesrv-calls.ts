@@ -7,12 +7,12 @@ import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { call } from './call.ts';
 
-/** What a tool tells one NameServer, by its address. Each throws RefusedError with the NameServer's code. */
+/** Admin requests to one specific NameServer. Each throws `RefusedError` if it refuses. */
 export interface OneNamesrvCalls {
-  /** No topic of the broker set takes messages any more; resolves with the number of topics. */
+  /** Removes write permission from all of a broker group's topics. Returns the number of topics. */
   wipeWritePerm(address: string, brokerName: string): Promise<number>;
   addWritePerm(address: string, brokerName: string): Promise<number>;
-  /** Of the brokers of one cluster, or of all. */
+  /** Deletes a topic's route for one cluster, or for all if `clusterName` is null. */
   deleteTopicInNamesrv(address: string, topic: string, clusterName: string | null): Promise<void>;
   deleteKvConfig(address: string, namespace: string, key: string): Promise<void>;
   putKvConfig(address: string, namespace: string, key: string, value: string): Promise<void>;

@@ -16,20 +16,20 @@ import { createSendCalls, type SendCalls } from './send-calls.ts';
 import { createUserCalls, type UserCalls } from './user-calls.ts';
 
 export interface ClientOptions {
-  /** `host:port`, tried in order when one does not answer. */
+  /** `host:port` addresses, tried in order until one responds. */
   readonly namesrvAddrs: readonly string[];
-  /** Whose version the frames carry. */
+  /** The release whose version number the frames carry. */
   readonly release: Release;
   readonly log: Log;
   readonly addressBook: AddressBook;
-  /** See `RemotingClientOptions`, as of the next three. */
+  /** For this and the next three options, see `RemotingClientOptions`. */
   readonly unref?: boolean;
   readonly account?: Account | null;
   readonly localAddress?: string;
   readonly tls?: ClientTls | null;
 }
 
-/** Every single call that tools make, as promises of plain data. */
+/** An admin client with all the requests that tools need, like `DefaultMQAdminExt`. */
 export interface Operator
   extends NamesrvCalls,
     OneNamesrvCalls,
@@ -46,7 +46,7 @@ export interface Operator
   close(): Promise<void>;
 }
 
-/** Opens no connection before the first call. */
+/** Connects lazily, on the first call. */
 export function createOperator({ namesrvAddrs, ...client }: ClientOptions): Operator {
   const { release } = client;
   const remoting = createRemotingClient(client);

@@ -5,13 +5,14 @@ import { decodeWhole, type GoldenEntry, readGolden } from '../remoting/golden.ts
 import type { RemotingClient, RequestInit } from '../remoting/types.ts';
 import { createPopCalls, type PoppedMessage } from './pop-calls.ts';
 
-// A stock push consumer in POP mode and its broker: four messages, of which one was acknowledged and one stayed invisible for longer.
+// A recorded Apache push consumer in POP mode: four messages, one acknowledged and one with its invisible time
+// extended.
 const recorded = readGolden('pop/client-exchanges-5.3.3.json');
 const popped = recorded.find(({ name }) => name === 'POP_MESSAGE');
 const [acknowledged, revivedAndAcknowledged] = recorded.filter(({ name }) => name === 'ACK_MESSAGE');
 const changed = recorded.find(({ name }) => name === 'CHANGE_MESSAGE_INVISIBLETIME');
 
-/** Gives the recorded answers in turn; `sent` has what was asked. */
+/** A client that gets the recorded responses in order. `sent` collects its requests. */
 function client(...answers: readonly (GoldenEntry | undefined)[]) {
   const sent: RequestInit[] = [];
   const invoke = (_address: string, request: RequestInit) => {
@@ -22,7 +23,7 @@ function client(...answers: readonly (GoldenEntry | undefined)[]) {
   return { calls: createPopCalls({ invoke } as unknown as RemotingClient), sent };
 }
 
-/** Header fields that the stock client sent; it names the broker too. */
+/** The header fields that the Apache client sent, except `bname`. */
 function fieldsOf({ hex }: GoldenEntry) {
   const { bname: _, ...fields } = decodeWhole(Buffer.from(hex, 'hex')).extFields!;
   return fields;
@@ -41,7 +42,7 @@ function at(messages: readonly PoppedMessage[], queueId: number, queueOffset: nu
   return messages.find(({ message }) => message.queueId === queueId && message.queueOffset === queueOffset)!;
 }
 
-test('messages are acknowledged, and kept invisible, as by the stock client', async () => {
+test('acknowledgements and invisible time changes match those of the Apache client', async () => {
   const { calls, sent } = client(popped, acknowledged, changed, acknowledged);
   const messages = await calls.pop('b', request);
   assert.deepEqual(
@@ -59,7 +60,7 @@ test('messages are acknowledged, and kept invisible, as by the stock client', as
   assert.equal(next.receiptHandle, '0 1797785101831 10000 0 0 broker-a 0 0');
 });
 
-test('what came again is acknowledged in its retry topic', async () => {
+test('a redelivered message is acknowledged in its retry topic', async () => {
   const { calls, sent } = client(popped, revivedAndAcknowledged);
   const [message] = await calls.pop('b', request);
   const receiptHandle = fieldsOf(revivedAndAcknowledged!).extraInfo!;

@@ -19,28 +19,28 @@ export interface PopRequest {
   readonly topic: string;
   /** At most 32. */
   readonly maxMsgNums: number;
-  /** ms; the broker gives the messages to nobody else of the group meanwhile. */
+  /** How long the messages are hidden from the rest of the group, in ms. */
   readonly invisibleTime: number;
-  /** How long the broker may wait for a message, ms; 0 not at all. */
+  /** How long the broker may wait for a message, in ms. */
   readonly pollTime: number;
 }
 
-/** A message that POP gave out, and what acknowledges it. */
+/** A popped message and its receipt handle. */
 export interface PoppedMessage {
   readonly message: StoredMessage;
   readonly receiptHandle: string;
-  /** Broker time at which it was given out, and since when it is invisible, ms since the epoch. */
+  /** The broker's time at which the message became invisible, in ms since the epoch. */
   readonly popTime: number;
   readonly invisibleTime: number;
 }
 
-/** POP consumption, request by request. Each throws RefusedError with the broker's code. */
+/** The individual POP requests. Each throws `RefusedError` if the broker refuses. */
 export interface PopCalls {
-  /** Takes messages of any queue; none when there are none. */
+  /** Pops messages from any queue. Returns an empty list if there are none. */
   pop(address: string, request: PopRequest): Promise<readonly PoppedMessage[]>;
-  /** Also answered for a message whose time is over: the group may get it again then. */
+  /** Also succeeds after the invisible time, although the message may then be redelivered. */
   ack(address: string, consumerGroup: string, popped: PoppedMessage): Promise<void>;
-  /** The message stays invisible for that time from now. Resolves with what acknowledges it from then on. */
+  /** Keeps the message invisible for this long from now. Returns it with a new receipt handle. */
   changeInvisibleTime(
     address: string,
     consumerGroup: string,
@@ -100,7 +100,7 @@ export function createPopCalls(remoting: RemotingClient): PopCalls {
 
 const handlePattern = propertyPattern('POP_CK');
 
-/** A message that comes again names its handle; that of the others is made of the answer. */
+/** A redelivered message has its handle in POP_CK. For others, it is built from the response header. */
 function poppedOf(
   message: StoredMessage,
   taken: HeaderOf<typeof popMessage.response>,
@@ -116,7 +116,7 @@ function poppedOf(
   const starts = required(taken.startOffsetInfo, 'startOffsetInfo')
     .split(';')
     .map((text) => text.split(' '));
-  // Under its own name a retry topic gives no handle either.
+  // A message returned under its retry topic's name has no POP_CK either.
   const isOf = message.topic === topic ? (retry: string) => retry === '0' : (retry: string) => retry !== '0';
   const start = starts.find(([retry, queue]) => isOf(retry!) && Number(queue) === queueId);
   const [retry, , startOffset] = required(start ?? null, `startOffsetInfo of queue ${queueId}`);
@@ -125,7 +125,7 @@ function poppedOf(
   return { message, receiptHandle: words.join(' '), ...times };
 }
 
-/** Where the message lies, as its handle says: what came again lies in the retry topic, and bears the name of its own. */
+/** The fields that identify a message in an acknowledgement. A redelivered one needs its retry topic's name. */
 function receiptOf({ message, receiptHandle }: PoppedMessage, consumerGroup: string) {
   const [, , , , retry, , queueId, offset] = receiptHandle.split(' ');
   const retryTopics: Readonly<Record<string, string>> = {

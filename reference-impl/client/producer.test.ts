@@ -6,7 +6,7 @@ import { RequestCode } from '../remoting/codes.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import { createProducer } from './producer.ts';
 
-test('a producer whose connection went dead sends over another one', async (t) => {
+test('a producer reconnects after its connection stops responding', async (t) => {
   const basis = { release: 'new', log: silentLog } as const;
   const server = createRemotingServer({ ...basis, bindAddress: '127.0.0.1', port: 0 });
   let dead: number | undefined;

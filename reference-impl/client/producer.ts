@@ -19,36 +19,36 @@ import { type MessageInit, sendBatchRequest, sendRequest } from './send-request.
 
 export interface ProducerOptions extends ClientOptions {
   readonly producerGroup: string;
-  /** Wait for one answer, ms; 3000 in RocketMQ. */
+  /** The timeout of one send in ms. Apache RocketMQ's default is 3000. */
   readonly sendMsgTimeout: number;
-  /** ms; 30000 in RocketMQ. */
+  /** In ms. Apache RocketMQ's default is 30000. */
   readonly pollNameServerInterval: number;
   /** Header encoding of requests. Default JSON. */
   readonly serializeType?: SerializeType;
 }
 
-/** Hears once what became of a send. */
+/** Called once with a send's outcome. */
 export type SendListener = (outcome: SendOutcome) => void;
 
 /**
- * Sends messages to the masters that the route names. One call is one attempt on the wire: nothing is retried behind the
- * caller's back, and no send ever rejects: what went wrong is in the outcome.
+ * Sends messages to the masters in the route. Each call is exactly one attempt, without retries. A send never rejects:
+ * failures are reported in its outcome.
  */
 export interface Producer extends AsyncDisposable {
-  /** Queues of the topic that take messages now, by the cached route; none when no master is known. */
+  /** The topic's writable queues, according to the cached route. Empty if no master is known. */
   publishQueues(topic: string): Promise<readonly MessageQueue[]>;
-  /** Asks the NameServer now instead of at the next poll. */
+  /** Fetches the route immediately instead of at the next poll. */
   refreshRoute(topic: string): Promise<void>;
   send(queue: MessageQueue, message: MessageInit): Promise<SendOutcome>;
-  /** As `send`, for hundreds in flight: no promise per message. Bound the calls without an outcome yourself. */
+  /** Like `send`, but with a callback, for high concurrency. The caller must limit the number of pending sends. */
   sendWith(queue: MessageQueue, message: MessageInit, onOutcome: SendListener): void;
   /** The messages get consecutive offsets from `queueOffset`, or none is stored. */
   sendBatch(queue: MessageQueue, messages: readonly MessageInit[]): Promise<SendOutcome>;
-  /** Sends without an answer become `unknown`. */
+  /** Pending sends get the outcome `unknown`. */
   close(): Promise<void>;
 }
 
-/** What a producer sends by, and where it learns whom to send to. */
+/** A producer's remoting client and route cache. */
 export interface ProducerLinks {
   readonly remoting: RemotingClient;
   readonly routes: RouteCache;
@@ -61,13 +61,13 @@ export function producerLinks(options: ProducerOptions): ProducerLinks {
   return { remoting, routes: createRouteCache(namesrv, { log, clock: systemClock, pollNameServerInterval }) };
 }
 
-/** @param links closed with the producer; whoever makes them has a use for them beside it */
+/** @param links pass these to share them with other code. They are closed with the producer. */
 export function createProducer(options: ProducerOptions, links = producerLinks(options)): Producer {
   const { release, producerGroup, sendMsgTimeout } = options;
   const { remoting, routes } = links;
   const uniqKey = uniqKeySource(Uint8Array.of(127, 0, 0, 1), systemClock);
   const connections = new Map<string, Connection>();
-  /** When a send was last answered. */
+  /** The time of the last response on each connection. */
   const answeredMs = new WeakMap<Connection, number>();
 
   function context() {
@@ -84,7 +84,7 @@ export function createProducer(options: ProducerOptions, links = producerLinks(o
     void connectAndSubmit(address, target, request, onOutcome);
   }
 
-  /** Never rejects: the first sends to an address pay for a promise, the others find the connection open. */
+  /** The slow path, used until the address has an open connection. Never rejects. */
   async function connectAndSubmit(
     address: string,
     target: SendTarget,
@@ -109,13 +109,13 @@ export function createProducer(options: ProducerOptions, links = producerLinks(o
         answeredMs.set(connection, nowMs);
         return onOutcome(outcomeOfAnswer(target, answer, nowMs - sentMs));
       }
-      // Silent all the while: the way there may be dead, and nobody would ever say so.
+      // Close a connection that was silent for the whole timeout, since it may be dead without any error.
       if (error!.code === 'REMOTING_TIMEOUT' && (answeredMs.get(connection) ?? 0) < sentMs) connection.close();
       onOutcome(outcomeOfFailure(target, error));
     });
   }
 
-  /** The route must be known before `submit` looks it up. */
+  /** Loads the route first, since `submit` only reads the cache. */
   async function submitRouted(queue: MessageQueue, request: RequestInit): Promise<SendOutcome> {
     await routes.route(queue.topic);
     return new Promise((resolve) => submit(queue, request, resolve));
@@ -142,7 +142,7 @@ export function createProducer(options: ProducerOptions, links = producerLinks(o
   };
 }
 
-/** As the stock client words it: no route at all, or a route that lists only slaves. */
+/** The Apache client's errors for a missing route, and for a route without a master. */
 function withoutMaster(target: SendTarget, topic: string, noRoute: boolean): SendOutcome {
   return noRoute
     ? refusedSend(target, ClientErrorCode.NOT_FOUND_TOPIC_EXCEPTION, `No route info of this topic: ${topic}`)

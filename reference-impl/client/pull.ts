@@ -8,7 +8,9 @@ import type { RemotingClient } from '../remoting/types.ts';
 import { callTimeoutMs, requestOf } from './call.ts';
 import { RefusedError } from './refused.ts';
 
-/** sysFlag of a pull: 0x1 commit, 0x2 may suspend, 0x4 the subscription is in the request. */
+/**
+ * Bits of a pull's `sysFlag`: 0x1 commit the offset, 0x2 may be suspended, 0x4 the request carries the subscription.
+ */
 const PullSysFlag = { SUSPEND: 0x2, SUBSCRIPTION: 0x4 } as const;
 
 export type PullStatus = 'FOUND' | 'NO_NEW_MSG' | 'NO_MATCHED_MSG' | 'OFFSET_ILLEGAL';
@@ -26,11 +28,13 @@ export interface PullRequest {
   readonly queueId: number;
   readonly queueOffset: number;
   readonly maxMsgNums: number;
-  /** Long polling: how long the broker may hold the request, ms; 0 answers at once. */
+  /** Long polling: how long the broker may suspend the request, in ms. 0 means an immediate response. */
   readonly suspendTimeoutMillis: number;
-  /** Tags that are wanted, `TagA || TagB`; null: as its heartbeat says. Default: every message, whatever its tag. */
+  /**
+   * Tag expression such as `TagA || TagB`, or null to use the subscription from the heartbeat. Default: all messages.
+   */
   readonly subscription?: string | null;
-  /** Default: `subscription` names tags. */
+  /** Default: `TAG`. */
   readonly expressionType?: 'TAG' | 'SQL92';
 }
 
@@ -40,14 +44,14 @@ export interface PullResult {
   readonly minOffset: number;
   readonly maxOffset: number;
   readonly suggestWhichBrokerId: number;
-  /** Decoded records; bodies are views of the answer. */
+  /** The decoded records. Their bodies are views into the response buffer. */
   readonly messages: readonly StoredMessage[];
 }
 
-/** Group that tools pull with: every broker has it. */
+/** The consumer group that admin tools pull with. It exists on every broker. */
 export const TOOLS_CONSUMER = 'TOOLS_CONSUMER';
 
-/** One pull. Throws RefusedError for codes that are no pull status. */
+/** Sends one pull request. Throws `RefusedError` if the response code is not a pull status. */
 export async function pull(remoting: RemotingClient, address: string, request: PullRequest): Promise<PullResult> {
   const suspend = request.suspendTimeoutMillis > 0 ? PullSysFlag.SUSPEND : 0;
   const header = {
@@ -58,7 +62,7 @@ export async function pull(remoting: RemotingClient, address: string, request: P
     commitOffset: 0,
     subVersion: 0,
   };
-  // A held pull is answered up to 5 s after its deadline: the broker looks at deadlines every 5 s.
+  // The broker checks suspended pulls every 5 s, so the response can arrive up to 5 s after the deadline.
   const timeoutMs = callTimeoutMs + (suspend === 0 ? 0 : request.suspendTimeoutMillis + 5000);
   const answer = await remoting.invoke(address, requestOf(pullMessage, header), timeoutMs);
   const pullStatus = statusByCode[answer.code];
@@ -74,7 +78,7 @@ export async function pull(remoting: RemotingClient, address: string, request: P
   };
 }
 
-/** A range of one queue of one broker. */
+/** A range of offsets in one queue. */
 export interface QueueRange {
   readonly topic: string;
   readonly queueId: number;
@@ -84,8 +88,8 @@ export interface QueueRange {
 }
 
 /**
- * Reads a range of queue offsets from one broker, batch by batch, skipping what the broker no longer has.
- * Ends early when the broker's queue ends before `toOffset`. Throws BODY_MALFORMED when an answer makes no progress.
+ * Reads a range of queue offsets from one broker in batches, skipping messages that the broker has deleted. Stops early
+ * if the queue ends before `toOffset`. Throws BODY_MALFORMED if a response does not advance the offset.
  */
 export async function* readQueue(
   remoting: RemotingClient,

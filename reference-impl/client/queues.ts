@@ -1,7 +1,7 @@
 import { MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import type { TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 
-/** One queue of a topic, as clients name it. */
+/** Identifies one queue of a topic. */
 export interface MessageQueue {
   readonly topic: string;
   readonly brokerName: string;
@@ -10,7 +10,7 @@ export interface MessageQueue {
 
 const Perm = { READ: 4, WRITE: 2 } as const;
 
-/** Queues that a producer may use: write permission, and a master in the route. In the order of the route. */
+/** Returns the queues that a producer may send to, in route order: those that are writable and have a master. */
 export function publishQueues(topic: string, route: TopicRouteData): MessageQueue[] {
   return route.queueDatas.flatMap((data) =>
     (data.perm & Perm.WRITE) !== 0 && brokerAddress(route, data.brokerName, MASTER_ID) !== null
@@ -19,14 +19,14 @@ export function publishQueues(topic: string, route: TopicRouteData): MessageQueu
   );
 }
 
-/** Queues that a consumer may read, whether or not their master is in the route. */
+/** Returns the queues that a consumer may read, whether or not the route lists their master. */
 export function subscribeQueues(topic: string, route: TopicRouteData): MessageQueue[] {
   return route.queueDatas.flatMap((data) =>
     (data.perm & Perm.READ) === 0 ? [] : queuesOf(topic, data.brokerName, data.readQueueNums),
   );
 }
 
-/** Address of one broker of a set, null when the route does not list it. */
+/** Returns the address of one broker of a broker group, or null if the route does not list it. */
 export function brokerAddress(route: TopicRouteData, brokerName: string, brokerId: number): string | null {
   const set = route.brokerDatas.find((data) => data.brokerName === brokerName);
   return set?.brokerAddrs.get(brokerId) ?? null;

@@ -2,7 +2,7 @@ import { SwitchlabError } from '../base/errors.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 
-/** A server answered with another code than success: `responseCode` and `remark` are its own. */
+/** A server responded with an error code. `responseCode` and `remark` come from the response. */
 export class RefusedError extends SwitchlabError {
   override name = 'RefusedError';
   readonly address: string;
@@ -19,13 +19,13 @@ export class RefusedError extends SwitchlabError {
   }
 }
 
-/** Throws RefusedError unless the answer is a success. The remark of a success means nothing (docs/formats.md). */
+/** Throws `RefusedError` unless the response is a success. The remark of a success is ignored (see docs/formats.md). */
 export function expectSuccess(address: string, requestCode: number, answer: RemotingCommand): RemotingCommand {
   if (answer.code === ResponseCode.SUCCESS) return answer;
   throw new RefusedError(address, requestCode, answer);
 }
 
-/** The response code of a refusal, null for anything else that was thrown. */
+/** Returns the response code of a `RefusedError`, or null for any other error. */
 export function refusalCode(thrown: unknown): number | null {
   return thrown instanceof RefusedError ? thrown.responseCode : null;
 }

@@ -13,7 +13,7 @@ const known = { queueDatas: [], brokerDatas: [] } as unknown as TopicRouteData;
 const refusal = { code: ResponseCode.TOPIC_NOT_EXIST, remark: 'No topic route info' } as RemotingCommand;
 const unknown = new RefusedError('127.0.0.1:9876', RequestCode.GET_ROUTEINFO_BY_TOPIC, refusal);
 
-/** A cache over NameServers that answer so, one after the other. */
+/** Creates a cache whose route lookups return or throw the given results in order. */
 function cacheOver(answers: (TopicRouteData | Error)[]) {
   const topicRoute = async () => {
     const answer = answers.shift()!;
@@ -24,14 +24,14 @@ function cacheOver(answers: (TopicRouteData | Error)[]) {
   return createRouteCache({ topicRoute } as unknown as NamesrvCalls, options);
 }
 
-test('a route stays when a NameServer does not answer, or has just started and does not know the topic', async (t) => {
+test('a cached route is kept when a NameServer does not respond or does not know the topic yet', async (t) => {
   const cache = cacheOver([known, unknown, new Error('closed'), known]);
   t.after(() => cache.stop());
   assert.equal(await cache.route('T'), known);
   for (let i = 0; i < 3; i++) assert.equal(await cache.refresh('T'), known);
 });
 
-test('a topic that was never known has no route, and gets one when it is', async (t) => {
+test('an unknown topic has no route until a NameServer reports one', async (t) => {
   const cache = cacheOver([unknown, known]);
   t.after(() => cache.stop());
   assert.equal(await cache.route('T'), null);

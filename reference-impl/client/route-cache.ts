@@ -9,19 +9,20 @@ import { refusalCode } from './refused.ts';
 export interface RouteCacheOptions {
   readonly log: Log;
   readonly clock: Clock;
-  /** Every route asked for is asked again this often, ms; 30000 in RocketMQ. */
+  /** Refresh interval of cached routes, in ms. Apache RocketMQ's default is 30000. */
   readonly pollNameServerInterval: number;
 }
 
-/** Routes of the topics that a client uses, kept fresh by polling. */
+/** Caches the routes of the topics that a client uses and refreshes them periodically. */
 export interface RouteCache {
-  /** The cached route, asked for when there is none yet; null while no NameServer has known the topic. */
+  /** Returns the cached route, fetching it on a miss. Null until a NameServer knows the topic. */
   route(topic: string): Promise<TopicRouteData | null>;
-  /** The last route that was told; null before there was one. */
+  /** Returns the cached route without fetching, or null if there is none. */
   cached(topic: string): TopicRouteData | null;
   /**
-   * Asks now. A NameServer that does not answer, or does not know the topic (it has just started, and brokers register in
-   * their time), leaves the last route in place: that is what clients live on.
+   * Fetches the route immediately. The cached route is kept if the NameServer does not respond or does not know the
+   * topic, as happens after a restart until the brokers have registered again. Clients rely on this to survive
+   * NameServer outages.
    */
   refresh(topic: string): Promise<TopicRouteData | null>;
   stop(): void;
@@ -49,7 +50,7 @@ export function createRouteCache(namesrv: NamesrvCalls, options: RouteCacheOptio
   }
 
   const timer = clock.every(pollNameServerInterval, () => {
-    // `ask` never rejects: what it cannot learn it logs.
+    // `ask` logs its errors and never rejects.
     for (const topic of routes.keys()) void refresh(topic);
   });
 

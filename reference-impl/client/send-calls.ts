@@ -10,29 +10,29 @@ import type { MessageQueue } from './queues.ts';
 import { outcomeOfAnswer, type SendOutcome } from './send-outcome.ts';
 import { type MessageInit, sendRequest } from './send-request.ts';
 
-/** Wait for the answer of a send, ms: `sendMsgTimeout` of a producer that nobody configured. */
+/** Send timeout in ms: the default `sendMsgTimeout` of Apache's producer. */
 const sendTimeoutMs = 3000;
 
 export interface SentMessage {
   readonly outcome: SendOutcome;
-  /** UNIQ_KEY that the message carries: the id that tools show. */
+  /** The message's UNIQ_KEY, which admin tools show as its id. */
   readonly msgId: string;
 }
 
-/** A message on which a consumer failed. */
+/** A message that a consumer failed to process. */
 export interface FailedMessage {
   readonly consumerGroup: string;
-  /** Its place in the log of the broker that gave it out. */
+  /** Offset of the message in the commit log of the broker that delivered it. */
   readonly physicalOffset: number;
-  /** When it comes again: a level of `messageDelayLevel`. 0: the broker decides. */
+  /** Redelivery delay, as a level of `messageDelayLevel`. 0 lets the broker choose. */
   readonly delayLevel: number;
 }
 
-/** Single sends of tools; whoever sends much uses a `Producer`. */
+/** One-off sends for admin tools. Use a `Producer` to send many messages. */
 export interface SendCalls {
   /**
-   * One attempt. A refusal is in the outcome; throws what `RemotingClient.invoke` throws.
-   * @param msgId of an earlier attempt for the same message; default: a new one
+   * Sends once, without retrying. A rejection is reported in the outcome. Throws the errors of `RemotingClient.invoke`.
+   * @param msgId id of an earlier attempt to send the same message; by default a new id is generated
    */
   send(
     address: string,
@@ -41,11 +41,12 @@ export interface SendCalls {
     message: MessageInit,
     msgId?: string,
   ): Promise<SentMessage>;
-  /** The message comes again, in the retry topic of the group. Throws RefusedError. */
+  /** Schedules redelivery of the message through the group's retry topic. Throws `RefusedError`. */
   sendBack(address: string, failed: FailedMessage): Promise<void>;
   /**
-   * Takes back a timer message that is not due yet; resolves with its UNIQ_KEY, also when there is none. Throws RefusedError.
-   * @param recallHandle from the outcome of its send
+   * Recalls a timer message that is not due yet. Resolves with its UNIQ_KEY, even if no such message exists. Throws
+   * `RefusedError`.
+   * @param recallHandle the handle from the message's `SendOutcome`
    */
   recall(address: string, topic: string, recallHandle: string): Promise<string>;
 }

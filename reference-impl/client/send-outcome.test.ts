@@ -12,7 +12,7 @@ function answer(code: number, extFields: Record<string, string> | null, remark: 
   return { code, extFields, remark, language: 0, version: 0, opaque: 0, flag: 1, body: null, serializeType: 0 };
 }
 
-test('only the four put statuses that store a message have a place', () => {
+test('only the four statuses that store the message yield a queue offset', () => {
   const stored: Record<number, string> = {
     0: 'SEND_OK',
     10: 'FLUSH_DISK_TIMEOUT',
@@ -30,12 +30,12 @@ test('only the four put statuses that store a message have a place', () => {
   );
 });
 
-test('a success without a place is unknown', () => {
+test('a success response without a queue offset has an unknown outcome', () => {
   assert.equal(outcomeOfAnswer(target, answer(0, { msgId: '7F' }), 1).kind, 'unknown');
   assert.equal(outcomeOfAnswer(target, answer(0, null), 1).kind, 'unknown');
 });
 
-test('no answer is unknown unless nothing was sent', () => {
+test('a send without a response has an unknown outcome, unless the request was never sent', () => {
   const kindOf = (thrown: unknown) => outcomeOfFailure(target, thrown).kind;
   assert.equal(kindOf(new SwitchlabError('REMOTING_TIMEOUT', 'late')), 'unknown');
   assert.equal(kindOf(new SwitchlabError('REMOTING_CONNECTION_CLOSED', 'closed')), 'unknown');
@@ -44,7 +44,7 @@ test('no answer is unknown unless nothing was sent', () => {
   assert.equal(kindOf(new SwitchlabError('REMOTING_TOO_MANY_REQUESTS', 'full')), 'refused');
 });
 
-test('a leader without its majority decides nothing', () => {
+test('an error from a DLedger leader that has lost its quorum has an unknown outcome', () => {
   const busy = '[PC_SYNCHRONIZED]broker busy, start flow control for a while';
   const kindOf = (code: number, remark: string, waitedMs = 0) =>
     outcomeOfAnswer(target, answer(code, null, remark), waitedMs).kind;
@@ -52,7 +52,7 @@ test('a leader without its majority decides nothing', () => {
   assert.equal(kindOf(1, 'UNKNOWN_ERROR'), 'unknown');
   assert.equal(kindOf(1, 'topic not exist', 2600), 'refused');
   assert.equal(kindOf(2, busy, 2600), 'refused');
-  // Other brokers of 5.x refuse with these words before they store anything.
+  // Outside DLedger mode, 5.x brokers return this remark immediately, before storing anything.
   assert.equal(kindOf(1, 'in-sync replicas not enough', 2500), 'unknown');
   assert.equal(kindOf(1, 'in-sync replicas not enough', 2000), 'refused');
 });

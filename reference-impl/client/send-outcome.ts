@@ -2,7 +2,10 @@ import { errorText, SwitchlabError } from '../base/errors.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 
-/** Codes that a client gives itself (`ClientErrorCode`): they never travel. Nothing was sent. */
+/**
+ * Error codes that the client generates when nothing was sent, as in Java's `ClientErrorCode`. They never appear on the
+ * wire.
+ */
 export const ClientErrorCode = {
   CONNECT_BROKER_EXCEPTION: 10001,
   BROKER_NOT_EXIST_EXCEPTION: 10003,
@@ -10,8 +13,9 @@ export const ClientErrorCode = {
 } as const;
 
 /**
- * What became of one send. The first four are `SendStatus`: the message is in the master's log, at the place given.
- * `refused`: the broker said no, or nothing was sent. `unknown`: sent without an answer that decides, so perhaps stored.
+ * The result of one send. The first four values match Java's `SendStatus`: the message is in the master's commit log.
+ * `refused`: the broker rejected the message, or nothing was sent.
+ * `unknown`: there was no conclusive response, so the message may or may not be stored.
  */
 export type SendKind =
   | 'SEND_OK'
@@ -23,20 +27,22 @@ export type SendKind =
 
 export interface SendOutcome {
   readonly kind: SendKind;
-  /** Response code, a `ClientErrorCode`, or null without an answer. */
+  /** The response code, a `ClientErrorCode`, or null if there was no response. */
   readonly code: number | null;
-  /** The broker's remark, or why there is no answer. */
+  /** The broker's remark, or the reason why there was no response. */
   readonly remark: string | null;
   readonly brokerName: string;
-  /** Where it was sent, null when nowhere. */
+  /** Address that the message was sent to, or null if no broker was found. */
   readonly address: string | null;
-  /** The queue that the broker named; the one asked for otherwise. */
+  /** The queue id from the response, or the requested one if the response has none. */
   readonly queueId: number;
-  /** Of the (first) message; null unless stored. */
+  /** Queue offset of the message, or of the first message of a batch. Null unless stored. */
   readonly queueOffset: number | null;
-  /** Id by place, of a batch one per message joined by commas; null unless stored. */
+  /**
+   * The id that encodes the broker address and commit log offset; comma-separated ids for a batch. Null unless stored.
+   */
   readonly offsetMsgId: string | null;
-  /** Takes a timer message back, before it is due; only in the answer for one. */
+  /** Handle for recalling the message before it is due. Present only for timer messages. */
   readonly recallHandle?: string;
 }
 
@@ -47,7 +53,7 @@ const kindByCode: Readonly<Record<number, SendKind>> = {
   [ResponseCode.SLAVE_NOT_AVAILABLE]: 'SLAVE_NOT_AVAILABLE',
 };
 
-/** Where a send went: what its outcome repeats. */
+/** The destination of a send, which is copied into its outcome. */
 export interface SendTarget {
   readonly brokerName: string;
   readonly address: string | null;
@@ -55,8 +61,8 @@ export interface SendTarget {
 }
 
 /**
- * The outcome of an answered send. A success that names no place is `unknown`: the answer cannot be believed.
- * @param waitedMs from the request to the answer
+ * Converts a send response to an outcome. A success without a message id, queue id or offset counts as `unknown`.
+ * @param waitedMs time between the request and the response
  */
 export function outcomeOfAnswer(target: SendTarget, answer: RemotingCommand, waitedMs: number): SendOutcome {
   const kind = kindByCode[answer.code];
@@ -81,13 +87,14 @@ export function outcomeOfAnswer(target: SendTarget, answer: RemotingCommand, wai
   };
 }
 
-/** DLedger waits 2500 ms for a majority. Two clocks may differ a little. */
+/** DLedger waits 2500 ms for a quorum. The margin allows for clock differences between client and broker. */
 const majorityWaitMs = 2400;
 
 /**
- * The leader of a DLedger commit log gave up waiting for its majority, or gave up its role: the message is in its log, and
- * may be committed later or be cut. 4.9 says so with the words for a busy page cache; 5.x with those of a master whose
- * SyncStateSet is too small, which stores nothing and answers at once.
+ * Whether the error means that a DLedger leader timed out waiting for a quorum or stepped down. The message is then in
+ * its log and may later be committed or truncated. Release 4.9 reuses the remark for a busy page cache. Release 5
+ * reuses the remark for too small a SyncStateSet, which differs only in being returned immediately, with nothing
+ * stored.
  */
 function isUndecided({ code, remark }: RemotingCommand, waitedMs: number): boolean {
   if (code !== ResponseCode.SYSTEM_ERROR || remark === null) return false;
@@ -99,13 +106,13 @@ function undecidedSend(target: SendTarget, { code, remark }: RemotingCommand): S
   return { ...refusedSend(target, code, remark), kind: 'unknown' };
 }
 
-/** The outcome of a send that a broker, or the client itself, refused. */
+/** Builds the outcome of a send that the broker or the client itself rejected. */
 export function refusedSend(target: SendTarget, code: number, remark: string | null): SendOutcome {
   const { brokerName, address, queueId } = target;
   return { kind: 'refused', code, remark, brokerName, address, queueId, queueOffset: null, offsetMsgId: null };
 }
 
-/** The outcome of a send without an answer. Only what certainly never left counts as refused. */
+/** Builds the outcome of a send that got no response. It is `refused` only if the request was certainly never sent. */
 export function outcomeOfFailure(target: SendTarget, error: unknown): SendOutcome {
   const code = error instanceof SwitchlabError ? error.code : null;
   if (code === 'REMOTING_CONNECT_FAILED' || code === 'REMOTING_TOO_MANY_REQUESTS' || code === 'FRAME_TOO_LARGE') {

@@ -8,13 +8,16 @@ import type { RemotingCommand } from '../remoting/types.ts';
 import { outcomeOfAnswer } from './send-outcome.ts';
 import { type MessageInit, sendBatchRequest, sendRequest } from './send-request.ts';
 
-// What stock producers sent and were answered: golden/client/exchanges-*.json.
+// Compares against requests and responses recorded from Apache's producers, in golden/client/exchanges-*.json.
 const recordings = [
   ['4.9.7', 'old'],
   ['5.3.3', 'new'],
 ] as const;
 
-/** Names that the producer writes itself; delay and transaction sends have more, which this client has no word for. */
+/**
+ * Properties that the producer sets itself. Delayed and transactional sends have more, which are passed as user
+ * properties.
+ */
 const own: ReadonlySet<string> = new Set([
   PropertyName.KEYS,
   PropertyName.TAGS,
@@ -36,7 +39,7 @@ function queueOf(request: RemotingCommand) {
   return { topic: b!, queueId: Number(e), brokerName: n! };
 }
 
-/** The message as a caller of ours would have given it. */
+/** Rebuilds the `MessageInit` that would produce a recorded request. */
 function messageOf(body: Uint8Array, flag: number, text: string): MessageInit {
   const properties = decodeProperties(text);
   return {
@@ -57,7 +60,7 @@ for (const [version, release] of recordings) {
     uniqKey: () => uniqKeys.shift() ?? '',
   });
 
-  test(`a send says what a stock producer of ${version} says`, () => {
+  test(`a send request matches the one from Apache's ${version} producer`, () => {
     const sends = exchanges(version, RequestCode.SEND_MESSAGE_V2);
     const plain = sends.filter(({ request }) => request.extFields!.f === '0');
     assert.ok(plain.length > 2);
@@ -74,7 +77,7 @@ for (const [version, release] of recordings) {
     }
   });
 
-  test(`a batch is laid out as by a stock producer of ${version}`, () => {
+  test(`a batch request matches the one from Apache's ${version} producer`, () => {
     const [{ request } = assert.fail()] = exchanges(version, RequestCode.SEND_BATCH_MESSAGE);
     const items = decodeBatch(request.body!);
     const uniqKeyOf = (text: string) => decodeProperties(text).get(PropertyName.UNIQ_KEY);
@@ -93,7 +96,7 @@ for (const [version, release] of recordings) {
     assert.equal(built.body!.length, request.body!.length);
   });
 
-  test(`answers of a ${version} broker become outcomes with their place`, () => {
+  test(`send responses from a ${version} broker become outcomes with queue id, offset and message id`, () => {
     const kinds = exchanges(version, RequestCode.SEND_MESSAGE_V2).map(({ answer }) => {
       const outcome = outcomeOfAnswer({ brokerName: 'broker-a', address: 'a:1', queueId: 99 }, answer, 1);
       if (outcome.kind === 'refused') return `refused ${outcome.code}`;

@@ -11,10 +11,10 @@ import { createProducer } from './producer.ts';
 import { createTransactionProducer } from './transaction-producer.ts';
 
 const account = { accessKey: 'operator', secretKey: 'of his own' };
-/** Linux alone has more loopback addresses. */
+/** Only Linux has loopback addresses other than 127.0.0.1 by default. */
 const localAddress = process.platform === 'linux' ? '127.0.5.1' : '127.0.0.1';
 
-test('every kind of client signs what it asks, and comes from the address that it is given', async (t) => {
+test('every kind of client signs its requests and connects from the configured local address', async (t) => {
   const seen: string[] = [];
   const guard: Guard = ({ extFields, body }, { remoteAddress }) => {
     const isSigned = extFields?.Signature === signature(extFields ?? {}, body, account.secretKey);

@@ -1,6 +1,6 @@
-// SubscriptionGroupConfig as tools send it (code 200): JSON with keys in alphabetical order, absent ones left out.
+// `SubscriptionGroupConfig` as admin tools send it (request code 200): JSON with sorted keys and without absent fields.
 
-/** What a retry waits between attempts, ms. Brokers take the type's own defaults for a policy without values. */
+/** Delays between redelivery attempts, in ms. If a policy has no values, the broker uses the defaults of its type. */
 export interface GroupRetryPolicy {
   readonly type: 'CUSTOMIZED' | 'EXPONENTIAL';
   readonly customizedRetryPolicy?: { readonly next: readonly number[] };
@@ -17,23 +17,22 @@ export interface SubscriptionGroup {
   readonly brokerId: number;
   readonly whichBrokerWhenConsumeSlowly: number;
   readonly notifyConsumerIdsChangedEnable: boolean;
-  /** What new knows besides. */
+  /** Fields that exist only in release 5. */
   readonly added?: {
     readonly consumeMessageOrderly: boolean;
     readonly groupRetryPolicy: GroupRetryPolicy;
     readonly groupSysFlag: number;
-    /** minutes */
     readonly consumeTimeoutMinute: number;
     readonly attributes: Readonly<Record<string, string>>;
   };
 }
 
-/** Body of UPDATE_AND_CREATE_SUBSCRIPTIONGROUP. */
+/** Serializes the body of an UPDATE_AND_CREATE_SUBSCRIPTIONGROUP request. */
 export function subscriptionGroupJson({ added, ...shared }: SubscriptionGroup): string {
   return JSON.stringify(sorted({ ...shared, ...added }));
 }
 
-/** The same value, with the keys of every object in order. */
+/** Returns a copy of `value` with object keys sorted recursively. */
 function sorted(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));

@@ -17,32 +17,35 @@ import { brokerAddress, type MessageQueue } from './queues.ts';
 import type { SendOutcome } from './send-outcome.ts';
 import type { MessageInit } from './send-request.ts';
 
-/** `LocalTransactionState`, and what END_TRANSACTION says for it. */
+/** Maps Java's `LocalTransactionState` to the `commitOrRollback` field of END_TRANSACTION. */
 const commitOrRollback = { COMMIT_MESSAGE: 8, ROLLBACK_MESSAGE: 12, UNKNOW: 0 } as const;
 export type LocalTransactionState = keyof typeof commitOrRollback;
 
 export interface TransactionProducerOptions extends ProducerOptions {
-  /** Every master of it may ask how a transaction ended. */
+  /** The producer sends heartbeats to every master of this topic, so that they can check its transactions. */
   readonly topic: string;
-  /** ms; 30000 in RocketMQ. A new master asks nobody whom it has not heard. */
+  /**
+   * In ms; Apache RocketMQ's default is 30000. A new master cannot check transactions until it has received a
+   * heartbeat.
+   */
   readonly heartbeatBrokerInterval: number;
-  /** Answers a broker that asks. UNKNOW: it asks again later. */
+  /** Handles a transaction check from a broker. After UNKNOW, the broker checks again later. */
   readonly checkLocalTransaction: (message: StoredMessage) => LocalTransactionState;
 }
 
-/** A message that no consumer gets before its transaction ends. */
+/** A transactional message, which is invisible to consumers until it is committed. */
 export interface HalfMessage {
   readonly msgId: string;
   readonly outcome: SendOutcome;
 }
 
 export interface TransactionProducer extends AsyncDisposable {
-  /** As of a `Producer`. */
+  /** See `Producer.publishQueues`. */
   publishQueues(topic: string): Promise<readonly MessageQueue[]>;
   sendHalf(queue: MessageQueue, message: MessageInit): Promise<HalfMessage>;
   /**
-   * Ends the transaction at whoever is master now. Resolves when the broker has done it: the stock client does not wait for that.
-   * Throws RefusedError, CONSUMER_NO_BROKER without a master, and what `RemotingClient.invoke` throws.
+   * Commits or rolls back the transaction on the current master. Unlike Apache's client, waits for the response. Throws
+   * `RefusedError`, CONSUMER_NO_BROKER if there is no master, and the errors of `RemotingClient.invoke`.
    */
   end(half: HalfMessage, state: Exclude<LocalTransactionState, 'UNKNOW'>): Promise<void>;
   close(): Promise<void>;
@@ -50,7 +53,10 @@ export interface TransactionProducer extends AsyncDisposable {
 
 let clients = 0;
 
-/** Announces itself to every master of the topic before it resolves, and answers their questions until it is closed. */
+/**
+ * Creates a producer that responds to transaction checks until it is closed. Resolves after its first heartbeat to
+ * every master of the topic.
+ */
 export async function createTransactionProducer(options: TransactionProducerOptions): Promise<TransactionProducer> {
   const { release, log, producerGroup, topic, heartbeatBrokerInterval, checkLocalTransaction } = options;
   const links = producerLinks(options);
@@ -119,7 +125,7 @@ export async function createTransactionProducer(options: TransactionProducerOpti
   };
 }
 
-/** What a producer says to a CHECK_TRANSACTION_STATE: the fields of the question, and its decision. */
+/** Builds the END_TRANSACTION reply to a CHECK_TRANSACTION_STATE request: the request's fields plus the decision. */
 function answerTo(
   question: RemotingCommand,
   producerGroup: string,

@@ -3,7 +3,7 @@ import type { ExtFields, RemotingClient } from '../remoting/types.ts';
 import { callTimeoutMs, jsonBody } from './call.ts';
 import { expectSuccess } from './refused.ts';
 
-/** A user of a broker. What is missing stays as it is, or gets its default. */
+/** An ACL 2.0 user. Omitted fields keep their current value, or get the default for a new user. */
 export interface UserInfo {
   readonly username: string;
   readonly password?: string | null;
@@ -12,33 +12,36 @@ export interface UserInfo {
 }
 
 export interface AclEntry {
-  /** `Topic:orders`, `Group:b*`, `*` */
+  /** For example `Topic:orders`, `Group:b*` or `*`. */
   readonly resource: string;
   readonly actions: readonly string[];
   readonly sourceIps?: readonly string[] | null;
   readonly decision: string;
 }
 
-/** The rules of one user. */
+/** The access rules of one user. */
 export interface AclInfo {
-  /** `User:<name>` */
+  /** Has the form `User:<name>`. */
   readonly subject: string;
   readonly policies?: readonly { readonly policyType?: string; readonly entries?: readonly AclEntry[] }[];
 }
 
-/** Users and rules of one broker: no broker tells another. Each throws RefusedError with the broker's code. */
+/**
+ * Manages the users and ACLs of one broker; changes are not replicated to other brokers. All methods throw
+ * `RefusedError`.
+ */
 export interface UserCalls {
   createUser(address: string, user: UserInfo): Promise<void>;
   updateUser(address: string, user: UserInfo): Promise<void>;
   deleteUser(address: string, username: string): Promise<void>;
-  /** Null when there is none. */
+  /** Returns null if the user does not exist. */
   user(address: string, username: string): Promise<UserInfo | null>;
-  /** @param filter a part of the names */
+  /** @param filter substring that the user names must contain */
   users(address: string, filter?: string | null): Promise<readonly UserInfo[]>;
-  /** Both add to the rules that are there; an entry with the same resource is replaced. */
+  /** `createAcl` and `updateAcl` both merge into the existing rules, replacing any entry for the same resource. */
   createAcl(address: string, acl: AclInfo): Promise<void>;
   updateAcl(address: string, acl: AclInfo): Promise<void>;
-  /** All rules of the subject, or the entry of one resource. */
+  /** Deletes all rules of the subject, or only the entry for `resource`. */
   deleteAcl(address: string, subject: string, resource?: string | null): Promise<void>;
   acl(address: string, subject: string): Promise<AclInfo | null>;
   acls(address: string, subjectFilter?: string | null, resourceFilter?: string | null): Promise<readonly AclInfo[]>;
