@@ -7,7 +7,7 @@ import { parseProperties } from './properties.ts';
 const apply = (release: 'old' | 'new', text: string) =>
   applyProperties(brokerFileKeys, release, parseProperties(text, 'broker.conf'));
 
-test('values convert by the type of their key', () => {
+test('values are converted to the type of their key', () => {
   const { values, remarks } = apply(
     'new',
     'listenPort=10921\nbrokerId=+3\nenableControllerMode=TRUE\nbrokerName= a \nflushDiskType=SYNC_FLUSH\n' +
@@ -25,7 +25,7 @@ test('values convert by the type of their key', () => {
   assert.deepEqual(remarks, []);
 });
 
-test('a value that does not convert leaves the default and is remarked with its line', () => {
+test('an invalid value keeps the default and produces a warning with its line number', () => {
   const { values, remarks } = apply(
     'new',
     'listenPort=10911x\nbrokerId=1 \nbrokerRole=MASTER\nbrokerPermission=99999999999',
@@ -42,13 +42,13 @@ test('a value that does not convert leaves the default and is remarked with its 
   );
 });
 
-test('a boolean with a trailing blank is false, as in Java, and remarked', () => {
+test('a boolean with a trailing space is false, as in Java, and produces a warning', () => {
   const { values, remarks } = apply('new', 'enableControllerMode=true \n');
   assert.deepEqual(values, { enableControllerMode: false });
   assert.equal(remarks[0]?.text, 'neither true nor false: treated as false');
 });
 
-test('an unknown key is remarked with the nearest known one', () => {
+test('the warning about an unknown key suggests the most similar known key', () => {
   const { remarks } = apply('new', 'enableControlerMode=true\nwhatEverElseThisMayBe=1');
   assert.deepEqual(
     remarks.map(({ text }) => text),
@@ -56,19 +56,19 @@ test('an unknown key is remarked with the nearest known one', () => {
   );
 });
 
-test('the keys of the other release are unknown', () => {
+test('keys that exist only in the other release are treated as unknown', () => {
   const old = apply('old', 'enableControllerMode=true');
   assert.deepEqual(old.values, {});
   assert.equal(old.remarks[0]?.text, 'release old does not know this key');
   assert.deepEqual(apply('new', 'haSlaveFallbehindMax=1').values, {});
 });
 
-test('a later duplicate wins', () => {
+test('the last of several lines with the same key wins', () => {
   assert.deepEqual(apply('new', 'brokerName=a\nbrokerName=b').values, { brokerName: 'b' });
 });
 
-/** What 4.9.7 to 5.5.1 make of a value, as their own classes do; the reference plays 4.9.7 and 5.3.3. */
-test('a blank at the end is part of a text up to 5.1.4, and cut from 5.2.0 on', () => {
+/** The expected values come from the classes of Apache RocketMQ 4.9.7 to 5.5.1. `old` is 4.9.7 and `new` is 5.3.3. */
+test('trailing whitespace in a string value is kept up to 5.1.4 and trimmed from 5.2.0 on', () => {
   const text = 'regionId=r1 \nflushDiskType=SYNC_FLUSH\t\n';
   for (const release of ['old', '5.0.0', '5.1.4']) {
     const { values, remarks } = applyProperties(brokerFileKeys, release, parseProperties(text, 'broker.conf'));
@@ -84,12 +84,12 @@ test('a blank at the end is part of a text up to 5.1.4, and cut from 5.2.0 on', 
   }
 });
 
-test('only blanks that Java knows are cut: a no-break space stays', () => {
+test('trimming follows Java and keeps a no-break space', () => {
   assert.deepEqual(apply('new', 'regionId=r1\xc2\xa0').values, { regionId: 'r1\xc2\xa0' });
   assert.deepEqual(apply('new', 'logicalDiskSpaceCleanForciblyThreshold=\xa00.9').values, {});
 });
 
-test('whole numbers may have the digits of any script, and the size of their type', () => {
+test('integers may use any Unicode digits and must fit their Java type', () => {
   const { values } = apply(
     'new',
     String.raw`brokerId=\uff11\uff12` + '\nlistenPort=\\u0661\nmaxTransferBytesOnMessageInDisk=2147483648',

@@ -3,7 +3,10 @@ import { type ConfigOf, type KeySpec, type KeyTable, knows } from './key-table.t
 import { nearest } from './nearest.ts';
 import type { PropertyLine } from './properties.ts';
 
-/** A line of a properties file that does not do what it seems to. RocketMQ says nothing about it. */
+/**
+ * A warning about a line of a properties file that does not have its apparent effect. Apache RocketMQ accepts such
+ * lines silently.
+ */
 export interface ConfigRemark {
   readonly line: number;
   readonly key: string;
@@ -11,16 +14,16 @@ export interface ConfigRemark {
   readonly text: string;
 }
 
-/** What a file sets, and what is odd about it. */
+/** The values that a properties file sets, and warnings about its lines. */
 export interface Applied<Table extends KeyTable> {
   readonly values: Partial<ConfigOf<Table>>;
   readonly remarks: readonly ConfigRemark[];
 }
 
 /**
- * Applies properties as `MixAll.properties2Object` does: a value that does not convert leaves the default, a boolean that
- * is not "true" is false, an unknown key has no effect. The keys of other releases are unknown.
- * @param release a personality of the reference, or a release such as 5.1.4
+ * Applies properties like Java's `MixAll.properties2Object`: an invalid value keeps the default, any boolean other than
+ * "true" is false, and unknown keys are ignored. Keys of other releases count as unknown.
+ * @param release `old`, `new`, or a version such as 5.1.4
  */
 export function applyProperties<Table extends KeyTable>(
   table: Table,

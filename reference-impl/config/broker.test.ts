@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type BrokerConfig, brokerConfig, brokerWarnings } from './broker.ts';
 
-test('defaults follow the release', () => {
+test('defaults depend on the release', () => {
   const [old, now] = [brokerConfig('old'), brokerConfig('new')];
   assert.deepEqual([old.registerBrokerTimeoutMills, now.registerBrokerTimeoutMills], [6000, 24000]);
   assert.deepEqual([old.transactionCheckInterval, now.transactionCheckInterval], [60000, 30000]);
@@ -10,13 +10,13 @@ test('defaults follow the release', () => {
   assert.ok(Object.isFrozen(now));
 });
 
-test('the HA port follows the listen port unless release new is told otherwise', () => {
+test('the HA port is the listen port plus one, unless haListenPort is set on release 5', () => {
   assert.equal(brokerConfig('new', { listenPort: 20911 }).haListenPort, 20912);
   assert.equal(brokerConfig('new', { listenPort: 20911, haListenPort: 30000 }).haListenPort, 30000);
   assert.equal(brokerConfig('old', { listenPort: 20911, haListenPort: 30000 }).haListenPort, 20912);
 });
 
-test('store paths follow the root', () => {
+test('store paths default to locations under storePathRootDir', () => {
   const config = brokerConfig('new', { storePathRootDir: '/data' });
   assert.deepEqual(
     [config.storePathCommitLog, config.storePathEpochFile, config.storePathBrokerIdentity],
@@ -24,14 +24,14 @@ test('store paths follow the root', () => {
   );
 });
 
-test('a master role forces id 0, controller mode ignores it, DLedger mode gives -1', () => {
+test('brokerId is 0 for a master, -1 in DLedger mode, and as configured for a slave or in controller mode', () => {
   assert.equal(brokerConfig('old', { brokerRole: 'SYNC_MASTER', brokerId: 4 }).brokerId, 0);
   assert.equal(brokerConfig('new', { enableControllerMode: true, brokerId: 4 }).brokerId, 4);
   assert.equal(brokerConfig('old', { enableDLegerCommitLog: true, brokerId: 4 }).brokerId, -1);
   assert.equal(brokerConfig('old', { brokerRole: 'SLAVE', brokerId: 4 }).brokerId, 4);
 });
 
-test('only a slave of release new keeps less in memory', () => {
+test('accessMessageInMemoryMaxRatio is lowered on slaves of release 5 only', () => {
   const slave = { brokerRole: 'SLAVE', brokerId: 1 } as const;
   assert.equal(brokerConfig('new', slave).accessMessageInMemoryMaxRatio, 30);
   assert.equal(brokerConfig('old', slave).accessMessageInMemoryMaxRatio, 40);
@@ -51,12 +51,12 @@ const refused: [Partial<BrokerConfig>, object][] = [
   [{ enableControllerMode: true, enableDLegerCommitLog: true }, { code: 'MODES_EXCLUSIVE' }],
 ];
 for (const [overrides, error] of refused) {
-  test(`start-up refuses ${JSON.stringify(overrides)}`, () => {
+  test(`startup rejects ${JSON.stringify(overrides)}`, () => {
     assert.throws(() => brokerConfig('new', overrides), error);
   });
 }
 
-test('controller mode without a controller starts, with a warning', () => {
+test('controller mode without controllerAddr is accepted with a warning', () => {
   assert.deepEqual(
     brokerWarnings(brokerConfig('new', { enableControllerMode: true })).map(({ code }) => code),
     ['CONTROLLER_ADDR_MISSING'],

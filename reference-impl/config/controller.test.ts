@@ -4,7 +4,7 @@ import { controllerConfig, controllerMembers } from './controller.ts';
 
 const peers = 'n0-127.0.0.1:9878;n1-127.0.0.1:9868;my-host-b.example:9858';
 
-test('a member finds itself among the peers', () => {
+test('a controller finds its own address in controllerDLegerPeers', () => {
   const config = controllerConfig({ controllerDLegerPeers: peers, controllerDLegerSelfId: 'n1' });
   const members = controllerMembers(config);
   assert.equal(members.selfAddress, '127.0.0.1:9868');
@@ -23,7 +23,7 @@ const refused: [string, string, string][] = [
   [peers, '', 'CONTROLLER_SELF_ID_UNKNOWN'],
 ];
 for (const [controllerDLegerPeers, controllerDLegerSelfId, code] of refused) {
-  test(`peers "${controllerDLegerPeers}" with self id "${controllerDLegerSelfId}" are refused`, () => {
+  test(`peers "${controllerDLegerPeers}" with self id "${controllerDLegerSelfId}" are rejected`, () => {
     const config = controllerConfig({ controllerDLegerPeers, controllerDLegerSelfId });
     assert.throws(() => controllerMembers(config), { code });
   });

@@ -5,7 +5,7 @@ import { nettyClientKeys } from './keys/netty-client.ts';
 import { nettyServerKeys } from './keys/netty-server.ts';
 import { type DLedgerMembers, readMembers } from './members.ts';
 
-/** The configuration classes that a controller's file sets, in the order in which `-p` prints them. */
+/** The configuration classes of a controller, in the order in which `-p` prints them. */
 export const controllerTables = {
   ControllerConfig: controllerKeys,
   JraftConfig: jraftKeys,
@@ -13,19 +13,22 @@ export const controllerTables = {
   NettyClientConfig: nettyClientKeys,
 } as const;
 
-/** Keys that a request reads and changes. */
+/** The keys that can be read and updated by request at run time. */
 export const controllerServerKeys = { ...controllerKeys, ...nettyServerKeys };
 
-/** Every key of a controller's file. */
+/** All keys that a controller's properties file can set. */
 export const controllerFileKeys = { ...controllerKeys, ...jraftKeys, ...nettyClientKeys, ...nettyServerKeys };
 
-/** Flattened configuration of a controller: an unset string is `''`. */
+/** A controller's configuration, with the keys of all classes in one object. An unset string is `''`. */
 export type ControllerConfig = ConfigOf<typeof controllerFileKeys>;
 
-/** The Raft group of a controller; its addresses serve Raft, brokers and tools. */
+/** The Raft group of a controller. Each address serves Raft peers, brokers and admin tools alike. */
 export type ControllerMembers = DLedgerMembers;
 
-/** The frozen configuration of a controller (release new): defaults, then `overrides`. `controllerMembers` validates the group. */
+/**
+ * Builds a frozen controller configuration from the release 5 defaults and `overrides`. `controllerMembers` validates
+ * the peers.
+ */
 export function controllerConfig(overrides: Partial<ControllerConfig> = {}): Readonly<ControllerConfig> {
   const machine = thisMachine();
   const given = { ...defaultsOf(controllerFileKeys, 'new', machine), ...ownDefaults, ...overrides };
@@ -33,7 +36,7 @@ export function controllerConfig(overrides: Partial<ControllerConfig> = {}): Rea
   return Object.freeze({ ...given, controllerStorePath: path });
 }
 
-/** The group that `controllerDLegerPeers` lists. Throws CONTROLLER_PEERS_ILLEGAL or CONTROLLER_SELF_ID_UNKNOWN. */
+/** Parses the Raft group in `controllerDLegerPeers`. Throws CONTROLLER_PEERS_ILLEGAL or CONTROLLER_SELF_ID_UNKNOWN. */
 export function controllerMembers(config: ControllerConfig): ControllerMembers {
   return readMembers(config.controllerDLegerPeers, config.controllerDLegerSelfId, {
     peersKey: 'controllerDLegerPeers',

@@ -1,7 +1,7 @@
 import type { KeySpec } from './key-table.ts';
 import { covers, versionOf } from './releases.ts';
 
-/** From here on RocketMQ cuts blanks off a text; before, they are part of it. */
+/** The releases that trim string values. Earlier releases keep the whitespace. */
 const cutsBlanks = '5.2.0-';
 
 type Convert = (text: string, release: string, words: readonly string[]) => unknown;
@@ -15,17 +15,20 @@ const converts: Readonly<Record<KeySpec<unknown>['kind'], Convert>> = {
   enum: enumWord,
 };
 
-/** One value as a release converts it to the type of its key, undefined when Java fails to and the default is used. */
+/**
+ * Converts a value to the type of its key as `release` does. Returns undefined if Java's conversion fails, so the
+ * default applies.
+ */
 export function convertValue({ kind, words = [] }: KeySpec<unknown>, text: string, release: string): unknown {
   return converts[kind](text, release, words);
 }
 
-/** What a key that takes a text gets of it. */
+/** Returns the value of a string key as `release` reads it, trimmed or verbatim. */
 export function readText(text: string, release: string): string {
   return covers(cutsBlanks, versionOf(release)) ? javaTrim(text) : text;
 }
 
-/** `String.trim`: everything up to U+0020, so a no-break space stays. */
+/** Java's `String.trim`: removes characters up to U+0020, so a no-break space is kept. */
 export function javaTrim(text: string): string {
   let [start, end] = [0, text.length];
   while (start < end && text[start]! <= ' ') start++;
@@ -33,10 +36,13 @@ export function javaTrim(text: string): string {
   return text.slice(start, end);
 }
 
-/** What `Double.parseDouble` takes, hexadecimal and named values apart. */
+/** The syntax that Java's `Double.parseDouble` accepts, except for hexadecimal, NaN and Infinity. */
 const javaDouble = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?[df]?$/i;
 
-/** `Integer.parseInt` and `Long.parseLong`: digits of any script, no blanks, nothing beyond the type. */
+/**
+ * Parses like Java's `Integer.parseInt` and `Long.parseLong`: any Unicode digits, no whitespace, and within the range
+ * of the type.
+ */
 function integer(text: string, limit: bigint): number | undefined {
   const digits = text.replaceAll(/\p{Nd}/gu, asciiDigit);
   if (!/^[+-]?\d+$/.test(digits)) return undefined;
@@ -44,7 +50,10 @@ function integer(text: string, limit: bigint): number | undefined {
   return value < limit && value >= -limit ? Number(value) : undefined;
 }
 
-/** Unicode has the ten digits of a script in a row, from a code that ends in 0 or 6. Java takes those of one char only. */
+/**
+ * Converts a Unicode digit to ASCII. The ten digits of a script are consecutive and start at a code point ending in hex
+ * 0 or 6. Java accepts only digits that fit one UTF-16 code unit.
+ */
 function asciiDigit(digit: string): string {
   if (digit <= '9' || digit.length > 1) return digit;
   const code = digit.charCodeAt(0);
@@ -52,7 +61,7 @@ function asciiDigit(digit: string): string {
   return String(/\p{Nd}/u.test(String.fromCharCode(zero)) ? code - zero : code - zero - 6);
 }
 
-/** A word of the enum, or its number as exporter types are also written. */
+/** Parses an enum constant by name. Metrics exporter types may also be given by number. */
 function enumWord(text: string, release: string, words: readonly string[]): string | undefined {
   const word = readText(text, release);
   if (words.includes(word)) return word;

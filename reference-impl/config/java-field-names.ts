@@ -3,17 +3,17 @@ import type { BrokerConfig } from './broker.ts';
 import { defaultAt, type KeySpec, knows } from './key-table.ts';
 import { authKeys } from './keys/auth.ts';
 
-/** How RocketMQ shows settings, and writes them: by the fields of its classes. */
+/** Describes how settings map to Java fields. Apache RocketMQ shows and persists settings by field name, not by key. */
 export interface ShownAs<C> {
-  /** Fields that are not called like the key that sets them. */
+  /** Maps a key to its field name, where the two differ. */
   readonly fields: Readonly<Record<string, string>>;
-  /** Fields whatever the keys say. */
+  /** Fields that no key can set, with their fixed values. */
   readonly constants: Readonly<Record<string, string>>;
-  /** Whether nobody set the key: its field is null, and not shown unless the file has a line for it. */
+  /** Whether the Java field would be null. Such a field is shown only if the file has a line for its key. */
   isUnset(key: string, value: string, config: Readonly<C>): boolean;
 }
 
-/** Shown as they are. */
+/** The identity mapping, which shows every setting under its key. */
 export const asKeys: ShownAs<unknown> = { fields: {}, constants: {}, isUnset: () => false };
 
 const oldFields = { enableBatchPush: 'isEnableBatchPush' };
@@ -26,13 +26,16 @@ const newConstants = {
   timerWarmEnable: 'false',
 };
 
-/** Null in a broker that nobody told otherwise. */
+/** Keys whose Java field is null by default. */
 const nullable = new Set(
   `rocketmqHome namesrvAddr haMasterAddress readOnlyCommitLogStorePaths storePathDLedgerCommitLog
    dLegerGroup dLegerPeers dLegerSelfId preferredLeaderId`.split(/\s+/),
 );
 
-/** The answer to GET_BROKER_CONFIG. @param bitMapLength of the filters, which a broker works out when it starts */
+/**
+ * Returns the field mapping for the response to GET_BROKER_CONFIG.
+ * @param bitMapLength length of the filter bitmap, which a broker computes at startup
+ */
 export function brokerFields(release: Release, bitMapLength: number): ShownAs<BrokerConfig> {
   const bitMapLengthConsumeQueueExt = String(bitMapLength);
   return {
@@ -40,18 +43,18 @@ export function brokerFields(release: Release, bitMapLength: number): ShownAs<Br
     constants: { bitMapLengthConsumeQueueExt, ...(release === 'old' ? {} : newConstants) },
     isUnset: (key, value, { storePathRootDir: root }) => {
       if (nullable.has(key)) return value === '';
-      // RocketMQ works these out where it needs them.
+      // Apache RocketMQ leaves these paths null and derives them on use.
       if (key === 'storePathCommitLog') return value === `${root}/commitlog`;
       if (key === 'storePathEpochFile') return value === `${root}/epochFileCheckpoint`;
       if (key === 'storePathBrokerIdentity') return value === `${root}/brokerIdentity`;
-      // `-c` names the file.
+      // This path comes from the `-c` option.
       if (key === 'brokerConfigPath') return true;
       return isAuthDefault(release, key, value);
     },
   };
 }
 
-/** AuthConfig is not among the classes that are shown. */
+/** Whether `key` is an AuthConfig key at its default. Apache RocketMQ does not show the fields of AuthConfig. */
 function isAuthDefault(release: Release, key: string, value: string): boolean {
   const spec: KeySpec<unknown> | undefined = Object.hasOwn(authKeys, key)
     ? authKeys[key as keyof typeof authKeys]

@@ -22,11 +22,11 @@ const tables: Record<string, KeyTable> = {
   AuthConfig: authKeys,
 };
 
-// golden/config/keys-*.json: setters and defaults of the stock classes, by reflection, with user.home /home/u, 3 cores and
-// no environment: {"BrokerConfig": {"aclEnable": ["boolean", "false"], ...}}.
+// golden/config/keys-*.json lists the setters and defaults of Apache's classes, obtained by reflection with user.home
+// /home/u, 3 cores and an empty environment. Format: {"BrokerConfig": {"aclEnable": ["boolean", "false"], ...}}.
 const machine: Machine = { cores: 3, home: '/home/u', hostName: 'host', address: '10.0.0.1', env: {} };
 
-/** Defaults that depend on the network or the host name, that start-up derives, or that are ours for a reason. */
+/** Defaults that are not compared because they depend on the host, are derived at startup, or differ on purpose. */
 const derived = new Set([
   'bindAddress',
   'brokerIP1',
@@ -46,10 +46,10 @@ for (const [release, version] of [
   for (const [name, keys] of Object.entries(classes)) {
     const table = tables[name]!;
     const known = Object.keys(table).filter((key) => knows(table[key]!, release));
-    test(`${version} ${name}: the keys of the table are the setters of the class`, () => {
+    test(`${version} ${name}: the table has one key for each setter of the Java class`, () => {
       assert.deepEqual(known.toSorted(), Object.keys(keys).toSorted());
     });
-    test(`${version} ${name}: types and defaults are those of the class`, () => {
+    test(`${version} ${name}: types and defaults match the Java class`, () => {
       for (const key of known.filter((candidate) => Object.hasOwn(keys, candidate))) {
         const [type, value] = keys[key]!;
         const spec = table[key] as KeySpec<unknown>;

@@ -3,19 +3,20 @@ import type { Release } from '../base/release.ts';
 import { covers, type Releases, versionOf } from './releases.ts';
 
 /**
- * One key that a properties file can set. The tables in `keys/` list every setter of RocketMQ's configuration classes;
- * the types of the configurations derive from them. `npm run keys -- <release>` adds what a new release has.
+ * Describes one key of a properties file. The tables in `keys/` list every setter of Apache RocketMQ's configuration
+ * classes, and the configuration types are derived from them. `npm run keys -- <release>` adds the keys of a new
+ * release.
  */
 export interface KeySpec<T> {
   readonly kind: 'int' | 'long' | 'double' | 'boolean' | 'string' | 'enum';
-  /** Releases that know the key; in others it is an unknown key. */
+  /** The releases that have this key. */
   readonly knownBy: Releases;
   readonly default: Default<T>;
-  /** Accepted words of an enum. */
+  /** The constants of an enum. */
   readonly words?: readonly string[];
-  /** ms, bytes, threads … where the name does not say. */
+  /** The unit, such as ms or bytes, if the key's name does not state it. */
   readonly unit?: string;
-  /** What the key decides, where the name does not say. */
+  /** What the key controls, if its name does not make that clear. */
   readonly effect?: string;
   /** Releases that accept the key although none of their code reads it. */
   readonly unread?: Releases;
@@ -23,27 +24,26 @@ export interface KeySpec<T> {
 
 export type KeyTable = Readonly<Record<string, KeySpec<number> | KeySpec<boolean> | KeySpec<string>>>;
 
-/** The configuration that a table describes: one frozen value per key, `''` for an unset string. */
+/** The configuration type for a key table: one read-only value per key, with `''` for an unset string. */
 export type ConfigOf<Table extends KeyTable> = {
   readonly [K in keyof Table]: Table[K] extends KeySpec<infer T> ? T : never;
 };
 
 export type Value<T> = T | ((machine: Machine) => T);
 
-/** One value, or `{ '5.0.0': 3, '5.3.0': 16 }`: each holds from its release on. */
+/** A single default, or defaults by the first release that uses them, such as `{ '5.0.0': 3, '5.3.0': 16 }`. */
 export type Default<T> = Value<T> | Readonly<Record<string, Value<T>>>;
 
-/** What defaults depend on. */
+/** The properties of the host that defaults can depend on. */
 export interface Machine {
   readonly cores: number;
   readonly home: string;
   readonly hostName: string;
-  /** First address of this machine that is not loopback. */
+  /** The host's first non-loopback address. */
   readonly address: string;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
-/** The machine this process runs on. */
 export function thisMachine(): Machine {
   return {
     cores: availableParallelism(),
@@ -86,45 +86,50 @@ export const oneOf = <const W extends string>(
   effect?: string,
 ): KeySpec<W> => ({ ...key<W>('enum')(knownBy, value, undefined, effect), words });
 
-/** A key that these releases accept and do not read. */
+/** Marks a key that the given releases accept but never read. */
 export const unread = <Spec extends KeyTable[string]>(by: Releases, spec: Spec): Spec => ({ ...spec, unread: by });
 
-/** Whether a release, or a personality of the reference, knows a key. */
+/** Whether a release has the key. `release` is a version, `old` or `new`. */
 export function knows(spec: Pick<KeySpec<unknown>, 'knownBy'>, release: string): boolean {
   return covers(spec.knownBy, versionOf(release));
 }
 
-/** The default of one key on `machine`; that of the nearest release for one that does not know the key. */
+/**
+ * Returns the default of a key on `machine`. If `release` lacks the key, the default of the nearest release is used.
+ */
 export function defaultOf<T>(spec: KeySpec<T>, release: string, machine: Machine): T {
   const value = defaultAt(spec, release);
   return typeof value === 'function' ? (value as (machine: Machine) => T)(machine) : value;
 }
 
-/** The same as the table has it: a value, or how it follows from the machine. */
+/** Returns the unevaluated default of a key in `release`: a value, or a function of the machine. */
 export function defaultAt<T>(spec: KeySpec<T>, release: string): Value<T> {
   if (typeof spec.default !== 'object') return spec.default;
   const steps = Object.entries(spec.default as Readonly<Record<string, Value<T>>>);
   return (steps.findLast(([from]) => covers(`${from}-`, versionOf(release))) ?? steps[0]!)[1];
 }
 
-/** Whether `value` is what some release takes without a line for the key, on a machine of any size. */
+/** Whether `value` is the key's default in any release, for any number of cores. */
 export function isDefault(spec: KeySpec<unknown>, value: string): boolean {
   const values = typeof spec.default === 'object' ? Object.values(spec.default as object) : [spec.default];
   return values.some((own: Value<unknown>) => {
     if (typeof own !== 'function') return spec.kind === 'double' ? own === Number(value) : String(own) === value;
     const on = (cores: number) =>
       String((own as (machine: Machine) => unknown)({ cores, home: '', hostName: '', address: '', env: {} }));
-    // Of a path, the home folder is unknown.
+    // The home directory is unknown, so only the end of a path is compared.
     if (spec.kind === 'string') return on(1).startsWith('/') && value.endsWith(on(1));
     return Array.from({ length: coresMax }, (_, i) => on(i + 1)).includes(value);
   });
 }
 const coresMax = 256;
 
-/** The sockets of the reference stay on loopback unless told; those of RocketMQ do not. */
+/** Defaults that differ from Apache RocketMQ's: the reference implementation listens on loopback only. */
 export const ownDefaults = { bindAddress: '127.0.0.1' } as const;
 
-/** Defaults of every key of `table`, whatever the release knows: the types stay the same for both personalities. */
+/**
+ * Returns the defaults of all keys of `table`, including keys that `release` lacks, so that both releases share one
+ * type.
+ */
 export function defaultsOf<Table extends KeyTable>(table: Table, release: Release, machine: Machine): ConfigOf<Table> {
   const values: Record<string, unknown> = {};
   for (const name in table) {

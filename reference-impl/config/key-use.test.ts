@@ -7,11 +7,11 @@ import { listed, useOf } from './key-use.ts';
 import { covers, versionOf } from './releases.ts';
 
 const root = new URL('..', import.meta.url).pathname;
-/** Not of a broker; tests; the tables themselves; and what only shows settings to tools. */
+/** Files that do not count as uses: other roles, tests, the key tables, and code that only reports settings. */
 const others =
   /^(namesrv|controller|admin|client|bin)\/|\.(test|fixture)\.ts$|^config\/|(runtime-info|cold-data|secrets)\.ts$/;
 
-/** Words of the broker's code, without its comments. */
+/** Collects the identifiers in the broker's source code, ignoring comments. */
 function wordsOfCode(): Set<string> {
   const files = globSync('**/*.ts', { cwd: root }).filter((file) => !others.test(file));
   assert.ok(files.length > 100);
@@ -22,14 +22,14 @@ function wordsOfCode(): Set<string> {
   return new Set(words);
 }
 
-/** Keys that a release takes, and reads in its own code. */
+/** Returns the keys that a release both accepts and reads. */
 const read = (release: string) =>
   Object.entries<KeySpec<unknown>>(brokerFileKeys).flatMap(([key, spec]) => {
     const isRead = spec.unread === undefined || !covers(spec.unread, versionOf(release));
     return knows(spec, release) && isRead ? [key] : [];
   });
 
-test('each key that a release reads is listed, once', () => {
+test('every key that a release reads is listed exactly once', () => {
   const keys = listed.map(([key]) => key);
   assert.deepEqual(
     keys.filter((key, i) => keys.indexOf(key) !== i),
@@ -47,7 +47,7 @@ test('each key that a release reads is listed, once', () => {
     );
 });
 
-test('what the lists say of a key is what the code does', () => {
+test('a key is listed as used exactly if the broker code reads it', () => {
   const words = wordsOfCode();
   const isUsed = (key: string) => ['live', 'start'].includes(useOf(key) as string);
   const inConfig = ['brokerConfigPath', 'clusterName'];

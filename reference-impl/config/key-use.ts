@@ -1,23 +1,25 @@
-// What Switchlab's own broker does with each key of its file. The test compares these lists with what the code reads.
+// Lists how the reference broker uses each configuration key. A test compares the lists with the keys that the code
+// reads.
 import type { Release } from '../base/release.ts';
 import { brokerFileKeys } from './broker.ts';
 import { defaultAt, knows } from './key-table.ts';
 
 /**
- * `live`: an update counts at once, an interval from its next round on. `start`: read when the broker starts.
- * `none`: how RocketMQ works inside; this broker works in another way, and nobody outside sees a difference.
+ * `live`: an update takes effect immediately, or for an interval from its next round.
+ * `start`: the key is read only at startup.
+ * `none`: the key tunes internals of Apache RocketMQ that this broker lacks, with no externally visible effect.
  */
 export type KeyUse = 'live' | 'start' | 'none' | NotBuiltKey;
 
-/** Clients or operators would see what the key does, and this broker lacks it. */
+/** A key with an effect that clients or operators could observe, but which this broker does not implement. */
 export interface NotBuiltKey {
-  /** What the broker does instead; completes `it …`. */
+  /** What the broker does instead, as a phrase that follows "it". */
   readonly instead: string;
-  /** The value as which it behaves, where that is not the default. */
+  /** The value that matches the broker's behaviour, if that is not the default. */
   readonly behavesAs?: string;
 }
 
-// Each of these is tried on a running broker: it has a row in `broker/operations/live-settings`.
+// Each of these keys has a test on a running broker in `broker/operations/live-settings`.
 const live = `
   accessMessageInMemoryMaxRatio maxTransferBytesOnMessageInDisk maxTransferBytesOnMessageInMemory
   maxTransferCountOnMessageInDisk maxTransferCountOnMessageInMemory maxMessageSize messageIndexEnable readUnCommitted
@@ -111,7 +113,7 @@ const none = `
   configName authConfigPath userCacheMaxNum userCacheExpiredSecond userCacheRefreshSecond
   aclCacheMaxNum aclCacheExpiredSecond aclCacheRefreshSecond`;
 
-/** Keys, what the broker does instead, and the value as which it behaves. */
+/** Keys that are not implemented, with the fields of their `NotBuiltKey`. */
 const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: string])[] = [
   ['storeType configManagerVersion', 'keeps its data in the files of storeType=default'],
   ['messageStorePlugIn', 'has no store plug-ins'],
@@ -123,7 +125,7 @@ const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: s
     'exports no metrics',
   ],
   ['enableDetailStat autoDeleteUnusedStats maxStatsIdleTimeInMinutes', 'keeps a fixed set of statistics'],
-  // Requests wait in the buffers of their sockets, where no one can tell since when.
+  // Requests queue in socket buffers, so their waiting time is unknown.
   ['brokerFastFailureEnable', 'answers requests however long they waited', 'false'],
   [
     `waitTimeMillsInSendQueue waitTimeMillsInPullQueue waitTimeMillsInLitePullQueue waitTimeMillsInHeartbeatQueue
@@ -152,7 +154,7 @@ const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: s
   ['enableShutdownGracefully shutdownWaitTimeSeconds', 'stops without draining its clients first'],
 ];
 
-/** Values that this broker lacks of keys that it has. */
+/** Values that are not implemented, for keys that otherwise are. */
 const valuesNotBuilt: Readonly<Record<string, { readonly values: readonly string[]; readonly instead: string }>> = {
   metricsExporterType: {
     values: ['OTLP_GRPC', 'LOG'],
@@ -162,7 +164,7 @@ const valuesNotBuilt: Readonly<Record<string, { readonly values: readonly string
 
 const split = (keys: string) => keys.trim().split(/\s+/);
 
-/** Every key that the lists name, as often as they do. */
+/** All entries of the lists above. Duplicates are kept so that the test can detect them. */
 export const listed: readonly (readonly [key: string, use: KeyUse])[] = [
   ...split(live).map((key) => [key, 'live'] as const),
   ...split(start).map((key) => [key, 'start'] as const),
@@ -171,14 +173,14 @@ export const listed: readonly (readonly [key: string, use: KeyUse])[] = [
 ];
 const uses: ReadonlyMap<string, KeyUse> = new Map(listed);
 
-/** What the broker does with a key of its file. A key that RocketMQ's own code does not read has no effect here either. */
+/** Returns how the broker uses a key. Unlisted keys, which Apache RocketMQ never reads either, have no effect. */
 export function useOf(key: string): KeyUse {
   return uses.get(key) ?? 'none';
 }
 
 /**
- * What the broker does instead of what a setting asks for, where it lacks that; null where it lacks nothing. Whoever tells of it
- * leaves the value out: it may be a secret.
+ * Describes what the broker does instead of an unimplemented setting, or returns null if the setting is supported.
+ * Callers must not log the value, which may be a secret.
  */
 export function insteadOf(release: Release, key: string, value: string): string | null {
   const use = useOf(key);

@@ -14,7 +14,7 @@ import { tabledReleases } from './keys/tabled-releases.ts';
 import { tieredStoreKeys } from './keys/tiered-store.ts';
 import { covers, ordinal, type Releases } from './releases.ts';
 
-/** Every configuration class. */
+/** The key table of each Java configuration class. */
 export const configClasses = {
   BrokerConfig: brokerKeys,
   NettyServerConfig: nettyServerKeys,
@@ -30,7 +30,10 @@ export const configClasses = {
 } satisfies Record<string, KeyTable>;
 export type ConfigClass = keyof typeof configClasses;
 
-/** Classes that a process fills from its file, with the releases in which it does. The first that has a key decides. */
+/**
+ * The classes that each kind of process loads from its file, and in which releases. The first class that has a key
+ * takes precedence.
+ */
 const classesOf = {
   broker: {
     NettyServerConfig: '4.2.0-',
@@ -52,37 +55,37 @@ const classesOf = {
     NettyServerConfig: '5.0.0-',
     NettyClientConfig: '5.0.0-',
   },
-  /** `mqbrokercontainer`. */
+  /** The file of `mqbrokercontainer`. */
   container: { BrokerContainerConfig: '5.0.0-', NettyServerConfig: '5.0.0-', NettyClientConfig: '5.0.0-' },
-  /** A file that `brokerConfigPaths` of a container names. */
+  /** A broker file listed in a container's `brokerConfigPaths`. */
   containerBroker: { BrokerConfig: '5.0.0-', MessageStoreConfig: '5.0.0-', AuthConfig: '5.4.0-' },
-  /** `rmq-proxy.json`. */
+  /** The proxy's `rmq-proxy.json`. */
   proxy: { ProxyConfig: '5.0.0-', AuthConfig: '5.3.0-' },
-  /** A broker's file once more, when `messageStorePlugIn` names `TieredMessageStore`. */
+  /** A broker's file, which is read a second time if `messageStorePlugIn` names `TieredMessageStore`. */
   tiered: { TieredMessageStoreConfig: '5.1.0-' },
 } satisfies Record<string, Partial<Record<ConfigClass, Releases>>>;
 
-/** Who reads a file. */
+/** The kind of process that reads a configuration file. */
 export type FileRole = keyof typeof classesOf;
 export const fileRoles = Object.keys(classesOf) as readonly FileRole[];
 
-/** A key as one release takes it. */
+/** A configuration key as it exists in one release. */
 export interface KeyAt {
   readonly key: string;
   readonly configClass: ConfigClass;
   readonly spec: KeySpec<unknown>;
-  /** false: the release accepts the key, and none of its code reads it. */
+  /** False if the release accepts the key but never reads it. */
   readonly isRead: boolean;
 }
 
 const cache = new Map<string, ReadonlyMap<string, KeyAt>>();
 
-/** The release whose tables stand for `version`: itself, else the one before it, else the oldest. */
+/** Returns the release whose key tables apply to `version`: the latest one that is not newer, or else the oldest. */
 export function tabledRelease(version: string): string {
   return tabledReleases.findLast((known) => ordinal(known) <= ordinal(version)) ?? tabledReleases[0]!;
 }
 
-/** Every key that `version` takes from the file of a role. */
+/** Returns all keys that `version` accepts in the file of `role`. */
 export function keysAt(role: FileRole, version: string): ReadonlyMap<string, KeyAt> {
   const release = tabledRelease(version);
   const known = cache.get(`${role} ${release}`);
@@ -104,24 +107,24 @@ export function keyAt(role: FileRole, version: string, key: string): KeyAt | und
   return keysAt(role, version).get(key);
 }
 
-/** What `version` takes without a line for `key`; undefined for a key that it does not know. */
+/** Returns the default of `key` in `version`, or undefined if that version lacks the key. */
 export function defaultAt(role: FileRole, version: string, key: string, machine: Machine): unknown {
   const known = keyAt(role, version, key);
   return known === undefined ? undefined : defaultOf(known.spec, version, machine);
 }
 
-/** Every key that some release takes from the file of a role. */
+/** Returns all keys that any release accepts in the file of `role`. */
 export function everyKeyOf(role: FileRole): KeyTable {
   const tables = tablesOf(role).map(([configClass]): KeyTable => configClasses[configClass]);
   return Object.assign({}, ...tables.reverse()) as KeyTable;
 }
 
-/** What is known of a key whatever the release; undefined when the role has it in none. */
+/** Returns the specification of a key regardless of release, or undefined if `role` never has it. */
 export function specOf(role: FileRole, key: string): KeySpec<unknown> | undefined {
   return tablesOf(role).flatMap(([configClass]) => specIn(configClass, key) ?? [])[0];
 }
 
-/** Releases of the tables that take `key` from the file of a role, oldest first; none for a key that nobody knows. */
+/** Returns the releases that accept `key` in the file of `role`, oldest first. Empty for an unknown key. */
 export function releasesWith(role: FileRole, key: string): readonly string[] {
   const owners = tablesOf(role).flatMap(([configClass, releases]) => {
     const spec = specIn(configClass, key);
@@ -132,7 +135,7 @@ export function releasesWith(role: FileRole, key: string): readonly string[] {
   );
 }
 
-/** What `version` calls a key that another release has under the name `key`, older or newer. */
+/** Returns the name that `version` uses for a key that an older or newer release calls `key`. */
 export function renamedTo(role: FileRole, version: string, key: string): string | undefined {
   if (keyAt(role, version, key) !== undefined) return undefined;
   const names = renamed.find((pair) => pair.includes(key)) ?? [];

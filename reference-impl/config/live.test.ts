@@ -13,7 +13,7 @@ import { parseProperties, readProperties } from './properties.ts';
 const folder = mkdtempSync(join(tmpdir(), 'live-'));
 after(() => rmSync(folder, { recursive: true }));
 
-test('an update replaces the frozen configuration and reads back from the file', () => {
+test('an update replaces the frozen configuration and is persisted to the file', () => {
   const file = join(folder, 'controller.properties');
   const live = liveConfig(controllerKeys, 'new', controllerConfig(), file, silentLog);
   const before = live.current;
@@ -26,7 +26,7 @@ test('an update replaces the frozen configuration and reads back from the file',
   assert.equal(stored.controllerStorePath, '/data/raft');
 });
 
-test('a backslash and a letter beyond ASCII are the same after an update', () => {
+test('backslashes and non-ASCII characters survive being persisted by an update', () => {
   const file = join(folder, 'damaged.properties');
   const live = liveConfig(controllerKeys, 'new', controllerConfig(), file, silentLog);
   live.update(parseProperties(String.raw`controllerStorePath=C:\\new\u00fc`, 'request'));
@@ -35,13 +35,13 @@ test('a backslash and a letter beyond ASCII are the same after an update', () =>
   assert.equal(stored.controllerStorePath, 'C:\\newü');
 });
 
-test('a value that does not convert changes nothing', () => {
+test('an update with an invalid value changes nothing', () => {
   const live = liveConfig(controllerKeys, 'new', controllerConfig(), '', silentLog);
   live.update(parseProperties('electMasterMaxRetryCount=many\n', 'request'));
   assert.equal(live.current.electMasterMaxRetryCount, 3);
 });
 
-test('an update counts although its file cannot be written', () => {
+test('an update takes effect even if the file cannot be written', () => {
   const noFolder = join(folder, 'a-file');
   writeFileSync(noFolder, '');
   const live = liveConfig(controllerKeys, 'new', controllerConfig(), join(noFolder, 'read-only.conf'), silentLog);
@@ -49,7 +49,7 @@ test('an update counts although its file cannot be written', () => {
   assert.equal(live.current.enableElectUncleanMaster, true);
 });
 
-test('an update keeps what another release or another role reads from the file', () => {
+test('an update preserves keys in the file that belong to another release or role', () => {
   const file = join(folder, 'prepared.conf');
   writeFileSync(file, 'enableControllerMode=true\ncontrollerAddr=ctl-1:9878\nunheardOf=1\n');
   const live = liveConfig(brokerFileKeys, 'old', brokerConfig('old'), file, silentLog);
@@ -62,7 +62,7 @@ test('an update keeps what another release or another role reads from the file',
   );
 });
 
-test('the text is sorted and verbatim, and shows what else the file sets', () => {
+test('the configuration text is sorted, unescaped, and includes unknown keys from the file', () => {
   const file = join(folder, 'other.conf');
   writeFileSync(file, 'zzz=1\naaa=2\n');
   const text = liveConfig(controllerKeys, 'new', controllerConfig(), file, silentLog).text();

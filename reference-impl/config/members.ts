@@ -1,16 +1,16 @@
 import { parseAddress } from '../base/address.ts';
 import { type ErrorCode, SwitchlabError } from '../base/errors.ts';
 
-/** A DLedger group as one member's configuration describes it. */
+/** The members of a DLedger group, as configured on one of them. */
 export interface DLedgerMembers {
   readonly selfId: string;
-  /** `host:port` of this member, as the others dial it. */
+  /** The `host:port` at which the other members reach this one. */
   readonly selfAddress: string;
-  /** Address by member id, this member included. */
+  /** Addresses by member id, including this member. */
   readonly peers: ReadonlyMap<string, string>;
 }
 
-/** Keys that describe a group, and the codes of what can be wrong with them. */
+/** The configuration keys that define a group, and the error codes to throw if they are invalid. */
 export interface MemberKeys {
   readonly peersKey: string;
   readonly selfIdKey: string;
@@ -18,7 +18,9 @@ export interface MemberKeys {
   readonly selfIdUnknown: ErrorCode;
 }
 
-/** Reads a list `n0-host:port;n1-host:port` and finds this member in it. Throws the codes in `keys`. */
+/**
+ * Parses a peer list such as `n0-host:port;n1-host:port` and looks up `selfId` in it. Throws the error codes in `keys`.
+ */
 export function readMembers(list: string, selfId: string, keys: MemberKeys): DLedgerMembers {
   const { peersKey, selfIdKey, peersIllegal, selfIdUnknown } = keys;
   const items = list.split(';').filter((item) => item !== '');
@@ -32,7 +34,10 @@ export function readMembers(list: string, selfId: string, keys: MemberKeys): DLe
   return { selfId, selfAddress, peers };
 }
 
-/** The id is what stands before the first `-`. DLedger keeps blanks as a part of it, or of the port: no member is found then. */
+/**
+ * Splits a peer at the first `-`. Whitespace is rejected because DLedger would keep it as part of the id or port and
+ * then fail to find the member.
+ */
 function readPeer(list: string, item: string, { peersKey, peersIllegal }: MemberKeys): [id: string, address: string] {
   const dash = item.indexOf('-');
   const address = item.slice(dash + 1);

@@ -4,23 +4,23 @@ import { namesrvKeys } from './keys/namesrv.ts';
 import { nettyClientKeys } from './keys/netty-client.ts';
 import { nettyServerKeys } from './keys/netty-server.ts';
 
-/** The configuration classes that a NameServer's file sets, in the order in which `-p` prints them. */
+/** The configuration classes of a NameServer, in the order in which `-p` prints them. */
 export const namesrvTables = {
   NamesrvConfig: namesrvKeys,
   NettyServerConfig: nettyServerKeys,
   NettyClientConfig: nettyClientKeys,
 } as const;
 
-/** Keys that a request reads and changes. */
+/** The keys that can be read and updated by request at run time. */
 export const namesrvServerKeys = { ...namesrvKeys, ...nettyServerKeys };
 
-/** Every key of a NameServer's file. */
+/** All keys that a NameServer's properties file can set. */
 export const namesrvFileKeys = { ...namesrvKeys, ...nettyClientKeys, ...nettyServerKeys };
 
-/** Flattened configuration of a NameServer: an unset string is `''`. */
+/** A NameServer's configuration, with the keys of all classes in one object. An unset string is `''`. */
 export type NamesrvConfig = ConfigOf<typeof namesrvFileKeys>;
 
-/** The frozen configuration of a NameServer: defaults of `release`, port 9876, then `overrides`. */
+/** Builds a frozen NameServer configuration from the defaults of `release`, port 9876 and `overrides`. */
 export function namesrvConfig(release: Release, overrides: Partial<NamesrvConfig> = {}): Readonly<NamesrvConfig> {
   return Object.freeze({
     ...defaultsOf(namesrvFileKeys, release, thisMachine()),

@@ -1,8 +1,9 @@
 import { mistypedLetters } from '../base/edits.ts';
 
 /**
- * The candidate with the fewest edits from `word` in any case, undefined when none is near.
- * @param editsMax how many count as near: unless told, a third of the word
+ * Returns the candidate with the smallest case-insensitive edit distance from `word`, or undefined if none is close
+ * enough.
+ * @param editsMax the largest accepted distance; by default a third of the word's length
  */
 export function nearest(
   word: string,
@@ -12,7 +13,7 @@ export function nearest(
   let best: string | undefined;
   let fewest = editsMax + 1;
   for (const candidate of candidates) {
-    // The difference in length is a lower bound of the distance, and spares most comparisons.
+    // The length difference is a lower bound on the edit distance, so most candidates can be skipped.
     if (Math.abs(word.length - candidate.length) >= fewest) continue;
     const count = mistypedLetters(word.toLowerCase(), candidate.toLowerCase());
     if (count >= fewest) continue;

@@ -1,21 +1,21 @@
 import type { Release } from '../base/release.ts';
 
-/** A setting of a broker that asks for a part of RocketMQ which this server lacks and must not be without. */
+/** A broker setting that requires an unimplemented feature and is unsafe to ignore. */
 export interface NotBuilt {
   readonly key: string;
   readonly value: string;
-  /** What this broker lacks. */
+  /** The reason, for the error message. */
   readonly why: string;
 }
 
-/** Without what is there a store would look empty, and begin a second log. */
+/** Ignoring these settings would make an existing store look empty, and the broker would start a second log. */
 const otherData = 'this broker does not read what is there';
 
 interface Refusal {
   readonly key: string;
   readonly refuses: (value: string) => boolean;
   readonly why: string;
-  /** Of one release alone. */
+  /** Restricts the check to one release. */
   readonly release?: Release;
 }
 
@@ -29,7 +29,10 @@ const refusals: readonly Refusal[] = [
   { key: 'configManagerVersion', refuses: (value) => value === 'v2', why: otherData, release: 'new' },
 ];
 
-/** Settings with which a broker does not start here. @param valueOf a key as the release reads it, its default included */
+/**
+ * Returns the settings that prevent the reference broker from starting.
+ * @param valueOf returns the effective value of a key, including its default
+ */
 export function notBuilt(release: Release, valueOf: (key: string) => string): NotBuilt[] {
   return refusals
     .filter((refusal) => refusal.release === undefined || refusal.release === release)

@@ -1,20 +1,21 @@
-// java.util.Properties text:  key=value | key:value | key value, ISO-8859-1
-//   # or ! opens a comment line; a backslash at the end continues a line; \t \n \r \f \\ \uXXXX are escapes.
-//   Blanks around the separator are dropped, blanks at the end of a value are part of it. Of two equal keys the last counts.
+// Parser for the java.util.Properties format, in ISO-8859-1:
+// - A property is `key=value`, `key:value` or `key value`. If a key repeats, the last value wins.
+// - # or ! starts a comment line, and a trailing backslash continues a line. The escapes are \t \n \r \f \\ \uXXXX.
+// - Whitespace around the separator is dropped, but trailing whitespace belongs to the value.
 import { readFileSync } from 'node:fs';
 import { Comment, Pair, parseLines } from 'dot-properties';
 import { SwitchlabError, errorText } from '../base/errors.ts';
 
-/** One pair, with the line of the file on which its key begins, from 1. */
+/** One property, with the 1-based number of the line on which its key starts. */
 export interface PropertyLine {
   readonly key: string;
   readonly value: string;
   readonly line: number;
-  /** The pair as the file has it, with separator, escapes and continued lines. */
+  /** The property's source text, including separator, escapes and continuation lines. */
   readonly written?: string;
-  /** Settings in the comments before this pair, and in those behind the last one. */
+  /** Commented-out settings above this property. The last property also gets those below it. */
   readonly commentedOut?: readonly PropertyLine[];
-  /** Why Java refuses the file because of this line. */
+  /** Set if this line makes Java reject the file: the error message. */
   readonly damage?: string;
 }
 
@@ -31,8 +32,8 @@ export function readProperties(file: string, parse = parseProperties): PropertyL
 }
 
 /**
- * The pairs of `text` in order, every duplicate included.
- * Throws CONFIG_FILE_UNREADABLE naming `origin` and line for a damaged \u escape, which Java refuses too.
+ * Returns the properties in `text` in order, including duplicates. Like Java, rejects a malformed \u escape: throws
+ * CONFIG_FILE_UNREADABLE with `origin` and the line number.
  */
 export function parseProperties(text: string, origin: string): PropertyLine[] {
   const pairs = parseAllProperties(text);
@@ -41,7 +42,7 @@ export function parseProperties(text: string, origin: string): PropertyLine[] {
   throw new SwitchlabError('CONFIG_FILE_UNREADABLE', `${origin}, line ${damaged.line}: ${damaged.damage}.`);
 }
 
-/** The same, also of a file that Java refuses. */
+/** Like `parseProperties`, but records malformed escapes in `damage` instead of throwing. */
 export function parseAllProperties(text: string): PropertyLine[] {
   const source = text.replaceAll(/\r\n?/g, '\n');
   const lineAt = lineCounter(source);
@@ -78,10 +79,10 @@ export function parseAllProperties(text: string): PropertyLine[] {
 const settingInComment = /^[#!\s]+([\w.]+)\s*[=:]\s*(.*)$/;
 
 const escapeRemedy = 'damaged \\u escape: four hexadecimal digits must follow. In a path, write / instead of \\';
-/** An odd number of backslashes before a u that four hexadecimal digits do not follow. */
+/** Matches a \u escape (an odd number of backslashes) that is not followed by four hexadecimal digits. */
 const damagedEscape = /(?<!\\)(?:\\\\)*\\u(?![0-9a-fA-F]{4})/;
 
-/** Line numbers of growing offsets, in one pass. */
+/** Returns a function that maps offsets to line numbers. It must be called with increasing offsets. */
 function lineCounter(source: string): (offset: number) => number {
   let line = 1;
   let passed = 0;

@@ -1,15 +1,15 @@
 import type { Release } from '../base/release.ts';
 
-/** `4.9.8,5.2.0-`: single releases, ranges, and all from one on, separated by commas. */
+/** A comma-separated list of versions, closed ranges and open-ended ranges, such as `4.9.8,5.2.0-`. */
 export type Releases = string;
 
-/** Releases whose personality the reference takes. */
+/** The Apache RocketMQ versions that the reference implementation emulates. */
 const personalities: Readonly<Record<string, string>> = { old: '4.9.7', new: '5.3.3' } satisfies Record<
   Release,
   string
 >;
 
-/** `5.3.3` for a personality of the reference, and for itself. */
+/** Resolves `old` or `new` to a version number. A version number is returned unchanged. */
 export function versionOf(release: string): string {
   return personalities[release] ?? release;
 }
@@ -22,10 +22,10 @@ export function covers(releases: Releases, version: string): boolean {
   });
 }
 
-/** Each key of each file asks for them. */
+/** Cache for `ordinal`, which is called for every key of every file. */
 const ordinals = new Map<string, number>();
 
-/** A number that grows with the release. */
+/** Converts a version to a number that sorts in release order. */
 export function ordinal(version: string): number {
   const known = ordinals.get(version);
   if (known !== undefined) return known;

@@ -1,4 +1,5 @@
-// Updates of NameServers and controllers (requests 318 and 1009). Those of brokers: key-use.ts.
+// Run-time configuration updates of NameServers and controllers (request codes 318 and 1009). For brokers, see
+// key-use.ts.
 import type { Release } from '../base/release.ts';
 import { applyProperties } from './apply.ts';
 import type { KeyTable } from './key-table.ts';
@@ -9,7 +10,9 @@ export type ServerRole = 'namesrv' | 'controller';
 
 const names: Readonly<Record<ServerRole, string>> = { namesrv: 'NameServer', controller: 'controller' };
 
-/** What a server does with the keys of its own class; each `live` one has a row in the `live-settings` test of its folder. */
+/**
+ * The `KeyUse` of each role-specific key. Each `live` key is covered by the `live-settings` test in the role's folder.
+ */
 const own: Readonly<Record<ServerRole, Readonly<Record<'live' | 'start' | 'none', string>>>> = {
   namesrv: {
     live: `orderMessageEnable returnOrderTopicConfigToBroker scanNotActiveBrokerInterval unRegisterBrokerQueueCapacity
@@ -27,7 +30,7 @@ const own: Readonly<Record<ServerRole, Readonly<Record<'live' | 'start' | 'none'
       mappedFileSize controllerStorePath configBlackList metricsExporterType metricsPromExporterPort metricsPromExporterHost
       metricsGrpcExporterTarget metricsGrpcExporterHeader metricGrpcExporterTimeOutInMills metricGrpcExporterIntervalInMills
       metricLoggingExporterIntervalInMills metricsLabel metricsInDelta`,
-    // A silent broker is noticed when its time is over, not at the next scan.
+    // The scan interval has no effect because a broker expires exactly at its heartbeat timeout.
     none: 'controllerThreadPoolNums controllerRequestThreadPoolQueueCapacity scanNotActiveBrokerInterval',
   },
 };
@@ -40,12 +43,15 @@ const uses = new Map(
   ),
 );
 
-/** What a server does with a key of its file. Keys of the network are the same for all. */
+/** Returns how a NameServer or controller uses a key. Network keys are used as on a broker. */
 export function serverUseOf(role: ServerRole, key: string): KeyUse {
   return uses.get(`${role} ${key}`) ?? useOf(key);
 }
 
-/** Why an update would not do what it says, null when all of it counts. RocketMQ shows the new values and goes on as before. */
+/**
+ * Returns an error message if any part of an update cannot take effect, otherwise null. Apache RocketMQ accepts such
+ * updates and shows the new values without applying them.
+ */
 export function serverUpdateRefusal(
   role: ServerRole,
   table: KeyTable,
