@@ -20,24 +20,27 @@ import { decodeEvent } from './state/events.ts';
 import { LiveBrokers } from './state/liveness.ts';
 import type { ReplicasInfo } from './state/replicas.ts';
 
-/** What a controller stands on: the simulation gives it a clock, a disk and a network of its own. */
+/** The dependencies of a controller. The simulation injects its own clock, disk and network. */
 export interface ControllerParts {
   readonly members: ControllerMembers;
   readonly timings: RaftTimings;
   readonly config: LiveConfig<ControllerConfig>;
   readonly store: DLedgerStore;
-  /** Empty: the log is replayed into it. */
+  /** Must be empty, because the Raft log is replayed into it. */
   readonly replicas: ReplicasInfo;
   readonly clock: Clock;
   readonly random: Random;
   readonly client: Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
   readonly server: Pick<RemotingServer, 'handle'>;
   readonly log: Log;
-  /** Default: nothing is counted. */
+  /** By default no metrics are collected. */
   readonly metrics?: (sources: MetricSources) => ControllerMetrics;
 }
 
-/** Wires one controller and gives `server` its requests. Nothing runs before `driver.start` and `elections.start`. */
+/**
+ * Wires up a controller and registers its handlers on `server`. Nothing runs until `driver.start` and `elections.start`
+ * are called.
+ */
 export function assembleController(parts: ControllerParts): { driver: RaftDriver; elections: Elections } {
   const { members, timings, config, store, replicas, clock, random, client, server, log } = parts;
   const live = new LiveBrokers();

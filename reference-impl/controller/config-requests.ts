@@ -7,7 +7,7 @@ import type { ResponseInit } from '../remoting/types.ts';
 
 const alwaysBlack = ['configBlackList', 'configStorePath', 'rocketmqHome'];
 
-/** 1009: takes over the keys of the body, unless one of them is black-listed. */
+/** Handles UPDATE_CONTROLLER_CONFIG (1009). The whole update is rejected if any key is in `configBlackList`. */
 export function updateConfig(config: LiveConfig<ControllerConfig>, body: Uint8Array | null): ResponseInit {
   const pairs = parseProperties(Buffer.from(body ?? []).toString('latin1'), 'update request');
   const black = new Set([...alwaysBlack, ...config.current.configBlackList.split(';').map((key) => key.trim())]);
@@ -20,7 +20,9 @@ export function updateConfig(config: LiveConfig<ControllerConfig>, body: Uint8Ar
   return { code: ResponseCode.SUCCESS };
 }
 
-/** 1010: `key=value` lines. The key that a file calls `processReadEvent` is shown by the name of its field. */
+/**
+ * Handles GET_CONTROLLER_CONFIG (1010) with `key=value` lines. `processReadEvent` is shown under its Java field name.
+ */
 export function configText(config: LiveConfig<ControllerConfig>): ResponseInit {
   const lines = config.text().trimEnd().split('\n');
   const shown = lines.map((line) => line.replace(/^processReadEvent=/, 'isProcessReadEvent='));

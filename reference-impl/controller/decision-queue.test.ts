@@ -8,7 +8,7 @@ import { DecisionQueue } from './decision-queue.ts';
 import { answer } from './requests/decision.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 
-/** The code of an answer that changes nothing, and the sizes of the entries that were proposed for it. */
+/** Submits a read-only decision. Returns the response code and the sizes of the Raft entries proposed for it. */
 async function answered(readsThroughLog: boolean, propose: () => Promise<void>): Promise<[number, number[]]> {
   const sizes: number[] = [];
   const queue = new DecisionQueue({
@@ -24,7 +24,7 @@ async function answered(readsThroughLog: boolean, propose: () => Promise<void>):
   return [(await queue.submit(() => answer(null))).code, sizes];
 }
 
-test('with processReadEvent an answer that changes nothing waits for an empty entry, and fails with it', async () => {
+test('with processReadEvent, a read commits an empty entry first and fails if the commit fails', async () => {
   const lost = () => Promise.reject(new Error('no leader any more'));
   assert.deepEqual(await answered(false, lost), [ResponseCode.SUCCESS, []]);
   assert.deepEqual(await answered(true, () => Promise.resolve()), [ResponseCode.SUCCESS, [0]]);

@@ -26,30 +26,36 @@ const notLeader: ResponseInit = {
 export interface DecisionQueueOptions {
   readonly driver: Pick<RaftDriver, 'status' | 'propose'>;
   readonly context: DecisionContext;
-  /** Commits an empty entry before an answer that changes nothing: proves that this controller still leads. */
+  /** Whether a read commits an empty entry before it responds, to prove that this controller is still the leader. */
   readonly readsThroughLog: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
-  /** Default: nothing is counted. */
+  /** By default no metrics are collected. */
   readonly metrics?: Pick<ControllerMetrics, 'appended'>;
 }
 
 /**
- * What only the leader answers, one request at a time: decide from memory, commit the events, apply them, answer. So every
- * decision sees the events of the one before, and epochs that were answered are those that were applied.
+ * Serializes the requests that only the leader may serve. Each request is decided from in-memory state, and its events
+ * are committed and applied before the response is sent. Every decision therefore sees the events of the previous one,
+ * and the epochs in a response are the ones that were applied.
  */
 export class DecisionQueue {
   readonly #options: DecisionQueueOptions;
   readonly #waiting: Waiting[] = [];
   #busy = false;
-  /** The events of a request that gave up waiting: nothing is decided until their fate is known. */
+  /**
+   * The proposal in flight. If its request times out, further decisions still wait until it is committed or rejected.
+   */
   #open: Promise<unknown> | null = null;
 
   constructor(options: DecisionQueueOptions) {
     this.#options = options;
   }
 
-  /** Answers 2007 on a follower or a leader that is not ready, and 2 when too many requests wait. */
+  /**
+   * Queues a decision. Responds with CONTROLLER_NOT_LEADER unless this is a serving leader, and with SYSTEM_BUSY if the
+   * queue is full.
+   */
   submit(decide: Decide): Promise<ResponseInit> {
     if (!this.#options.driver.status.serving) return Promise.resolve(notLeader);
     if (this.#waiting.length >= waitingMax) {
@@ -115,7 +121,7 @@ export class DecisionQueue {
   }
 }
 
-/** Resolves when `work` is over, whichever way. */
+/** Resolves when `work` resolves or rejects. */
 async function settled(work: Promise<unknown>): Promise<void> {
   await Promise.allSettled([work]);
 }

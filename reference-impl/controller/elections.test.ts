@@ -12,7 +12,7 @@ import { decodeEvent } from './state/events.ts';
 import { LiveBrokers } from './state/liveness.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 
-/** A clock whose timers run as `pass` moves it. */
+/** A fake clock that advances only through `pass`. */
 class HandClock implements Clock {
   #nowMs = 0;
   readonly #timers = new Set<{ atMs: number; readonly periodMs: number | null; readonly callback: () => void }>();
@@ -29,7 +29,7 @@ class HandClock implements Clock {
     return this.#add(firstMs, periodMs, callback);
   }
 
-  /** Lets time pass, timer by timer, with everything that follows from each. */
+  /** Advances the time, firing each due timer in order and letting its promises settle. */
   async pass(ms: number): Promise<void> {
     const endMs = this.#nowMs + ms;
     for (;;) {
@@ -54,7 +54,7 @@ function settle(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-/** One controller with brokers 1 (the master) and 2, both in the set; what is proposed is applied at once. */
+/** A controller with brokers 1 (the master) and 2 in the SyncStateSet. Proposals are applied immediately. */
 class Bench {
   readonly clock = new HandClock();
   readonly replicas = new ReplicasInfo();
@@ -139,7 +139,7 @@ function connectionOf(): Connection & { hangUp(): void } {
   return connection as unknown as Connection & { hangUp(): void };
 }
 
-test('a master that falls silent is replaced when its heartbeat is too old, not at the next scan', async () => {
+test('a master is replaced as soon as its heartbeat times out, without waiting for the next scan', async () => {
   const bench = new Bench();
   const { clock } = bench;
   await clock.pass(300);
@@ -153,7 +153,7 @@ test('a master that falls silent is replaced when its heartbeat is too old, not 
   assert.equal(bench.master, 2);
 });
 
-test('heartbeats that go on keep the master', async () => {
+test('a master that keeps sending heartbeats is not replaced', async () => {
   const bench = new Bench();
   for (let i = 0; i < 60; i++) {
     bench.heard(1);
@@ -163,11 +163,11 @@ test('heartbeats that go on keep the master', async () => {
   assert.equal(bench.master, 1);
 });
 
-test('a master that connected anew is gone when its new connection closes, not when the former one does', async () => {
+test('a master that has reconnected is replaced when its new connection closes, not its old one', async () => {
   const bench = new Bench();
   const [former, current] = [connectionOf(), connectionOf()];
   bench.heard(2);
-  // What a broken network held back comes last.
+  // A delayed heartbeat arrives last, on the old connection.
   for (const connection of [former, current, former]) bench.heard(1, connection);
   former.hangUp();
   await settle();
@@ -177,7 +177,7 @@ test('a master that connected anew is gone when its new connection closes, not w
   assert.equal(bench.master, 2);
 });
 
-test('who begins to lead replaces at once a master that it saw going', async () => {
+test('a new leader immediately replaces a master whose disconnect it saw as a follower', async () => {
   const bench = new Bench();
   bench.serving = false;
   const master = connectionOf();
@@ -192,7 +192,7 @@ test('who begins to lead replaces at once a master that it saw going', async () 
   assert.equal(bench.master, 2);
 });
 
-test('who begins to lead keeps a master that it has not heard, and one that came back', async () => {
+test('a new leader does not immediately replace a master that it has never seen or that has reconnected', async () => {
   const unheard = new Bench();
   unheard.serving = false;
   unheard.elections.leadershipChanged();

@@ -19,20 +19,23 @@ export interface ElectionsOptions {
   readonly isServing: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
-  /** Default: nothing is counted. */
+  /** By default no metrics are collected. */
   readonly metrics?: Pick<ControllerMetrics, 'elected'>;
 }
 
 const firstExpiryScanMs = 2000;
 
-/** When masters are elected: on request, when a master falls silent or hangs up, and when a scan finds a set without one. */
+/**
+ * Triggers master elections: on request, when a master's heartbeat times out or its connection closes, and when a
+ * periodic scan finds an inactive master.
+ */
 export class Elections {
   readonly #options: ElectionsOptions;
   readonly #timers: Timer[] = [];
   readonly #watched = new WeakSet<Connection>();
-  /** Sets with an election of our own under way. */
+  /** Broker groups for which a controller-initiated election is in progress. */
   readonly #electing = new Set<string>();
-  /** Brokers that went while another controller led. */
+  /** Brokers that went offline while this controller was not the leader. */
   readonly #goneBefore = new Set<string>();
   #nextExpiry: { readonly timer: Timer; readonly atMs: number } | null = null;
   #serving = false;
@@ -55,7 +58,7 @@ export class Elections {
     );
   }
 
-  /** From now on no broker counts as gone: a controller that stops hangs up on all of them. */
+  /** Stops treating brokers as offline, because shutting down closes all their connections. */
   stop(): void {
     this.#stopped = true;
     for (const timer of this.#timers) timer.cancel();
@@ -63,8 +66,9 @@ export class Elections {
   }
 
   /**
-   * This controller may have begun to lead. A master that it saw going before is replaced at once; the scan is left with
-   * those that nobody saw, because a controller that has just started has not heard the living yet either.
+   * Called when the Raft role changes. A new leader immediately replaces the masters that it saw go offline. Masters
+   * that it has never seen are left to the periodic scan, because a freshly started controller has not received
+   * heartbeats from the live ones either.
    */
   leadershipChanged(): void {
     const { isServing, replicas } = this.#options;
@@ -79,7 +83,7 @@ export class Elections {
     this.#goneBefore.clear();
   }
 
-  /** 904. Returns false when the table is full. */
+  /** Records a heartbeat (request code 904). Returns false if the table of live brokers is full. */
   heard(heartbeat: Heartbeat, connection: Connection): boolean {
     const { live, clock, log } = this.#options;
     const result = live.heard(heartbeat, connection, clock.nowMs());
@@ -103,7 +107,7 @@ export class Elections {
     });
   }
 
-  /** 1002, by a broker or a tool. */
+  /** Handles CONTROLLER_ELECT_MASTER (1002) from a broker or an admin tool. */
   async elect(request: ElectMasterRequest): Promise<ResponseInit> {
     const response = await this.#options.queue.submit((context) => electMasterOf(context, request));
     const { brokerName } = request;
@@ -122,7 +126,7 @@ export class Elections {
     this.#expireInTime();
   }
 
-  /** Looks again when the first broker would be silent for too long. The periodic scan alone is late by up to its period. */
+  /** Sets a timer for the earliest heartbeat timeout. The periodic scan alone could be late by a full period. */
   #expireInTime(): void {
     const { live, clock } = this.#options;
     const atMs = live.nextExpiryMs;
@@ -146,7 +150,10 @@ export class Elections {
     if (isMaster) void this.#electForSet(brokerName);
   }
 
-  /** A master that died while no controller watched, with another broker of its set alive. */
+  /**
+   * Elects a new master for each group that has an inactive master and a live broker. This catches failures that no
+   * leader observed.
+   */
   #scanInactiveMasters(): void {
     const { replicas, isServing } = this.#options;
     if (!isServing()) return;
@@ -158,7 +165,10 @@ export class Elections {
     }
   }
 
-  /** Up to `electMasterMaxRetryCount` tries; each that finds nobody raises the epoch by its event, as in RocketMQ. */
+  /**
+   * Tries up to `electMasterMaxRetryCount` times. As in Apache RocketMQ, each attempt that finds no candidate raises
+   * the master epoch.
+   */
   async #electForSet(brokerName: string): Promise<void> {
     const { config, log } = this.#options;
     if (this.#electing.has(brokerName)) return;

@@ -37,7 +37,7 @@ export interface HandlerOptions {
   readonly status: () => RaftStatus;
 }
 
-/** Gives `server` every request code of a controller. */
+/** Registers the handlers for all controller requests on `server`. */
 export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>, options: HandlerOptions): void {
   const { queue, elections, config } = options;
   const answer = (decide: Decide) => queue.submit(decide);
@@ -51,7 +51,8 @@ export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>,
     const { brokerName, masterBrokerId } = request;
     return answer((context) => {
       const wanted = decodeSyncStateSet(body);
-      // A master that started again does not know what it asked for before, and would count too few.
+      // Reject a request from before the master restarted. The new process is unaware of it and would wait for too few
+      // replicas.
       const former = registrations.isFormerLife(brokerName ?? '', masterBrokerId ?? -1, connection);
       return former
         ? refuse(ResponseCode.CONTROLLER_INVALID_REQUEST, formerLife)
@@ -101,7 +102,7 @@ const lowestPriority = 2147483647;
 
 const heard: ResponseInit = { code: ResponseCode.SUCCESS, remark: 'Heart beat success' };
 
-/** 904. */
+/** Handles BROKER_HEARTBEAT (904). */
 function heartbeat(
   elections: Elections,
   header: HeaderOf<typeof brokerHeartbeat.request>,
@@ -111,7 +112,7 @@ function heartbeat(
     return { code: ResponseCode.CONTROLLER_INVALID_REQUEST, remark: 'Heart beat with empty brokerId' };
   }
   const { clusterName, brokerName, brokerAddr, brokerId } = header;
-  // RocketMQ keeps it too, but finds it for no broker.
+  // Apache RocketMQ accepts such a heartbeat too, but never matches it to a broker.
   if (clusterName === null || brokerName === null || brokerAddr === null) return heard;
   const kept = elections.heard(
     {
@@ -131,7 +132,7 @@ function heartbeat(
   return kept ? heard : { code: ResponseCode.SYSTEM_BUSY, remark: 'too many brokers send heartbeats' };
 }
 
-/** 1005: any member answers, from what it knows itself. */
+/** Handles CONTROLLER_GET_METADATA_INFO (1005). Any member responds, from its local state. */
 function metadata({ members, config, status }: HandlerOptions): ResponseInit {
   const { leaderId, role } = status();
   const extFields = encodeHeader(controllerGetMetadataInfo.response, {

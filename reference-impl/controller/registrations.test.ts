@@ -14,7 +14,9 @@ import { handleControllerRequests, type HandlerOptions } from './handlers.ts';
 import type { Decide } from './decision-queue.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 
-/** The handlers of a controller whose decisions are taken at once; broker 1 of `b` is master, 2 lives. */
+/**
+ * Creates controller handlers that apply decisions immediately. In group `b`, broker 1 is master and broker 2 is alive.
+ */
 function controller() {
   const replicas = new ReplicasInfo();
   for (const newBrokerId of [1, 2]) {
@@ -60,7 +62,7 @@ function controller() {
   };
 }
 
-test('a proposal that an earlier life of the master sent is refused', async () => {
+test('a SyncStateSet change sent before the master registered again is rejected', async () => {
   const { replicas, register, alter } = controller();
   await register(4);
   await register(9);
@@ -70,7 +72,7 @@ test('a proposal that an earlier life of the master sent is refused', async () =
   assert.deepEqual(replicas.set('b')?.syncStateSet, [1]);
 });
 
-test('a master proposes over the connection that it registered on, and over later ones', async () => {
+test('a SyncStateSet change is accepted on the connection of the latest registration or a newer one', async () => {
   for (const connectionId of [9, 12]) {
     const { register, alter } = controller();
     await register(9);
@@ -78,6 +80,6 @@ test('a master proposes over the connection that it registered on, and over late
   }
 });
 
-test('a controller that has not seen a registration believes every connection', async () => {
+test('a SyncStateSet change is accepted on any connection if the controller has seen no registration', async () => {
   assert.equal((await controller().alter(1)).code, ResponseCode.SUCCESS);
 });

@@ -1,12 +1,12 @@
 import type { Connection } from '../remoting/types.ts';
 
-/** Far more brokers than a group of controllers serves; a registration beyond it is not kept. */
+/** Memory bound, far above any realistic number of brokers. Further registrations are not tracked. */
 const brokersMax = 10_000;
 
 /**
- * Over which connection each broker registered last. What comes over an older one is from an earlier life of that broker: it
- * waited here, or on its way, while the broker died and registered anew. Connections count up as they are accepted. Only in
- * memory: a request on its way to a former leader is refused there.
+ * Tracks the connection on which each broker last registered. Connection ids increase, so a request on a lower id was
+ * sent before the broker restarted and was delayed in the network or in a queue. The table need not be replicated,
+ * because a former leader rejects the requests that were in flight to it.
  */
 export class Registrations {
   readonly #connections = new Map<string, number>();

@@ -14,8 +14,8 @@ interface Pending {
 const timeoutMs = 3000;
 
 /**
- * Tells brokers who is master (1008), oneway: a broker that is not told finds out by asking. At most one notification per
- * address is under way and one waits; a newer epoch replaces the one that waits.
+ * Notifies brokers of a new master with a one-way NOTIFY_BROKER_ROLE_CHANGED (1008). A broker that misses it finds out
+ * by polling. Each address has at most one notification in flight and one pending, which a newer epoch replaces.
  */
 export class RoleNotifier {
   readonly #client: Pick<RemotingClient, 'invokeOneway'>;
@@ -28,7 +28,7 @@ export class RoleNotifier {
     this.#log = log;
   }
 
-  /** @param addresses of the living brokers of the set */
+  /** @param addresses the addresses of the group's live brokers */
   notify(set: BrokerSet, addresses: readonly string[]): void {
     const { masterBrokerId, masterEpoch, syncStateSetEpoch } = set;
     const masterAddress = masterBrokerId === null ? null : set.brokers.get(masterBrokerId)?.address;

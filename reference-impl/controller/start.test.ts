@@ -14,7 +14,7 @@ import { createRemotingClient } from '../remoting/client.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
 import { startController } from './start.ts';
 
-// Every interval of the groups here is a tenth of DLedger's.
+// Scales all Raft intervals to a tenth of DLedger's defaults.
 process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';
 
 class Group {
@@ -76,7 +76,7 @@ class Group {
     );
   }
 
-  /** Index of the member that serves as leader. */
+  /** Waits for a serving leader and returns its index. */
   async leader(): Promise<number> {
     for (const deadline = Date.now() + 10_000; ; await pause(20)) {
       for (const [i, one] of this.running.entries()) {
@@ -99,7 +99,7 @@ async function registerBroker(group: Group, leader: number, id: number): Promise
   for (const [i, one] of group.running.entries()) if (one !== null) await group.ask(i, 904, heartbeat);
 }
 
-test('one controller serves, and is the same after a restart', async (t) => {
+test('a single controller serves requests and keeps its state across a restart', async (t) => {
   const group = await Group.of(t, 1);
   await registerBroker(group, 0, 1);
   await registerBroker(group, 0, 2);
@@ -113,7 +113,7 @@ test('one controller serves, and is the same after a restart', async (t) => {
   assert.equal(String(after.body), String(before.body).replaceAll('"alive":true', '"alive":false'));
 });
 
-test('no broker counts as dead because somebody sets the clock', async (t) => {
+test('a jump of the system clock does not expire brokers', async (t) => {
   const group = await Group.of(t, 1);
   await registerBroker(group, 0, 1);
   await group.ask(0, 1002, { ...set, brokerId: '1', designateElect: 'false' });
@@ -121,7 +121,7 @@ test('no broker counts as dead because somebody sets the clock', async (t) => {
   assert.match(String((await group.ask(0, 1006, {}, '["broker-a"]')).body), /"alive":true/);
 });
 
-test('three controllers agree, and go on without their leader', async (t) => {
+test('three controllers replicate their state and survive the loss of the leader', async (t) => {
   const group = await Group.of(t, 3);
   const first = await group.leader();
   await registerBroker(group, first, 1);
@@ -138,7 +138,7 @@ test('three controllers agree, and go on without their leader', async (t) => {
   assert.match(String((await group.ask(second, 1006, {}, '["broker-a"]')).body), /"masterBrokerId":1,"masterEpoch":1/);
   await registerBroker(group, second, 3);
 
-  // A member that was away, and one whose folder was lost, catch up.
+  // The restarted member catches up and forms a majority with the third.
   await group.start(first);
   const third = 3 - first - second;
   await group.stop(second);
@@ -147,7 +147,7 @@ test('three controllers agree, and go on without their leader', async (t) => {
   assert.match(String((await group.ask(next, 1006, {}, '["broker-a"]')).body), /"brokerId":3/);
 });
 
-test('when the connection of the master closes, another broker of the SyncStateSet becomes master', async (t) => {
+test("when the master's connection closes, another broker of the SyncStateSet becomes master", async (t) => {
   const group = await Group.of(t, 1);
   const master = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   t.after(() => master.close());
@@ -171,7 +171,7 @@ test('when the connection of the master closes, another broker of the SyncStateS
   }
 });
 
-test('what cannot start says why, and leaves nothing behind', async (t) => {
+test('a failed start reports its cause and releases the store lock', async (t) => {
   const group = await Group.of(t, 1);
   const start = (config: Readonly<ControllerConfig>) =>
     startController({ config, log: silentLog, addressBook: directDial });

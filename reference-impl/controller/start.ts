@@ -33,23 +33,23 @@ export interface ControllerOptions {
   readonly config: Readonly<ControllerConfig>;
   readonly log: Log;
   readonly addressBook: AddressBook;
-  /** The -c file, '' without one. Read only: updates go to configStorePath, which nothing reads. */
+  /** The file given with `-c`, or ''. It is never written: updates go to `configStorePath`, which is never read. */
   readonly configFile?: string;
-  /** Default: plain connections only. */
+  /** By default only plaintext connections are used. */
   readonly tls?: ProcessTls;
 }
 
 const firstServingMs = 5000;
 
 /**
- * Starts one controller, alone or inside a NameServer process. It listens on the port of its own entry in
- * controllerDLegerPeers. A group of one resolves when it serves; in a larger group, when it takes part.
- * Throws CONTROLLER_GROUP_MISSING, CONTROLLER_PEERS_ILLEGAL, CONTROLLER_SELF_ID_UNKNOWN, NOT_BUILT, STORE_LOCKED,
- * STORE_CORRUPT or PORT_IN_USE.
+ * Starts a controller, standalone or inside a NameServer process, on the port of its own entry in
+ * `controllerDLegerPeers`. A single-member group resolves once it is serving, a larger group once this member is
+ * running. Throws CONTROLLER_GROUP_MISSING, CONTROLLER_PEERS_ILLEGAL, CONTROLLER_SELF_ID_UNKNOWN, NOT_BUILT,
+ * STORE_LOCKED, STORE_CORRUPT or PORT_IN_USE.
  */
 export async function startController(options: ControllerOptions): Promise<Running> {
   const { config, log } = options;
-  // First: the file of a jRaft controller has no DLedger members.
+  // Check this first, because a jRaft configuration has no DLedger peers to parse.
   requireBuilt(config);
   const members = controllerMembers(config);
   if (config.controllerDLegerGroup === '')
@@ -82,7 +82,7 @@ export async function startController(options: ControllerOptions): Promise<Runni
 interface LockedOptions extends ControllerOptions {
   readonly members: ControllerMembers;
   readonly timings: ReturnType<typeof raftTimings>;
-  /** Of the DLedger member; this process alone has it open. */
+  /** The DLedger member's data directory, which this process has locked. */
   readonly folder: string;
 }
 
@@ -154,7 +154,7 @@ function isLoopback(host: string): boolean {
   return host === 'localhost' || host.startsWith('127.');
 }
 
-/** RocketMQ takes every other word than jRaft for DLedger. */
+/** Rejects unimplemented options. Like Apache RocketMQ, treats any `controllerType` other than jRaft as DLedger. */
 function requireBuilt({ controllerType, metricsExporterType }: ControllerConfig): void {
   if (controllerType === 'jRaft') {
     throw new SwitchlabError('NOT_BUILT', `controllerType=${controllerType}: only DLedger is built.`);
@@ -164,7 +164,7 @@ function requireBuilt({ controllerType, metricsExporterType }: ControllerConfig)
   }
 }
 
-/** A member that is its own majority leads as soon as its vote and its first entry are on disk. */
+/** Waits for a single-member group to serve, which it does once its vote and first entry are on disk. */
 function serving(driver: RaftDriver): Promise<void> {
   return new Promise((resolve, reject) => {
     const late = setTimeout(() => {

@@ -8,8 +8,9 @@ const set = { clusterName: 'DefaultCluster', brokerName: 'broker-a' };
 const brokers = ['1', '2'] as const;
 
 /**
- * A set of two brokers, its elections and its requests, as `golden/controller/metrics-5.3.3.txt` was recorded after.
- * @param look what to look at while the brokers are still connected
+ * Sends the workload with which `golden/controller/metrics-5.3.3.txt` was recorded: two brokers register, elect a
+ * master and send various requests.
+ * @param look scrapes the metrics while the brokers are still connected
  */
 export async function talkToController(address: string, look: () => Promise<string>): Promise<string> {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
@@ -43,7 +44,9 @@ export async function talkToController(address: string, look: () => Promise<stri
   }
 }
 
-/** A Java controller needs some seconds to lead; each question is counted. */
+/**
+ * Polls until the controller is leader, which takes a Java controller several seconds. Each poll counts in the metrics.
+ */
 async function leads(ask: () => Promise<{ readonly code: number }>): Promise<void> {
   for (let i = 0; i < 100; i++) {
     const answer = await ask().catch(() => null);

@@ -1,7 +1,7 @@
 import type { RemotingServer } from '../../remoting/types.ts';
 import type { ControllerMetrics } from './metrics.ts';
 
-/** `server` with every request that it gets counted and timed. */
+/** Wraps `server` so that every request is counted and timed. */
 export function measured(
   server: Pick<RemotingServer, 'handle'>,
   metrics: ControllerMetrics,

@@ -1,12 +1,12 @@
-/** What a controller counts. */
+/** The events that a controller reports to its metrics. */
 export interface ControllerMetrics {
-  /** A request was answered; `failed` when its handler threw. */
+  /** Records a handled request. The outcome is `failed` if the handler threw. */
   requested(code: number, elapsedMs: number, outcome: 'success' | 'failed'): void;
-  /** Events were appended to the Raft log and applied, or not. */
+  /** Records an attempt to append events to the Raft log and apply them. */
   appended(elapsedMs: number, outcome: 'success' | 'failed' | 'timeout'): void;
-  /** An election of `brokerName` was decided with this response code. */
+  /** Records the response code of an election in broker group `brokerName`. */
   elected(clusterName: string, brokerName: string, responseCode: number): void;
 }
 
-/** Counts nothing: metricsExporterType=DISABLE. */
+/** No-op metrics, for `metricsExporterType=DISABLE`. */
 export const noMetrics: ControllerMetrics = { requested() {}, appended() {}, elected() {} };

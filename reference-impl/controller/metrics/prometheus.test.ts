@@ -1,5 +1,5 @@
-// Holds our exporter to what a 5.3.3 controller exported after the same requests: the same samples with the same labels,
-// and the same values where these do not depend on time.
+// Compares the exporter with the output of a 5.3.3 controller after the same requests. Samples and labels must match,
+// and so must the values that do not depend on time.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -38,7 +38,7 @@ async function start(t: TestContext, more: Partial<ControllerConfig>): Promise<R
   return running;
 }
 
-test('the samples of a real controller, with its labels and its counts', async (t) => {
+test('samples, labels and counts match those of a 5.3.3 controller', async (t) => {
   const { addresses } = await start(t, {
     metricsExporterType: 'PROM',
     metricsPromExporterPort: 0,
@@ -49,13 +49,13 @@ test('the samples of a real controller, with its labels and its counts', async (
   const theirs = samplesOf(recorded, ['address']);
   assert.ok(theirs.size > 30, `${theirs.size} samples were recorded`);
   assert.deepEqual([...ours.keys()].sort(), [...theirs.keys()].sort());
-  // Theirs counts the empty entry of the new leader among its appends, and begins to count roles at FOLLOWER.
+  // Apache's controller counts a new leader's empty entry as an append, and numbers roles relative to FOLLOWER.
   const differing = /_sum |dledger_disk_usage_bytes |dledger_op_|^role /;
   for (const [sample, value] of theirs) if (!differing.test(sample)) assert.equal(ours.get(sample), value, sample);
   assert.equal([...ours].find(([sample]) => sample.startsWith('role '))![1], '3');
 });
 
-test('buckets are those of a real controller', async (t) => {
+test('histogram buckets match those of a 5.3.3 controller', async (t) => {
   const { addresses } = await start(t, { metricsExporterType: 'PROM', metricsPromExporterPort: 0 });
   const scrape = async () => (await fetch(`http://${addresses.metrics}/`)).text();
   const bounds = (text: string) =>
@@ -66,20 +66,20 @@ test('buckets are those of a real controller', async (t) => {
   assert.deepEqual(ours, new Set(bounds(recorded)));
 });
 
-test('a label gets a name that Prometheus allows', async (t) => {
+test('label names are sanitized for Prometheus', async (t) => {
   const metricsLabel = 'host.name:a,availability-zone:b';
   const { addresses } = await start(t, { metricsExporterType: 'PROM', metricsPromExporterPort: 0, metricsLabel });
   const text = await (await fetch(`http://${addresses.metrics}/metrics`)).text();
   assert.match(text, /^role\{.*host_name="a",availability_zone="b".*\} 3$/m);
 });
 
-test('without an exporter type nothing listens, and others than Prometheus are refused by name', async (t) => {
+test('no exporter listens by default, and exporter types other than PROM are rejected', async (t) => {
   const { addresses } = await start(t, {});
   assert.equal(addresses.metrics, undefined);
   await assert.rejects(start(t, { metricsExporterType: 'LOG' }), { code: 'NOT_BUILT' });
 });
 
-test('a taken metrics port is PORT_IN_USE with the address', async (t) => {
+test('a metrics port that is in use fails with PORT_IN_USE and the address', async (t) => {
   const { addresses } = await start(t, { metricsExporterType: 'PROM', metricsPromExporterPort: 0 });
   const port = Number(addresses.metrics!.split(':')[1]);
   await assert.rejects(start(t, { metricsExporterType: 'PROM', metricsPromExporterPort: port }), {

@@ -1,9 +1,9 @@
-// Instruments of a controller as its Prometheus exporter names them (5.3.3, `ControllerMetricsManager`). No prefix:
+// The controller's metrics, named as by `ControllerMetricsManager` in 5.3.3 (without a prefix):
 //   role  active_broker_num{cluster,broker_set}  dledger_disk_usage_bytes
 //   request_total{request_type,request_handle_status}  request_latency_microseconds{request_type}
 //   dledger_op_total, dledger_op_latency_microseconds{dledger_operation,dLedger_operation_status}
 //   election_total{cluster,broker_set,election_result}
-// Every sample carries otel_scope_name, address, group, peer_id and what metricsLabel adds.
+// Every sample also has the labels otel_scope_name, address, group, peer_id and those from `metricsLabel`.
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ControllerConfig, ControllerMembers } from '../../config/controller.ts';
@@ -15,20 +15,20 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import type { ControllerMetrics } from './metrics.ts';
 import { requestTypes } from './request-types.ts';
 
-/** What is looked up when somebody asks. */
+/** Supplies the gauge values at scrape time. */
 export interface MetricSources {
   role(): RaftStatus['role'];
-  /** Living brokers of each set. */
+  /** The number of live brokers in each broker group. */
   activeBrokers(): readonly { readonly clusterName: string; readonly brokerName: string; readonly count: number }[];
 }
 
-/** As the exporter's source numbers them; 5.3.3 itself shows the difference to FOLLOWER, so that its leader is 1. */
+/** The role numbers in Apache's source. 5.3.3 actually exports the difference from FOLLOWER, so its leader shows 1. */
 const roleValues = { CANDIDATE: 1, FOLLOWER: 2, LEADER: 3 } as const;
 
 const latencyBucketsUs = [1, 10, 100, 1e3, 1e4, 1e5, 1e6].flatMap((unit) => [unit, 3 * unit, 5 * unit]).concat(1e7);
 const operation = ['dledger_operation', 'dLedger_operation_status'];
 
-/** Collects the metrics of one controller. `text` is what Prometheus gets. */
+/** Collects a controller's metrics. `text` renders them in the Prometheus exposition format. */
 export class PrometheusMetrics implements ControllerMetrics {
   readonly #sources: MetricSources;
   readonly #storePath: string;
@@ -120,7 +120,7 @@ function microseconds(elapsedMs: number): number {
   return Math.round(elapsedMs * 1000);
 }
 
-/** Bytes of all files below `folder`; sparse ones count in full, as in RocketMQ. */
+/** Total size in bytes of the files under `folder`. Sparse files count at full size, as in Apache RocketMQ. */
 function sizeOf(folder: string): number {
   const files = readdirSync(folder, { withFileTypes: true, recursive: true }).filter((entry) => entry.isFile());
   return files.reduce((sum, { parentPath, name }) => sum + (statSync(join(parentPath, name)).size ?? 0), 0);

@@ -11,7 +11,7 @@ const codes = [
   'CONTROLLER_APPLY_BROKER_ID',
 ] as const;
 
-/** Values of the label request_type by request code; some codes have another name there than elsewhere. */
+/** Maps request codes to values of the `request_type` label. Some values differ from the name of the request code. */
 export const requestTypes: Readonly<Record<number, string>> = {
   ...Object.fromEntries(codes.map((name) => [RequestCode[name], name])),
   [RequestCode.BROKER_HEARTBEAT]: 'CONTROLLER_BROKER_HEARTBEAT',

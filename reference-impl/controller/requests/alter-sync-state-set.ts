@@ -6,7 +6,10 @@ import { answer, type Decision, type DecisionContext, refuse, withEvent } from '
 
 type Request = HeaderOf<typeof controllerAlterSyncStateSet.request>;
 
-/** 1001: the master reports a new SyncStateSet. The order of the checks decides which refusal an outdated master sees. */
+/**
+ * Handles CONTROLLER_ALTER_SYNC_STATE_SET (1001) from a master. The order of the checks determines which error a stale
+ * master gets.
+ */
 export function alterSyncStateSet(context: DecisionContext, request: Request, body: SyncStateSet): Decision {
   const brokerName = required(request.brokerName, 'brokerName');
   const set = context.replicas.set(brokerName);

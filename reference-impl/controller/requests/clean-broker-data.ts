@@ -4,7 +4,10 @@ import { type HeaderOf, required } from '../../remoting/header.ts';
 import { answer, type Decision, type DecisionContext, refuse, withEvent } from './decision.ts';
 import { masterGone } from './elect-master.ts';
 
-/** 1011: forgets a set, or some of its brokers. With `isCleanLivingBroker` the list of ids does not count: the set goes. */
+/**
+ * Handles CLEAN_BROKER_DATA (1011): removes some brokers or a whole group. `isCleanLivingBroker` always removes the
+ * whole group.
+ */
 export function cleanBrokers(
   { replicas, living }: DecisionContext,
   request: HeaderOf<typeof cleanBrokerData.request>,
@@ -15,7 +18,8 @@ export function cleanBrokers(
   const ids = asked.trim() === '' ? '' : asked;
   const hasMaster = set !== undefined && set.masterBrokerId !== null;
   if (!request.isCleanLivingBroker && ids === '' && hasMaster) return alive(brokerName);
-  // Empty items at the end do not count, as in Java. Nothing else is no list, and must not mean the whole set.
+  // Trailing empty items are dropped, as in Java. A list of only separators is invalid and must not remove the whole
+  // group.
   const brokerIds = ids === '' ? [] : ids.replace(/;+$/, '').split(';');
   const illegal = brokerIds.find((text) => !/^[+-]?\d{1,15}$/.test(text));
   if (illegal !== undefined) {
@@ -29,7 +33,7 @@ export function cleanBrokers(
   if (set === undefined) return fail(`Broker ${brokerName} is not existed,clean broker data failure.`);
   const event = { brokerName, brokerIdSetToClean: ids === '' ? null : brokerIdSetToClean };
   const removesMaster = set.masterBrokerId !== null && brokerIdSetToClean.includes(set.masterBrokerId);
-  // Slaves of RocketMQ ask for another master only when the epoch is higher than theirs.
+  // Raise the master epoch first: Apache's slaves request a new master only when they see a higher epoch.
   const before = removesMaster ? withEvent(answer(null), masterGone(brokerName)) : answer(null);
   return withEvent(before, { eventType: 'CLEAN_BROKER_DATA_EVENT', ...event });
 }

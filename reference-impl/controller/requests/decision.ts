@@ -4,14 +4,14 @@ import type { ControllerEvent } from '../state/events.ts';
 import type { LiveBroker } from '../state/liveness.ts';
 import type { ReplicasInfo } from '../state/replicas.ts';
 
-/** What a leader decides from: the replicated state, and who lives at this moment. */
+/** The inputs to a leader's decision: the replicated state and the brokers that are currently alive. */
 export interface DecisionContext {
   readonly replicas: ReplicasInfo;
   readonly living: (clusterName: string, brokerName: string, brokerId: number) => LiveBroker | undefined;
   readonly enableElectUncleanMaster: boolean;
 }
 
-/** The answer to a request, and the events that must be committed before it is given. */
+/** A response, and the events that must be committed before it is sent. */
 export interface Decision {
   readonly response: ResponseInit;
   readonly events: readonly ControllerEvent[];

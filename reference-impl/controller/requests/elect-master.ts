@@ -12,10 +12,10 @@ export type ElectMasterRequest = Pick<
   'brokerName' | 'brokerId' | 'designateElect'
 >;
 
-/** Broker id of a request that the controller makes itself. */
+/** The broker id in an election request that the controller initiates itself. */
 export const controllerTrigger = -1;
 
-/** 1002: a broker, a tool or the controller itself asks for a master. */
+/** Handles CONTROLLER_ELECT_MASTER (1002) from a broker, an admin tool or the controller itself. */
 export function electMasterOf(context: DecisionContext, request: ElectMasterRequest): Decision {
   const brokerName = request.brokerName ?? '';
   const brokerId = request.brokerId ?? controllerTrigger;
@@ -25,17 +25,21 @@ export function electMasterOf(context: DecisionContext, request: ElectMasterRequ
   if (elected === 'UNREGISTERED') return unregistered(`Broker ${brokerId} of ${brokerName} hasn't been registered`);
   if (elected !== null && elected === set.masterBrokerId) return stillThere(set, brokerName, elected);
   if (elected !== null) return newMaster(set, brokerName, elected);
-  // A tool that names no broker (-1) asks for nothing that could be fenced.
+  // Only a controller-initiated election fences the old master. A designated election with id -1 comes from an admin
+  // tool.
   if (brokerId !== controllerTrigger || request.designateElect === true) {
     return refuse(ResponseCode.CONTROLLER_ELECT_MASTER_FAILED, 'Failed to elect a new master', {});
   }
   const remark = 'Old master has down and failed to elect a new broker master';
   const refusal = refuse(ResponseCode.CONTROLLER_MASTER_NOT_AVAILABLE, remark, {});
-  // Without its first election, a set that has nobody in sync could never have a master.
+  // Keep epoch 0: with an empty SyncStateSet, the group can get a master only through the first-election rule.
   return set.masterEpoch === 0 ? refusal : withEvent(refusal, masterGone(brokerName));
 }
 
-/** The old master is known to be gone: the event fences it and what it may still send, and has its slaves ask for another. */
+/**
+ * Builds the event for a lost master. It raises the epoch, which fences the old master and makes the slaves request a
+ * new one.
+ */
 export function masterGone(brokerName: string): ControllerEvent {
   return { eventType: 'ELECT_MASTER_EVENT', brokerName, newMasterBrokerId: null, newMasterElected: false };
 }
@@ -47,7 +51,7 @@ function choose(
   brokerId: number,
   designateElect: boolean,
 ): number | null | 'UNREGISTERED' {
-  // A set that never had a master has nothing to lose: whoever asks first gets it.
+  // A group that has never had a master has no data to lose, so the first broker that asks is elected.
   if (set.masterEpoch === 0 && brokerId !== controllerTrigger)
     return set.brokers.has(brokerId) ? brokerId : 'UNREGISTERED';
   return electMaster({

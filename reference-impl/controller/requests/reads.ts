@@ -6,7 +6,7 @@ import { encodeHeader, type HeaderOf, required } from '../../remoting/header.ts'
 import type { BrokerSet } from '../state/replicas.ts';
 import { answer, type Decision, type DecisionContext, refuse } from './decision.ts';
 
-/** 1004: who leads a set. */
+/** Handles CONTROLLER_GET_REPLICA_INFO (1004): returns the master and SyncStateSet of a broker group. */
 export function getReplicaInfo(
   { replicas }: DecisionContext,
   request: HeaderOf<typeof controllerGetReplicaInfo.request>,
@@ -21,7 +21,9 @@ export function getReplicaInfo(
   return answer(header, encodeSyncStateSet(set));
 }
 
-/** 1006: everything about the named sets; unknown ones are left out, and no name is no answer. */
+/**
+ * Handles CONTROLLER_GET_SYNC_STATE_DATA (1006). Unknown groups are omitted, and an empty list of names is an error.
+ */
 export function getSyncStateData(context: DecisionContext, brokerNames: readonly string[]): Decision {
   if (brokerNames.length === 0) return refuse(ResponseCode.SYSTEM_ERROR, 'not set any response code');
   const known = brokerNames.flatMap((name) => {

@@ -8,7 +8,7 @@ type Rank = readonly [epoch: number, maxOffset: number, electionPriority: number
 interface Case {
   readonly inSync: readonly number[];
   readonly oldMaster?: number;
-  /** Living brokers. */
+  /** Heartbeat data of the live brokers, by id. */
   readonly living: Readonly<Record<number, Rank>>;
   readonly designated?: number;
   readonly unclean?: boolean;
@@ -17,7 +17,7 @@ interface Case {
 
 const gibibytes4 = 4294967296;
 
-// Brokers 1 to 3 are known.
+// Brokers 1 to 3 are registered in every case.
 const cases: Record<string, Case> = {
   'the old master stays': { inSync: [1, 2], oldMaster: 1, living: { 1: [1, 0, 9], 2: [2, 9, 0] }, elected: 1 },
   'a designated broker replaces it': {

@@ -5,20 +5,20 @@ type Candidate = Pick<LiveBroker, 'epoch' | 'maxOffset' | 'electionPriority' | '
 
 export interface ElectionRequest {
   readonly set: BrokerSet;
-  /** The broker's heartbeat data while it is alive. */
+  /** Returns a broker's heartbeat data, or undefined if it is not alive. */
   readonly living: (brokerId: number) => Candidate | undefined;
-  /** This broker or nobody (`designateElect`). */
+  /** The only acceptable candidate, for an election with `designateElect`. */
   readonly designated: number | null;
-  /** `enableElectUncleanMaster`: nobody in the SyncStateSet lives, so take one that may lack acknowledged messages. */
+  /** `enableElectUncleanMaster`: if no in-sync broker is alive, allow one that may lack acknowledged messages. */
   readonly unclean: boolean;
 }
 
 /**
- * Who shall be master: a living member of the SyncStateSet, null for nobody. The present master keeps its place unless
- * another broker is designated. Otherwise the newest epoch wins, then the longest log, then the smaller
- * `brokerElectionPriority`, then (where RocketMQ leaves it open) the smaller id.
- * A broker that says it is a learner is no candidate, in an unclean election neither.
- * Source: `DefaultElectPolicy`, 5.3.3; offsets are compared in full, not in 32 bits.
+ * Picks a master among the live members of the SyncStateSet, or returns null. The current master is kept unless another
+ * broker is designated. Otherwise candidates rank by newest epoch, longest log, lowest `brokerElectionPriority` and
+ * lowest id (a tie that Apache RocketMQ leaves unspecified). A broker that reports itself as a learner is never
+ * elected.
+ * Source: `DefaultElectPolicy` in 5.3.3, except that offsets are compared in full instead of in 32 bits.
  */
 export function electMaster({ set, living, designated, unclean }: ElectionRequest): number | null {
   const pick = (brokerIds: readonly number[]) => {

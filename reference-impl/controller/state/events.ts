@@ -1,11 +1,11 @@
 // Body of a log entry:  0 event id i16 | 2 compact JSON, keys in alphabetical order, null left out
-//   An empty body is no event: the first entry of a leader, or a read that goes through the log.
+//   An empty body carries no event. It is written by a new leader, and for reads that go through the log.
 //   1 ALTER_SYNC_STATE_SET_EVENT  brokerName, newSyncStateSet
 //   2 APPLY_BROKER_ID_EVENT       brokerAddress, brokerName, clusterName, newBrokerId, registerCheckCode
 //   3 ELECT_MASTER_EVENT          brokerName, newMasterBrokerId, newMasterElected
 //   5 CLEAN_BROKER_DATA_EVENT     brokerIdSetToClean, brokerName
 //   6 UPDATE_BROKER_ADDRESS       brokerAddress, brokerId, brokerName, clusterName
-//   every one                     eventType
+//   all events                    eventType
 // Source: EventSerializer, FastJsonSerializer and the events of org.apache.rocketmq.controller.impl.event, 5.3.3.
 import { SwitchlabError, errorText } from '../../base/errors.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
@@ -27,14 +27,14 @@ export type ControllerEvent =
   | {
       readonly eventType: 'ELECT_MASTER_EVENT';
       readonly brokerName: string;
-      /** Null exactly when none was elected. */
+      /** Null if and only if `newMasterElected` is false. */
       readonly newMasterBrokerId: number | null;
       readonly newMasterElected: boolean;
     }
   | {
       readonly eventType: 'CLEAN_BROKER_DATA_EVENT';
       readonly brokerName: string;
-      /** Null: the whole set. */
+      /** Null removes the whole broker group. */
       readonly brokerIdSetToClean: readonly number[] | null;
     }
   | {
@@ -55,7 +55,7 @@ const eventIds: Readonly<Record<EventType, number>> = {
   UPDATE_BROKER_ADDRESS: 6,
 };
 
-/** 4 is the event of a read, which nobody writes any more: it changes nothing. */
+/** The id of the obsolete read event, which does not change the state. */
 const readEventId = 4;
 
 export function encodeEvent(event: ControllerEvent): Buffer {
@@ -67,7 +67,7 @@ export function encodeEvent(event: ControllerEvent): Buffer {
   return bytes;
 }
 
-/** The event of an entry, null when it changes nothing. Throws BODY_MALFORMED. */
+/** Decodes the body of a log entry. Returns null for an entry that does not change the state. Throws BODY_MALFORMED. */
 export function decodeEvent(body: Uint8Array): ControllerEvent | null {
   if (body.length === 0) return null;
   const bytes = Buffer.from(body.buffer, body.byteOffset, body.length);
@@ -83,18 +83,18 @@ export function decodeEvent(body: Uint8Array): ControllerEvent | null {
   }
 }
 
-/** What a field that is left out means. */
+/** Default values of fields that the JSON omits. */
 const absent: Partial<Record<EventType, object>> = {
   ELECT_MASTER_EVENT: { newMasterBrokerId: null, newMasterElected: false },
   CLEAN_BROKER_DATA_EVENT: { brokerIdSetToClean: null },
 };
 
-/** Whether a body can be that of an entry: a torn one ends in zeros. */
+/** Whether a body decodes as an event. This detects torn writes, which end in zeros. */
 export function isPlausibleBody(body: Uint8Array): boolean {
   try {
     decodeEvent(body);
     return true;
   } catch {
-    return false; // What is wrong with it does not matter here.
+    return false; // The reason is irrelevant to the caller.
   }
 }

@@ -1,39 +1,39 @@
 import type { Connection } from '../../remoting/types.ts';
 
-/** What a heartbeat (904) says. */
+/** The content of a BROKER_HEARTBEAT (904) request. */
 export interface Heartbeat {
   readonly clusterName: string;
   readonly brokerName: string;
   readonly brokerId: number;
   readonly brokerAddress: string;
   readonly timeoutMs: number;
-  /** Last epoch of the broker's epoch file, and the end of its log in it. */
+  /** The latest epoch in the broker's epoch file. */
   readonly epoch: number;
   readonly maxOffset: number;
   readonly confirmOffset: number;
-  /** Smaller is preferred. */
+  /** Lower values are preferred. */
   readonly electionPriority: number;
-  /** Never master. Learners of RocketMQ do not say that they are such. */
+  /** A learner is never elected. Apache's brokers do not report this flag. */
   readonly asyncLearner: boolean;
 }
 
 export interface LiveBroker extends Heartbeat {
   readonly lastMs: number;
-  /** The newest that a heartbeat came over: when it closes, the broker counts as gone. */
+  /** The newest connection that carried a heartbeat. The broker counts as offline when it closes. */
   readonly connection: Connection;
 }
 
-/** More brokers than this are not kept: the heartbeat of the next one is refused. */
+/** Maximum number of tracked brokers. Heartbeats from further brokers are rejected. */
 export const brokersMax = 10000;
 
 /**
- * The brokers that this controller hears. Each member of the group keeps its own table, which is not replicated: brokers
- * send to all of them. Source: `DefaultBrokerHeartbeatManager`, 5.3.3.
+ * Tracks broker liveness from heartbeats. The table is not replicated, because brokers send heartbeats to every
+ * controller. Source: `DefaultBrokerHeartbeatManager` in 5.3.3.
  */
 export class LiveBrokers {
   readonly #brokers = new Map<string, LiveBroker>();
 
-  /** Takes a heartbeat; `FIRST` when the broker was unknown, `FULL` when it stays so. */
+  /** Records a heartbeat. Returns `FIRST` for a new broker, and `FULL` if there is no room for it. */
   heard(heartbeat: Heartbeat, connection: Connection, nowMs: number): 'FIRST' | 'KNOWN' | 'FULL' {
     const key = keyOf(heartbeat.clusterName, heartbeat.brokerName, heartbeat.brokerId);
     const known = this.#brokers.get(key);
@@ -42,7 +42,7 @@ export class LiveBrokers {
       this.#brokers.set(key, { ...heartbeat, lastMs: nowMs, connection });
       return 'FIRST';
     }
-    // Heartbeats overtake each other on different connections: the log position moves only forward.
+    // Heartbeats on different connections can be reordered, so the log position only ever moves forward.
     const forward =
       heartbeat.epoch > known.epoch || (heartbeat.epoch === known.epoch && heartbeat.maxOffset > known.maxOffset);
     const { epoch, maxOffset, confirmOffset } = forward ? heartbeat : known;
@@ -53,13 +53,13 @@ export class LiveBrokers {
     return 'KNOWN';
   }
 
-  /** The broker when its last heartbeat is not too old. */
+  /** Returns the broker unless its heartbeat has timed out. */
   living(clusterName: string, brokerName: string, brokerId: number, nowMs: number): LiveBroker | undefined {
     const broker = this.#brokers.get(keyOf(clusterName, brokerName, brokerId));
     return broker !== undefined && broker.lastMs + broker.timeoutMs >= nowMs ? broker : undefined;
   }
 
-  /** Living brokers of each set. */
+  /** Counts the live brokers of each broker group. */
   counts(nowMs: number): { readonly clusterName: string; readonly brokerName: string; readonly count: number }[] {
     const living = [...this.#brokers.values()].filter(({ lastMs, timeoutMs }) => lastMs + timeoutMs >= nowMs);
     const sets = Map.groupBy(living, ({ clusterName, brokerName }) => JSON.stringify([clusterName, brokerName]));
@@ -69,7 +69,7 @@ export class LiveBrokers {
     });
   }
 
-  /** When the first of them is silent for too long if nobody sends any more; null without brokers. */
+  /** The earliest time at which a broker expires without further heartbeats, or null if there are no brokers. */
   get nextExpiryMs(): number | null {
     let next: number | null = null;
     for (const { lastMs, timeoutMs } of this.#brokers.values()) {
@@ -78,12 +78,12 @@ export class LiveBrokers {
     return next === null ? null : next + 1;
   }
 
-  /** Removes and returns the brokers that are silent for too long. */
+  /** Removes and returns the brokers whose heartbeat has timed out. */
   expire(nowMs: number): LiveBroker[] {
     return this.#remove(({ lastMs, timeoutMs }) => lastMs + timeoutMs < nowMs);
   }
 
-  /** Removes and returns the brokers that have no newer connection. */
+  /** Removes and returns the brokers whose newest connection is `connection`. */
   closed(connection: Connection): LiveBroker[] {
     return this.#remove((broker) => broker.connection === connection);
   }

@@ -23,19 +23,19 @@ function after(...events: ControllerEvent[]): ReplicasInfo {
   return replicas;
 }
 
-test('the next id grows by one per id given, whatever the id', () => {
+test('nextBrokerId increases by one for each new id granted, regardless of its value', () => {
   const replicas = after(applied(1), applied(5), applied(5));
   assert.equal(replicas.nextBrokerId(brokerName), 3);
   assert.deepEqual([...replicas.set(brokerName)!.brokers.keys()], [1, 5]);
 });
 
-test('every election raises the epoch, and only a new master changes the set', () => {
+test('every election raises the master epoch, but only a successful one changes the SyncStateSet', () => {
   const replicas = after(applied(1), applied(2), elected(1), elected(null), elected(null));
   const { masterBrokerId, masterEpoch, syncStateSet, syncStateSetEpoch } = replicas.set(brokerName)!;
   assert.deepEqual([masterBrokerId, masterEpoch, syncStateSet, syncStateSetEpoch], [null, 3, [1], 1]);
 });
 
-test('brokers are forgotten one by one, with their place in the set', () => {
+test('cleaning a broker removes it from the group and from the SyncStateSet', () => {
   const clean = (ids: number[] | null): ControllerEvent => ({
     eventType: 'CLEAN_BROKER_DATA_EVENT',
     brokerName,
@@ -50,13 +50,13 @@ test('brokers are forgotten one by one, with their place in the set', () => {
   assert.equal(none.nextBrokerId(brokerName), 1);
 });
 
-test('an address follows its broker', () => {
+test('UPDATE_BROKER_ADDRESS changes the address and keeps the check code', () => {
   const moved = { brokerAddress: '127.0.0.1:9', brokerId: 1, brokerName, clusterName: 'c' };
   const replicas = after(applied(1), { eventType: 'UPDATE_BROKER_ADDRESS', ...moved });
   assert.deepEqual(replicas.set(brokerName)!.brokers.get(1), { address: '127.0.0.1:9', registerCheckCode: 'code' });
 });
 
-test('what is no event is refused; the empty body and the read event change nothing', () => {
+test('malformed events are rejected, while an empty body and the read event decode to null', () => {
   assert.equal(decodeEvent(Buffer.alloc(0)), null);
   assert.equal(decodeEvent(Buffer.from('\0\x04{}')), null);
   for (const text of ['\0', '\0\0\0\0\0', '\0\x02{"a":', '\0\x07{}']) {

@@ -1,24 +1,24 @@
 import type { ControllerEvent } from './events.ts';
 
-/** A broker as its set knows it. */
+/** A registered broker of a broker group. */
 export interface BrokerIdentity {
   readonly address: string;
-  /** What the broker gave when it applied for its id: the same code again is the same broker. */
+  /** The token that the broker sent when it applied for its id. It identifies the broker if the request is repeated. */
   readonly registerCheckCode: string;
 }
 
-/** The brokers of one set, by controller id. */
+/** The brokers of one group, keyed by controller-assigned id. */
 export interface BrokerReplicas {
   readonly clusterName: string;
-  /** Grows by one per id given. Not the largest id plus one: a broker may apply for any free id. */
+  /** Incremented for each id granted. It need not exceed the largest id, because a broker may apply for any free id. */
   readonly nextBrokerId: number;
   readonly brokers: ReadonlyMap<number, BrokerIdentity>;
 }
 
-/** Who leads one set. */
+/** The master and SyncStateSet of one broker group. */
 export interface SyncState {
   readonly masterBrokerId: number | null;
-  /** Raised by every election event, successful or not; 0 as long as there was none. */
+  /** Incremented by every election event, successful or not. 0 before the first election. */
   readonly masterEpoch: number;
   readonly syncStateSet: readonly number[];
   readonly syncStateSetEpoch: number;
@@ -30,9 +30,9 @@ const firstBrokerId = 1;
 const neverElected: SyncState = { masterBrokerId: null, masterEpoch: 0, syncStateSet: [], syncStateSetEpoch: 0 };
 
 /**
- * The replicated state: what every member of the controller group computes from the same events. Epochs are not in the
- * events but counted here, so the counting is part of the protocol. Sets are known by broker name alone, whatever their
- * cluster. Source: `ReplicasInfoManager`, 5.3.3.
+ * The replicated state machine of the controller group. Events carry no epochs: each member derives them by counting,
+ * so the counting rules are part of the protocol. Broker groups are keyed by broker name only, regardless of cluster.
+ * Source: `ReplicasInfoManager` in 5.3.3.
  */
 export class ReplicasInfo {
   readonly #replicas = new Map<string, BrokerReplicas>();
@@ -42,19 +42,21 @@ export class ReplicasInfo {
     return [...this.#replicas.keys()].filter((name) => this.#syncStates.has(name));
   }
 
-  /** Undefined for an unknown set. */
+  /** Returns the broker group, or undefined if it is unknown. */
   set(brokerName: string): BrokerSet | undefined {
     const replicas = this.#replicas.get(brokerName);
     const state = this.#syncStates.get(brokerName);
     return replicas && state && { ...replicas, ...state };
   }
 
-  /** Also of a set that is unknown since everybody in sync was forgotten. */
+  /**
+   * Returns a group's brokers, even if `set` no longer finds the group because all its in-sync brokers were removed.
+   */
   brokers(brokerName: string): BrokerReplicas['brokers'] | undefined {
     return this.#replicas.get(brokerName)?.brokers;
   }
 
-  /** The count can come to an id that a broker applied for out of turn. A new broker would ask for it for ever. */
+  /** Skips ids that were granted out of order. Otherwise a new broker would keep applying for a taken id forever. */
   nextBrokerId(brokerName: string): number {
     let next = this.#replicas.get(brokerName)?.nextBrokerId ?? firstBrokerId;
     while (this.brokers(brokerName)?.has(next)) next++;
@@ -121,7 +123,7 @@ export class ReplicasInfo {
     const masterGone = state.masterBrokerId !== null && brokerIds.includes(state.masterBrokerId);
     if (brokers.size === 0) this.#replicas.delete(brokerName);
     else this.#replicas.set(brokerName, { ...replicas, brokers });
-    // A set whose in-sync members are all forgotten starts again with the next id that is applied for.
+    // If all in-sync brokers are removed, the group is recreated by the next id application.
     if (syncStateSet.length === 0) this.#syncStates.delete(brokerName);
     else {
       const masterBrokerId = masterGone ? null : state.masterBrokerId;
