@@ -1,7 +1,8 @@
-// What tools ask a DLedger member, besides its peers:
-//   METADATA (50000)  nothing / leaderId, peers {id: address}
-//   GET (50002)       beginIndex, maxSize (not looked at) / entries [the one at beginIndex]; the leader answers
-// Source: DLedgerServer.handleMetadata, handleGet 0.3.1.2. APPEND is for whoever owns the log; PULL is never answered there.
+// DLedger requests from admin tools (request fields / response fields):
+//   METADATA (50000)  none / leaderId, peers {id: address}
+//   GET (50002)       beginIndex, maxSize (ignored) / entries [the entry at beginIndex]; leader only
+// Source: DLedgerServer.handleMetadata and handleGet in 0.3.1.2. APPEND is left to the owner of the log, and DLedger
+// does not implement PULL.
 import { RaftCode } from '../raft/messages.ts';
 import type { StoredLog } from '../raft/log.ts';
 import type { RaftStatus } from '../raft/node.ts';
@@ -18,7 +19,7 @@ export interface AskedMember {
   readonly status: () => RaftStatus;
 }
 
-/** Answers the requests of tools. */
+/** Registers the handlers for METADATA and GET. */
 export function handleTools(server: Pick<RemotingServer, 'handle'>, member: AskedMember): void {
   const answers = { [DLedgerCode.METADATA]: metadata, [DLedgerCode.GET]: get };
   for (const [code, answer] of Object.entries(answers)) {

@@ -1,15 +1,15 @@
 import type { Segments } from '../base/segments.ts';
 
-/** Where a DLedger member keeps its bytes. */
+/** The storage backend of a DLedger member. */
 export interface StoreDisk {
-  /** For error texts. */
+  /** Identifies the disk in error messages. */
   readonly name: string;
   open(name: 'data' | 'index', segmentSize: number): SegmentedBytes;
-  /** Text of a small file, null when it was never written. */
+  /** Reads a small metadata file. Returns null if it does not exist. */
   readText(name: 'currterm' | 'checkpoint'): string | null;
-  /** Replaces a small file in one step; it is durable when this returns. */
+  /** Replaces a small metadata file atomically and durably. */
   replaceText(name: 'currterm' | 'checkpoint', text: string): void;
-  /** Closes what was opened. */
+  /** Closes all open segments. */
   close(): void;
 }
 

@@ -41,7 +41,7 @@ function entriesOf(bodies: readonly string[], term = 1, segmentBytes = 512): Ent
   });
 }
 
-test('the log of a real controller decodes and encodes to the same bytes', () => {
+test('the log of an Apache controller round-trips to identical bytes', () => {
   const { hex, entries } = JSON.parse(
     readFileSync(new URL('controller/dledger-log.json', golden), 'utf8'),
   ) as GoldenLog;
@@ -53,11 +53,11 @@ test('the log of a real controller decodes and encodes to the same bytes', () =>
   }
 });
 
-test('segments of a real DLedger store are read, also without their index', async (t) => {
+test("a store written by Apache's DLedger is readable, with or without its index", async (t) => {
   const folder = temporary(t);
   execFileSync('tar', ['xzf', new URL('store/old-4.9.7-dledger.tar.gz', golden).pathname, '-C', folder]);
   const store = join(folder, 'store', 'dledger-n0');
-  // The archive keeps the used part of the index only.
+  // The archive contains only the used part of the index, so extend it to full size.
   truncateSync(join(store, 'index', '0'.repeat(20)), 167772160);
   for (const index of ['kept', 'removed']) {
     if (index === 'removed') rmSync(join(store, 'index'), { recursive: true });
@@ -71,7 +71,7 @@ test('segments of a real DLedger store are read, also without their index', asyn
   }
 });
 
-test('what was persisted is there after a reopening, across segments', async (t) => {
+test('persisted entries, term and vote survive a reopen, across several segments', async (t) => {
   const folder = temporary(t);
   const entries = entriesOf(['', 'a'.repeat(300), 'b'.repeat(200), 'c', 'd'.repeat(400)]);
   const store = open(folder);
@@ -87,7 +87,7 @@ test('what was persisted is there after a reopening, across segments', async (t)
   again.close();
 });
 
-test('a replaced tail leaves nothing behind', async (t) => {
+test('overwriting an entry removes all entries after it', async (t) => {
   const folder = temporary(t);
   const store = open(folder);
   await store.persist({ hardState: { currTerm: 1, currVoteFor: 'n0' }, entries: entriesOf(['', 'aa', 'bb', 'cc']) });
@@ -100,7 +100,7 @@ test('a replaced tail leaves nothing behind', async (t) => {
   again.close();
 });
 
-test('a log cut at any byte keeps every whole entry', async (t) => {
+test('a log truncated at any byte keeps all its complete entries', async (t) => {
   const bodies = ['', 'aaaa', 'bbbb', 'cccc'];
   const entries = entriesOf(bodies);
   const end = entries[3]!.pos + 52;
@@ -114,13 +114,13 @@ test('a log cut at any byte keeps every whole entry', async (t) => {
     truncateSync(file, 512);
     const again = open(folder);
     const whole = entries.filter(({ pos, body }) => pos + 48 + body.length <= cut).length;
-    // A body that lost its end in zeros is plausible here unless it begins with zero.
+    // This test's `plausible` checks only the first byte, so one torn entry may be kept.
     assert.ok(again.endIndex + 1 - whole <= 1 && again.endIndex + 1 >= whole, `cut at ${cut}: ${again.endIndex}`);
     again.close();
   }
 });
 
-test('damage before the committed end is reported, not repaired', async (t) => {
+test('corruption of a committed entry is reported instead of repaired', async (t) => {
   const folder = temporary(t);
   const store = open(folder);
   await store.persist({ hardState: { currTerm: 1, currVoteFor: 'n0' }, entries: entriesOf(['', 'aa', 'bb']) });
@@ -133,7 +133,7 @@ test('damage before the committed end is reported, not repaired', async (t) => {
   assert.throws(() => open(folder), { code: 'STORE_CORRUPT', message: /entry 2 is committed/ });
 });
 
-test('a segment of another size is refused with a clear text', async (t) => {
+test('opening a store with a different segment size fails with a clear message', async (t) => {
   const folder = temporary(t);
   const store = open(folder);
   await store.persist({ hardState: { currTerm: 1, currVoteFor: 'n0' }, entries: entriesOf(['']) });
@@ -141,8 +141,8 @@ test('a segment of another size is refused with a clear text', async (t) => {
   assert.throws(() => open(folder, 1024), { code: 'STORE_CORRUPT', message: /has 512 bytes/ });
 });
 
-// Found by the simulation: a follower that caught up wrote five segments at once, and lost the power.
-test('nothing is written to a new segment before the ones before it are on disk', async () => {
+// Regression test: a follower that was catching up wrote five segments at once and then lost power.
+test('earlier segments are flushed before a new segment is written', async () => {
   const unflushed = { data: 0, index: 0 };
   const begun: number[] = [];
   const disk: StoreDisk = {
@@ -151,7 +151,7 @@ test('nothing is written to a new segment before the ones before it are on disk'
       all: [],
       read: () => Buffer.alloc(0),
       write(position, bytes) {
-        // The filler that ends a segment belongs to the entry that begins the next one.
+        // Ignore the filler that ends a segment: it is written together with the next segment's first entry.
         if (bytes.length === 8) return;
         if (space === 'data' && position % 512 === 0) {
           begun.push(position);
@@ -178,8 +178,8 @@ test('nothing is written to a new segment before the ones before it are on disk'
   assert.deepEqual(unflushed, { data: 0, index: 0 });
 });
 
-// Found by the simulation: a leader had its follower cut behind a committed entry, and the power went while it was written anew.
-test('an entry that is stored already is not written again, and what is behind it is cut', async () => {
+// Regression test: a leader made its follower rewrite a committed entry, and the power failed during the rewrite.
+test('an entry that is already stored is not rewritten, and the entries after it are truncated', async () => {
   const changes: string[] = [];
   const disk: StoreDisk = {
     name: 'memory',

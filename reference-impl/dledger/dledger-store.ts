@@ -10,9 +10,9 @@ import { type Checkpoint, readCheckpoint, readCurrTerm, writeCheckpoint, writeCu
 
 export interface DLedgerStoreOptions {
   readonly disk: StoreDisk;
-  /** Size of a data segment, `mappedFileSize`. */
+  /** Size of a data segment in bytes (`mappedFileSize`). */
   readonly segmentBytes: number;
-  /** Whether a body can be one; a torn last entry fails it. */
+  /** Validates an entry body, so that recovery can detect a torn last entry. */
   readonly plausible: (body: Uint8Array) => boolean;
 }
 
@@ -20,23 +20,23 @@ const indexSegmentBytes = 167772160;
 const recentMax = 1024;
 
 /**
- * The disk of one DLedger member: log, term and vote, checkpoint. `persist` is the durable half of the Raft contract.
- * Nothing is ever deleted from the front: a controller replays its whole log.
+ * Persistent storage of a controller's DLedger member: log, term, vote and checkpoint. The log is never compacted,
+ * because a controller replays it in full at startup.
  */
 export class DLedgerStore implements DurableLog {
   readonly beginIndex = 0;
   readonly appliedAtStart = -1;
-  /** As read at the start. */
+  /** The term and vote as read at startup. */
   readonly hardState: HardState;
   readonly #disk: StoreDisk;
   readonly #segmentBytes: number;
   readonly #data: SegmentedBytes;
   readonly #index: SegmentedBytes;
-  /** The last entries, without gaps. */
+  /** Cache of the most recent entries, with consecutive indexes. */
   #recent: Entry[] = [];
   #checkpoint: Checkpoint;
 
-  /** Opens the disk and repairs a torn tail. Throws STORE_CORRUPT. */
+  /** Opens the store and truncates a torn tail. Throws STORE_CORRUPT. */
   constructor({ disk, segmentBytes, plausible }: DLedgerStoreOptions) {
     this.#disk = disk;
     this.#segmentBytes = segmentBytes;
@@ -90,16 +90,17 @@ export class DLedgerStore implements DurableLog {
     return { index, term: unit.term, pos: unit.pos, body };
   }
 
-  /** Stores term, vote and entries of a `Ready`; resolves when they are durable. */
+  /** Stores the term, vote and entries of a `Ready`. Resolves when they are durable. */
   async persist({ hardState, entries }: Pick<Ready, 'hardState' | 'entries'>): Promise<void> {
     if (hardState !== null) writeCurrTerm(this.#disk, hardState);
     if (entries.length === 0) return;
-    // What is there already stays untouched: written again, it could be lost with the power after others counted on it.
+    // Never rewrite stored entries: they may have been acknowledged, and a power failure during the rewrite would lose
+    // them.
     const fresh = entries.slice(this.#sameAtStart(entries));
     const keptIndex = (fresh[0]?.index ?? entries.at(-1)!.index + 1) - 1;
     if (keptIndex < this.endIndex) this.#cutBehind(keptIndex);
     for (const entry of fresh) {
-      // Recovery looks at the last segments only: what lies before a new one must be on disk when that one begins.
+      // Recovery scans only the last segments, so earlier data must be durable before a new segment starts.
       if (entry.pos > 0 && entry.pos % this.#segmentBytes === 0) await this.#flush();
       this.#write(entry);
     }
@@ -110,7 +111,7 @@ export class DLedgerStore implements DurableLog {
     await Promise.all([this.#data.sync(), this.#index.sync()]);
   }
 
-  /** How many of the first entries are stored as they are. */
+  /** Counts the leading entries that are already stored unchanged. */
   #sameAtStart(entries: readonly Entry[]): number {
     const differs = entries.findIndex((entry) => {
       const own = entry.index > this.endIndex ? undefined : this.entry(entry.index);
@@ -142,7 +143,7 @@ export class DLedgerStore implements DurableLog {
     this.#index.cutDurably(index * indexUnitBytes);
   }
 
-  /** Notes how far entries are committed; written only when it changed. */
+  /** Persists the commit index, if the checkpoint has changed. */
   writeCheckpoint(committedIndex: number): void {
     const checkpoint = { committedIndex, endIndex: this.endIndex };
     const same = committedIndex === this.#checkpoint.committedIndex && this.endIndex === this.#checkpoint.endIndex;

@@ -9,7 +9,7 @@ import type { StoreDisk } from './disk.ts';
 import { DLedgerStore } from './dledger-store.ts';
 import { RaftDriver } from './driver.ts';
 
-/** A disk that keeps its texts; `flush` is the caller's. */
+/** Creates a disk that keeps metadata files in `texts`, discards log data, and syncs by calling `flush`. */
 function memoryDisk(texts: Map<string, string>, flush: () => Promise<void>): StoreDisk {
   return {
     name: 'memory',
@@ -36,7 +36,7 @@ const raft = {
   kind: 'STATE_MACHINE',
 } as const;
 
-test('a checkpoint calls nothing committed that is not on disk yet', async () => {
+test('a checkpoint never marks an entry as committed before it is on disk', async () => {
   const texts = new Map<string, string>();
   const flushing: (() => void)[] = [];
   const disk = memoryDisk(
@@ -79,7 +79,7 @@ test('a checkpoint calls nothing committed that is not on disk yet', async () =>
   assert.match(texts.get('checkpoint')!, /committedIndex=0/);
 });
 
-/** Answers of a member that agrees with everything, until it acknowledges an entry that it never got. */
+/** Simulates a faulty peer that accepts everything and acknowledges an entry that it never received. */
 function lyingPeer(request: RaftRequest): RaftResponse {
   const { kind, term } = request;
   const code = RaftCode.SUCCESS;
@@ -92,7 +92,7 @@ function lyingPeer(request: RaftRequest): RaftResponse {
   return { kind, code, term, index, count: 1, beginIndex: 0, endIndex: index };
 }
 
-test('a member whose invariants are broken takes no part any more', async () => {
+test('a member stops participating after an invariant violation', async () => {
   const errors: string[] = [];
   const never: Clock = { nowMs: () => 0, after: () => ({ cancel() {} }), every: () => ({ cancel() {} }) };
   const disk = memoryDisk(new Map(), () => Promise.resolve());
@@ -115,7 +115,7 @@ test('a member whose invariants are broken takes no part any more', async () => 
   await assert.rejects(driver.propose([Buffer.from('x')]), { code: 'CONTROLLER_APPEND_FAILED' });
 });
 
-test('a member that cannot read its log leaves the process alone, and stops like any other', async () => {
+test('a log read error disables the member without crashing the process, and stop still closes the store', async () => {
   let nowMs = 0;
   let fails = false;
   let closed = false;
@@ -154,7 +154,7 @@ test('a member that cannot read its log leaves the process alone, and stops like
   assert.equal(driver.status.role, 'LEADER');
   const stranger = { group: 'other', localId: 'n1', remoteId: 'n0', leaderId: 'n1', term: 1 };
   void driver.request({ kind: 'heartBeat', ...stranger });
-  // Time to compare the logs again.
+  // Let the request time out, so that the leader reads its log to compare again.
   nowMs = dledgerTimings.requestTimeoutMs + 1;
   fails = true;
   for (const turn of turns) turn();

@@ -13,17 +13,24 @@ export interface RaftDriverOptions {
   readonly store: DurableLog;
   readonly clock: Clock;
   readonly log: Log;
-  /** Sends a request to a member; null when no answer came. */
+  /** Sends a request to a peer. Resolves with null if there is no response. */
   readonly send: (to: string, request: RaftRequest) => Promise<RaftResponse | null>;
-  /** Takes each committed entry once, in order, from the first entry of the log on. Never called for a commit log. */
+  /**
+   * Receives each committed entry once, in order, starting at the first entry of the log. Not called for a commit log.
+   */
   readonly apply: (entry: Entry) => void;
-  /** Of a commit log: everything up to `index` is committed and stored. It can go back (see LogKind). */
+  /**
+   * For a commit log: reports that all entries up to `index` are committed and stored. The index can decrease (see
+   * `LogKind`).
+   */
   readonly applied?: (index: number) => void;
-  /** Default: at once. A commit log works once a turn of the event loop, on everything that came in it. */
+  /**
+   * Defers processing, which by default is immediate. A commit log uses it to batch the work of one event loop turn.
+   */
   readonly schedule?: (work: () => void) => void;
-  /** Passes a change of leaders on to the member that shall lead. Without it nobody gives way. */
+  /** Sends a leadership transfer request to the intended leader. Without it, leadership is never transferred. */
   readonly sendTransfer?: (to: string, request: TransferRequest) => Promise<TransferResponse | null>;
-  /** Members that shall lead rather than others (`preferredLeaderId`). */
+  /** The members that should preferably be leader (`preferredLeaderId`). */
   readonly preferredLeaderIds?: readonly string[];
 }
 
@@ -37,10 +44,13 @@ interface Proposed {
 const tickMaxMs = 50;
 const checkpointMs = 3000;
 const preferenceMs = 1000;
-/** DLedger's entry buffers. */
+/** The size of DLedger's entry buffers, which limits an entry. */
 const entryBytesMax = 4194304;
 
-/** Runs a `RaftNode` on a real clock, disk and network, by its contract: what must persist, persists before anything is sent. */
+/**
+ * Connects a `RaftNode` to a clock, a disk and a network. State is always persisted before the messages that depend on
+ * it are sent.
+ */
 export class RaftDriver {
   readonly #options: RaftDriverOptions;
   readonly #node: RaftNode;
@@ -54,7 +64,7 @@ export class RaftDriver {
   #scheduled = false;
   #drained: Promise<void> = Promise.resolve();
   #stopped = false;
-  /** Applied index that `applied` was told last. */
+  /** The index last passed to the `applied` callback. */
   #toldIndex = -1;
   #lastStatus: RaftStatus;
   #statusListeners: (() => void)[] = [];
@@ -77,12 +87,12 @@ export class RaftDriver {
 
   start(): void {
     const { clock, raft } = this.#options;
-    // A member that is alone waits for nobody: it ticks only to see that it still leads.
+    // A single member has no election timeouts to watch, so it can tick less often.
     const heartbeatMs = raft.timings.heartBeatTimeIntervalMs;
     const periodMs = raft.peerIds.length === 1 ? heartbeatMs / 2 : Math.min(tickMaxMs, heartbeatMs / 4);
     this.#timers.push(
       clock.every(periodMs, () => this.#tick()),
-      // What is applied is on disk; what is committed may still be on its way there.
+      // The checkpoint records the applied index, because committed entries may not be on the local disk yet.
       clock.every(checkpointMs, () => this.#writeCheckpoint()),
       clock.every(preferenceMs, () => this.#preferLeader()),
     );
@@ -94,23 +104,23 @@ export class RaftDriver {
   }
 
   get status(): RaftStatus {
-    // A member whose disk failed is no member any more.
+    // A stopped or failed member reports itself as a candidate that does not serve.
     return this.#stopped
       ? { ...this.#node.status, role: 'CANDIDATE', leaderId: null, serving: false }
       : this.#node.status;
   }
 
-  /** Runs after the role, the leader or the readiness changed. */
+  /** Registers a listener for changes of role, term, leader or serving state. */
   onStatus(listener: () => void): void {
     this.#statusListeners.push(listener);
   }
 
-  /** Whether the fate of an earlier proposal is open. */
+  /** Whether any proposal is still waiting to be committed or rejected. */
   get undecided(): boolean {
     return this.#proposed.length > 0;
   }
 
-  /** Answers a member's request, after what the answer promises is on disk. */
+  /** Handles a request from a peer. Resolves after the state that the response depends on is durable. */
   request(request: RaftRequest): Promise<RaftResponse> {
     if (this.#stopped) return Promise.reject(failed('this member is stopped'));
     return new Promise((resolve) => {
@@ -121,8 +131,8 @@ export class RaftDriver {
   }
 
   /**
-   * Appends bodies as one batch; resolves when all are applied here. Throws CONTROLLER_APPEND_FAILED when this member is
-   * not the leader, or ceases to be: the entries may then still be applied by the next one.
+   * Appends the bodies as one batch and resolves when all are applied locally. Throws CONTROLLER_APPEND_FAILED if this
+   * member is not the leader or loses leadership. In the latter case the next leader may still commit the entries.
    */
   propose(bodies: readonly Uint8Array[]): Promise<void> {
     const bytesMax = Math.min(entryBytesMax, this.#options.raft.segmentBytes - segmentFillerBytes) - entryHeaderBytes;
@@ -140,7 +150,7 @@ export class RaftDriver {
     return applied;
   }
 
-  /** A tool or the leader asks for a change of leaders. */
+  /** Handles a leadership transfer request from an admin tool or the current leader. */
   transfer(request: TransferRequest): Promise<TransferResponse> | TransferResponse {
     return this.#transfer.handle(request);
   }
@@ -151,14 +161,17 @@ export class RaftDriver {
     if (transferee !== null) void this.#transfer.giveWay(transferee, this.#node.status.currTerm);
   }
 
-  /** Index and term of the next entry, if this member may append `count` of them now. */
+  /** Returns the index and term of the next entry, or the reason why `count` entries cannot be appended now. */
   next(count: number): { readonly index: number; readonly term: number } | AppendRefusal {
     if (this.#stopped) return 'NOT_LEADER';
     const index = this.#node.nextIndex(count);
     return typeof index === 'string' ? index : { index, term: this.#node.status.currTerm };
   }
 
-  /** Appends an entry that was built for `next`. It is sent in the same turn; `applied` tells when it is committed. */
+  /**
+   * Appends an entry built from the result of `next`. It is sent in the same event loop turn, and `applied` reports its
+   * commit.
+   */
   append(entry: Entry): void {
     this.#node.append(entry);
     this.#pump();
@@ -250,7 +263,7 @@ export class RaftDriver {
     if (this.#tries((nowMs) => this.#node.step(input, nowMs))) this.#pump();
   }
 
-  /** False when it failed, or this member takes no part any more. */
+  /** Runs `act` and disables the member if it throws. Returns false on failure or if the member is already stopped. */
   #tries(act: (nowMs: number) => void): boolean {
     if (this.#stopped) return false;
     try {
@@ -262,8 +275,8 @@ export class RaftDriver {
     }
   }
 
-  // Going on without the disk, or with a broken invariant, could break what was promised. The process may serve other
-  // roles, so it lives.
+  // Continuing after a disk error or a broken invariant could violate Raft's guarantees, so the member stops. The
+  // process keeps running because it may host other roles.
   #fail(thrown: unknown): void {
     this.#options.log.error({ err: thrown }, 'the DLedger log failed: this member takes no part until it starts again');
     this.#stopped = true;

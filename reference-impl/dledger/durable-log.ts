@@ -2,18 +2,18 @@ import type { StoredLog } from '../raft/log.ts';
 import type { Ready } from '../raft/node.ts';
 import type { HardState } from '../raft/member.ts';
 
-/** What a member stores of a `Ready`. */
+/** The part of a `Ready` that must be persisted. */
 export type Persisted = Pick<Ready, 'hardState' | 'entries'> & Partial<Pick<Ready, 'beginsAnew'>>;
 
-/** The disk of one member, as its driver uses it: the durable half of the Raft contract. */
+/** The persistent storage that `RaftDriver` requires. */
 export interface DurableLog extends StoredLog {
-  /** As read at the start. */
+  /** The term and vote as read at startup. */
   readonly hardState: HardState;
-  /** What the disk knows to be committed and need not be applied again; -1: everything is. */
+  /** The last index that is known to be committed and need not be applied again. -1 replays the whole log. */
   readonly appliedAtStart: number;
-  /** Stores term, vote and entries; without a promise they are as durable as they are meant to be when it returns. */
+  /** Stores the term, vote and entries. Returns a promise only if the caller must wait for them to become durable. */
   persist(ready: Persisted): Promise<void> | void;
-  /** Notes how far entries are committed. */
+  /** Persists the commit index. */
   writeCheckpoint(committedIndex: number): void;
   close(): void;
 }

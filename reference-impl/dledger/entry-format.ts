@@ -1,13 +1,13 @@
 // DLedger log entry, big-endian:  0 magic = 1 i32 | 4 size i32 (48 + body) | 8 index i64 | 16 term i64 | 24 pos i64 |
 //                                 32 channel i32 | 36 chainCrc i32 | 40 bodyCrc i32 | 44 body length i32 | 48 body
-//   The last three numbers before the length are always 0: a torn body cannot be told by a checksum.
-// Segment end: 0 magic = -1 i32 | 4 bytes left in the segment, these included, i32
+//   channel, chainCrc and bodyCrc are always 0, so no checksum can detect a torn body.
+// Segment end: 0 magic = -1 i32 | 4 bytes left in the segment, including this marker, i32
 // Index unit, 32 bytes:  0 magic = 1 i32 | 4 pos i64 | 12 size i32 | 16 index i64 | 24 term i64
 // Source: DLedgerEntryCoder, DLedgerIndexEntry, DLedgerMmapFileStore 0.3.1.2.
 import { readInt64, viewOf, writeInt64 } from '../base/bytes.ts';
 import { type Entry, entryHeaderBytes, entrySize } from '../raft/entry.ts';
 
-/** Where an entry lies; its size includes the header. */
+/** The location of an entry in the log. `size` includes the header. */
 export interface EntryPlace {
   readonly index: number;
   readonly term: number;
@@ -32,12 +32,12 @@ export function encodeEntry(entry: Entry): Buffer {
   return bytes;
 }
 
-/** The numbers before a body; null when they are not those of an entry. */
+/** Decodes an entry header. Returns null if the bytes are not a valid header. */
 export function decodeEntryHeader(bytes: Uint8Array): EntryPlace | null {
   return entryPlaceAt(viewOf(bytes), 0);
 }
 
-/** Like `decodeEntryHeader`, of the header at `at`. */
+/** Like `decodeEntryHeader`, for the header at offset `at` of `view`. */
 export function entryPlaceAt(view: DataView, at: number): EntryPlace | null {
   const size = view.getInt32(at + 4);
   const magic = view.getInt32(at);
@@ -67,7 +67,7 @@ export function writeIndexUnit(view: DataView, at: number, { pos, size, index, t
   writeInt64(view, at + 24, term);
 }
 
-/** Where the entry of a unit lies; null when the unit was never written. */
+/** Decodes an index unit. Returns null if the unit was never written. */
 export function decodeIndexUnit(bytes: Uint8Array): EntryPlace | null {
   const view = viewOf(bytes);
   if (view.getInt32(0) !== entryMagic) return null;

@@ -6,7 +6,10 @@ import { OpenFiles } from '../base/open-files.ts';
 import { Segments } from '../base/segments.ts';
 import type { StoreDisk } from './disk.ts';
 
-/** The folder of one DLedger member, `<controllerStorePath>/dledger-<selfId>`, which the caller has locked. */
+/**
+ * Opens the data directory of a DLedger member, `<controllerStorePath>/dledger-<selfId>`. The caller must hold its
+ * lock.
+ */
 export function folderDisk(folder: string, disk: Disk = systemDisk): StoreDisk {
   const files = new OpenFiles(disk);
   return {
@@ -21,7 +24,7 @@ export function folderDisk(folder: string, disk: Disk = systemDisk): StoreDisk {
 function openSegments(files: OpenFiles, folder: string, segmentSize: number): Segments {
   makeFolder(files.disk, folder);
   const segments = new Segments({ files, folders: [folder], segmentSize, ignoresOthers: true });
-  // A killed process may have left them to the kernel, and from now on they count.
+  // A killed process may have left entries only in the page cache. Sync them before they are treated as durable.
   segments.last?.file.sync();
   files.disk.syncDirectory(folder);
   return segments;

@@ -1,4 +1,4 @@
-// A fastjson bean as the body of a DLedger message: keys in alphabetical order, null fields left out.
+// Encoding of DLedger message bodies, which are fastjson beans: JSON with sorted keys and without null fields.
 import { SwitchlabError, errorText } from '../base/errors.ts';
 
 export type Bean = Record<string, unknown>;
@@ -8,7 +8,7 @@ export function encodeBean(bean: Bean): Buffer {
   return Buffer.from(JSON.stringify(Object.fromEntries(sorted.map((key) => [key, bean[key]]))));
 }
 
-/** Throws BODY_MALFORMED, as all below do. */
+/** Parses a message body. Throws BODY_MALFORMED, as do the field accessors below. */
 export function decodeBean(body: Uint8Array | null): Bean {
   try {
     const bean: unknown = JSON.parse(Buffer.from(body ?? []).toString());

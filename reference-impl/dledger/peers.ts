@@ -21,7 +21,7 @@ import {
   requestCodes,
 } from './wire.ts';
 
-/** Sends a member's requests to the others; null when no answer came in time. */
+/** Returns a function that sends a Raft request to a peer. It resolves with null on a timeout or error. */
 export function sendTo(
   client: Pick<RemotingClient, 'invoke'>,
   peers: ReadonlyMap<string, string>,
@@ -40,7 +40,9 @@ export function sendTo(
   };
 }
 
-/** Passes a change of leaders on to a member; null when no answer came in time. */
+/**
+ * Returns a function that sends a leadership transfer request to a peer. It resolves with null on a timeout or error.
+ */
 export function sendTransferTo(
   client: Pick<RemotingClient, 'invoke'>,
   peers: ReadonlyMap<string, string>,
@@ -59,7 +61,7 @@ export function sendTransferTo(
   };
 }
 
-/** Answers the requests of the other members, and for a change of leaders. */
+/** Registers the handlers for votes, heartbeats, pushes and leadership transfers. */
 export function handlePeers(server: Pick<RemotingServer, 'handle'>, driver: RaftDriver): void {
   for (const kind of ['vote', 'heartBeat', 'push'] as const) {
     server.handle(requestCodes[kind], async ({ body }) => {

@@ -23,7 +23,7 @@ function entriesOf(count: number): Entry[] {
   });
 }
 
-test('entries that were persisted are there after a loss of power, also those of a new segment', async () => {
+test('persisted entries survive a power failure, including those in a new segment', async () => {
   await throughPowerFailures(
     async ({ disk }) => {
       await open(disk).persist({ hardState, entries: entriesOf(5) });
@@ -35,7 +35,7 @@ test('entries that were persisted are there after a loss of power, also those of
   );
 });
 
-test('entries that a killed process left to the kernel are durable once they count', async () => {
+test('entries that a killed process left in the page cache are made durable when the store reopens', async () => {
   await throughPowerFailures(
     ({ disk }) => {
       void open(disk).persist({ hardState, entries: entriesOf(2) });

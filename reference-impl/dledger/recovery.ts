@@ -2,13 +2,17 @@ import { type Entry, entryHeaderBytes } from '../raft/entry.ts';
 import type { SegmentedBytes } from './disk.ts';
 import { decodeEntryHeader, encodeIndexUnit, fillerMagic, indexUnitBytes } from './entry-format.ts';
 
-/** Segments before the last one were on disk when it began, with their index units. Three, as DLedger scans. */
+/**
+ * Recovery scans the last three segments, as DLedger does. A segment and its index units are flushed before the next
+ * one starts.
+ */
 const scannedSegments = 3;
 
 /**
- * The last good entry, null for an empty log. Scans the last segments forward: the first entry that is not in sequence, or
- * whose body is not plausible, ends the log; index units that are missing or wrong are written anew. Neither list is cut here.
- * @param plausible whether a body can be one: there is no checksum, and a torn body is zeros
+ * Finds the last valid entry, or returns null for an empty log. Scans the last segments forward and stops at the first
+ * entry that is out of sequence or has an invalid body. Rewrites missing or wrong index units, but truncates neither
+ * data nor index.
+ * @param plausible validates a body; entries have no checksum, and a torn body contains zeros
  */
 export function lastGoodEntry(
   data: SegmentedBytes,

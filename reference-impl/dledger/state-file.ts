@@ -1,4 +1,4 @@
-// Small text files of a DLedger member, `key=value` lines:
+// The metadata files of a DLedger member, which consist of `key=value` lines:
 //   currterm    voteLeader=<id, or empty>  currTerm=<n>
 //   checkpoint  committedIndex=<n>  endIndex=<n>
 import { SwitchlabError } from '../base/errors.ts';
@@ -10,7 +10,10 @@ export interface Checkpoint {
   readonly endIndex: number;
 }
 
-/** Term and vote; a fresh member has term 0. Throws STORE_CORRUPT: a forgotten vote can elect two leaders. */
+/**
+ * Reads the term and vote; a new member has term 0. Throws STORE_CORRUPT, because losing a vote could lead to two
+ * leaders.
+ */
 export function readCurrTerm(disk: StoreDisk): HardState {
   const pairs = readPairs(disk, 'currterm');
   if (pairs === null) return { currTerm: 0, currVoteFor: null };
@@ -21,7 +24,7 @@ export function writeCurrTerm(disk: StoreDisk, { currTerm, currVoteFor }: HardSt
   disk.replaceText('currterm', `voteLeader=${currVoteFor ?? ''}\ncurrTerm=${currTerm}\n`);
 }
 
-/** Null when none was written yet. Throws STORE_CORRUPT. */
+/** Returns null if no checkpoint exists yet. Throws STORE_CORRUPT. */
 export function readCheckpoint(disk: StoreDisk): Checkpoint | null {
   const pairs = readPairs(disk, 'checkpoint');
   if (pairs === null) return null;

@@ -1,12 +1,15 @@
 import { ownMilliseconds } from '../base/own-settings.ts';
 import { dledgerTimings, type RaftTimings } from '../raft/options.ts';
 
-/** SWITCHLAB_RAFT_HEARTBEAT_MS, by which a laboratory in a hurry shortens a Raft group. All members must get the same value. */
+/**
+ * Reads SWITCHLAB_RAFT_HEARTBEAT_MS, which the lab sets to speed up Raft. All members of a group must use the same
+ * value.
+ */
 export function ownHeartBeatMs(): number | undefined {
   return ownMilliseconds('SWITCHLAB_RAFT_HEARTBEAT_MS', 50);
 }
 
-/** The intervals of a Raft group with that heartbeat: every other one changes by the same factor. By default DLedger's own. */
+/** Returns DLedger's default timings, scaled in proportion to the given heartbeat interval in ms. */
 export function raftTimings(interval = dledgerTimings.heartBeatTimeIntervalMs): RaftTimings {
   const scaled = (ms: number) => Math.ceil((ms * interval) / dledgerTimings.heartBeatTimeIntervalMs);
   return {

@@ -1,7 +1,7 @@
-// LEADERSHIP_TRANSFER (51005): a tool, or the leader itself, tells the leader to give way to a member; the leader appends
-// nothing more and passes the request on with the end of its log; the member catches up, asks for the next term, and
-// answers once it leads or follows. Response: code, term.
-// Source: DLedgerServer.handleLeadershipTransfer, DLedgerLeaderElector 0.3.1.2.
+// LEADERSHIP_TRANSFER (51005). An admin tool, or the leader itself, asks the leader to hand over to another member. The
+// leader stops appending and forwards the request with its last index. The transferee catches up, starts an election
+// for the next term, and responds with code and term when the election ends.
+// Source: DLedgerServer.handleLeadershipTransfer and DLedgerLeaderElector in 0.3.1.2.
 import type { Clock } from '../base/clock.ts';
 import { RaftCode } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/node.ts';
@@ -53,7 +53,7 @@ export function decodeTransferResponse(body: Uint8Array | null): TransferRespons
   return { code: integer(bean, 'code', RaftCode.SUCCESS), term: integer(bean, 'term', -1) };
 }
 
-/** Entries that a member may lack when the leader gives way to it. */
+/** A transferee must lag behind the leader by fewer entries than this. */
 const behindMax = 1000;
 const catchUpMs = 1000;
 const stepMs = 10;
@@ -64,12 +64,12 @@ export interface TransferOptions {
   readonly selfId: string;
   readonly peerIds: readonly string[];
   readonly clock: Clock;
-  /** Longest time from the end of catching up to the end of the vote, ms. */
+  /** How long the transferee waits for its election to finish, in ms. */
   readonly voteMs: number;
   readonly send: (to: string, request: TransferRequest) => Promise<TransferResponse | null>;
 }
 
-/** One member's part in a change of leaders by request. */
+/** Implements both sides of a leadership transfer for one member. */
 export class LeadershipTransfer {
   readonly #options: TransferOptions;
 
@@ -86,7 +86,7 @@ export class LeadershipTransfer {
     return this.#answer(RaftCode.UNEXPECTED_ARGUMENT);
   }
 
-  /** Leader: lets `transfereeId` take over. Goes on leading when that does not work. */
+  /** On the leader: hands leadership to `transfereeId`. If that fails, this member remains the leader. */
   async giveWay(transfereeId: string, term: number): Promise<TransferResponse> {
     const { node, group, selfId, peerIds, send } = this.#options;
     const { role, currTerm, endIndex } = node.status;
@@ -116,7 +116,7 @@ export class LeadershipTransfer {
     return this.#answer(leads ? RaftCode.SUCCESS : RaftCode.TAKE_LEADERSHIP_FAILED);
   }
 
-  /** False when the condition did not come to hold in time. */
+  /** Polls `condition`. Resolves with false if it does not hold within `deadlineMs`. */
   #until(deadlineMs: number, condition: () => boolean): Promise<boolean> {
     const { clock } = this.#options;
     const endMs = clock.nowMs() + deadlineMs;
@@ -136,8 +136,8 @@ export class LeadershipTransfer {
 }
 
 /**
- * Whom a leader gives way to by itself, once a second: of the preferred members that are alive, the one that lacks least.
- * Null: nobody, or this member is preferred itself.
+ * Picks the member to which the leader should hand over by itself: the live preferred member with the least lag.
+ * Returns null if there is none or if this member is preferred. Called once a second.
  */
 export function preferredTransferee(node: RaftNode, selfId: string, preferred: readonly string[]): string | null {
   const { role, endIndex } = node.status;

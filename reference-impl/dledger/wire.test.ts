@@ -30,13 +30,13 @@ const requests = [
 ] as const;
 
 for (const [name, kind] of requests) {
-  test(`${name} comes out as it went in`, () => {
+  test(`${name} round-trips to identical bytes`, () => {
     const text = textOf(name);
     assert.equal(encodeRequest(decodeRequest(kind, Buffer.from(text))).toString(), text);
   });
 }
 
-test('a batched append is written as it is read', () => {
+test('a batched append is encoded like the recorded one', () => {
   const entry = (index: number, pos: number) => ({ index, term: 3, pos, body: Buffer.from('\0\x03{}') });
   const ids = { group: 'grp', leaderId: 'n0', localId: 'n0', remoteId: 'n1', term: 3 };
   const entries = [entry(7, 1000), entry(8, 1052)];
@@ -52,20 +52,20 @@ test('a batched append is written as it is read', () => {
   assert.equal(batch, wanted);
 });
 
-test('a batched append is read', () => {
+test('a recorded batched append is decoded', () => {
   const request = decodeRequest('push', Buffer.from(textOf('PushEntryRequest batch APPEND')));
   assert.ok(request.kind === 'push');
   assert.deepEqual(request.entries, [{ index: 7, term: 3, pos: 1000, body: Buffer.from('\0\x03{}') }]);
 });
 
-test('LeadershipTransferRequest 51005 and its response come out as they went in', () => {
+test('LeadershipTransferRequest 51005 and its response round-trip to identical bytes', () => {
   const request = textOf('LeadershipTransferRequest 51005');
   assert.equal(encodeTransferRequest(decodeTransferRequest(Buffer.from(request))).toString(), request);
   const response = textOf('LeadershipTransferResponse');
   assert.equal(encodeTransferResponse(decodeTransferResponse(Buffer.from(response))).toString(), response);
 });
 
-test('tools are told the members and an entry', async () => {
+test('METADATA returns the members and GET returns an entry', async () => {
   const handlers = new Map<number, RequestHandler>();
   const entry = { index: 7, term: 3, pos: 1000, body: Buffer.from('\0\x03{}') };
   handleTools(
@@ -110,13 +110,13 @@ const responses = [
 ] as const;
 
 for (const [name, kind] of responses) {
-  test(`${name} comes out as it went in`, () => {
+  test(`${name} round-trips to identical bytes`, () => {
     const text = textOf(name);
     assert.equal(encodeResponse(decodeResponse(kind, Buffer.from(text)), vote).toString(), text);
   });
 }
 
-test('what is not a message of DLedger is refused', () => {
+test('a malformed message body is rejected', () => {
   for (const body of ['', '[', '1', '{"term":"x"}', '{"type":"PULL"}']) {
     assert.throws(() => decodeRequest('push', Buffer.from(body)), { code: 'BODY_MALFORMED' });
   }

@@ -1,10 +1,10 @@
-// DLedger messages as bodies of remoting frames: JSON objects, keys in alphabetical order, null fields left out, byte arrays
-// in Base64. Response frames have remoting code 200 whatever the `code` inside says.
+// DLedger messages are the bodies of remoting frames: JSON objects with sorted keys, no null fields and byte arrays in
+// Base64. Response frames always have remoting code 200, regardless of the inner `code`. Request / response fields:
 //   vote       51001  ledgerEndIndex, ledgerEndTerm / voteResult
-//   heartBeat  51002  nothing of its own / nothing
+//   heartBeat  51002  none / none
 //   push       51004  type, commitIndex, entry | batchEntry[], totalSize, and derived: batch, count, firstEntryIndex,
 //                     lastEntryIndex / index, count, beginIndex, endIndex
-//   every one         code, group, leaderId, localId, remoteId, term
+//   all messages      code, group, leaderId, localId, remoteId, term
 // Source: io.openmessaging.storage.dledger.protocol 0.3.1.2, written by fastjson.
 import { type Entry, entrySize } from '../raft/entry.ts';
 import {
@@ -24,7 +24,7 @@ export const requestCodes = {
   push: DLedgerCode.PUSH,
 } as const;
 
-/** Remoting code of every answer. */
+/** The remoting code of every DLedger response. */
 export const dledgerResponseCode = 200;
 
 export function encodeRequest(request: RaftRequest): Buffer {
@@ -36,7 +36,7 @@ export function encodeRequest(request: RaftRequest): Buffer {
   return encodeBean({ code, group, leaderId, ledgerEndIndex, ledgerEndTerm, localId, remoteId, term });
 }
 
-/** Written by hand, key by key in their order: a leader encodes every message once for each of its followers. */
+/** Builds the JSON by hand, with sorted keys, because a leader encodes every push once per follower. */
 function encodePush({ type, commitIndex, entries, group, leaderId, localId, remoteId, term }: PushRequest): Buffer {
   const [first] = entries;
   const batch = entries.length > 1;
@@ -53,7 +53,7 @@ function encodePush({ type, commitIndex, entries, group, leaderId, localId, remo
   );
 }
 
-/** The text of an entry that is being pushed: the same for every follower. */
+/** Caches the JSON of an entry, which is the same for every follower. */
 const entryTexts = new WeakMap<Entry, string>();
 
 function entryText(entry: Entry): string {
@@ -65,7 +65,7 @@ function entryText(entry: Entry): string {
   return text;
 }
 
-/** The keys in their order. */
+/** Converts an entry to its bean, with the keys in sorted order. */
 export function entryBean({ index, term, pos, body }: Entry): Bean {
   return {
     body: Buffer.from(body.buffer, body.byteOffset, body.length).toString('base64'),
@@ -80,7 +80,10 @@ export function entryBean({ index, term, pos, body }: Entry): Bean {
   };
 }
 
-/** The answer to `request`: successful votes and pushes repeat group and ids of the request, as DLedger's do. */
+/**
+ * Encodes the response to `request`. As in DLedger, vote responses echo the request's group and ids, and push responses
+ * its group.
+ */
 export function encodeResponse(response: RaftResponse, request: RaftRequest): Buffer {
   const { code, term } = response;
   if (response.kind === 'heartBeat') return encodeBean({ code, term });
@@ -120,7 +123,7 @@ function decodeEntry(bean: Bean): Entry {
   return { index: integer(bean, 'index'), term: integer(bean, 'term'), pos: integer(bean, 'pos'), body };
 }
 
-/** The response to a request of this kind; optional fields may be missing. Throws BODY_MALFORMED. */
+/** Decodes the response to a request of the given kind. Missing fields get defaults. Throws BODY_MALFORMED. */
 export function decodeResponse(kind: RaftRequest['kind'], body: Uint8Array | null): RaftResponse {
   const bean = decodeBean(body);
   const common = { code: integer(bean, 'code', RaftCode.SUCCESS), term: integer(bean, 'term', -1) };
