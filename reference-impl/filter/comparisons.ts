@@ -11,12 +11,15 @@ export function equal(left: Expression, right: Expression): Expression {
   return sameValue(left, right);
 }
 
-/** Never unknown: `=` with NULL, which an expression cannot write itself. */
+/** `IS NULL`, which never evaluates to unknown. An expression cannot write it as `= NULL`. */
 export function isNull(operand: Expression): Expression {
   return sameValue(operand, constant(null));
 }
 
-/** Both unknown: true. The left one alone: unknown. The right one alone: false. */
+/**
+ * Equality as in Apache RocketMQ: true if both operands are null, unknown if only the left is, false if only the right
+ * is.
+ */
 function sameValue(left: Expression, right: Expression): Expression {
   const evaluate = (properties: string) => {
     const leftValue = left.evaluate(properties);
@@ -55,7 +58,7 @@ export function ordered(left: Expression, operator: OrderOperator, right: Expres
   return condition([left, right], () => `(${left.text()} ${operator} ${right.text()})`, evaluate);
 }
 
-/** Constant bounds in the wrong order are refused. */
+/** `BETWEEN`. Constant bounds in the wrong order are rejected at compile time. */
 export function between(operand: Expression, low: Expression, high: Expression): Expression {
   if (low.kind === 'constant' && high.kind === 'constant') checkBounds(low.value!, high.value!);
   return joined('AND', [ordered(operand, '>=', low), ordered(operand, '<=', high)]);
@@ -72,7 +75,7 @@ function checkBounds(low: Value, high: Value): void {
   throw refused(`Illegal values of between, ${bounds}`);
 }
 
-/** Whether a property is one of the texts; unknown when it is missing, for NOT IN too. */
+/** `IN` and `NOT IN`. Both evaluate to unknown if the property is missing. */
 export function oneOf(operand: Expression, texts: readonly string[], isNot: boolean): Expression {
   if (operand.kind !== 'property') throw refused(`Expected a property for In expression, got: ${operand.text()}`);
   const known = new Set<Value>(texts);
@@ -92,7 +95,9 @@ const finds = {
 
 export type SearchOperator = keyof typeof finds;
 
-/** False, not unknown, when the property is missing or the searched text is empty, for the NOT forms too. */
+/**
+ * `CONTAINS`, `STARTSWITH` and `ENDSWITH`. A missing property or an empty search string yields false, even with `NOT`.
+ */
 export function search(operand: Expression, operator: SearchOperator, searched: string, isNot: boolean): Expression {
   const found = finds[operator];
   const evaluate = (properties: string) => {
@@ -103,7 +108,7 @@ export function search(operand: Expression, operator: SearchOperator, searched: 
   return condition([operand], () => `(${isNot ? 'NOT ' : ''}${operator} ${operand.text()})`, evaluate);
 }
 
-/** `<>`: unknown stays unknown. */
+/** `<>`, the negation of `=`. An unknown result stays unknown. */
 export function different(left: Expression, right: Expression): Expression {
   return not(equal(left, right));
 }

@@ -2,20 +2,20 @@ import { propertyOf, propertyPattern } from '../message/properties.ts';
 import { FilterError, javaError } from './filter-error.ts';
 import { type JavaNumber, negated, type Value, valueText } from './values.ts';
 
-/** An operand or a condition, ready to be applied to the properties text of a message. */
+/** A compiled operand or condition, which is evaluated against the encoded properties of a message. */
 export interface Expression {
   readonly kind: 'constant' | 'property' | 'condition' | 'negation';
-  /** Of a constant. */
+  /** Set only for constants. */
   readonly value?: Value;
-  /** How many expressions lie in each other. */
+  /** The nesting depth of the expression tree. */
   readonly depth: number;
-  /** As RocketMQ prints it in errors. */
+  /** Formats the expression as Apache RocketMQ does in error messages. */
   readonly text: () => string;
-  /** Throws FilterError when a value cannot be read as the number that it is compared with. */
+  /** Throws `FilterError` if a value that is compared with a number cannot be parsed as one. */
   readonly evaluate: (properties: string) => Value;
 }
 
-/** Expressions that lie in each other; RocketMQ's end is that of the thread's stack. */
+/** Maximum nesting depth. In Apache RocketMQ, the only limit is the size of the thread stack. */
 export const depthMax = 500;
 
 export function tooDeep(): FilterError {
@@ -46,7 +46,7 @@ export function property(name: string): Expression {
   return { kind: 'property', depth: 1, text: () => name, evaluate: (text) => propertyOf(text, pattern) ?? null };
 }
 
-/** Only numbers can be negated, and properties are texts. */
+/** Unary minus. Anything but a number yields null, including properties, which are strings. */
 export function negation(operand: Expression): Expression {
   const evaluate = (properties: string) => {
     const value = operand.evaluate(properties);
@@ -55,12 +55,15 @@ export function negation(operand: Expression): Expression {
   return condition([operand], () => `(- ${operand.text()})`, evaluate, 'negation');
 }
 
-/** TRUE, FALSE and NULL are conditions as well as constants. */
+/** Whether an expression is boolean. The constants TRUE, FALSE and NULL count as conditions. */
 export function isCondition({ kind, value }: Expression): boolean {
   return kind === 'condition' || (kind === 'constant' && (value === null || typeof value === 'boolean'));
 }
 
-/** A property alone is false when the message has it, whatever its value. Throws FilterError for what is no condition. */
+/**
+ * Converts an expression to a condition, or throws `FilterError`. A bare property is false if present and unknown
+ * otherwise.
+ */
 export function asCondition(expression: Expression): Expression {
   if (isCondition(expression)) return expression;
   if (expression.kind === 'property') {
@@ -72,7 +75,7 @@ export function asCondition(expression: Expression): Expression {
   );
 }
 
-/** `operand` must be a condition. */
+/** Logical NOT. `operand` must be a condition. */
 export function not(operand: Expression): Expression {
   const evaluate = (properties: string) => {
     const value = operand.evaluate(properties);
@@ -81,7 +84,7 @@ export function not(operand: Expression): Expression {
   return condition([operand], () => `(NOT ${operand.text()})`, evaluate);
 }
 
-/** All conditions hold (AND) or one does (OR), from left to right until that is clear. */
+/** Logical AND or OR in three-valued logic, evaluated left to right with short-circuiting. */
 export function joined(operator: 'AND' | 'OR', conditions: readonly Expression[]): Expression {
   const decisive = operator === 'OR';
   const symbol = decisive ? '||' : '&&';
@@ -105,7 +108,7 @@ function isNumber(value: Value): value is JavaNumber {
   return value !== null && typeof value === 'object';
 }
 
-/** A refusal of Java's constructors. */
+/** Builds the error that the constructors of Apache RocketMQ's expression classes throw for invalid operands. */
 export function refused(message: string): FilterError {
   return javaError('RuntimeException', message);
 }

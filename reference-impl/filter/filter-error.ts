@@ -1,8 +1,8 @@
 import { SwitchlabError } from '../base/errors.ts';
 
 /**
- * Why an expression does not compile, or cannot be applied to a message (FILTER_ILLEGAL). Its message is the text that a broker
- * of RocketMQ answers.
+ * An expression failed to compile or to evaluate (FILTER_ILLEGAL). The message matches the remark from an Apache
+ * RocketMQ broker.
  */
 export class FilterError extends SwitchlabError {
   constructor(message: string) {
@@ -10,12 +10,12 @@ export class FilterError extends SwitchlabError {
   }
 }
 
-/** A failure as Java prints it: `java.lang.RuntimeException: …`. */
+/** Builds an error whose message looks like a Java exception, such as `java.lang.RuntimeException: …`. */
 export function javaError(type: string, message: string): FilterError {
   return new FilterError(`java.lang.${type}: ${message}`);
 }
 
-/** `text` as Java source code would have it. */
+/** Escapes `text` like a Java string literal. */
 export function escaped(text: string): string {
   let result = '';
   for (let i = 0; i < text.length; i++) result += escapedUnit(text[i]!);

@@ -4,7 +4,7 @@
 // comparison := unary { (> | >= | < | <=) unary | [NOT] BETWEEN unary AND unary | [NOT] IN ( text { , text } )
 //                     | [NOT] (CONTAINS | STARTSWITH | ENDSWITH) text }
 // unary      := + unary | - unary | NOT unary | literal | name | ( or )
-// What follows a complete `or` is ignored, but for its first token, which must be one.
+// Text after a complete `or` is ignored, except that it must start with a valid token.
 import type { Release } from '../base/release.ts';
 import { between, different, equal, isNull, notBetween, oneOf, ordered, search } from './comparisons.ts';
 import {
@@ -22,7 +22,7 @@ import { type Token, Tokenizer } from './tokenizer.ts';
 import { UnexpectedToken } from './unexpected-token.ts';
 import { floatLiteral, integerLiteral } from './values.ts';
 
-/** Replaces the last `operands` of the expressions built so far by new ones. */
+/** One step of a stack machine: pops `operands` expressions and pushes the result of `build`. */
 interface Step {
   readonly operands: number;
   readonly build: (operands: Expression[]) => Expression | Expression[];
@@ -34,13 +34,13 @@ const words = { TRUE: true, FALSE: false, NULL: null } as const;
 const literals = ['TRUE', 'FALSE', 'NULL', '<DECIMAL_LITERAL>', '<FLOATING_POINT_LITERAL>', '<STRING_LITERAL>'];
 const operandStarts = [...literals, '<ID>', 'NOT', '(', '-'];
 
-/** Parses a whole filter, as far as it is one. Throws FilterError. */
+/** Parses a filter expression, ignoring any text after its end. Throws `FilterError`. */
 export function parseFilter(text: string, release: Release): Expression {
   const parser = new Parser(text, release);
   try {
     parser.or();
   } catch (thrown) {
-    // Operands that do not fit are refused as soon as they are read: before what comes later in the text.
+    // Invalid operands that were read before the syntax error must be reported first, as in Apache RocketMQ.
     built(parser.steps);
     throw thrown;
   }
@@ -56,17 +56,17 @@ function built(steps: readonly Step[]): Expression[] {
   return expressions;
 }
 
-/** Finds the order of the steps that build the expression. */
+/** A recursive-descent parser that emits the steps for building the expression. */
 class Parser {
   readonly steps: Step[] = [];
   readonly #text: string;
-  /** Error texts of old leave out what the parser finds by looking further ahead: NULL behind IS, and `+`. */
+  /** Affects error messages: release 4.9 omits expected tokens that need lookahead, namely NULL after IS, and `+`. */
   readonly #release: Release;
   readonly #tokenizer: Tokenizer;
   readonly #searches: readonly (typeof searches)[number][];
-  /** Tokens that were looked at and not taken. */
+  /** Lookahead tokens that have not been consumed yet. */
   readonly #ahead: Token[] = [];
-  /** Kinds that could stand where the next token stands. */
+  /** The token kinds that would be valid at the current position, for error messages. */
   readonly #expected: string[] = [];
   #depth = 0;
 
@@ -121,7 +121,7 @@ class Parser {
     return true;
   }
 
-  /** The comparisons that NOT can stand before. */
+  /** Parses the comparisons that may be prefixed with NOT: BETWEEN, IN and the text searches. */
   #special(): boolean {
     const isNot = this.#notBeforeSpecial();
     const operator = this.#searches.find((each) => this.#accept(each));
@@ -143,7 +143,7 @@ class Parser {
     return true;
   }
 
-  /** Takes a NOT; a NOT behind an operand can belong to nothing else. */
+  /** Consumes a NOT after an operand, where it can only be followed by BETWEEN, IN or a text search. */
   #notBeforeSpecial(): boolean {
     if (this.#peek().kind !== 'NOT') {
       this.#expected.push('NOT');
@@ -173,7 +173,9 @@ class Parser {
     this.#depth--;
   }
 
-  /** RocketMQ looks at the whole operand first: what is wrong in there is said of the `+`. */
+  /**
+   * Parses unary plus. Apache RocketMQ looks ahead over the whole operand, so errors inside it are reported at the `+`.
+   */
   #plus(): void {
     const plus = this.#peek();
     const steps = this.steps.length;
@@ -220,7 +222,7 @@ class Parser {
     return this.#ahead[further]!;
   }
 
-  /** Takes the next token if it is of that kind. */
+  /** Consumes the next token if it has the given kind. */
   #accept(kind: string): boolean {
     if (this.#peek().kind !== kind) {
       this.#expected.push(kind);

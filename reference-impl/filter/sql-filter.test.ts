@@ -5,8 +5,8 @@ import type { Release } from '../base/release.ts';
 import { depthMax } from './expression.ts';
 import { compileSqlFilter } from './sql-filter.ts';
 
-// golden/filter: expressions and what the published classes of RocketMQ make of them. `expressions.json` has the error texts of
-// 5.3.3 alone; `more-expressions.json` those of both releases.
+// golden/filter holds expressions and the results of Apache RocketMQ's filter classes. `expressions.json` has the error
+// messages of 5.3.3 only, and `more-expressions.json` those of both releases.
 interface Compiled {
   readonly parse: 'ok' | 'error';
   readonly results?: readonly (boolean | null | 'error')[];
@@ -47,7 +47,7 @@ for (const name of ['expressions.json', 'more-expressions.json']) {
   const { propertySets, expressions } = golden(name);
   const sets = Object.values(propertySets).map(propertiesText);
   for (const release of ['old', 'new'] as const) {
-    test(`${release}: ${expressions.length} expressions of ${name} as RocketMQ has them`, () => {
+    test(`${release}: the ${expressions.length} expressions of ${name} give the same results as in Apache RocketMQ`, () => {
       for (const expression of expressions) {
         const expected = (release === 'old' ? expression['4.9.7'] : undefined) ?? expression;
         const { parse, results, remark } = compiled(expression.sql, release, sets);
@@ -59,7 +59,7 @@ for (const name of ['expressions.json', 'more-expressions.json']) {
   }
 }
 
-test('an expression may be long, but not nested without end', () => {
+test('an expression may be very long, but its nesting depth is limited', () => {
   const properties = 'a\u00011\u0002';
   const long = Array.from({ length: 5000 }, () => 'a = 2').join(' OR ');
   assert.equal(compileSqlFilter(`${long} OR a = 1`, 'new').evaluate(properties), true);
@@ -74,14 +74,14 @@ test('an expression may be long, but not nested without end', () => {
   for (const sql of deep) assert.throws(() => compileSqlFilter(sql, 'new'), /nested more than/);
 });
 
-test('the last value of a property counts, without its namesakes and empty ones', () => {
+test('a filter uses the last non-empty value of a property and matches its name exactly', () => {
   const filter = compileSqlFilter("a = 'x'", 'new');
   assert.equal(filter.evaluate('a\u0001y\u0002ba\u0001y\u0002a\u0001x'), true);
   assert.equal(filter.evaluate('a\u0001x\u0002a\u0001\u0002'), true);
   assert.equal(filter.evaluate('ba\u0001x\u0002a\u0001\u0002'), null);
 });
 
-test('a long text that is no number takes no longer than it is long', () => {
+test('a long non-numeric value is rejected in linear time', () => {
   const filter = compileSqlFilter('a > 1.5', 'new');
   for (const value of [`${'1'.repeat(30_000)}x`, `1${' '.repeat(30_000)}x`, `0x${'a'.repeat(30_000)}`]) {
     const before = process.cpuUsage();

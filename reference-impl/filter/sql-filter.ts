@@ -6,15 +6,15 @@ export { FilterError } from './filter-error.ts';
 /** A compiled SQL92 expression. */
 export interface SqlFilter {
   /**
-   * Applies it to the properties of a message: a text of `name 0x01 value 0x02 …`, as records have it. Null is unknown; a broker
-   * delivers on true alone. Throws FilterError when a property is not the number that it is compared with.
+   * Evaluates the filter against encoded message properties (`name 0x01 value 0x02 …`). Null means unknown; a broker
+   * delivers only on true. Throws `FilterError` if a property that is compared with a number is not numeric.
    */
   evaluate(properties: string): boolean | null;
 }
 
 /**
- * Compiles a filter as the class SqlFilter of that release does. Throws FilterError, whose text is the remark that a broker
- * answers.
+ * Compiles a filter like the `SqlFilter` class of the given release. Throws `FilterError`, whose message is the
+ * broker's remark.
  */
 export function compileSqlFilter(expression: string, release: Release): SqlFilter {
   const { evaluate } = parseFilter(expression, release);

@@ -1,7 +1,7 @@
 import type { Release } from '../base/release.ts';
 import { escaped, FilterError } from './filter-error.ts';
 
-// Kinds of tokens by the names that error texts give them, in the order in which those list them.
+// Token kinds, with the names and in the order that error messages use.
 const words = 'NOT AND OR BETWEEN IN TRUE FALSE NULL IS CONTAINS STARTSWITH ENDSWITH'.split(' ');
 const literals = '<DECIMAL_LITERAL> <FLOATING_POINT_LITERAL> <STRING_LITERAL> <ID>'.split(' ');
 const signs = '= <> > >= < <= ( , ) - +'.split(' ');
@@ -11,20 +11,20 @@ export const endOfText = '<EOF>';
 
 export interface Token {
   readonly kind: string;
-  /** As it was written. */
+  /** The token's source text. */
   readonly image: string;
-  /** Where it starts in the text; for the end, the last character. */
+  /** Offset of the token in the text. For `<EOF>`, the offset of the last character. */
   readonly at: number;
 }
 
-/** Words since 5.1.3; before, they are names. */
+/** These are keywords since 5.1.3, and identifiers in earlier releases. */
 const textSearches = new Set(['CONTAINS', 'STARTSWITH', 'ENDSWITH']);
 
 const skipped = /[ \t\n\r\f]+|--[^\n\r]*[\n\r]|\/\*[^*]*\*+(?:[^*/][^*]*\*+)*\//y;
 const token =
   /((?:\d+\.\d*|\.\d+)(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+)|(0|[1-9]\d*[lL]?)|('[^']*(?:''[^']*)*')|([A-Za-z_$][\w$]*)|<>|<=|>=|[=<>(),+-]/y;
 
-/** Splits an expression into tokens, one at a time: what nobody asks for may be anything. */
+/** Splits an expression into tokens on demand, so invalid text after the last requested token causes no error. */
 export class Tokenizer {
   readonly text: string;
   readonly #release: Release;
@@ -35,7 +35,7 @@ export class Tokenizer {
     this.#release = release;
   }
 
-  /** The next token; `<EOF>` at the end. Throws FilterError where no token starts. */
+  /** Returns the next token, or `<EOF>` at the end. Throws `FilterError` on a lexical error. */
   next(): Token {
     const { text } = this;
     for (skipped.lastIndex = this.#at; skipped.test(text); skipped.lastIndex = this.#at) this.#at = skipped.lastIndex;
@@ -59,7 +59,7 @@ export class Tokenizer {
   }
 }
 
-/** Line and column of a character, from 1; a tab ends at a multiple of 8. Before the first: 0, 0. */
+/** Returns the 1-based line and column of an offset, with tab stops every 8 columns. A negative offset gives 0, 0. */
 export function placeOf(text: string, at: number): { line: number; column: number } {
   if (at < 0) return { line: 0, column: 0 };
   let line = 1;
@@ -76,7 +76,10 @@ export function placeOf(text: string, at: number): { line: number; column: numbe
   return { line, column };
 }
 
-/** The text names the character that ended the attempt, or the end of the text behind it, and what was read before. */
+/**
+ * Builds Apache RocketMQ's lexical error message, which names the offending character (or EOF) and the partial token
+ * before it.
+ */
 function lexicalError(text: string, at: number): FilterError {
   const end = attemptEnd(text, at);
   let { line, column } = placeOf(text, end - 1);
@@ -101,7 +104,10 @@ function lexicalError(text: string, at: number): FilterError {
   );
 }
 
-/** How far RocketMQ reads before it gives up: a text or a comment without an end to the end, `.` and `/` one further. */
+/**
+ * Returns how far Apache RocketMQ's lexer reads before it fails: to the end for an unterminated string or comment, and
+ * one extra character after `.` or `/`.
+ */
 function attemptEnd(text: string, at: number): number {
   const first = text[at];
   if (first === "'" || text.startsWith('/*', at)) return text.length;

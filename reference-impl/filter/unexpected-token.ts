@@ -1,9 +1,9 @@
 import { escaped, FilterError } from './filter-error.ts';
 import { endOfText, placeOf, type Token, tokenKinds } from './tokenizer.ts';
 
-/** A token that cannot stand where it does. */
+/** A syntax error, with the message format of Apache RocketMQ's parser. */
 export class UnexpectedToken extends FilterError {
-  /** @param expected kinds that could have stood there */
+  /** @param expected the token kinds that would have been valid */
   constructor(text: string, token: Token, expected: readonly string[]) {
     const { kind, image, at } = token;
     const encountered = kind === endOfText ? kind : ` ${quoted(kind)} "${escaped(image)} "`;
@@ -18,7 +18,7 @@ export class UnexpectedToken extends FilterError {
   }
 }
 
-/** Words and signs are quoted, classes such as `<ID>` are not. */
+/** Quotes keywords and operators, but not token classes such as `<ID>`. */
 function quoted(kind: string): string {
   return kind.length > 2 && kind.startsWith('<') ? kind : `"${kind}"`;
 }

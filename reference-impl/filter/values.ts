@@ -1,17 +1,17 @@
 import { javaDoubleText } from '../base/java-double.ts';
 import { javaError } from './filter-error.ts';
 
-/** A number of a literal, with the Java type that decides how a property's text is read beside it. */
+/** A numeric literal with its Java type, which determines how a property is parsed when compared with it. */
 export type JavaNumber =
   | { readonly type: 'int' | 'double'; readonly value: number }
   | { readonly type: 'long'; readonly value: bigint };
 
-/** What an operand can be; null is unknown. Properties are texts. */
+/** The value of an operand. Null means unknown, and properties are strings. */
 export type Value = null | boolean | string | JavaNumber;
 
 const longMax = 2n ** 63n - 1n;
 
-/** A literal without fraction. Throws FilterError beyond 64 bits. */
+/** Parses an integer literal. Throws `FilterError` if it exceeds 64 bits. */
 export function integerLiteral(image: string): JavaNumber {
   const digits = image.replace(/[lL]$/, '');
   const value = BigInt(digits);
@@ -19,7 +19,10 @@ export function integerLiteral(image: string): JavaNumber {
   return value <= 2147483647n ? { type: 'int', value: Number(value) } : { type: 'long', value };
 }
 
-/** A literal with fraction or exponent. Throws FilterError when no double is near; 0.0 is none to RocketMQ. */
+/**
+ * Parses a floating-point literal. Throws `FilterError` outside the positive double range; Apache RocketMQ also rejects
+ * 0.0.
+ */
 export function floatLiteral(image: string): JavaNumber {
   const value = Number(image);
   if (value > Number.MAX_VALUE) throw javaError('RuntimeException', `${image} is greater than 1.7976931348623157E308`);
@@ -27,7 +30,7 @@ export function floatLiteral(image: string): JavaNumber {
   return { type: 'double', value };
 }
 
-/** The value as Java prints it. */
+/** Formats a value as Java prints it. */
 export function valueText(value: Value): string {
   if (value === null || typeof value !== 'object') return String(value);
   return value.type === 'double' ? javaDoubleText(value.value) : String(value.value);
@@ -39,8 +42,9 @@ export function negated(number: JavaNumber): JavaNumber {
 }
 
 /**
- * Below 0, 0 or above 0, as Java orders the two. A text beside a number or a boolean is read as one. Throws FilterError when it
- * is none, and for a boolean on the left of a text, as RocketMQ does.
+ * Compares two values like Java and returns a negative number, 0 or a positive number. A string is converted to the
+ * type of the other operand. Throws `FilterError` if that fails or, like Apache RocketMQ, if a boolean is on the left
+ * of a string.
  */
 export function compare(left: NonNullable<Value>, right: NonNullable<Value>): number {
   if (typeof left === 'string')
@@ -55,7 +59,7 @@ export function compare(left: NonNullable<Value>, right: NonNullable<Value>): nu
   return order(left.value, right.value);
 }
 
-/** Two texts, as numbers. Throws FilterError when one is none. */
+/** Compares two strings as doubles. Throws `FilterError` if either is not a number. */
 export function compareAsNumbers(left: string, right: string): number {
   return compareDoubles(readDouble(left), readDouble(right));
 }
@@ -65,7 +69,7 @@ function order<T extends string | number | bigint>(left: T, right: T): number {
   return left < right ? -1 : 1;
 }
 
-/** `Double.compare`: -0.0 comes before 0.0, NaN after everything. */
+/** Java's `Double.compare`: -0.0 sorts before 0.0, and NaN after everything. */
 function compareDoubles(left: number, right: number): number {
   if (left < right) return -1;
   if (left > right) return 1;
@@ -93,25 +97,25 @@ function readLong(text: string): bigint {
   return value;
 }
 
-/** Sign and ASCII digits of an integer: Java takes the digits of every script. */
+/** Normalizes an integer to ASCII digits, because Java accepts any Unicode digits. */
 function integerDigits(text: string): string {
   if (/^[+-]?\d+$/.test(text)) return text.startsWith('+') ? text.slice(1) : text;
   if (!/^[+-]?\p{Nd}+$/u.test(text)) throw notANumber(text);
   return integerDigits(text.replace(/[^+\-\d]/gu, (digit) => String(digitValue(digit.codePointAt(0)!))));
 }
 
-/** Scripts have their ten digits in a row. */
+/** Relies on the ten digits of each script having consecutive code points. */
 function digitValue(codePoint: number): number {
   let value = 0;
   while (/\p{Nd}/u.test(String.fromCodePoint(codePoint - value - 1)) && value < 9) value++;
   return value;
 }
 
-// Each text can be split in one way only: else a long one that is no number would take a second.
+// These patterns are unambiguous, which avoids quadratic backtracking on long non-numeric values.
 const decimal = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/;
 const hexadecimal = /^([+-]?)0[xX]([\da-fA-F]*)(?:\.([\da-fA-F]*))?[pP]([+-]?\d+)$/;
 
-/** `Double.valueOf`: outer blanks and a suffix such as `1.0d` are allowed. */
+/** Parses like Java's `Double.valueOf`, which allows surrounding whitespace and a suffix as in `1.0d`. */
 function readDouble(text: string): number {
   const trimmed = javaTrim(text);
   if (trimmed === '') throw conversionError('empty String');
@@ -125,7 +129,7 @@ function readDouble(text: string): number {
   return sign === '-' ? -magnitude : magnitude;
 }
 
-/** Without the blanks and control characters around it. */
+/** Java's `String.trim`: strips spaces and control characters. */
 function javaTrim(text: string): string {
   let [start, end] = [0, text.length];
   while (start < end && text[start]! <= ' ') start++;
