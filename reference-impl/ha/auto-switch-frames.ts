@@ -11,10 +11,10 @@ import { SwitchlabError } from '../base/errors.ts';
 import type { EpochStart } from './epoch-list.ts';
 import type { FrameFormat } from './frame-reader.ts';
 
-/** `HAConnectionState` ordinals that travel. */
+/** The ordinals of Java's `HAConnectionState` that appear on the wire. */
 export const HaState = { HANDSHAKE: 1, TRANSFER: 2 } as const;
 
-/** The Java side reads the epoch list into a buffer of this many entries. */
+/** Apache RocketMQ's slave reads the epoch list into a buffer with room for this many entries. */
 export const handshakeEntriesMax = 1000;
 
 export interface SlaveHandshake {
@@ -31,7 +31,7 @@ export interface SlaveReport {
 
 export type SlaveFrame = SlaveHandshake | SlaveReport;
 
-/** The epoch list, `bodySize` bytes, follows. */
+/** Header of the master's handshake. The epoch list follows in `bodySize` bytes. */
 export interface MasterHandshake {
   readonly kind: 'handshake';
   readonly bodySize: number;
@@ -39,7 +39,7 @@ export interface MasterHandshake {
   readonly lastEpoch: number;
 }
 
-/** `bodySize` log bytes that belong at `offset` follow, all written in `epoch`. */
+/** Header of a data frame. It is followed by `bodySize` log bytes that start at `offset` and all belong to `epoch`. */
 export interface MasterTransfer {
   readonly kind: 'transfer';
   readonly bodySize: number;
@@ -115,7 +115,7 @@ export function encodeSlaveReport(maxOffset: number): Buffer {
   return frame;
 }
 
-/** Header and body; of a longer list the newest `handshakeEntriesMax` entries. */
+/** Encodes the header and body. Only the newest `handshakeEntriesMax` epochs are included. */
 export function encodeMasterHandshake(
   masterMaxOffset: number,
   lastEpoch: number,
@@ -135,7 +135,7 @@ export function encodeMasterHandshake(
   return frame;
 }
 
-/** @param body a whole handshake body */
+/** Decodes the epoch list from the complete body of a master handshake. */
 export function decodeEpochs(body: Buffer): EpochStart[] {
   const view = viewOf(body);
   return Array.from({ length: body.length / 12 }, (_, i) => ({
@@ -144,7 +144,7 @@ export function decodeEpochs(body: Buffer): EpochStart[] {
   }));
 }
 
-/** The header alone; the data follows it. */
+/** Encodes only the header. The caller writes the data after it. */
 export function encodeMasterTransfer(transfer: Omit<MasterTransfer, 'kind'>): Buffer {
   const frame = Buffer.allocUnsafe(36);
   const view = viewOf(frame);

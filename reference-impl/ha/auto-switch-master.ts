@@ -13,18 +13,21 @@ import { LogSender, type TransferFrames } from './log-sender.ts';
 import type { HaSocket } from './network.ts';
 import type { HaOptions } from './types.ts';
 
-/** What a link of the master tells the service. */
+/** Callbacks from a master-side connection to the replication service. */
 export interface MasterLinkEvents {
-  /** The replica said who it is. */
+  /** The replica has identified itself in a handshake. */
   joined(link: AutoSwitchMasterLink): void;
-  /** What it is told of the log, by which it cuts its own. */
+  /** Returns the log history for the handshake response, which determines where the replica truncates. */
   history(link: AutoSwitchMasterLink): LogHistory;
-  /** It has written its log up to `ackOffset`. */
+  /** The replica has reported that it has the log up to `ackOffset`. */
   acknowledged(link: AutoSwitchMasterLink): void;
   closed(link: AutoSwitchMasterLink): void;
 }
 
-/** The master's side of one auto-switch connection: answers the handshake, then sends from the first report on. */
+/**
+ * The master's side of an auto-switch connection. It responds to the handshake and starts sending at the first reported
+ * offset.
+ */
 export class AutoSwitchMasterLink {
   brokerId = -1;
   asyncLearner = false;
@@ -60,12 +63,12 @@ export class AutoSwitchMasterLink {
     this.#sender?.pump();
   }
 
-  /** Tells the replica epoch and confirm offset without waiting for data or the timer. */
+  /** Sends the epoch and confirm offset in a heartbeat immediately. */
   announce(): void {
     if (!this.socket.congested) this.#sender?.heartbeat();
   }
 
-  /** The same when the confirm offset moved since it was told. */
+  /** Calls `announce` if the confirm offset has advanced since it was last sent. */
   announceConfirmed(): void {
     if (this.#confirmSent < this.#store.confirmOffset) this.announce();
   }
@@ -84,7 +87,7 @@ export class AutoSwitchMasterLink {
 
   #reported(maxOffset: number): void {
     if (this.brokerId === -1) return this.socket.close('a report before the handshake');
-    // Not a prefix of this log: counted as acknowledged, its bytes would be taken for ours.
+    // The replica's log is not a prefix of this one, so its offset must not count as an acknowledgement.
     if (maxOffset > this.#store.writtenOffset) {
       return this.socket.close(`replica ${this.brokerId} is ahead: ${maxOffset} > ${this.#store.writtenOffset}`);
     }
@@ -96,7 +99,7 @@ export class AutoSwitchMasterLink {
   #begin(reported: number): void {
     const from = reported === 0 ? this.#startOfEmpty() : reported;
     this.#sender = new LogSender(this.#store, this.socket, this.#options, this.#frames, from);
-    // Names the epoch at once, also when there is nothing to send: the replica then knows whose log it follows.
+    // Send the epoch immediately, even without data, so that the replica knows which master's log it follows.
     this.#sender.heartbeat();
     this.#sender.pump();
   }
@@ -108,8 +111,9 @@ export class AutoSwitchMasterLink {
   }
 
   /**
-   * Each frame lies within one epoch and names that one: the header of its first byte. With SYNC_FLUSH only flushed bytes
-   * travel: a master that lost its power and others in the same epoch would write other bytes where a replica has these.
+   * Each frame stays within one epoch and carries that epoch in its header. With SYNC_FLUSH only flushed bytes are
+   * sent: otherwise, after a power failure, the master could write different bytes at the same offsets in the same
+   * epoch.
    */
   readonly #frames: TransferFrames = {
     endAt: (offset) => Math.min(epochAt(this.#epochs.list, offset)?.endOffset ?? Infinity, this.#store.safeOffset),

@@ -17,12 +17,12 @@ import { SlaveDialer } from './slave-dialer.ts';
 import type { HaSocket } from './network.ts';
 import type { HaOptions, SlaveStatus } from './types.ts';
 
-/** One connection to the master: handshake, cut, then bytes until it closes. */
+/** The state of one connection to the master, which goes through handshake, truncation and transfer. */
 interface Session {
   readonly link: LinkSocket;
   readonly reader: FrameReader<MasterFrame>;
   state: 'HANDSHAKE' | 'TRANSFER';
-  /** Collects the epoch list of a handshake. */
+  /** Accumulates the epoch list while a handshake is being received. */
   handshake: { readonly header: MasterHandshake; readonly pieces: Buffer[] } | null;
   nextOffset: number;
   reported: number;
@@ -37,7 +37,7 @@ export class AutoSwitchSlave {
   readonly #dialer: SlaveDialer;
   #session: Session | null = null;
   #confirmOffset = 0;
-  /** An epoch that a header named before the log reached its start. */
+  /** An epoch from a frame header whose start offset the local log has not reached yet. */
   #coming: EpochStart | null = null;
 
   constructor(options: HaOptions, store: MessageStore, epochs: Epochs) {
@@ -113,7 +113,7 @@ export class AutoSwitchSlave {
     this.#enterEpoch(end);
   }
 
-  /** Notes a coming epoch once the log reaches its start, before the first byte of it: on disk too, that order must hold. */
+  /** Records the pending epoch once the log reaches its start. The epoch must be on disk before its first byte is. */
   #enterEpoch(end: number): void {
     const coming = this.#coming;
     if (coming === null || coming.startOffset > end) return;
@@ -132,7 +132,7 @@ export class AutoSwitchSlave {
       if (remaining === 0) this.#agree(session);
       return;
     }
-    // Bytes from before controller mode may reach into the first epoch within one frame of a Java master.
+    // A frame from Apache's master can span both data from before controller mode and the start of the first epoch.
     if (this.#coming !== null && this.#coming.startOffset < session.nextOffset + piece.length) {
       this.#enterEpoch(session.nextOffset + piece.length);
     }
@@ -141,7 +141,7 @@ export class AutoSwitchSlave {
     session.nextOffset += piece.length;
   }
 
-  /** Cuts what the master does not have, then reports: the first report starts the transfer. */
+  /** Truncates the log to the prefix shared with the master and sends the first report, which starts the transfer. */
   #agree(session: Session): void {
     const { header, pieces } = session.handshake!;
     session.handshake = null;
@@ -174,12 +174,13 @@ export class AutoSwitchSlave {
   }
 
   /**
-   * Only what this replica is sure to keep is reported: the master may acknowledge it to a producer on the strength of this
-   * report. RocketMQ reports what is written, with SYNC_FLUSH too: one replica without power can then lose the message.
+   * Reports only `safeOffset`, because the master may acknowledge a message to its producer based on this report.
+   * Apache RocketMQ reports the written offset even with SYNC_FLUSH, so a power failure on one replica can lose the
+   * message.
    */
   #report(session: Session): void {
     if (session.state !== 'TRANSFER') return;
-    // The first report says where the transfer begins: the end of this log, once all of it is safe.
+    // The first report sets where the transfer starts, so it waits until the whole log is safe.
     if (session.reported === -1 && this.#store.safeOffset < this.#store.maxPhyOffset) {
       void this.#store.flush();
       return;

@@ -6,7 +6,7 @@ import { FrameReader } from './frame-reader.ts';
 import { type Broker, epochsOf, group, GroupController, inSync } from './group.fixture.ts';
 import { Relay, Replica, Stage, until } from './replica.fixture.ts';
 
-test('an empty slave copies several segments, joins the set and shows every message', async (t) => {
+test('an empty slave replicates several segments, joins the SyncStateSet and serves every message', async (t) => {
   const { controller, brokers } = await group(t, 2);
   const [one, two] = brokers as [Broker, Broker];
   await controller.elect(one, []);
@@ -23,7 +23,7 @@ test('an empty slave copies several segments, joins the set and shows every mess
   assert.equal(epochsOf(two), '1-0');
 });
 
-test('an idle empty pair is in sync before the first heartbeat', async (t) => {
+test('a slave with nothing to replicate joins the SyncStateSet without waiting for a heartbeat', async (t) => {
   const { controller, brokers } = await group(t, 2, {
     haSendHeartbeatInterval: 600_000,
     haHousekeepingInterval: 2_400_000,
@@ -33,7 +33,7 @@ test('an idle empty pair is in sync before the first heartbeat', async (t) => {
   await inSync(one, 2);
 });
 
-test('captured story: join, swap, divergence; the tail nobody copied is cut', async (t) => {
+test('recorded scenario: after join, role swap and divergence, the unreplicated tail is truncated', async (t) => {
   const { controller, brokers } = await group(t, 2);
   const [one, two] = brokers as [Broker, Broker];
   await controller.elect(one, [two]);
@@ -64,7 +64,7 @@ test('captured story: join, swap, divergence; the tail nobody copied is cut', as
   );
 });
 
-test('two switches without a record between: an unagreed tail of the first one is still cut', async (t) => {
+test('an unreplicated tail is truncated even after two elections with no record in between', async (t) => {
   const { controller, brokers } = await group(t, 2);
   const [one, two] = brokers as [Broker, Broker];
   await controller.elect(one, [two]);
@@ -73,7 +73,7 @@ test('two switches without a record between: an unagreed tail of the first one i
   const common = one.store.maxPhyOffset;
   await controller.elect(two, [one]);
   await inSync(two, 2);
-  // Nothing is sent in the new epoch: a heartbeat brings it.
+  // The new epoch has no data, so the slave learns of it from a heartbeat.
   await until(
     () => epochsOf(one) === `1-0 2-${common}`,
     () => epochsOf(one),
@@ -90,7 +90,7 @@ test('two switches without a record between: an unagreed tail of the first one i
   assert.ok(two.bytes.equals(one.bytes));
 });
 
-test('a frozen slave stops acknowledgements until it is out of the set, and comes back when it thaws', async (t) => {
+test('a frozen slave blocks acknowledgements until it leaves the SyncStateSet, and rejoins when it resumes', async (t) => {
   const { stage, controller, brokers } = await group(t, 2);
   const [one, two] = brokers as [Broker, Broker];
   await controller.elect(one, []);
@@ -114,7 +114,7 @@ test('a frozen slave stops acknowledgements until it is out of the set, and come
   await inSync(one, 2);
 });
 
-test('the connection may break after any byte', async (t) => {
+test('auto-switch replication recovers from a disconnect after any byte', async (t) => {
   const { stage, controller, brokers } = await group(t, 2);
   const [one, two] = brokers as [Broker, Broker];
   await controller.elect(one, []);
@@ -142,7 +142,7 @@ test('the connection may break after any byte', async (t) => {
   );
 });
 
-test('a learner copies everything and stays out of the set', async (t) => {
+test('an async learner replicates the log but stays out of the SyncStateSet', async (t) => {
   const stage = new Stage(t);
   const controller = new GroupController();
   const one = await Replica.autoSwitch(stage, 1);
@@ -158,7 +158,7 @@ test('a learner copies everything and stays out of the set', async (t) => {
   assert.deepEqual([...one.ha.syncStateSet.members], [1]);
 });
 
-test('a slave may begin at the last file', async (t) => {
+test('with syncFromLastFile, an empty slave starts at the last segment', async (t) => {
   const stage = new Stage(t);
   const controller = new GroupController();
   const one = await Replica.autoSwitch(stage, 1);
@@ -171,7 +171,7 @@ test('a slave may begin at the last file', async (t) => {
   assert.equal(two.store.minPhyOffset, one.store.maxPhyOffset - (one.store.maxPhyOffset % one.store.segmentSize));
 });
 
-test('a master that starts again in its epoch keeps its entry, and its replicas find it', async (t) => {
+test('a master that restarts in the same epoch keeps its epoch entry, and its slave resumes', async (t) => {
   const { stage, controller, brokers } = await group(t, 2);
   const [one, two] = brokers as [Broker, Broker];
   await controller.elect(one, [two]);
@@ -188,14 +188,16 @@ test('a master that starts again in its epoch keeps its entry, and its replicas 
   assert.ok(two.bytes.equals(again.bytes));
 });
 
-test('who is no master serves nobody', async (t) => {
+test('a broker that is not master closes replication connections', async (t) => {
   const { brokers } = await group(t, 1);
   const [host, port] = brokers[0]!.address.split(':');
   const socket = connect(Number(port), host);
   await new Promise((resolve) => socket.on('close', resolve));
 });
 
-/** All frames that a master sends to a replica that reports `maxOffset` after its handshake, up to `bytes` of data. */
+/**
+ * Connects as a replica that reports `maxOffset`, and collects the master's frames until `bytes` of data have arrived.
+ */
 function capture(t: TestContext, master: Broker, maxOffset: number, bytes: number): Promise<(MasterFrame & object)[]> {
   const [host, port] = master.address.split(':');
   const socket = connect(Number(port), host);
@@ -219,7 +221,7 @@ function capture(t: TestContext, master: Broker, maxOffset: number, bytes: numbe
   });
 }
 
-test('every frame lies within one epoch, names it, and is no larger than haTransferBatchSize', async (t) => {
+test('every frame stays within the epoch in its header and within haTransferBatchSize', async (t) => {
   const { controller, brokers } = await group(t, 1);
   const [one] = brokers as [Broker];
   const starts: number[] = [];
@@ -245,7 +247,9 @@ test('every frame lies within one epoch, names it, and is no larger than haTrans
   assert.equal(expected, end);
 });
 
-/** Two stores from before controller mode: the second has the first `count` records of the first. */
+/**
+ * Creates two stores as they were before controller mode. The second has only the first `count` records of the first.
+ */
 async function convertedPair(t: TestContext, count: number) {
   const { controller, brokers } = await group(t, 2);
   const [longer, shorter] = brokers as [Broker, Broker];
@@ -256,7 +260,7 @@ async function convertedPair(t: TestContext, count: number) {
   return { controller, longer, shorter };
 }
 
-test('after a conversion with the longer log first, the shorter one catches up', async (t) => {
+test('after conversion to controller mode, a slave with a shorter log catches up', async (t) => {
   const { controller, longer, shorter } = await convertedPair(t, 40);
   const start = longer.store.maxPhyOffset;
   await controller.elect(longer, []);
@@ -267,7 +271,7 @@ test('after a conversion with the longer log first, the shorter one catches up',
   assert.equal(epochsOf(shorter), `1-${start}`);
 });
 
-test('after a conversion with the shorter log first, the tail of the longer one goes', async (t) => {
+test('after conversion to controller mode, a slave with a longer log truncates its tail', async (t) => {
   const { controller, longer, shorter } = await convertedPair(t, 40);
   await controller.elect(shorter, []);
   shorter.put('new');

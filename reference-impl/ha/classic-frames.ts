@@ -6,12 +6,12 @@ import { readInt64, viewOf, writeInt64 } from '../base/bytes.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import type { FrameFormat } from './frame-reader.ts';
 
-/** How far the slave's log is written: request for more and acknowledgement in one. */
+/** The slave's written offset, which serves as both an acknowledgement and a request for more data. */
 export interface ClassicReport {
   readonly maxOffset: number;
 }
 
-/** Log bytes of the master, `size` of them, that belong at `offset`. */
+/** Header of a data frame: `size` log bytes that start at `offset`. */
 export interface ClassicTransfer {
   readonly offset: number;
   readonly size: number;
@@ -41,7 +41,7 @@ export function encodeClassicReport(maxOffset: number): Buffer {
   return frame;
 }
 
-/** The header alone; the data follows it. */
+/** Encodes only the header. The caller writes the data after it. */
 export function encodeClassicTransfer(offset: number, size: number): Buffer {
   const frame = Buffer.allocUnsafe(12);
   const view = viewOf(frame);

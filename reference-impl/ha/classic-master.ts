@@ -9,7 +9,10 @@ import type { HaOptions, ReplicaStatus } from './types.ts';
 
 const frames: TransferFrames = { endAt: () => Infinity, header: encodeClassicTransfer };
 
-/** The master's side of one classic connection: the first report says where to begin, each later one acknowledges. */
+/**
+ * The master's side of a classic connection. The first report sets the start offset, and later reports are
+ * acknowledgements.
+ */
 export class ClassicMasterLink {
   ackOffset = -1;
   readonly #options: HaOptions;
@@ -17,17 +20,17 @@ export class ClassicMasterLink {
   readonly #link: LinkSocket;
   #sender: LogSender | null = null;
 
-  /** @param changed runs after an acknowledgement and after the end */
+  /** @param changed called after each acknowledgement and when the connection closes */
   constructor(socket: HaSocket, options: HaOptions, store: MessageStore, changed: (link: ClassicMasterLink) => void) {
     this.#options = options;
     this.#store = store;
     const reader = new FrameReader(classicReportFormat);
     this.#link = new LinkSocket(socket, options, {
       data: (chunk) => {
-        // Only the last report of a chunk counts, as in RocketMQ.
+        // Only the last report in a chunk is used, as in Apache RocketMQ.
         let reported = this.ackOffset;
         reader.feed(chunk, { header: ({ maxOffset }) => void (reported = maxOffset), body() {} });
-        // Counted as acknowledged, bytes that only the replica has would be taken for what is stored here next.
+        // An offset beyond the master's log would falsely acknowledge the messages that the master stores next.
         const end = store.writtenOffset;
         if (reported > end)
           throw new Error(`the replica is ahead, ${reported} > ${end}: see resync-replica in docs/procedures.md`);
@@ -69,7 +72,7 @@ export class ClassicMasterLink {
     this.#sender.pump();
   }
 
-  /** An empty slave gets the last segment only; older records are never copied. */
+  /** Returns the start offset. An empty slave receives only the last segment, never older records. */
   #start(): number {
     const end = this.#store.writtenOffset;
     return this.ackOffset === 0

@@ -7,8 +7,9 @@ import type { HaSocket } from './network.ts';
 import type { HaOptions, SlaveStatus } from './types.ts';
 
 /**
- * The slave's side of classic replication: reports what its log has, appends what comes. Bytes that do not continue the
- * log close the connection: nothing is ever cut, so a diverged slave stays behind (`HAClient`, `DefaultHAClient`).
+ * The slave's side of classic replication (`HAClient`, `DefaultHAClient`): reports its offset and appends the data it
+ * receives. Data at any other offset closes the connection. The log is never truncated, so a diverged slave cannot
+ * catch up.
  */
 export class ClassicSlave {
   readonly #options: HaOptions;
@@ -21,7 +22,7 @@ export class ClassicSlave {
     this.#options = options;
     this.#store = store;
     this.#dialer = new SlaveDialer(options, (socket) => this.#open(socket));
-    // Only what is written is reported: the master may acknowledge it to a producer on the strength of this report.
+    // Report only written data, because the master may acknowledge a message to its producer based on this report.
     store.onProgress(() => {
       if (store.writtenOffset > this.#reported) this.#report();
     });
@@ -60,7 +61,7 @@ export class ClassicSlave {
       drained() {},
       closed: () => this.#dialer.lost(),
     });
-    // RocketMQ waits for its heartbeat timer here; the first report at once lets the transfer begin at once.
+    // Report immediately so that the transfer starts without delay. Apache RocketMQ waits for its heartbeat timer.
     this.#reported = this.#store.writtenOffset;
     link.write(encodeClassicReport(this.#reported));
     return link;

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Relay, Replica, Stage, until } from './replica.fixture.ts';
 
-test('a slave that is there from the start has the whole log, and its reports reach the master', async (t) => {
+test('a slave that is connected from the start replicates the whole log and acknowledges it', async (t) => {
   const stage = new Stage(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);
   slave.ha.setMasterHaAddress(master.address);
-  // Its first report says where it begins: with records in several segments it would be the last one.
+  // Wait for the first report. If the master already had several segments, the slave would get only the last.
   await until(
     () => master.ha.replicas[0]?.ackOffset === 0,
     () => master.ha.replicas,
@@ -26,7 +26,7 @@ test('a slave that is there from the start has the whole log, and its reports re
   );
 });
 
-test('an empty slave gets the last segment only', async (t) => {
+test('an empty slave receives only the last segment', async (t) => {
   const stage = new Stage(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);
@@ -41,7 +41,7 @@ test('an empty slave gets the last segment only', async (t) => {
   assert.equal(slave.store.minPhyOffset, maxPhyOffset - (maxPhyOffset % segmentSize));
 });
 
-test('a replica gets no more than maxHaTransferByteInSecond', async (t) => {
+test('replication is throttled to maxHaTransferByteInSecond', async (t) => {
   const stage = new Stage(t);
   const limit = 20_000;
   const master = await Replica.classic(stage, 0, { maxHaTransferByteInSecond: limit });
@@ -60,12 +60,12 @@ test('a replica gets no more than maxHaTransferByteInSecond', async (t) => {
   const tookMs = Date.now() - startMs;
   const sent = master.store.maxPhyOffset;
   assert.ok(sent > 3 * limit);
-  // A transfer that begins late in a second has two budgets at hand at once.
+  // A transfer that starts late in a second can use two seconds' budgets almost at once.
   assert.ok(tookMs > (Math.ceil(sent / limit) - 2) * 1000, `${sent} bytes in ${tookMs} ms`);
   assert.ok(slave.bytes.equals(master.bytes));
 });
 
-test('the connection may break after any byte', async (t) => {
+test('classic replication recovers from a disconnect after any byte', async (t) => {
   const stage = new Stage(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);
@@ -87,7 +87,7 @@ test('the connection may break after any byte', async (t) => {
   assert.ok(slave.bytes.equals(master.bytes));
 });
 
-test('a slave with another log than its master stays as it is', async (t) => {
+test("a slave whose log is ahead of its master's is rejected and keeps its log", async (t) => {
   const stage = new Stage(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);
@@ -105,7 +105,7 @@ test('a slave with another log than its master stays as it is', async (t) => {
   assert.equal(master.ha.push2SlaveMaxOffset, 0, 'what the master stores next is not there');
 });
 
-test('an address that comes after the end is not dialled', async (t) => {
+test('a stopped service ignores a new master address', async (t) => {
   const stage = new Stage(t);
   const master = await Replica.classic(stage, 0);
   for (const slave of [await Replica.classic(stage, 1), await Replica.autoSwitch(stage, 2)]) {

@@ -7,8 +7,8 @@ import type { HaSocket } from './network.ts';
 import type { ClassicHaService, HaDependencies } from './types.ts';
 
 /**
- * Replication between brokers whose roles come from their configuration, old and new alike (`HAService` 4.9.7,
- * `DefaultHAService` 5.3.3). Listens always; dials once `setMasterHaAddress` names a master.
+ * Replication with statically configured roles, which is the same in both releases (`HAService` in 4.9.7,
+ * `DefaultHAService` in 5.3.3). The port is always open. The slave side connects once `setMasterHaAddress` is called.
  */
 export function createClassicHa({ options, store }: HaDependencies): ClassicHaService {
   const links = new Set<ClassicMasterLink>();

@@ -2,7 +2,7 @@
 //   <number of entries>
 //   <CRC-32 & 0x7fffffff over all entry lines with their line ends; 0 switches the check off>
 //   <epoch>-<startOffset>      one line per entry, ascending
-// An empty list has no file. The former content stays in `<file>.bak`, which is read when the file is damaged.
+// An empty list has no file. The previous content is kept in `<file>.bak`, which is read if the file is corrupt.
 // Source: EpochFileCache and CheckpointFile, 5.3.3.
 import { dirname } from 'node:path';
 import { javaCrc32 } from '../base/bytes.ts';
@@ -16,7 +16,7 @@ export function formatEpochFile(epochs: readonly EpochStart[]): string {
   return `${epochs.length}\n${javaCrc32(Buffer.from(lines))}\n${lines}`;
 }
 
-/** The entries, or null when the text is empty or damaged. */
+/** Parses an epoch file. Returns null if the text is empty or corrupt. */
 export function parseEpochFile(text: string): readonly EpochStart[] | null {
   const [count, crc, ...lines] = text.split('\n');
   if (lines.pop() !== '' || lines.length === 0 || Number(count) !== lines.length) return null;
@@ -31,8 +31,8 @@ function parseEntry(line: string): EpochStart | null {
 }
 
 /**
- * The entries kept at `path`, or in its `.bak` when it is missing or damaged; none when there is neither.
- * Throws STORE_CORRUPT when files exist and both are damaged: cutting a log by a guess would lose records.
+ * Reads the epochs from `path`, falling back to its `.bak` if it is missing or corrupt. Returns an empty list if
+ * neither exists. Throws STORE_CORRUPT if no copy is valid, because truncating the log by guesswork could lose records.
  */
 export function readEpochFile(disk: Disk, path: string): readonly EpochStart[] {
   const files = [path, `${path}.bak`].filter((file) => disk.exists(file));
@@ -45,14 +45,14 @@ export function readEpochFile(disk: Disk, path: string): readonly EpochStart[] {
   throw new SwitchlabError('STORE_CORRUPT', `Epoch file ${path}: neither it nor its .bak is whole.`);
 }
 
-/** Replaces the file in one step and makes it durable: an entry is on disk before the first byte of its epoch. */
+/** Replaces the file atomically and durably, so that an epoch is on disk before its first byte. */
 export function writeEpochFile(disk: Disk, path: string, epochs: readonly EpochStart[]): void {
   if (epochs.length === 0) {
-    // The copy first: alone, it would count.
+    // Remove the backup first: if only the backup survived a crash, it would be loaded.
     for (const file of [`${path}.bak`, path]) disk.remove(file);
     return disk.syncDirectory(dirname(path));
   }
-  // A damaged file must not take the place of the copy that stands in for it.
+  // Do not overwrite a valid backup with a corrupt file.
   const backsUp = disk.exists(path) && parseEpochFile(disk.readText(path)) !== null;
   replaceDurably(disk, path, formatEpochFile(epochs), { backsUp });
 }

@@ -38,18 +38,18 @@ const ascending = fc
     return steps.map(([e, s]) => ({ epoch: (epoch += e), startOffset: (startOffset += s) }));
   });
 
-test('an entry is appended when both fields grow', () => {
+test('an entry is appended only if its epoch and start offset ascend', () => {
   assert.equal(text(appendEpoch([], { epoch: 3, startOffset: 7 })), '3-7');
   assert.equal(text(appendEpoch(list('1-0'), { epoch: 2, startOffset: 565 })), '1-0 2-565');
   assert.equal(appendEpoch(list('1-0 2-565'), { epoch: 2, startOffset: 600 }), null);
   assert.equal(appendEpoch(list('1-0 2-565'), { epoch: 3, startOffset: 500 }), null);
 });
 
-test('a newer epoch replaces one that covers no byte', () => {
+test('a newer epoch replaces an empty last epoch', () => {
   assert.equal(text(appendEpoch(list('1-0 2-565'), { epoch: 3, startOffset: 565 })), '1-0 3-565');
 });
 
-test('appending keeps a list strictly ascending', () => {
+test('appending keeps the list strictly ascending', () => {
   fc.assert(
     fc.property(ascending, fc.nat(50), fc.nat(9000), (entries, epoch, startOffset) => {
       const longer = appendEpoch(entries, { epoch, startOffset }) ?? entries;
@@ -60,7 +60,7 @@ test('appending keeps a list strictly ascending', () => {
   );
 });
 
-test('a handshake tells epochs before the first of a log as ones without a byte', () => {
+test('the handshake list is padded with empty epochs before the first real one', () => {
   assert.equal(text(toldEpochs([])), '');
   assert.equal(text(toldEpochs(list('1-0 2-565'))), '1-0 2-565');
   assert.equal(text(toldEpochs(list('3-0 7-565'))), '1-0 2-0 3-0 7-565');
@@ -70,7 +70,7 @@ test('a handshake tells epochs before the first of a log as ones without a byte'
   assert.equal(text(many.slice(-3)), '4999-0 5000-0 5001-7');
 });
 
-test('a slave of this project cuts the same whether older epochs are told or not', () => {
+test('padding the handshake list does not change where the reference slave truncates', () => {
   fc.assert(
     fc.property(ascending, ascending, fc.nat(9000), fc.nat(9000), (own, epochs, maxOffset, masterEnd) => {
       const slave = { epochs: own, maxOffset };
@@ -80,7 +80,7 @@ test('a slave of this project cuts the same whether older epochs are told or not
   );
 });
 
-test('cuts at either end', () => {
+test('entries can be dropped from either end of the list', () => {
   const entries = list('1-0 2-565 3-791');
   assert.equal(text(dropEpochsFrom(entries, 2)), '1-0');
   assert.equal(text(dropStartsFrom(entries, 791)), '1-0 2-565');
@@ -90,7 +90,7 @@ test('cuts at either end', () => {
   assert.equal(text(dropEndsBefore(entries, 100000)), '3-791');
 });
 
-test('the entry of an offset; before the first entry its bytes end where it starts', () => {
+test('epochAt finds the epoch of an offset and assigns earlier offsets to the first epoch', () => {
   const entries = list('4-100 6-200');
   assert.deepEqual(epochAt(entries, 20), { epoch: 4, startOffset: 100, endOffset: 100 });
   assert.deepEqual(epochAt(entries, 199), { epoch: 4, startOffset: 100, endOffset: 200 });
@@ -98,7 +98,7 @@ test('the entry of an offset; before the first entry its bytes end where it star
   assert.equal(epochAt([], 0), null);
 });
 
-// slave's entries and end, master's entries and end, where the slave cuts
+// Columns: name, slave epochs, slave end offset, master epochs, master end offset, truncation offset.
 const handshakes: [string, string, number, string, number, number | null][] = [
   ['captured phase 2: nothing to cut', '1-0', 565, '1-0 2-565', 678, 565],
   ['captured phase 3: two records nobody copied go', '1-0 2-565', 1021, '1-0 2-565 3-791', 904, 791],
@@ -117,13 +117,13 @@ const handshakes: [string, string, number, string, number, number | null][] = [
   ['nothing in common', '1-0 2-10', 20, '5-100 6-200', 300, null],
 ];
 for (const [name, own, ownEnd, masters, masterEnd, expected] of handshakes) {
-  test(`handshake: ${name}`, () => {
+  test(`truncation offset after the handshake: ${name}`, () => {
     const slave = { epochs: list(own), maxOffset: ownEnd };
     assert.equal(commonEnd(slave, { epochs: list(masters), maxOffset: masterEnd }), expected);
   });
 }
 
-test('the cut is never beyond either log, and a second handshake cuts nothing', () => {
+test('the truncation offset is within both logs, and a second handshake truncates nothing more', () => {
   const history = fc.tuple(ascending, fc.nat(9000)).map(([epochs, end]) => {
     return { epochs, maxOffset: Math.max(end, (epochs.at(-1)?.startOffset ?? 0) + 1) };
   });
@@ -137,13 +137,13 @@ test('the cut is never beyond either log, and a second handshake cuts nothing', 
   );
 });
 
-test('epochFileCheckpoint is byte for byte the one that 5.3.3 wrote', () => {
+test('epochFileCheckpoint is byte-identical to the one written by 5.3.3', () => {
   const golden = readFileSync(new URL('../../golden/ha/epochFileCheckpoint', import.meta.url), 'utf8');
   assert.equal(text(parseEpochFile(golden)), '1-0 2-565 3-791');
   assert.equal(formatEpochFile(list('1-0 2-565 3-791')), golden);
 });
 
-test('a damaged epoch file is noticed, and its backup is read', (t) => {
+test('a corrupt epoch file is detected and its backup is used', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'epoch-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'epochFileCheckpoint');
@@ -160,14 +160,14 @@ test('a damaged epoch file is noticed, and its backup is read', (t) => {
   assert.throws(() => readEpochFile(systemDisk, path), { code: 'STORE_CORRUPT' });
 });
 
-test('withEnds: each entry ends where the next starts', () => {
+test('withEnds ends each entry where the next one starts', () => {
   assert.deepEqual(withEnds(list('1-0 2-5'), 9), [
     { epoch: 1, startOffset: 0, endOffset: 5 },
     { epoch: 2, startOffset: 5, endOffset: 9 },
   ]);
 });
 
-test('an epoch file is written when its list changed, not at every look', (t) => {
+test('the epoch file is rewritten only when the list changes', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'epochs-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'epochFileCheckpoint');
@@ -183,7 +183,7 @@ test('an epoch file is written when its list changed, not at every look', (t) =>
   assert.equal(existsSync(path), true);
 });
 
-test('a log that was cut to nothing has no epochs after a restart either', (t) => {
+test('a log that was truncated to empty has no epochs after a restart', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'epochs-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'epochFileCheckpoint');
@@ -194,7 +194,7 @@ test('a log that was cut to nothing has no epochs after a restart either', (t) =
   assert.deepEqual(new Epochs(systemDisk, path).list, []);
 });
 
-test('an entry that could not be written does not count', (t) => {
+test('an epoch that could not be persisted is not added to the list', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'epochs-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'epochFileCheckpoint');

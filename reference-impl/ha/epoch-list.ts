@@ -1,49 +1,55 @@
-// Which master wrote which bytes: ascending entries, each from its start to the next one's. Pure; `epoch-file.ts` keeps it.
+// Pure functions on the epoch list, which records which master wrote which part of the log. Each entry extends to the
+// start of the next. `epoch-file.ts` persists the list.
 //
-// Both fields ascend strictly, as in EpochFileCache of 5.3.3. One rule differs. There, an entry whose start is not above
-// the last start is dropped, so after two elections without a record in between the newer master's records are kept
-// under the older epoch: a replica with an unagreed tail of that older epoch then finds a common entry and keeps its
-// tail, which differs from the master's bytes (apache/rocketmq #9942). Here the newer epoch **replaces** the last entry
-// when both start at the same offset: the older one covers no byte. The list stays strictly ascending, which is all that
-// a Java peer checks, every master appends an entry as documented, and a replica with such a tail cuts it.
+// Epochs and start offsets ascend strictly, as in `EpochFileCache` of 5.3.3, but one rule differs. Apache RocketMQ
+// drops a new entry that starts at the same offset as the last one. After two elections with no record in between, the
+// newer master's records are then filed under the older epoch, and a replica with an unreplicated tail in that epoch
+// keeps it and diverges (apache/rocketmq #9942). Here the newer epoch replaces the empty older one, so such a replica
+// truncates its tail. The list stays strictly ascending, which is all that Apache's brokers check.
 import type { EpochEntry } from './types.ts';
 
-/** One entry as kept and sent. */
+/** An epoch entry as it is stored and sent. */
 export interface EpochStart {
   readonly epoch: number;
   readonly startOffset: number;
 }
 
-/** The list with `entry` at its end, or null when it does not ascend. */
+/** Returns the list with `entry` appended, or null if the result would not ascend. */
 export function appendEpoch(list: readonly EpochStart[], entry: EpochStart): readonly EpochStart[] | null {
   const last = list.at(-1);
   if (last !== undefined && (last.epoch >= entry.epoch || last.startOffset > entry.startOffset)) return null;
   return [...(last?.startOffset === entry.startOffset ? list.slice(0, -1) : list), entry];
 }
 
-/** Without the entries of `epoch` and later: a master that takes over writes them anew. */
+/** Removes the entries for `epoch` and later, which a new master rewrites. */
 export function dropEpochsFrom(list: readonly EpochStart[], epoch: number): readonly EpochStart[] {
   return list.filter((entry) => entry.epoch < epoch);
 }
 
-/** After a cut of the log at `offset`: without the entries that start there or later. */
+/** Removes the entries that start at or after `offset`, to follow a truncation of the log. */
 export function dropStartsFrom(list: readonly EpochStart[], offset: number): readonly EpochStart[] {
   return list.filter((entry) => entry.startOffset < offset);
 }
 
-/** After old segments went: without the entries that end before `minOffset`. The last one stays. */
+/**
+ * Removes the entries that end before `minOffset`, to follow the deletion of old segments. The last entry is always
+ * kept.
+ */
 export function dropEndsBefore(list: readonly EpochStart[], minOffset: number): readonly EpochStart[] {
   return list.filter((_, i) => (list[i + 1]?.startOffset ?? Infinity) > minOffset - 1);
 }
 
-/** @param end end of the last entry: Infinity, or the end of the log */
+/**
+ * Adds each entry's end offset.
+ * @param end the end of the last entry: Infinity, or the end of the log
+ */
 export function withEnds(list: readonly EpochStart[], end: number): readonly EpochEntry[] {
   return list.map(({ epoch, startOffset }, i) => ({ epoch, startOffset, endOffset: list[i + 1]?.startOffset ?? end }));
 }
 
 /**
- * The entry that the byte at `offset` belongs to. Bytes before the first entry are older than controller mode: they
- * travel under the first entry's name and end where it starts. Null for an empty list.
+ * Returns the entry that contains `offset`, or null for an empty list. Data before the first entry predates controller
+ * mode; it is sent under the first epoch, with `endOffset` set to that epoch's start.
  */
 export function epochAt(list: readonly EpochStart[], offset: number): EpochEntry | null {
   const first = list[0];
@@ -54,14 +60,14 @@ export function epochAt(list: readonly EpochStart[], offset: number): EpochEntry
   return { epoch, startOffset, endOffset: list[at + 1]?.startOffset ?? Infinity };
 }
 
-/** Entries that the handshake of RocketMQ has room for. */
+/** The number of entries that fit into Apache RocketMQ's handshake. */
 const toldMax = 1_000;
 
 /**
- * The entries that a handshake tells: the list, and when that begins with the log, every older epoch as one without a
- * byte before it. A master that replaced an empty first epoch, or never heard of it, has no entry in common with a slave
- * that knows only that one. A slave of this project helps itself (`commonEnd`); a Java slave would never join again, and
- * with these it cuts what it wrote in such an epoch.
+ * Returns the epoch list for a handshake. If the list starts at offset 0, all older epochs are prepended as empty
+ * entries. Otherwise a master that replaced or never saw an empty first epoch would share no entry with a slave that
+ * knows only that epoch. The reference slave handles this case in `commonEnd`, but Apache's slave would never rejoin;
+ * with the padding, it truncates what it wrote in that epoch.
  */
 export function toldEpochs(list: readonly EpochStart[]): readonly EpochStart[] {
   const first = list[0];
@@ -70,19 +76,20 @@ export function toldEpochs(list: readonly EpochStart[]): readonly EpochStart[] {
   return [...Array.from({ length: older }, (_, i) => ({ epoch: first.epoch - older + i, startOffset: 0 })), ...list];
 }
 
-/** A log as a handshake describes it. */
+/** The epochs and end offset of a log, as exchanged in a handshake. */
 export interface LogHistory {
   readonly epochs: readonly EpochStart[];
   readonly maxOffset: number;
 }
 
 /**
- * Where a slave cuts its log so that it is a prefix of the master's: the newest entry that both have, up to the nearer
- * of its two ends (`EpochFileCache.findConsistentPoint`). After a crash a slave's list may run ahead of its log; the result
- * may then be beyond that log, of which nothing is cut. Null: nothing shows what the two have in common, an operator has
- * to decide. Two cases go beyond RocketMQ, which never lets such a slave join again:
- * - Both lists start at the same offset with different epochs: nobody copied anything of the slave's first epoch.
- * - A slave without entries holds records from before controller mode only: its master's end where its list starts.
+ * Returns the offset to which a slave must truncate so that its log is a prefix of the master's: the smaller end of the
+ * newest epoch that both share (`EpochFileCache.findConsistentPoint`). After a crash the slave's epochs may be ahead of
+ * its log, so the result can exceed the log's end. Null means that no common prefix is known and an operator must
+ * intervene. Two cases go beyond Apache RocketMQ, where such a slave never rejoins:
+ * - Both lists start at the same offset with different epochs: nothing of the slave's first epoch was replicated.
+ * - The slave has no epochs: all its records predate controller mode, and the master's older records end at its first
+ * epoch.
  */
 export function commonEnd(slave: LogHistory, master: LogHistory): number | null {
   const masterStart = master.epochs[0]?.startOffset ?? master.maxOffset;

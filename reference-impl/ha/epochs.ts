@@ -2,13 +2,13 @@ import type { Disk } from '../base/disk.ts';
 import { type EpochStart, appendEpoch, dropEndsBefore, dropEpochsFrom, dropStartsFrom } from './epoch-list.ts';
 import { readEpochFile, writeEpochFile } from './epoch-file.ts';
 
-/** The epoch list of one broker, in memory and in its file: every change is on disk when the call returns. */
+/** A broker's epoch list, cached in memory. Every change is durable when the call returns. */
 export class Epochs {
   readonly #disk: Disk;
   readonly #path: string;
   #list: readonly EpochStart[];
 
-  /** @param path storePathEpochFile; throws STORE_CORRUPT */
+  /** Loads the list from `path` (`storePathEpochFile`). Throws STORE_CORRUPT. */
   constructor(disk: Disk, path: string) {
     this.#disk = disk;
     this.#path = path;
@@ -19,12 +19,12 @@ export class Epochs {
     return this.#list;
   }
 
-  /** -1 without an entry. */
+  /** The newest epoch, or -1 if the list is empty. */
   get lastEpoch(): number {
     return this.#list.at(-1)?.epoch ?? -1;
   }
 
-  /** False when the entry does not ascend. */
+  /** Returns false, and changes nothing, if the entry does not ascend. */
   append(entry: EpochStart): boolean {
     const longer = appendEpoch(this.#list, entry);
     if (longer !== null) this.#replace(longer);
@@ -32,8 +32,8 @@ export class Epochs {
   }
 
   /**
-   * This broker writes in `epoch` from `endOffset`, the end of its log, on; returns where that epoch starts. It starts
-   * earlier when this broker was its master before a restart: then its entry stands, or no replica would find it again.
+   * Starts `epoch` at `endOffset`, the end of the log, and returns the epoch's start offset. If this broker was already
+   * master in that epoch before a restart, the existing entry is kept so that replicas can still match it.
    */
   beginAsMaster(epoch: number, endOffset: number): number {
     const last = this.#list.at(-1);
@@ -42,19 +42,19 @@ export class Epochs {
     return endOffset;
   }
 
-  /** The log was cut at `offset`. */
+  /** Drops the epochs that start at or after `offset`, where the log was truncated. */
   truncateTo(offset: number): void {
     this.#replace(dropStartsFrom(this.#list, offset));
   }
 
-  /** Segments before `minOffset` are gone. */
+  /** Drops the epochs that end before `minOffset`, whose segments were deleted. */
   dropBefore(minOffset: number): void {
     this.#replace(dropEndsBefore(this.#list, minOffset));
   }
 
   #replace(list: readonly EpochStart[]): void {
     if (list.length === this.#list.length && list.every((entry, i) => entry === this.#list[i])) return;
-    // What the file does not hold must not count.
+    // Write the file first, so that a failed write leaves the list unchanged.
     writeEpochFile(this.#disk, this.#path, list);
     this.#list = list;
   }

@@ -10,7 +10,7 @@ import { haOptions } from './replica.fixture.ts';
 
 const nothing = () => {};
 
-test('a log that cannot be read ends the link, not the broker', () => {
+test('a log read error closes the connection without crashing the broker', () => {
   const calls = { setNoDelay: nothing, cork: nothing, uncork: nothing, write: nothing, destroy: nothing };
   const socket = Object.assign(new EventEmitter(), { writableLength: 0 }, calls) as unknown as HaSocket;
   const link = new LinkSocket(socket, haOptions(''), { data() {}, heartbeat() {}, drained() {}, closed() {} });
@@ -23,7 +23,7 @@ test('a log that cannot be read ends the link, not the broker', () => {
   assert.ok(link.closed);
 });
 
-test('a broker lives on when it cannot accept a connection, however often', async () => {
+test('repeated accept errors do not crash the broker', async () => {
   const server = Object.assign(new EventEmitter(), { listen: () => server.emit('listening') });
   const network = { connect: () => assert.fail(), createServer: () => server as unknown as HaServer };
   await new HaListener({ ...haOptions(''), network }, nothing).start();

@@ -1,4 +1,4 @@
-/** Bytes per second over the last whole second, without a timer. */
+/** Measures throughput as the number of bytes in the last full second. Needs no timer. */
 export class FlowMeter {
   #secondStartMs = 0;
   #bytes = 0;
@@ -14,13 +14,13 @@ export class FlowMeter {
     return this.#rate;
   }
 
-  /** Bytes counted in the second that `nowMs` is in. */
+  /** Returns the bytes counted so far in the current second. */
   bytesThisSecond(nowMs: number): number {
     this.#roll(nowMs);
     return this.#bytes;
   }
 
-  /** ms until the next second begins. */
+  /** Returns the time until the next second starts, in ms. */
   untilNextSecond(nowMs: number): number {
     this.#roll(nowMs);
     return this.#secondStartMs + 1000 - nowMs;

@@ -1,27 +1,30 @@
 import { viewOf } from '../base/bytes.ts';
 
-/** How the frames of one direction look: a header of known size, then a body whose size the header tells. */
+/** The frame format of one direction of a connection: a header, followed by a body whose size the header gives. */
 export interface FrameFormat<H> {
-  /** Leading bytes that suffice to tell the header's size. */
+  /** The number of leading bytes needed to determine the header size. */
   readonly prefixSize: number;
-  /** Size of the header that starts like `prefix`; throws FRAME_MALFORMED. */
+  /** Returns the size of the header that starts with `prefix`. Throws FRAME_MALFORMED. */
   headerSize(prefix: DataView): number;
-  /** Decodes exactly that many bytes; throws FRAME_MALFORMED. */
+  /** Decodes a complete header. Throws FRAME_MALFORMED. */
   decode(header: DataView): H;
-  /** Bytes that follow `header`. */
+  /** Returns the number of body bytes that follow `header`. */
   bodySize(header: H): number;
 }
 
-/** What a reader found. Bodies are handed on as they arrive, in views of the received chunk. */
+/** Receives parsed frames. Bodies are streamed as they arrive, as views into the received chunks. */
 export interface FrameSink<H> {
   header(header: H): void;
-  /** A piece of the body of the last header; `remaining` bytes of it are still to come. */
+  /** Receives part of the current frame's body. `remaining` is the number of body bytes still to come. */
   body(piece: Buffer, remaining: number): void;
 }
 
 const largestHeader = 64;
 
-/** Cuts a byte stream into frames, whatever the chunks. Holds at most one incomplete header, never a body. */
+/**
+ * Splits a byte stream into frames, regardless of chunk boundaries. Buffers at most one partial header and never a
+ * body.
+ */
 export class FrameReader<H> {
   readonly #format: FrameFormat<H>;
   readonly #head = Buffer.alloc(largestHeader);
@@ -36,12 +39,12 @@ export class FrameReader<H> {
     this.#wanted = format.prefixSize;
   }
 
-  /** True between two frames: nothing of an incomplete one was read. */
+  /** Whether the reader is at a frame boundary. */
   get idle(): boolean {
     return this.#held === 0 && this.#bodyLeft === 0;
   }
 
-  /** Reads one chunk. Throws FRAME_MALFORMED; the stream is then useless. */
+  /** Processes one chunk. Throws FRAME_MALFORMED, after which the stream must be closed. */
   feed(chunk: Buffer, sink: FrameSink<H>): void {
     let at = 0;
     while (at < chunk.length) at = this.#bodyLeft > 0 ? this.#body(chunk, at, sink) : this.#header(chunk, at, sink);

@@ -40,7 +40,7 @@ interface Read<H> {
   readonly body: Buffer;
 }
 
-/** Every frame of `bytes`, read in chunks that end at `cuts`. */
+/** Parses all frames in `bytes`, fed in chunks that end at the offsets in `cuts`. */
 function readAll<H>(format: FrameFormat<H>, bytes: Buffer, cuts: readonly number[] = []): Read<H>[] {
   const reader = new FrameReader(format);
   const frames: { header: H; pieces: Buffer[] }[] = [];
@@ -75,7 +75,7 @@ for (const file of readdirSync(golden).filter((name) => name.endsWith('.json')))
   const toSlave: FrameFormat<ClassicTransfer | MasterFrame> = classic ? classicTransferFormat : masterFrameFormat;
   const encode = (classic ? encodeClassic : encodeAutoSwitch) as (frame: Read<unknown>) => Buffer;
 
-  test(`${file}: every frame decodes to the captured fields and encodes to the same bytes`, () => {
+  test(`${file}: every frame decodes to the recorded fields and encodes to the same bytes`, () => {
     for (const frame of goldenFrames(file)) {
       const bytes = Buffer.from(frame.hex, 'hex');
       const [read, ...more] = readAll<object>(frame.dir === 'slave->master' ? toMaster : toSlave, bytes);
@@ -87,7 +87,7 @@ for (const file of readdirSync(golden).filter((name) => name.endsWith('.json')))
     }
   });
 
-  test(`${file}: the same frames whatever the chunks`, () => {
+  test(`${file}: the parsed frames do not depend on chunk boundaries`, () => {
     const bytes = Buffer.concat(
       goldenFrames(file)
         .filter((frame) => frame.dir === 'master->slave')
@@ -105,7 +105,7 @@ for (const file of readdirSync(golden).filter((name) => name.endsWith('.json')))
   });
 }
 
-test('bytes that are no frame are refused by name', () => {
+test('malformed frames are rejected with FRAME_MALFORMED', () => {
   const state9 = Buffer.from('0000000900000000', 'hex');
   assert.throws(() => readAll(slaveFrameFormat, state9), { code: 'FRAME_MALFORMED' });
   assert.throws(() => readAll(masterFrameFormat, state9), { code: 'FRAME_MALFORMED' });
@@ -114,7 +114,7 @@ test('bytes that are no frame are refused by name', () => {
   assert.throws(() => readAll(classicTransferFormat, Buffer.alloc(12, 0xff)), { code: 'FRAME_MALFORMED' });
 });
 
-test('a handshake sends the newest 1000 entries', () => {
+test('a handshake includes only the newest 1000 epochs', () => {
   const epochs = Array.from({ length: 1200 }, (_, i) => ({ epoch: i + 1, startOffset: i * 10 }));
   const [read] = readAll(masterFrameFormat, encodeMasterHandshake(12000, 1200, epochs));
   assert.deepEqual(decodeEpochs(read!.body), epochs.slice(200));

@@ -5,7 +5,10 @@ import type { AutoSwitchHaService, HaOptions, SyncStateSet } from './types.ts';
 
 export type Broker = Replica<AutoSwitchHaService>;
 
-/** What a controller does for one group: it agrees to every set whose epoch is current, and elects on demand. */
+/**
+ * A fake controller for one broker group. It accepts any SyncStateSet change with a current epoch, and elects masters
+ * on demand.
+ */
 export class GroupController {
   set: SyncStateSet = { members: new Set(), epoch: 0 };
   masterEpoch = 0;

@@ -4,26 +4,28 @@ import { FlowMeter } from './flow-meter.ts';
 import type { HaSocket } from './network.ts';
 import type { HaOptions } from './types.ts';
 
-/** Bytes that may wait in one socket before a sender pauses. */
+/** A sender pauses once this many bytes are buffered in the socket. */
 const bufferedMax = 1024 * 1024;
-/** How often a link looks at its clock, as a part of the shorter of its two intervals. */
+/** How many times the heartbeat and idle timeouts are checked per the shorter of the two intervals. */
 const checksPerInterval = 4;
 
-/** What a link does with its socket's events. */
+/** Callbacks for the events of a `LinkSocket`. */
 export interface LinkHandlers {
-  /** Whatever it throws closes the link. */
+  /** Called for each received chunk. An exception closes the link. */
   data(chunk: Buffer): void;
-  /** Nothing was written for `haSendHeartbeatInterval`. */
+  /** Called when nothing has been written for `haSendHeartbeatInterval`. */
   heartbeat(): void;
-  /** The socket takes more after it was congested. */
+  /** Called when a congested socket can accept data again. */
   drained(): void;
-  /** Once, for whatever reason. */
+  /** Called exactly once when the link closes, for any reason. */
   closed(): void;
 }
 
 export type LinkOptions = Pick<HaOptions, 'log' | 'clock' | 'haSendHeartbeatInterval' | 'haHousekeepingInterval'>;
 
-/** One HA connection of either side: heartbeats when it writes nothing, closes when it reads nothing. */
+/**
+ * A replication connection, on either side. Sends heartbeats when idle and closes if it receives nothing for too long.
+ */
 export class LinkSocket {
   readonly remoteAddress: string;
   readonly meter = new FlowMeter();
@@ -36,7 +38,7 @@ export class LinkSocket {
   readonly #timer: Timer;
   #closed = false;
 
-  /** @param socket connected */
+  /** @param socket must already be connected */
   constructor(socket: HaSocket, options: LinkOptions, handlers: LinkHandlers) {
     this.#socket = socket;
     this.#options = options;
@@ -65,7 +67,7 @@ export class LinkSocket {
     return this.#closed || this.#socket.writableLength >= bufferedMax;
   }
 
-  /** Several writes as one. Whatever `writes` throws closes the link. */
+  /** Batches the writes that `writes` makes into one. An exception closes the link. */
   together(writes: () => void): void {
     this.#socket.cork();
     this.#tries(writes);

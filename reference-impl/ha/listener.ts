@@ -4,10 +4,10 @@ import type { HaOptions } from './types.ts';
 
 type ListenerOptions = Pick<HaOptions, 'bindAddress' | 'haListenPort' | 'network'>;
 
-/** Replicas and probes; more are refused. */
+/** Limit on connections from replicas and health probes. Further connections are refused. */
 const connectionsMax = 64;
 
-/** The HA port of a broker: hands every connection on. */
+/** Listens on a broker's HA port and passes each connection to `accept`. */
 export class HaListener {
   readonly #options: ListenerOptions;
   readonly #server: HaServer;
@@ -18,7 +18,7 @@ export class HaListener {
     this.#server.maxConnections = connectionsMax;
   }
 
-  /** Port actually bound. */
+  /** The port that was actually bound. */
   get port(): number {
     const address = this.#server.address();
     return typeof address === 'object' && address !== null ? address.port : this.#options.haListenPort;
@@ -29,7 +29,7 @@ export class HaListener {
     const { bindAddress: host, haListenPort: port } = this.#options;
     try {
       await new Promise<void>((resolve, reject) => {
-        // Also for later: a connection that could not be accepted is no reason to end.
+        // The listener stays installed, so that a later accept error does not crash the process.
         this.#server.on('error', reject);
         this.#server.once('listening', resolve);
         this.#server.listen({ host, port });
@@ -39,7 +39,7 @@ export class HaListener {
     }
   }
 
-  /** Stops accepting; the owner of the connections closes them. */
+  /** Stops accepting connections. The caller must close the existing ones. */
   stop(): void {
     this.#server.close();
   }

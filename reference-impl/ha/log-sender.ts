@@ -3,9 +3,9 @@ import { type Clock, systemClock } from '../base/clock.ts';
 import type { LinkSocket } from './link-socket.ts';
 import type { HaOptions } from './types.ts';
 
-/** What one kind of transfer frame says of the log. */
+/** The protocol-specific framing of log data. */
 export interface TransferFrames {
-  /** Where a frame that begins at `offset` has to end at the latest; segments end frames anyway. */
+  /** Returns the offset that a frame starting at `offset` must not cross. Frames also end at segment boundaries. */
   endAt(offset: number): number;
   header(offset: number, size: number): Buffer;
 }
@@ -13,18 +13,18 @@ export interface TransferFrames {
 export type TransferLimits = Pick<HaOptions, 'haTransferBatchSize' | 'maxHaTransferByteInSecond' | 'clock'>;
 
 /**
- * Sends written log bytes over one link, as many as the socket takes; the socket's drain goes on. When the bytes of a
- * second are used up, the next second goes on.
+ * Sends written log data over one link until the socket is congested or the rate limit is reached. Sending resumes when
+ * the socket drains or the next second starts.
  */
 export class LogSender {
-  /** Next byte to send. */
+  /** Log offset of the next byte to send. */
   nextOffset: number;
   readonly #store: MessageStore;
   readonly #link: LinkSocket;
   readonly #limits: TransferLimits;
   readonly #frames: TransferFrames;
   readonly #clock: Clock;
-  /** The bytes of this second are used up. */
+  /** Whether sending is paused by the rate limit. */
   #paused = false;
 
   constructor(
@@ -42,7 +42,7 @@ export class LogSender {
     this.nextOffset = nextOffset;
   }
 
-  /** Sends what is there. A replica that needs deleted segments is disconnected: nothing can be sent to it. */
+  /** Sends the available data. Disconnects a replica that needs segments which have been deleted. */
   pump(): void {
     if (this.nextOffset >= this.#store.writtenOffset || this.#link.congested) return;
     if (this.nextOffset < this.#store.minPhyOffset)

@@ -1,6 +1,6 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 
-/** What replication uses of a connected socket. */
+/** The subset of `net.Socket` that replication uses. */
 export type HaSocket = Pick<
   Socket,
   | 'remoteAddress'
@@ -17,10 +17,10 @@ export type HaSocket = Pick<
   | 'off'
 >;
 
-/** What replication uses of a listening server. */
+/** The subset of `net.Server` that replication uses. */
 export type HaServer = Pick<Server, 'address' | 'close' | 'listen' | 'maxConnections' | 'on' | 'once'>;
 
-/** Connections between brokers as a value, so that tests can hold them. */
+/** The network that replication uses, injectable so that tests can control the connections. */
 export interface HaNetwork {
   connect(endpoint: { readonly host: string; readonly port: number }): HaSocket;
   createServer(accept: (socket: HaSocket) => void): HaServer;

@@ -4,7 +4,7 @@ import { silentLog } from '../base/log.ts';
 import { type Broker, epochsOf, group, GroupController, inSync } from './group.fixture.ts';
 import { Replica, Stage, until } from './replica.fixture.ts';
 
-/** A master and its slave, in sync with one message of the first epoch. */
+/** Starts a master and a slave that are in sync, with one message in epoch 1. */
 async function pair(t: TestContext) {
   const { controller, brokers } = await group(t, 2);
   const [one, two] = brokers as [Broker, Broker];
@@ -14,7 +14,7 @@ async function pair(t: TestContext) {
   return { controller, one, two };
 }
 
-test('the same master in a newer epoch keeps its connections', async (t) => {
+test('a re-elected master keeps its replication connections', async (t) => {
   const { controller, one, two } = await pair(t);
   const start = one.store.maxPhyOffset;
   const { address } = one.ha.replicas[0]!;
@@ -26,7 +26,7 @@ test('the same master in a newer epoch keeps its connections', async (t) => {
   assert.equal(epochsOf(two), `1-0 2-${start}`);
 });
 
-test('the same master in a newer epoch lets its replicas connect anew when it wrote nothing in the last one', async (t) => {
+test('a re-elected master makes its replicas reconnect if its previous epoch was empty', async (t) => {
   const { controller, one, two } = await pair(t);
   const start = one.store.maxPhyOffset;
   await controller.elect(one, []);
@@ -42,7 +42,7 @@ test('the same master in a newer epoch lets its replicas connect anew when it wr
   assert.ok(two.bytes.equals(one.bytes));
 });
 
-test('a slave whose log begins behind what it has in common with the master stays as it is', async (t) => {
+test('a slave whose log starts after the truncation offset reports an error and keeps its log', async (t) => {
   const stage = new Stage(t);
   const controller = new GroupController();
   const one = await Replica.autoSwitch(stage, 1);

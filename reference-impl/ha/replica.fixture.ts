@@ -14,7 +14,7 @@ import { createAutoSwitchHa } from './auto-switch.ts';
 import { createClassicHa } from './classic.ts';
 import type { AutoSwitchHaService, ClassicHaService, HaOptions } from './types.ts';
 
-/** A condition with a deadline; the failure says what was seen last. */
+/** Polls `condition` until the deadline. The failure message includes the last result of `seen`. */
 export async function until(condition: () => boolean, seen: () => unknown, deadlineMs = 8000): Promise<void> {
   const end = Date.now() + deadlineMs;
   while (!condition()) {
@@ -23,7 +23,7 @@ export async function until(condition: () => boolean, seen: () => unknown, deadl
   }
 }
 
-/** The folder of one test; what the test opened is closed before it goes. */
+/** A temporary directory for one test. Registered resources are closed before it is removed. */
 export class Stage {
   readonly folder = mkdtempSync(join(tmpdir(), 'replica-'));
   readonly #closers: (() => unknown)[] = [];
@@ -60,7 +60,7 @@ export function haOptions(folder: string, overrides: Partial<HaOptions> = {}): H
   };
 }
 
-/** One store with its replication: what a broker has of both. */
+/** The store and replication service of a broker, without the rest. */
 export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
   readonly id: number;
   readonly store: MessageStore;
@@ -102,7 +102,7 @@ export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
     return `127.0.0.1:${this.ha.port}`;
   }
 
-  /** The whole log as written. */
+  /** All written bytes of the commit log. */
   get bytes(): Buffer {
     const pieces: Buffer[] = [];
     for (let at = this.store.minPhyOffset; at < this.store.writtenOffset; at += pieces.at(-1)!.length) {
@@ -117,7 +117,7 @@ export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
     return result;
   }
 
-  /** Bodies of queue 0 that a consumer can see here. */
+  /** The number of messages in queue 0 that are visible to consumers. */
   get consumable(): number {
     return this.store.maxOffsetInQueue('TopicA', 0);
   }
@@ -130,9 +130,9 @@ export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
   }
 }
 
-/** A TCP relay that a test can cut after a number of bytes, freeze or close. */
+/** A TCP proxy that a test can freeze, close, or disconnect after a given number of bytes. */
 export class Relay {
-  /** Bytes that still pass towards the client before the connection is cut. */
+  /** How many more bytes are forwarded to the client before the connection is dropped. */
   bytesToClient = Infinity;
   #frozen = false;
   readonly #server: Server;
@@ -178,7 +178,7 @@ export class Relay {
     return this.#frozen;
   }
 
-  /** Nothing passes, nothing is lost. */
+  /** While frozen, data is held back but not lost. */
   set frozen(frozen: boolean) {
     this.#frozen = frozen;
     for (const socket of this.#sockets) {

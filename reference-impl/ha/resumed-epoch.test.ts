@@ -4,7 +4,10 @@ import { type Broker, group, inSync } from './group.fixture.ts';
 import { Replica } from './replica.fixture.ts';
 import { ResumedEpoch } from './resumed-epoch.ts';
 
-/** A master that is back in its epoch without its last message, which the slave has, and that has taken others meanwhile. */
+/**
+ * Restarts a master in the same epoch without its last message, which the slave has, and appends other messages in its
+ * place.
+ */
 async function afterPowerLoss(t: TestContext) {
   const { stage, controller, brokers } = await group(t, 2);
   const [before, slave] = brokers as [Broker, Broker];
@@ -24,14 +27,14 @@ async function afterPowerLoss(t: TestContext) {
   return { controller, master, slave };
 }
 
-test('a slave cuts what its master has lost with the power, although the epoch is the same', async (t) => {
+test('a slave truncates what its master lost in a power failure, although the epoch is unchanged', async (t) => {
   const { controller, master, slave } = await afterPowerLoss(t);
   await controller.follow(slave, master, master.address);
   await inSync(master, 2);
   assert.ok(slave.bytes.equals(master.bytes));
 });
 
-test('it does so also when that master has begun another epoch meanwhile', async (t) => {
+test('a slave truncates what its master lost in a power failure, even if a new epoch has started since', async (t) => {
   const { controller, master, slave } = await afterPowerLoss(t);
   await controller.elect(master, [slave]);
   master.put('epoch 2');
@@ -40,7 +43,7 @@ test('it does so also when that master has begun another epoch meanwhile', async
   assert.deepEqual(slave.ha.epochs, master.ha.epochs);
 });
 
-test('a replica is told the log of the restart only until it has reported, and while the master has that place', () => {
+test('a replica gets the log state from the restart only until its first report, and only while that offset exists', () => {
   const found = { epochs: [{ epoch: 1, startOffset: 0 }], maxOffset: 100 };
   const resumed = new ResumedEpoch(found);
   resumed.meet(2);

@@ -1,9 +1,10 @@
 import type { LogHistory } from './epoch-list.ts';
 
 /**
- * An epoch in which a master goes on after a restart, because no controller noticed that. With ASYNC_FLUSH a loss of power can have taken
- * bytes that replicas have, and the master writes others in their place: no epoch tells them apart. So the first handshake with each
- * replica describes the log as the restart found it, and the replica cuts what it has beyond that.
+ * Tracks an epoch that a master resumes after a restart that no controller noticed. With ASYNC_FLUSH, a power failure
+ * may have lost bytes that replicas have, and the master then writes different bytes at those offsets in the same
+ * epoch. The first handshake with each replica therefore describes the log as it was at the restart, so the replica
+ * truncates the rest.
  */
 export class ResumedEpoch {
   readonly #found: LogHistory;
@@ -13,13 +14,16 @@ export class ResumedEpoch {
     this.#found = found;
   }
 
-  /** What a handshake tells this replica; null: the log as it is now. @param minOffset where that begins */
+  /**
+   * Returns the history to send to a replica, or null to send the current one.
+   * @param minOffset the current start of the master's log
+   */
   toldTo(brokerId: number, minOffset: number): LogHistory | null {
-    // Who cut its log to bytes that are deleted here could never follow.
+    // A replica that truncated to an offset already deleted here could never catch up.
     return this.#met.has(brokerId) || this.#found.maxOffset < minOffset ? null : this.#found;
   }
 
-  /** The replica has reported after a handshake, and so has cut its log. */
+  /** Records that a replica has reported after its handshake, which means that it has truncated its log. */
   meet(brokerId: number): void {
     this.#met.add(brokerId);
   }

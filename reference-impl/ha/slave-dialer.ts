@@ -6,7 +6,10 @@ import type { HaOptions, SlaveStatus } from './types.ts';
 
 type DialerOptions = Pick<HaOptions, 'addressBook' | 'reconnectMs' | 'log' | 'clock' | 'network'>;
 
-/** A slave's connection to its master: dials, dials again `reconnectMs` after a failure, at once when the address changes. */
+/**
+ * Maintains a slave's connection to its master. Reconnects `reconnectMs` after a failure, and immediately if the
+ * address changes.
+ */
 export class SlaveDialer {
   readonly #options: DialerOptions;
   readonly #clock: Clock;
@@ -17,7 +20,7 @@ export class SlaveDialer {
   #link: LinkSocket | null = null;
   #retry: Timer | null = null;
 
-  /** @param open makes a link of a connected socket; it tells its end through `lost` */
+  /** @param open wraps a connected socket in a link, which must call `lost` when it closes */
   constructor(options: DialerOptions, open: (socket: HaSocket) => LinkSocket) {
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
@@ -38,9 +41,12 @@ export class SlaveDialer {
     return this.#link;
   }
 
-  /** Null: stay unconnected. The same address again changes nothing. Throws ADDRESS_ILLEGAL. */
+  /**
+   * Sets the master's address, or disconnects if null. Setting the same address again has no effect. Throws
+   * ADDRESS_ILLEGAL.
+   */
   setAddress(address: string | null): void {
-    // A NameServer may answer after the end: dialling again would feed a store that closes.
+    // A NameServer response can arrive after `stop`. Reconnecting then would write to a store that is closing.
     if (this.#stopped || address === this.#address) return;
     if (address !== null) this.#options.addressBook.dial(address);
     this.#address = address;
@@ -48,13 +54,13 @@ export class SlaveDialer {
     if (address !== null) this.#dial(address);
   }
 
-  /** For good. */
+  /** Disconnects permanently. */
   stop(): void {
     this.setAddress(null);
     this.#stopped = true;
   }
 
-  /** The link that `open` made is closed. */
+  /** Reports that the link has closed, and schedules a reconnect. */
   lost(): void {
     this.#link = null;
     if (this.#address === null || this.#retry !== null) return;
@@ -68,7 +74,7 @@ export class SlaveDialer {
     this.#dialling?.destroy();
     this.#dialling = null;
     this.#link?.close(reason);
-    // Closing the link called `lost`; its retry must not dial the former address.
+    // Closing the link called `lost`, which scheduled a reconnect that is no longer wanted.
     this.#retry?.cancel();
     this.#retry = null;
   }
@@ -93,7 +99,7 @@ export class SlaveDialer {
     });
   }
 
-  /** A store whose disk failed cannot begin to replicate; it says so each time it tries. */
+  /** `open` throws if the store's disk has failed. Each attempt is then logged and retried. */
   #opened(socket: HaSocket, address: string): void {
     try {
       this.#link = this.#open(socket);

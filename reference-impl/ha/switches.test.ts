@@ -14,18 +14,18 @@ interface Put {
   readonly record: Buffer;
 }
 
-/** One broker of the campaign; `relay` is the way that slaves reach it. */
+/** One broker of the test. Slaves connect to it through `relay`. */
 interface Member {
   replica: Replica<AutoSwitchHaService>;
   readonly relay: Relay;
-  /** Epoch of its own master role, null while it is slave. */
+  /** The epoch in which this broker believes it is master, or null while it is a slave. */
   masterEpoch: number | null;
   waiting: Put[];
 }
 
 /**
- * Three brokers with real stores and sockets under a controller that loses answers, agrees late and elects any member of
- * the set it holds. What a master acknowledged under allAckInSyncStateSet is the ledger.
+ * A randomized failover test with three brokers on real stores and sockets. The fake controller loses responses, delays
+ * decisions and elects any member of its SyncStateSet. `acknowledged` collects the records that must never be lost.
  */
 class Campaign {
   readonly #stage: Stage;
@@ -111,7 +111,7 @@ class Campaign {
     if (relay.bytesToClient <= 0) relay.bytesToClient = Infinity;
   }
 
-  /** Producers may still reach a master that does not know of its successor. */
+  /** Appends messages on any broker that believes it is master, because producers can still reach a deposed one. */
   #put(id: number, count: number): void {
     const member = this.#of(id);
     if (member.masterEpoch === null) return;
@@ -126,7 +126,10 @@ class Campaign {
     this.#settle(id, member.replica);
   }
 
-  /** @param told who hears of it now; the others go on as they were */
+  /**
+   * Elects broker `id`.
+   * @param told the brokers that are notified; the others keep their old role
+   */
   async #elect(id: number, told: readonly number[]): Promise<void> {
     this.#masterEpoch++;
     this.#master = id;
@@ -168,14 +171,14 @@ class Campaign {
     }
     await this.#elect([...this.#set.members][0]!, ids);
     const { ha, store } = this.master.replica;
-    // A proposal whose answer was lost may have been agreed to: the poll tells.
+    // Poll the SyncStateSet, because a proposal whose response was lost may have been accepted.
     const poll = setInterval(() => ha.installSyncStateSet(this.#set), 20);
     await until(
       () => ha.syncStateSet.members.size === ids.length && ha.allAckOffset === store.writtenOffset,
       () => [[...ha.syncStateSet.members], ha.allAckOffset, store.writtenOffset, ha.replicas],
       15_000,
     ).finally(() => clearInterval(poll));
-    // On a busy machine no step may have left time for a single one.
+    // Acknowledge at least one record. On a busy machine, the random steps may have acknowledged none.
     const before = this.acknowledged.length;
     this.#put(this.#master, 1);
     await until(
@@ -209,5 +212,6 @@ async function campaign(t: TestContext, seed: number): Promise<void> {
 
 const seeds = process.env.SWITCHES_SEED === undefined ? [1, 2, 3, 4, 5, 6] : [Number(process.env.SWITCHES_SEED)];
 for (const seed of seeds) {
-  test(`no acknowledged record is lost, all logs agree: seed ${seed}`, (t) => campaign(t, seed));
+  test(`random failovers lose no acknowledged record and leave identical logs (seed ${seed})`, (t) =>
+    campaign(t, seed));
 }

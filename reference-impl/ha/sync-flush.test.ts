@@ -4,7 +4,7 @@ import { HeldDisk } from '../base/held-disk.fixture.ts';
 import { Replica, Stage, until } from './replica.fixture.ts';
 import type { AutoSwitchHaService } from './types.ts';
 
-// With SYNC_FLUSH a replica promises only what it flushed: whoever loses its power keeps what it promised.
+// With SYNC_FLUSH a replica acknowledges only flushed data, so acknowledged data survives a power failure.
 
 async function pair(t: TestContext) {
   const stage = new Stage(t);
@@ -14,14 +14,14 @@ async function pair(t: TestContext) {
   const slave = await Replica.autoSwitch(stage, 2, {}, flushed(disks.slave));
   await master.ha.changeToMaster(1, 1, { members: new Set([1, 2]), epoch: 1 });
   await slave.ha.changeToSlave(2, 1, 1);
-  // Else a failed test would wait for its stores for ever.
+  // Release the disks, or a failed test would hang while closing its stores.
   stage.closing(() => {
     for (const held of Object.values(disks)) held.release();
   });
   return { master, slave, disks };
 }
 
-/** Two heartbeats later the first of them has arrived, with whatever was reported before it. */
+/** Waits for two heartbeats, by which time the first one and all earlier reports have reached the master. */
 async function twoHeartbeats({ ha }: Replica<AutoSwitchHaService>): Promise<void> {
   for (let i = 0; i < 2; i++) {
     const before = ha.slave.lastWriteTimestamp;
@@ -32,7 +32,7 @@ async function twoHeartbeats({ ha }: Replica<AutoSwitchHaService>): Promise<void
   }
 }
 
-test('a slave reports what it has flushed', async (t) => {
+test('a slave reports only its flushed offset', async (t) => {
   const { master, slave, disks } = await pair(t);
   slave.ha.setMasterHaAddress(master.address);
   disks.slave.held = true;
@@ -50,7 +50,7 @@ test('a slave reports what it has flushed', async (t) => {
   );
 });
 
-test('a slave whose log is not flushed yet begins the transfer at its end, once it is', async (t) => {
+test('a reconnecting slave flushes its log first and then resumes from the end of it', async (t) => {
   const { master, slave, disks } = await pair(t);
   slave.ha.setMasterHaAddress(master.address);
   master.put('one');
@@ -88,7 +88,7 @@ test('a slave whose log is not flushed yet begins the transfer at its end, once 
   assert.deepEqual(slave.bytes, master.bytes);
 });
 
-test('a master sends what it has flushed: after a loss of power it may write other bytes there in the same epoch', async (t) => {
+test('a master sends only flushed data, because a power failure could replace unflushed bytes', async (t) => {
   const { master, slave, disks } = await pair(t);
   slave.ha.setMasterHaAddress(master.address);
   const { endOffset: flushed } = master.put('one');
@@ -104,7 +104,7 @@ test('a master sends what it has flushed: after a loss of power it may write oth
   );
   await twoHeartbeats(slave);
   assert.equal(slave.store.writtenOffset, flushed);
-  // A whole new connection, too: neither its handshake nor its transfer goes further.
+  // A new connection must not expose unflushed data either, in its handshake or its transfer.
   slave.ha.setMasterHaAddress(null);
   slave.ha.setMasterHaAddress(master.address);
   await until(
@@ -120,7 +120,7 @@ test('a master sends what it has flushed: after a loss of power it may write oth
   );
 });
 
-test('a new master serves when what it copied is flushed', async (t) => {
+test('a promotion to master completes only after the replicated data is flushed', async (t) => {
   const { master, slave, disks } = await pair(t);
   slave.ha.setMasterHaAddress(master.address);
   disks.slave.held = true;
@@ -136,7 +136,7 @@ test('a new master serves when what it copied is flushed', async (t) => {
     () => disks.slave.waiting,
   );
   assert.equal(serves, false);
-  // A NameServer that does not know of the change yet answers.
+  // Simulate a response from a NameServer that still knows the old master.
   slave.ha.setMasterHaAddress(master.address);
   assert.equal(slave.ha.slave.masterHaAddress, null);
   disks.slave.release();
@@ -145,7 +145,7 @@ test('a new master serves when what it copied is flushed', async (t) => {
   assert.equal(slave.store.confirmOffset, endOffset);
 });
 
-test('a master that is alone shows consumers what it has flushed', async (t) => {
+test('a master without slaves exposes only flushed messages to consumers', async (t) => {
   const { master, disks } = await pair(t);
   master.ha.installSyncStateSet({ members: new Set([1]), epoch: 2 });
   disks.master.held = true;

@@ -31,7 +31,7 @@ function masterOfPair(writtenOffset: number): SyncState {
   return state;
 }
 
-test('whatever acknowledgements wait for, a replica joins with all that is confirmed, and not before', () => {
+test('without allAckInSyncStateSet, a replica still joins only once it has reached the confirm offset', () => {
   const state = masterAlone(false, 1000);
   state.connected(2, false, 0);
   state.written(2000);
@@ -41,7 +41,7 @@ test('whatever acknowledgements wait for, a replica joins with all that is confi
   assert.deepEqual(state.nextProposal(1100), new Set([1, 2]));
 });
 
-test('a replica that has everything is proposed once, and counts from then on', () => {
+test('a caught-up replica is proposed once and counts for acknowledgements from then on', () => {
   const state = masterAlone(true, 100);
   assert.equal(state.allAckOffset, 100);
   state.connected(2, false, 10);
@@ -59,7 +59,7 @@ test('a replica that has everything is proposed once, and counts from then on', 
   assert.deepEqual(state.counted, [2]);
 });
 
-test('under load a close replica holds the acknowledged offset, reaches it and is proposed', () => {
+test('under load, a nearly caught-up replica holds back allAckOffset until it can be proposed', () => {
   const state = masterAlone(true, 1000);
   state.connected(2, false, 0);
   for (let now = 1; now < 50; now++) {
@@ -76,7 +76,7 @@ test('a learner is never proposed', () => {
   assert.equal(state.nextProposal(0), null);
 });
 
-test('nobody joins before it has reached the epoch of this master', () => {
+test("a replica is not proposed before it reaches the start of the master's epoch", () => {
   const options = {
     selfBrokerId: 1,
     allAckInSyncStateSet: false,
@@ -90,7 +90,7 @@ test('nobody joins before it has reached the epoch of this master', () => {
   assert.equal(state.nextProposal(0), null);
 });
 
-test('a lost connection is proposed at once, and the lost member counts until that is agreed', () => {
+test('removal of a disconnected member is proposed immediately, and it counts until the controller agrees', () => {
   const state = masterOfPair(100);
   state.disconnected(2);
   assert.deepEqual(state.nextProposal(0), new Set([1]));
@@ -100,9 +100,9 @@ test('a lost connection is proposed at once, and the lost member counts until th
   assert.equal(state.allAckOffset, 200);
 });
 
-test('a member that comes back with less than was acknowledged is out until it has that', () => {
+test('a member that reconnects without some acknowledged data is removed until it catches up', () => {
   const state = masterOfPair(100);
-  // Its former connection is not known to be gone.
+  // The replica reconnects before the master notices that its old connection is gone.
   state.connected(2, false, 10);
   state.acknowledged(2, 40, 11);
   assert.deepEqual(state.nextProposal(11), new Set([1]));
@@ -111,7 +111,7 @@ test('a member that comes back with less than was acknowledged is out until it h
   assert.deepEqual(state.nextProposal(13), new Set([1, 2]));
 });
 
-test('two members lost together both leave', () => {
+test('two members that disconnect at about the same time are both removed', () => {
   const state = masterOfPair(100);
   state.connected(3, false, 0);
   state.acknowledged(3, 100, 0);
@@ -124,7 +124,7 @@ test('two members lost together both leave', () => {
   assert.deepEqual(state.nextProposal(0), new Set([1]));
 });
 
-test('an answer that never came keeps the proposed member counted until a newer set is known', () => {
+test('after a lost response, the proposed member keeps counting until a newer set is known', () => {
   const state = masterAlone(true, 100);
   state.connected(2, false, 0);
   state.acknowledged(2, 100, 0);
@@ -141,7 +141,7 @@ test('an answer that never came keeps the proposed member counted until a newer 
   assert.equal(state.allAckOffset, 200);
 });
 
-test('a refused proposal counts no more and is repeated some time later only', () => {
+test('a rejected proposal is dropped and retried only after a delay', () => {
   const state = masterAlone(true, 100);
   state.connected(2, false, 0);
   state.acknowledged(2, 100, 0);
@@ -151,7 +151,7 @@ test('a refused proposal counts no more and is repeated some time later only', (
   assert.deepEqual(state.nextProposal(1500), new Set([1, 2]));
 });
 
-test('a member leaves when it did not catch up for the time allowed, and not in an idle cluster', () => {
+test('a member is removed after haMaxTimeSlaveNotCatchup, but not while the master is idle', () => {
   const state = masterOfPair(100);
   state.check(60_000);
   assert.equal(state.nextProposal(0), null);
@@ -161,7 +161,7 @@ test('a member leaves when it did not catch up for the time allowed, and not in 
   assert.deepEqual(state.nextProposal(0), new Set([1]));
 });
 
-test('a member that is behind but reaches every mark in time stays, whatever the distance', () => {
+test('a member that lags by many bytes but little time stays in the set', () => {
   const state = masterOfPair(100);
   let written = 100;
   for (let now = 0; now < 100_000; now += 1000) {
@@ -173,7 +173,7 @@ test('a member that is behind but reaches every mark in time stays, whatever the
   }
 });
 
-test('members that never came leave at a check', () => {
+test('members that never connected are removed at the periodic check', () => {
   const options = {
     selfBrokerId: 1,
     allAckInSyncStateSet: true,
@@ -188,7 +188,7 @@ test('members that never came leave at a check', () => {
   assert.deepEqual(state.nextProposal(0), new Set([1]));
 });
 
-test('a joining replica that freezes stops holding up acknowledgements', () => {
+test('a joining replica that freezes stops blocking acknowledgements', () => {
   const state = masterAlone(true, 1000);
   state.connected(2, false, 0);
   state.acknowledged(2, 1000, 0);
@@ -200,16 +200,16 @@ test('a joining replica that freezes stops holding up acknowledgements', () => {
   assert.equal(state.allAckOffset, 2000);
 });
 
-test('a new epoch of the same master takes its replicas in again without waiting for a report', () => {
+test('a re-elected master proposes its replicas again without waiting for a report', () => {
   const state = masterOfPair(100);
   state.beginEpoch(100);
   state.install(setOf(3, 1), 5);
   assert.deepEqual(state.nextProposal(0), new Set([1, 2]));
 });
 
-// The controller applies or loses requests and answers at random; replicas come, go, lag and freeze at random.
-// Whoever is in the set that the controller really holds may be elected: it must have everything acknowledged.
-test('what is acknowledged is in every member of the set that the controller holds, and never shrinks', () => {
+// The controller randomly loses requests and responses, and replicas randomly connect, disconnect and lag. Any member
+// of the controller's actual set can be elected, so each must have all acknowledged data.
+test("allAckOffset never decreases and never exceeds the log of any member of the controller's set", () => {
   fc.assert(
     fc.property(fc.integer(), (seed) => {
       const random = seededRandom(seed);

@@ -1,53 +1,59 @@
-// Which replicas are in sync, and what they all have. Pure: the service tells it what happened and when.
+// Tracks which replicas are in sync and the offset that all of them have. Does no I/O: the caller passes in events and
+// times.
 //
-// Members are `agreed` with the controller. Until an answer is certain, everybody who was proposed counts too, and so
-// does a replica that is about to be proposed (`joining`): the controller may make any of them master next, so a record
-// is acknowledged under allAckInSyncStateSet only when all of them have it.
+// The `agreed` set is the one that the controller has confirmed. Replicas in a proposal with an unknown outcome also
+// count, as do replicas that are about to be proposed ("joining"). The controller could elect any of them next, so with
+// `allAckInSyncStateSet` a record is acknowledged only when all of them have it.
 import type { ProposalAnswer, SyncStateSet } from './types.ts';
 
-/** The settings may change while it is master. */
+/** `allAckInSyncStateSet` and `haMaxTimeSlaveNotCatchup` can change at run time, so they are read on each use. */
 export interface SyncStateOptions {
   readonly selfBrokerId: number;
   readonly allAckInSyncStateSet: boolean;
   readonly haMaxTimeSlaveNotCatchup: number;
-  /** Where the records of this master begin: nobody joins with less. */
+  /** The offset at which this master's epoch starts. A replica must reach it to join. */
   readonly epochStartOffset: number;
-  /** What all members are known to have already. */
+  /** The offset that all members are already known to have. */
   readonly confirmOffset: number;
 }
 
 /**
- * A replica that joins may be behind by this part of the time after which it would be out again. A proposal that failed
- * is repeated after the same time.
+ * A joining replica may lag by `haMaxTimeSlaveNotCatchup` divided by this. A failed proposal is retried after the same
+ * time.
  */
 const joinLagDivisor = 10;
 
 interface Replica {
   readonly asyncLearner: boolean;
-  /** -1 before the first report. */
+  /** The replica's last reported offset, or -1 before its first report. */
   ackOffset: number;
-  /** The replica had at `caughtUpMs` everything that the master had then. -Infinity: never. */
+  /**
+   * The latest time for which the replica has everything that the master had then. -Infinity if it has never caught up.
+   */
   caughtUpMs: number;
-  /** The master's end at `markMs`; once acknowledged, `caughtUpMs` becomes `markMs` and a new mark is set. */
+  /**
+   * The master's end offset at `markMs`. When the replica reaches it, `caughtUpMs` advances to `markMs` and a new mark
+   * is set.
+   */
   markOffset: number;
   markMs: number;
   lagging: boolean;
-  /** Since when acknowledgements wait for it although it is no member; null when they do not. */
+  /** When acknowledgements started to wait for this non-member, or null if they do not wait for it. */
   joiningSinceMs: number | null;
-  /** It has all that was acknowledged so far: may be proposed. */
+  /** Whether the replica has all acknowledged data and can be proposed. */
   ready: boolean;
 }
 
-/** The state of one master's set, from its election to its end. Only `install` and `answered` change what is agreed. */
+/** The SyncStateSet logic for one period as master. Only `install` and `answered` change the agreed set. */
 export class SyncState {
   readonly #options: SyncStateOptions;
   readonly #replicas = new Map<number, Replica>();
-  /** Members that are not connected, or lack some of what was acknowledged. */
+  /** Members that are disconnected or lack acknowledged data. */
   readonly #missing = new Set<number>();
-  /** Proposed sets whose answer is not known. */
+  /** Proposals with an unknown outcome. */
   #unanswered: ReadonlySet<number>[] = [];
   #inFlight: ReadonlySet<number> | null = null;
-  /** After a failure nothing is proposed until then, unless a replica is lost or a newer set becomes known. */
+  /** Back-off after a failed proposal. A disconnect or a newer set ends it early. */
   #heldUntilMs = -Infinity;
   #counted: readonly number[] | null = null;
   #epochStartOffset: number;
@@ -55,7 +61,7 @@ export class SyncState {
   #writtenOffset: number;
   #allAckOffset: number;
 
-  /** @param writtenOffset end of the master's log as written */
+  /** @param writtenOffset the written end of the master's log */
   constructor(options: SyncStateOptions, agreed: SyncStateSet, writtenOffset: number) {
     this.#options = options;
     this.#agreed = agreed;
@@ -69,7 +75,7 @@ export class SyncState {
     return this.#agreed;
   }
 
-  /** Everybody whose acknowledgement counts beside this broker. */
+  /** The ids of the replicas whose acknowledgement is required, excluding this broker. */
   get counted(): readonly number[] {
     if (this.#counted === null) {
       const joining = [...this.#replicas].filter(([, replica]) => replica.joiningSinceMs !== null).map(([id]) => id);
@@ -80,17 +86,17 @@ export class SyncState {
     return this.#counted;
   }
 
-  /** Never goes down: what everybody counted has. */
+  /** The offset that all counted replicas have reached. It never decreases. */
   get allAckOffset(): number {
     return this.#allAckOffset;
   }
 
-  /** What consumers may see: all that is written, or under allAckInSyncStateSet what everybody has. */
+  /** The offset visible to consumers: `allAckOffset` with `allAckInSyncStateSet`, otherwise the written offset. */
   get confirmOffset(): number {
     return this.#options.allAckInSyncStateSet ? this.#allAckOffset : this.#writtenOffset;
   }
 
-  /** The master's log is written up to `writtenOffset`. */
+  /** Records that the master's log is written up to `writtenOffset`. */
   written(writtenOffset: number): void {
     this.#writtenOffset = writtenOffset;
     this.#advance();
@@ -110,7 +116,7 @@ export class SyncState {
     this.#recount();
   }
 
-  /** Its last connection is gone: it leaves the wanted set at once. */
+  /** Records that a replica's last connection has closed. The next proposal excludes it. */
   disconnected(brokerId: number): void {
     this.#replicas.delete(brokerId);
     this.#missing.add(brokerId);
@@ -118,12 +124,13 @@ export class SyncState {
     this.#recount();
   }
 
-  /** A replica has written its log up to `ackOffset`. */
+  /** Records that a replica has the log up to `ackOffset`. */
   acknowledged(brokerId: number, ackOffset: number, nowMs: number): void {
     const replica = this.#replicas.get(brokerId);
     if (replica === undefined) return;
     replica.ackOffset = ackOffset;
-    // It came back with another disk, or lost its power. Elected now, it would lose that for everybody.
+    // The replica has lost data, for example in a disk swap or power failure. Electing it would lose acknowledged
+    // messages.
     if (ackOffset < this.#allAckOffset) this.#missing.add(brokerId);
     else this.#missing.delete(brokerId);
     if (ackOffset >= replica.markOffset) {
@@ -136,7 +143,7 @@ export class SyncState {
     this.#considerJoin(brokerId, replica, nowMs);
   }
 
-  /** Every check period: members that lag too long or never came leave the wanted set. */
+  /** Periodic check: marks members that lag too long or never connected for removal. */
   check(nowMs: number): void {
     for (const member of this.#agreed.members) {
       const replica = this.#replicas.get(member);
@@ -146,7 +153,9 @@ export class SyncState {
     this.#missing.delete(this.#options.selfBrokerId);
   }
 
-  /** Often: a joining replica must not hold up acknowledgements when it stops keeping up. */
+  /**
+   * Stops waiting for joining replicas that have fallen behind. Called frequently, because they block acknowledgements.
+   */
   expireJoins(nowMs: number): void {
     for (const [brokerId, replica] of this.#replicas) {
       const slow = replica.joiningSinceMs !== null && nowMs - this.#lastCaughtUp(replica, nowMs) > this.#joinLagMs;
@@ -158,12 +167,15 @@ export class SyncState {
     }
   }
 
-  /** The same master begins a new epoch at `epochStartOffset`; the set comes through `install`. */
+  /** Starts a new epoch of the same master. The new set arrives separately, through `install`. */
   beginEpoch(epochStartOffset: number): void {
     this.#epochStartOffset = epochStartOffset;
   }
 
-  /** A set from the controller; ignored unless its epoch is larger. Every older proposal is void: their epoch is gone. */
+  /**
+   * Adopts a set from the controller if its epoch is newer. Older proposals are dropped, because their epoch can no
+   * longer match.
+   */
   install(set: SyncStateSet, nowMs: number): boolean {
     if (set.epoch <= this.#agreed.epoch) return false;
     this.#agreed = set;
@@ -179,8 +191,8 @@ export class SyncState {
   }
 
   /**
-   * The next set to ask for, or null while one is asked for or nothing is wanted. The caller sends it and reports
-   * through `answered`.
+   * Returns the set to propose next, or null if a proposal is in flight or no change is needed. The caller must send it
+   * and pass the result to `answered`.
    */
   nextProposal(nowMs: number): ReadonlySet<number> | null {
     if (this.#inFlight !== null || nowMs < this.#heldUntilMs) return null;
@@ -192,14 +204,14 @@ export class SyncState {
     return wanted;
   }
 
-  /** The answer to the proposal in flight. */
+  /** Records the result of the proposal in flight. */
   answered(answer: ProposalAnswer, nowMs: number): void {
     const asked = this.#inFlight;
     this.#inFlight = null;
     if (typeof answer === 'string') this.#heldUntilMs = nowMs + this.#joinLagMs;
     if (answer === 'UNKNOWN') return;
     if (answer === 'REFUSED' || !this.install(answer, nowMs)) {
-      // Not installed: a newer set became known while this one was asked for.
+      // The proposal was rejected, or a newer set arrived while it was in flight.
       this.#unanswered = this.#unanswered.filter((set) => set !== asked);
       this.#recount();
     }
@@ -215,7 +227,7 @@ export class SyncState {
 
   #lastCaughtUp(replica: Replica, nowMs: number): number {
     if (replica.ackOffset >= this.#writtenOffset) return nowMs;
-    // Until it has caught up for the first time it has the whole period, counted from its connection.
+    // For a replica that has never caught up, lag is measured from the time it connected.
     return replica.caughtUpMs === -Infinity ? replica.markMs : replica.caughtUpMs;
   }
 
@@ -229,8 +241,8 @@ export class SyncState {
   }
 
   /**
-   * Two steps, so that a replica can join under load: once it is close, acknowledgements under allAckInSyncStateSet wait for
-   * it too, so what is acknowledged stands still until it has that; then it is proposed.
+   * Joining takes two steps so that it works under load. Once a replica is nearly caught up, acknowledgements also wait
+   * for it, which stops `allAckOffset` from moving ahead. When the replica reaches the confirm offset, it is proposed.
    */
   #considerJoin(brokerId: number, replica: Replica, nowMs: number): void {
     if (replica.ready || replica.asyncLearner || this.#agreed.members.has(brokerId)) return;
