@@ -4,7 +4,7 @@ import { decodeBatch, encodeBatch } from './batch.ts';
 import { golden } from './message.fixture.ts';
 
 for (const { name, version, decoded, hex } of golden('send.json').filter((entry) => entry.name.startsWith('batch'))) {
-  test(`${name}, ${version}: decodes and encodes to the same bytes`, () => {
+  test(`${name}, ${version}: the batch round-trips to identical bytes`, () => {
     const messages = decodeBatch(Buffer.from(hex, 'hex'));
     const wanted = decoded as { flags: number[]; bodies: string[]; properties0: string };
     assert.deepEqual(
@@ -20,7 +20,7 @@ for (const { name, version, decoded, hex } of golden('send.json').filter((entry)
   });
 }
 
-test('a batch body cut anywhere or padded is refused', () => {
+test('a truncated or padded batch body is rejected', () => {
   const whole = Buffer.from(golden('send.json').find((entry) => entry.name.startsWith('batch'))!.hex, 'hex');
   const boundaries = new Set([0, 99, 198]);
   for (let length = 0; length < whole.length; length++) {

@@ -7,14 +7,17 @@ import { viewOf } from '../base/bytes.ts';
 
 const fixedSize = 22;
 
-/** One message of a batch; topic, queue and born time are those of the request. */
+/** One message of a batch. Its topic, queue and born time come from the request header. */
 export interface BatchMessage {
   readonly flag: number;
   readonly body: Uint8Array;
   readonly properties: string;
 }
 
-/** Bodies are views of `bytes`. Throws BODY_MALFORMED unless the lengths fit exactly. */
+/**
+ * Decodes a batch body; the message bodies are views into `bytes`. Throws BODY_MALFORMED if the lengths are
+ * inconsistent.
+ */
 export function decodeBatch(bytes: Buffer): BatchMessage[] {
   const view = viewOf(bytes);
   const messages: BatchMessage[] = [];

@@ -3,7 +3,7 @@ import { parseAddress } from '../base/address.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import type { Host } from './types.ts';
 
-/** Reads `1.2.3.4:port` or `[2001:db8::2]:port`; throws ADDRESS_ILLEGAL for anything that is not an IP address. */
+/** Parses `1.2.3.4:port` or `[2001:db8::2]:port`. Throws ADDRESS_ILLEGAL if the host is not an IP address. */
 export function parseHost(address: string): Host {
   const { host, port } = parseAddress(address);
   const ip = host.startsWith('[') && host.endsWith(']') ? host.slice(1, -1) : host;
@@ -12,19 +12,19 @@ export function parseHost(address: string): Host {
   throw new SwitchlabError('ADDRESS_ILLEGAL', `"${address}" does not name an IP address.`);
 }
 
-/** `1.2.3.4:port`, or `[a:b:…]:port` with all eight groups. */
+/** Formats a host as `1.2.3.4:port`, or as `[a:b:…]:port` with all eight IPv6 groups. */
 export function hostText(host: Host): string {
   return host.ip.length === 4 ? `${host.ip.join('.')}:${host.port}` : `[${ipText(host.ip)}]:${host.port}`;
 }
 
-/** Dotted IPv4, or eight unpadded groups of IPv6. */
+/** Formats an address as dotted IPv4, or as eight IPv6 groups without leading zeros. */
 export function ipText(ip: Uint8Array): string {
   if (ip.length === 4) return ip.join('.');
   return Array.from({ length: 8 }, (_, i) => ((ip[2 * i]! << 8) | ip[2 * i + 1]!).toString(16)).join(':');
 }
 
 function ipv6Bytes(text: string): Uint8Array {
-  // An embedded IPv4 tail (`::ffff:1.2.3.4`) is two more groups.
+  // Drop the zone id, and convert an embedded IPv4 tail (`::ffff:1.2.3.4`) to two hex groups.
   const [plain] = text.split('%');
   const hex = plain!.replace(/(\d+)\.(\d+)\.(\d+)\.(\d+)$/, (_, a, b, c, d) => {
     return `${((Number(a) << 8) | Number(b)).toString(16)}:${((Number(c) << 8) | Number(d)).toString(16)}`;

@@ -5,23 +5,26 @@ import type { Host } from './types.ts';
 
 // Offset msgId, upper-case hex of:  storeHost ip 4|16, port i32 | physicalOffset i64            16 or 28 bytes
 // UNIQ_KEY, upper-case hex of:      ip 4|16 | pid i16 | class loader hash i32 | ms since the local start of month i32 | counter i16
-// Both have 32 or 56 characters: the text does not tell which one it is.
+// Both kinds of id have 32 or 56 characters, so they cannot be distinguished by their text.
 
 const hexByte = Array.from({ length: 256 }, (_, i) => i.toString(16).toUpperCase().padStart(2, '0'));
 
-/** Hex of a host as offset msgIds begin with it; compute it once per storeHost. */
+/** Returns the hex prefix that all offset message ids of a store host share, so that callers can cache it. */
 export function hostHex(host: Host): string {
   let text = '';
   for (const byte of host.ip) text += hexByte[byte]!;
   return text + hex32(host.port);
 }
 
-/** @param storeHostHex from `hostHex` */
+/**
+ * Builds the message id that encodes a broker address and a commit log offset.
+ * @param storeHostHex the result of `hostHex`
+ */
 export function offsetMsgId(storeHostHex: string, physicalOffset: number): string {
   return storeHostHex + hex32(Math.floor(physicalOffset / 4294967296)) + hex32(physicalOffset | 0);
 }
 
-/** Null unless the text has the form of an offset msgId. */
+/** Parses an offset message id. Returns null if the text has the wrong format. */
 export function parseOffsetMsgId(id: string): { readonly storeHost: Host; readonly physicalOffset: number } | null {
   const bytes = idBytes(id);
   if (bytes === null) return null;
@@ -37,12 +40,12 @@ export interface UniqKey {
   readonly ip: Uint8Array;
   readonly pid: number;
   readonly classLoaderHash: number;
-  /** The id keeps no year and month. */
+  /** The id does not record the year or month. */
   readonly msSinceMonthStart: number;
   readonly counter: number;
 }
 
-/** Null unless the text has the form of a UNIQ_KEY. */
+/** Parses a UNIQ_KEY. Returns null if the text has the wrong format. */
 export function parseUniqKey(id: string): UniqKey | null {
   const bytes = idBytes(id);
   if (bytes === null) return null;
@@ -57,7 +60,10 @@ export function parseUniqKey(id: string): UniqKey | null {
   };
 }
 
-/** Makes the UNIQ_KEYs of one process (`MessageClientIDSetter`): the random part stands for the class loader hash. */
+/**
+ * Creates a UNIQ_KEY generator like Java's `MessageClientIDSetter`, with a random number in place of the class loader
+ * hash.
+ */
 export function uniqKeySource(ip: Uint8Array, clock: Clock): () => string {
   let fixed = '';
   for (const byte of ip) fixed += hexByte[byte]!;

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { decodeProperties, encodeProperties, joinProperties, propertyOf, propertyPattern } from './properties.ts';
 
-test('properties: endings of both releases, duplicates, and what the Java decoder drops', () => {
+test('property encoding and decoding match Java for trailing separators, duplicates and empty entries', () => {
   const entries = [
     ['KEYS', 'k'],
     ['TAGS', 't'],
@@ -20,7 +20,7 @@ test('properties: endings of both releases, duplicates, and what the Java decode
   assert.equal(joinProperties('', 'b\u00012'), 'b\u00012');
 });
 
-test('one property is found as the whole map would show it', () => {
+test('propertyOf returns the same value as decoding all properties', () => {
   const word = fc.stringMatching(/^[AB]{1,2}$/);
   const value = fc.stringMatching(/^[AB]?$/);
   fc.assert(

@@ -1,12 +1,13 @@
 import type { Release } from '../base/release.ts';
 import { javaHashCode } from '../base/bytes.ts';
 
-// Properties text: name 0x01 value 0x02 name 0x01 value 0x02 …   new ends with 0x02, old leaves the last one out.
+// Encoded properties: name 0x01 value 0x02 name 0x01 value 0x02 …. Release 5 writes the final 0x02; release 4.9 omits
+// it.
 
 const nameEnd = '\u0001';
 const entryEnd = '\u0002';
 
-/** Names that the reference itself reads or writes (`MessageConst`). */
+/** The property names from Java's `MessageConst` that the reference implementation uses. */
 export const PropertyName = {
   KEYS: 'KEYS',
   TAGS: 'TAGS',
@@ -32,8 +33,8 @@ export const PropertyName = {
 } as const;
 
 /**
- * Decodes a properties text (`MessageDecoder.string2messageProperties`). The last of two equal names wins; entries without
- * a name or without a value are dropped.
+ * Decodes properties like `MessageDecoder.string2messageProperties`. If a name repeats, the last value wins. Entries
+ * with an empty name or value are dropped.
  */
 export function decodeProperties(text: string): Map<string, string> {
   const properties = new Map<string, string>();
@@ -50,20 +51,20 @@ export function decodeProperties(text: string): Map<string, string> {
   return properties;
 }
 
-/** Encodes in iteration order, ending as `release` does (`MessageDecoder.messageProperties2String`). */
+/** Encodes properties in iteration order, like `MessageDecoder.messageProperties2String` of the given release. */
 export function encodeProperties(properties: Iterable<readonly [string, string]>, release: Release): string {
   let text = '';
   for (const [name, value] of properties) text += name + nameEnd + value + entryEnd;
   return release === 'old' ? text.slice(0, -1) : text;
 }
 
-/** The batch-level properties behind a message's own, as a batch is unrolled. */
+/** Appends a batch's properties to those of one of its messages, for unpacking the batch. */
 export function joinProperties(own: string, batch: string): string {
   if (own === '' || batch === '') return own + batch;
   return own.endsWith(entryEnd) ? own + batch : own + entryEnd + batch;
 }
 
-/** How to find one property in a text; make it once per name. */
+/** Precomputed search strings for one property name, for use with `propertyOf`. */
 export interface PropertyPattern {
   readonly first: string;
   readonly later: string;
@@ -73,7 +74,7 @@ export function propertyPattern(name: string): PropertyPattern {
   return { first: name + nameEnd, later: entryEnd + name + nameEnd };
 }
 
-/** Value of one property without decoding the rest; undefined when it is absent or empty. The last one that is not wins. */
+/** Returns the last non-empty value of a property without decoding the others, or undefined if there is none. */
 export function propertyOf(text: string, { first, later }: PropertyPattern): string | undefined {
   let value = text.startsWith(first) ? valueAt(text, first.length) : '';
   for (let at = text.indexOf(later); at !== -1; at = text.indexOf(later, at + 1)) {
@@ -87,7 +88,7 @@ function valueAt(text: string, start: number): string {
   return end === -1 ? text.slice(start) : text.slice(start, end);
 }
 
-/** Tag hash of a consume queue unit: Java hash of the whole TAGS text, 0 without tags. */
+/** Returns the tag hash for a consume queue entry: the Java hash code of the TAGS string, or 0 without tags. */
 export function tagsCodeOf(tags: string | undefined): number {
   return tags === undefined ? 0 : javaHashCode(tags);
 }

@@ -40,7 +40,7 @@ function reencode(message: StoredMessage): Buffer {
 }
 
 for (const { name, version, decoded, hex } of golden('pull-body.json')) {
-  test(`${name}, ${version}: records decode and encode to the same bytes`, () => {
+  test(`${name}, ${version}: records round-trip to identical bytes`, () => {
     const bytes = Buffer.from(hex, 'hex');
     const records = decodeRecords(bytes);
     const expected = decoded as Record<string, unknown>[];
@@ -59,7 +59,7 @@ for (const { name, version, decoded, hex } of golden('pull-body.json')) {
       if (wanted.storeHost !== undefined) assert.equal(hostText(record.storeHost), wanted.storeHost);
     });
     const again = Buffer.concat(records.map(reencode));
-    // The client-side encoder left bodyCRC 0 in the first group: put it back before comparing.
+    // Some golden records come from Apache's client-side encoder, which leaves bodyCRC at 0.
     let at = 0;
     for (const record of records) {
       if (record.bodyCrc === 0) again.writeInt32BE(0, at + 8);
@@ -87,7 +87,7 @@ const message: fc.Arbitrary<MessageToStore> = fc.record({
   properties: fc.string({ maxLength: 60, unit: 'grapheme' }),
 });
 
-test('every message survives a record of either version', () => {
+test('any message round-trips through both record versions', () => {
   fc.assert(
     fc.property(message, fc.constantFrom(magicV1, magicV2), fc.maxSafeNat(), (given, magic, physicalOffset) => {
       const sent = { ...given, magic, queueOffset: 7, physicalOffset, storeTimestamp: 1795462015019 };
@@ -120,7 +120,7 @@ test('every message survives a record of either version', () => {
   );
 });
 
-test('a damaged or cut record is told apart', () => {
+test('truncated and corrupt records are detected', () => {
   const hex = golden('pull-body.json').find((entry) => entry.name.startsWith('captured'))!.hex;
   const bytes = Buffer.from(hex, 'hex');
   const size = bytes.readInt32BE(0);

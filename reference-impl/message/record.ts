@@ -9,15 +9,15 @@ import { SysFlag, type Host, type MessageToStore, type StoredMessage } from './t
 //   56 storeTimestamp i64      | 64 storeHost: ip 4|16, port i32
 //   72 reconsumeTimes i32      | 76 preparedTransactionOffset i64
 //   84 bodyLength i32, body    | topicLength u8 (V1) or i16 (V2), topic | propertiesLength i16, properties
-// Each IPv6 host moves what follows by 12. The end of a segment is closed by: bytesLeft i32 | blankMagic i32.
+// Each IPv6 host shifts the later fields by 12 bytes. A segment ends with the marker: bytesLeft i32 | blankMagic i32.
 
 export const magicV1 = 0xdaa320a7 | 0;
 export const magicV2 = 0xdaa320ab | 0;
 export const blankMagic = 0xcbd43194 | 0;
-/** Bytes of the mark that closes a segment; a record is appended only if so many stay free behind it. */
+/** Size of the end-of-segment marker. A record is appended only if this many bytes remain free after it. */
 export const blankSize = 8;
 
-/** Fixed part with IPv4 hosts and a V1 topic. */
+/** Size of a record's fixed fields, with IPv4 hosts and a V1 topic length. */
 export const recordSizeMin = 91;
 export const propertiesSizeMax = 32767;
 
@@ -27,9 +27,9 @@ const topicSizeMaxV1 = 127;
 const topicSizeMaxV2 = 255;
 
 /**
- * Version that a record of this topic takes; null when the topic is too long. New writes V2 for names of more than 127
- * characters, which only retry topics may have.
- * @param bytes UTF-8 of the name
+ * Returns the magic number of the record version for a topic, or null if the name is too long. Release 5 uses V2 for
+ * names longer than 127 characters, which only retry topics may have.
+ * @param bytes the topic name in UTF-8
  */
 export function recordMagic(topic: string, bytes: Uint8Array, release: Release): number | null {
   if (bytes.length <= topicSizeMaxV1) return magicV1;
@@ -44,9 +44,9 @@ export function recordSizeBound(message: MessageToStore, topic: Uint8Array): num
 }
 
 /**
- * Encodes a record at `at`, where the caller has made room for `recordSizeBound` bytes.
- * @param topic the UTF-8 bytes of message.topic, at most 127 for V1
- * @returns the record's size; -1 when the properties take more than 32767 bytes
+ * Encodes a record at offset `at`, where the caller must have reserved `recordSizeBound` bytes.
+ * @param topic `message.topic` in UTF-8; at most 127 bytes for V1
+ * @returns the record's size, or -1 if the properties exceed 32767 bytes
  */
 export function encodeRecord(
   bytes: Buffer,
@@ -94,7 +94,10 @@ export function encodeRecord(
   return size;
 }
 
-/** Decodes the record at `at`, which `recordSizeAt` has found whole. Body and addresses are views of `bytes`. */
+/**
+ * Decodes the record at `at`, which must be complete (see `recordSizeAt`). The body and addresses are views into
+ * `bytes`.
+ */
 export function decodeRecord(bytes: Buffer, at = 0, view: DataView = viewOf(bytes)): StoredMessage {
   const magic = view.getInt32(at + 4);
   const sysFlag = view.getInt32(at + 36);
@@ -131,7 +134,7 @@ export function decodeRecord(bytes: Buffer, at = 0, view: DataView = viewOf(byte
   };
 }
 
-/** Decodes records back to back, as a pull answer carries them. Stops silently at a cut last record, as clients do. */
+/** Decodes consecutive records, as in a pull response. Like Apache's client, ignores a truncated last record. */
 export function decodeRecords(bytes: Buffer): StoredMessage[] {
   const view = viewOf(bytes);
   const messages: StoredMessage[] = [];
@@ -144,17 +147,17 @@ export function decodeRecords(bytes: Buffer): StoredMessage[] {
   }
 }
 
-/** `recordSizeAt`: nothing that could be a record or a mark starts here. */
+/** Result of `recordSizeAt`: neither a record nor an end-of-segment marker starts here. */
 export const notARecord = -1;
-/** `recordSizeAt`: more bytes are needed to tell. */
+/** Result of `recordSizeAt`: more bytes are needed. */
 export const incompleteRecord = -2;
-/** `recordSizeAt`: the mark that closes a segment. */
+/** Result of `recordSizeAt`: the end-of-segment marker. */
 export const blankRecord = 0;
 
 /**
- * Size of the record at `at`, from its size and magic alone.
- * @param available bytes that exist from `at`
- * @returns its size, or blankRecord, notARecord, incompleteRecord
+ * Returns the size of the record at `at`, checking only its size and magic fields.
+ * @param available the number of bytes available from `at`
+ * @returns the size, or `blankRecord`, `notARecord` or `incompleteRecord`
  */
 export function recordSizeAt(view: DataView, at: number, available: number): number {
   if (available < blankSize) return incompleteRecord;
@@ -166,22 +169,25 @@ export function recordSizeAt(view: DataView, at: number, available: number): num
   return size > available ? incompleteRecord : size;
 }
 
-/** Place in the commit log that the record at `at` names. */
+/** Reads the commit log offset that is stored in the record at `at`. */
 export function physicalOffsetOf(view: DataView, at: number): number {
   return readInt64(view, at + recordPosition.physicalOffset);
 }
 
-/** Position, relative to the record, of the body's length: behind both hosts. */
+/** Returns the position of the `bodyLength` field within a record, which depends on whether its hosts are IPv6. */
 export function bodyLengthPosition(sysFlag: number): number {
   return 84 + (sysFlag & SysFlag.BORN_HOST_V6 ? 12 : 0) + (sysFlag & SysFlag.STORE_HOST_V6 ? 12 : 0);
 }
 
-/** storeTimestamp of the record at `at`, ms. */
+/** Reads the `storeTimestamp` of the record at `at`, in ms. */
 export function storeTimestampOf(view: DataView, at: number): number {
   return readInt64(view, at + (view.getInt32(at + 36) & SysFlag.BORN_HOST_V6 ? 68 : 56));
 }
 
-/** Position of the properties' length, or -1 when the parts of the record at `at` do not add up to `size`. */
+/**
+ * Returns the position of the `propertiesLength` field, or -1 if the field lengths of the record at `at` do not add up
+ * to `size`.
+ */
 export function propertiesLengthPosition(view: DataView, at: number, size: number): number {
   const bodyAt = at + bodyLengthPosition(view.getInt32(at + 36)) + 4;
   const end = at + size;
@@ -197,7 +203,7 @@ export function propertiesLengthPosition(view: DataView, at: number, size: numbe
   return propertiesLength >= 0 && position + 2 + propertiesLength === end ? position : -1;
 }
 
-/** Compares the body of the record at `at`, whose parts add up, with its CRC. */
+/** Checks the body CRC of the record at `at`. Its field lengths must already have been validated. */
 export function isBodyIntact(bytes: Buffer, view: DataView, at: number): boolean {
   const bodyAt = at + bodyLengthPosition(view.getInt32(at + 36)) + 4;
   const bodyLength = view.getInt32(bodyAt - 4);
@@ -211,7 +217,7 @@ function writeHost(bytes: Buffer, view: DataView, at: number, host: Host): numbe
   return at + ip.length + 4;
 }
 
-/** Properties text of a whole record, without decoding the rest. */
+/** Returns the encoded properties of a complete record without decoding the other fields. */
 export function recordProperties(record: Buffer): string {
   const bodyAt = bodyLengthPosition(record.readInt32BE(recordPosition.sysFlag)) + 4;
   const topicLengthAt = bodyAt + record.readInt32BE(bodyAt - 4);

@@ -1,8 +1,8 @@
-/** Half messages: a producer sent them and has not committed them. */
+/** Holds half messages, which are transactional messages that have not been committed yet. */
 export const HALF_TOPIC = 'RMQ_SYS_TRANS_HALF_TOPIC';
-/** Which of them are settled. */
+/** Holds op records, which mark half messages as committed or rolled back. */
 export const OP_HALF_TOPIC = 'RMQ_SYS_TRANS_OP_HALF_TOPIC';
-/** The group whose offsets say how far both are done with. */
+/** The consumer group whose offsets track the transaction check's progress through the half and op topics. */
 export const CHECK_GROUP = 'CID_RMQ_SYS_TRANS';
-/** Half messages that are no longer asked about. */
+/** Holds half messages that exceeded the maximum number of transaction checks. */
 export const GIVEN_UP_TOPIC = 'TRANS_CHECK_MAX_TIME_TOPIC';

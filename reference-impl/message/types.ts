@@ -1,11 +1,11 @@
-/** `ip:port` split, IPv4 or IPv6 bytes: how a record keeps bornHost and storeHost. */
+/** An IP address and port, as a record stores `bornHost` and `storeHost`. */
 export interface Host {
-  /** 4 or 16 bytes. */
+  /** 4 bytes for IPv4, 16 for IPv6. */
   readonly ip: Uint8Array;
   readonly port: number;
 }
 
-/** sysFlag bits of a record (`MessageSysFlag`). The encoder sets the two V6 bits itself, from the hosts. */
+/** The bits of a record's `sysFlag` (`MessageSysFlag`). The encoder derives the two V6 bits from the hosts. */
 export const SysFlag = {
   COMPRESSED: 0x1,
   MULTI_TAGS: 0x2,
@@ -14,19 +14,19 @@ export const SysFlag = {
   TRANSACTION_ROLLBACK: 0xc,
   BORN_HOST_V6: 0x10,
   STORE_HOST_V6: 0x20,
-  /** Clients unpack the record. */
+  /** The client must unpack the record into its messages. */
   NEED_UNWRAP: 0x40,
-  /** The body holds several messages (new, topics with batch queues). */
+  /** The body holds several messages. Used by release 5 for topics with batch consume queues. */
   INNER_BATCH: 0x80,
 } as const;
 
-/** Prepared and rollback records are in no consume queue and have queue offset 0. */
+/** Whether a record gets a consume queue entry. Prepared and rollback records do not, and have queue offset 0. */
 export function isInQueue(sysFlag: number): boolean {
   const transaction = sysFlag & SysFlag.TRANSACTION_ROLLBACK;
   return transaction === 0 || transaction === SysFlag.TRANSACTION_COMMIT;
 }
 
-/** What a producer gave, before the store assigned it a place. Times are ms since the epoch. */
+/** A message before the store has assigned its offsets. Times are in ms since the epoch. */
 export interface MessageToStore {
   readonly topic: string;
   readonly queueId: number;
@@ -36,17 +36,20 @@ export interface MessageToStore {
   readonly bornHost: Host;
   readonly storeHost: Host;
   readonly reconsumeTimes: number;
-  /** Commit records: physical offset of their half message; otherwise 0. */
+  /** For a commit record, the commit log offset of its half message. Otherwise 0. */
   readonly preparedTransactionOffset: number;
-  /** As stored: still compressed when sysFlag says so. */
+  /** The body as stored, which is compressed if `sysFlag` says so. */
   readonly body: Uint8Array;
-  /** Encoded `name 0x01 value 0x02 …` text, as it goes to disk. The store reads tags, keys and delay level from it. */
+  /**
+   * The properties in their on-disk encoding (`name 0x01 value 0x02 …`). The store reads tags, keys and delay level
+   * from them.
+   */
   readonly properties: string;
 }
 
-/** One decoded commit log record; `record.ts` has its bytes. */
+/** A decoded commit log record. See `record.ts` for the byte layout. */
 export interface StoredMessage extends MessageToStore {
-  /** Whole record, bytes. */
+  /** Size of the whole record in bytes. */
   readonly size: number;
   readonly magic: number;
   readonly bodyCrc: number;
@@ -55,7 +58,7 @@ export interface StoredMessage extends MessageToStore {
   readonly storeTimestamp: number;
 }
 
-/** What a record was made of, to store it again. It ends no transaction then. */
+/** Converts a record back to a message that can be stored again. The reference to a half message is cleared. */
 export function toStore(record: StoredMessage): MessageToStore {
   const { topic, queueId, flag, sysFlag, bornTimestamp, bornHost, storeHost, reconsumeTimes, body, properties } =
     record;

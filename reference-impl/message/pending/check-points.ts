@@ -3,14 +3,15 @@ import { decodeProperties, PropertyName } from '../properties.ts';
 import { newestMessages, type PendingSource } from './source.ts';
 import { REVIVE_TOPIC_PREFIX, type WaitingInTimer } from './timer-messages.ts';
 
-// Records of POP, told apart by their tag; all of them pass through the timer to the revive topic:
-//   ck    messages that were handed out   {"t":topic,"c":group,"q":queue,"so":start,"pt":ms,"it":ms,"bn":broker,"n":count,"d":[offset - so, …]}
-//   ack   one that was consumed           {"ao":offset, and t, c, q, so, pt, bn of its check point}
-//   bAck  several                         {"aol":[offset, …], and the same}
+// POP records, distinguished by their tag. All of them reach the revive topic through the timer:
+//   ck    delivered messages  {"t":topic,"c":group,"q":queue,"so":start,"pt":ms,"it":ms,"bn":broker,"n":count,
+//                              "d":[offset - so, …]}
+//   ack   one acknowledgement  {"ao":offset}, plus t, c, q, so, pt and bn of its checkpoint
+//   bAck  a batch of acks      {"aol":[offset, …]}, plus the same fields
 
 const REVIVE_GROUP = 'CID_RMQ_SYS_REVIVE_GROUP';
 
-/** Fields of both kinds, as far as they are read. */
+/** The fields of checkpoint and ack records that this module reads. */
 interface PopBody {
   readonly t: string;
   readonly c: string;
@@ -25,17 +26,20 @@ interface PopBody {
   readonly aol?: readonly number[];
 }
 
-/** What one consumer group took of one queue, and has not acknowledged. */
+/** Messages of one queue that a consumer group has popped but not acknowledged. */
 export interface OpenCheckPoint {
   readonly topic: string;
   readonly consumerGroup: string;
   readonly queueId: number;
   readonly queueOffsets: readonly number[];
-  /** The messages come again then, ms since the epoch. */
+  /** When the messages become visible again, in ms since the epoch. */
   readonly untilMs: number;
 }
 
-/** Check points with a message that was not acknowledged; `inTimer` has the records that did not reach the revive topic. */
+/**
+ * Finds the checkpoints that have unacknowledged messages. `inTimer` supplies the records that have not reached the
+ * revive topic yet.
+ */
 export function openCheckPoints(
   source: PendingSource,
   inTimer: WaitingInTimer,
@@ -66,7 +70,7 @@ export function openCheckPoints(
   return { open, isAll: inTimer.isAll && read.every(({ isAll }) => isAll) };
 }
 
-/** Early releases write no list: the messages follow each other. */
+/** Early releases omit the list `d`, in which case the offsets are consecutive. */
 function offsetsOf({ so, n = 0, d = [] }: PopBody): number[] {
   return d.length > 0 ? d.map((distance) => so + distance) : Array.from({ length: n }, (_, i) => so + i);
 }

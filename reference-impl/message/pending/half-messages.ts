@@ -3,18 +3,19 @@ import { CHECK_GROUP, HALF_TOPIC, OP_HALF_TOPIC } from '../transaction-topics.ts
 import type { StoredMessage } from '../types.ts';
 import { newestMessages, type PendingSource } from './source.ts';
 
-// Body of an op record: offsets in the half queue that are settled. 4.9 and 5.0.0 write one, `24`; later ones a list, `6,7,11,`.
+// The body of an op record holds the half-queue offsets of resolved transactions. Releases 4.9 and 5.0.0 write a single
+// offset (`24`), later ones a list (`6,7,11,`).
 
-/** Messages that wait, as far as they were looked for. */
+/** The pending messages that a bounded scan found. */
 export interface Waiting {
   readonly messages: readonly StoredMessage[];
-  /** False when there are older ones that were not read. */
+  /** False if the scan stopped before reading older messages. */
   readonly isAll: boolean;
 }
 
 /**
- * Half messages that no op record settles. One that was asked about stands in the queue once more, and is here once; one whose op
- * record was not written before a crash is here, because a broker asks for it again.
+ * Finds the half messages that no op record resolves. A message that a transaction check appended again is listed only
+ * once. A message whose op record was lost in a crash is listed, because the broker will check it again.
  */
 export function openHalfMessages(source: PendingSource, recordsMax: number): Waiting {
   const newest = (topic: string) =>
@@ -33,7 +34,7 @@ export function openHalfMessages(source: PendingSource, recordsMax: number): Wai
   const seen = new Set<string>();
   const messages: StoredMessage[] = [];
   for (const message of halves.messages) {
-    // Op records that were not read may settle what stands before them.
+    // An unread op record could resolve any message that is older than the oldest op record read.
     if (!ops.isAll && message.physicalOffset < oldestOp) return { messages, isAll: false };
     const key = decodeProperties(message.properties).get(PropertyName.UNIQ_KEY) ?? String(message.queueOffset);
     if (!seen.has(key) && !settled.has(message.queueOffset)) messages.push(message);

@@ -2,16 +2,16 @@ import { openCheckPoints } from './check-points.ts';
 import type { Count, PendingSource } from './source.ts';
 import { waitingInTimer } from './timer-messages.ts';
 
-/** What waits in a store for a timer. */
+/** Counts of the messages in a store that depend on the timer for delivery. */
 export interface Pending {
   readonly timerMessages: Count;
   readonly popCheckPoints: Count;
 }
 
-/** Of each queue: a broker reads them before it serves, and that must not take seconds. */
+/** Scan limit per queue. A broker scans before it starts serving, so the scan must be fast. */
 const recordsMaxDefault = 20_000;
 
-/** Counts what waits in a store. Time and memory are bounded; what is not read makes the number an "at least". */
+/** Counts the pending messages in bounded time and memory. A count is a lower bound if the scan limit was reached. */
 export function countPending(source: PendingSource, recordsMax = recordsMaxDefault): Pending {
   const inTimer = waitingInTimer(source, recordsMax);
   const checkPoints = openCheckPoints(source, inTimer, recordsMax);
@@ -25,7 +25,10 @@ function countOf({ length: atLeast }: readonly unknown[], isExact: boolean): Cou
   return { atLeast, isExact };
 }
 
-/** `at least 6 timer messages and 1 POP check point without acknowledgement`; null when nothing waits. */
+/**
+ * Formats the counts, such as `at least 6 timer messages and 1 POP check point without acknowledgement`. Null if both
+ * are 0.
+ */
 export function pendingText({ timerMessages, popCheckPoints }: Pending): string | null {
   const parts = [
     part(timerMessages, 'timer message'),

@@ -1,50 +1,50 @@
 import type { StoredMessage } from '../types.ts';
 
-/** What is read of a store to see what waits in it: an open one, or the files of one that no broker has open. */
+/** Read access to the queues of a store, whether it is open in a broker or read offline from its files. */
 export interface StoredQueues {
   queues(): Iterable<{ readonly topic: string; readonly queueId: number }>;
   minOffsetInQueue(topic: string, queueId: number): number;
-  /** Next offset to be written. */
+  /** Returns the next offset to be written. */
   maxOffsetInQueue(topic: string, queueId: number): number;
-  /** Null when the log does not hold it any more. */
+  /** Returns null if the message has been deleted from the commit log. */
   messageAt(topic: string, queueId: number, queueOffset: number): StoredMessage | null;
 }
 
-/** How far the timer of the last broker came. */
+/** The timer's progress, as last checkpointed by a broker. */
 export interface TimerMarks {
-  /** Everything that was due before was delivered. */
+  /** All messages due before this time have been delivered. */
   readonly readTimeMs: number;
-  /** Next message of the timer's queue to be taken into the wheel. */
+  /** Offset of the next message in the timer queue to be added to the wheel. */
   readonly queueOffset: number;
 }
 
-/** Where it is read from what waits. */
+/** The inputs for finding pending messages. */
 export interface PendingSource {
   readonly store: StoredQueues;
-  /** Offset that a group committed, -1 without one. */
+  /** Returns a group's committed offset, or -1 if it has none. */
   committed(group: string, topic: string, queueId: number): number;
   readonly timer: TimerMarks;
 }
 
-/** A number that may have been read in part. */
+/** A count that may be only a lower bound, because the scan was limited. */
 export interface Count {
   readonly atLeast: number;
   readonly isExact: boolean;
 }
 
-/** Messages of one queue that may wait. */
+/** The result of scanning a queue backwards. */
 export interface NewestMessages {
-  /** The newest first. */
+  /** The messages, newest first. */
   readonly messages: Iterable<StoredMessage>;
-  /** Queue offset of the oldest one that is read. */
+  /** Queue offset of the oldest message in the scan. */
   readonly from: number;
-  /** False when there are older ones that are not read. */
+  /** False if the scan excludes older messages. */
   readonly isAll: boolean;
 }
 
 /**
- * At most `count` messages of a queue, from its end back to `start`. Whatever settles a message stands behind it in the log,
- * so what is found open among the newest is open, however many older ones there are.
+ * Reads at most `count` messages of a queue, from its end back to `start`. A record that resolves a message always
+ * comes later in the log, so a message that looks pending in this window really is pending.
  */
 export function newestMessages(
   store: StoredQueues,
@@ -62,7 +62,7 @@ export function newestMessages(
 function* backwards(store: StoredQueues, topic: string, queueId: number, from: number, end: number) {
   for (let offset = end - 1; offset >= from; offset--) {
     const message = store.messageAt(topic, queueId, offset);
-    // The log is cleared from its beginning: nothing older is there either.
+    // The log is deleted from its start, so all older messages are gone too.
     if (message === null) return;
     yield message;
   }

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { readInt64, viewOf } from '../../base/bytes.ts';
 import type { TimerMarks } from './source.ts';
 
-// config/timercheck, 4096 bytes, of which count here:  0 lastReadTimeMs i64 | 16 lastTimerQueueOffset i64
+// Fields read from config/timercheck (4096 bytes):  0 lastReadTimeMs i64 | 16 lastTimerQueueOffset i64
 
-/** Without the file a broker takes every message anew. */
+/** Reads the timer checkpoint. Without the file, a broker processes all timer messages from the start. */
 export function readTimerMarks(root: string): TimerMarks {
   const path = join(root, 'config', 'timercheck');
   if (!existsSync(path)) return { readTimeMs: 0, queueOffset: 0 };
-  // What a crash left of it may be shorter.
+  // Pad with zeros, because a crash may have left the file short.
   const view = viewOf(Buffer.concat([readFileSync(path), Buffer.alloc(24)]));
   return { readTimeMs: readInt64(view, 0), queueOffset: readInt64(view, 16) };
 }

@@ -6,15 +6,16 @@ import { newestMessages, type PendingSource } from './source.ts';
 export const WHEEL_TOPIC = 'rmq_sys_wheel_timer';
 export const REVIVE_TOPIC_PREFIX = 'rmq_sys_REVIVE_LOG_';
 
-/** What a timer has not delivered. */
+/** The messages that the timer has not delivered yet. */
 export interface WaitingInTimer extends Waiting {
-  /** Records of POP on their way to the revive topic. `messages` are those of producers. */
+  /** POP records on their way to the revive topic. `messages` holds only the producers' timer messages. */
   readonly ofPop: readonly StoredMessage[];
 }
 
 /**
- * Looks from the newest message back, and takes each once: one that is due in days passes through the queue several times. Recalled
- * ones are left out: the order to drop a message comes behind it, and names its key, with its topic in some releases.
+ * Finds undelivered timer messages, newest first. Each is listed once, although one with a long delay is appended to
+ * the queue several times. Recalled messages are excluded: a later recall record names their key, which some releases
+ * prefix with the topic.
  */
 export function waitingInTimer({ store, timer }: PendingSource, recordsMax: number): WaitingInTimer {
   const newest = newestMessages(store, WHEEL_TOPIC, 0, 0, recordsMax);
