@@ -3,19 +3,19 @@ import { contentType } from './families.ts';
 
 /** A running Prometheus endpoint. */
 export interface Exporter {
-  /** `host:port` where it listens. */
+  /** The `host:port` that the endpoint listens on. */
   readonly address: string;
   stop(): Promise<void>;
 }
 
 /**
- * Serves the metrics over HTTP, on every path, as the exporter in RocketMQ does. Rejects with PORT_IN_USE, and with ADDRESS_ILLEGAL
- * for a host that is none of this machine's.
- * @param text the page, made when somebody asks
- * @param host blank: every address
+ * Serves metrics over HTTP on every path, like Apache RocketMQ's exporter. Rejects with PORT_IN_USE, or with
+ * ADDRESS_ILLEGAL if `host` is not a local address.
+ * @param text renders the metrics for each scrape
+ * @param host the address to bind, or blank for all addresses
  */
 export async function startExporter(text: () => string, host: string, port: number): Promise<Exporter> {
-  // Loaded here, so that servers without an exporter start sooner.
+  // `node:http` is loaded lazily so that servers without an exporter start faster.
   const server = process.getBuiltinModule('node:http').createServer((_, response) => {
     try {
       response.setHeader('Content-Type', contentType).end(text());

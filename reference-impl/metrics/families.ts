@@ -2,13 +2,13 @@ import type { Histogram } from './histogram.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** One series of a family, as it is now. */
+/** The current value of one time series. */
 export interface Series<T> {
   readonly labels: Labels;
   readonly value: T;
 }
 
-/** A metric with its series. */
+/** A metric family: one metric name with all its time series. */
 export type Family = {
   readonly name: string;
   readonly help: string;
@@ -17,10 +17,13 @@ export type Family = {
   | { readonly type: 'histogram'; readonly series: readonly Series<Histogram>[] }
 );
 
-/** Of the text format that Prometheus reads. */
+/** The content type of the Prometheus text exposition format. */
 export const contentType = 'text/plain; version=0.0.4; charset=utf-8';
 
-/** The page that Prometheus reads. Families without series are left out. @param common labels of every series */
+/**
+ * Renders metrics in the Prometheus text format, omitting families without series.
+ * @param common labels to add to every series
+ */
 export function prometheusText(families: readonly Family[], common: Labels): string {
   const lines: string[] = [];
   const prefix = labelText(common);

@@ -1,6 +1,6 @@
-/** How many values lie in each range. */
+/** A histogram with fixed buckets. */
 export class Histogram {
-  /** Upper ends of the ranges, which belong to them; one more range has none. */
+  /** Inclusive upper bounds of the buckets. One more bucket holds all larger values. */
   readonly bounds: readonly number[];
   readonly counts: number[];
   sum = 0;

@@ -6,8 +6,9 @@ interface LabelConfig {
 }
 
 /**
- * Labels that the configuration gives to every series. metricsLabel is `name:value,name:value`; a part of another form is passed
- * over, as in RocketMQ. Prometheus takes nothing at all when one name has a character that it does not allow.
+ * Returns the labels that the configuration adds to every series. `metricsLabel` has the form `name:value,name:value`;
+ * malformed items are skipped, as in Apache RocketMQ. Names are sanitized, because one invalid name makes Prometheus
+ * reject the whole scrape.
  */
 export function configuredLabels({ metricsLabel, metricsInDelta }: LabelConfig): Labels {
   const pairs = metricsLabel

@@ -1,4 +1,8 @@
-/** Labels to value, by sample; without the moment, buckets, and what the exporter says of itself. @param without labels */
+/**
+ * Parses a metrics page into a map from name and labels to value. Ignores timestamps, buckets and the exporter's info
+ * metrics.
+ * @param without label names to ignore
+ */
 export function samplesOf(page: string, without: readonly string[] = []): Map<string, string> {
   const samples = new Map<string, string>();
   for (const line of page.split('\n')) {

@@ -1,15 +1,15 @@
 import type { Labels, Series } from './families.ts';
 import { Histogram } from './histogram.ts';
 
-/** What a counter counted. */
+/** The mutable value of one counter series. */
 export interface Count {
   value: number;
 }
 
-/** Of the series that stands for all that are too many, as RocketMQ's library names it. */
+/** Labels of the series that absorbs everything beyond the cardinality limit, as named by OpenTelemetry. */
 const overflow: Labels = { otel_metric_overflow: 'true' };
 
-/** The series of one metric, found by the values of their labels. */
+/** The time series of one metric, keyed by their label values. */
 export class SeriesTable<T> {
   readonly #names: readonly string[];
   readonly #make: () => T;
@@ -17,8 +17,8 @@ export class SeriesTable<T> {
   readonly #series = new Map<string, Series<T>>();
 
   /**
-   * @param make a series that counted nothing yet
-   * @param max series, with the one that takes what has no other place
+   * @param make creates the initial value of a series
+   * @param max the cardinality limit, including the overflow series
    */
   constructor(names: readonly string[], make: () => T, max = Number.POSITIVE_INFINITY) {
     this.#names = names;
@@ -26,7 +26,7 @@ export class SeriesTable<T> {
     this.#max = max;
   }
 
-  /** @param values of the labels, in their order */
+  /** Returns the series for the given label values, which are in the order of the label names. Creates it if needed. */
   at(...values: readonly string[]): T {
     const key = values.join('\n');
     const known = this.#series.get(key);
@@ -60,7 +60,7 @@ export function histogramTable(
   return new SeriesTable(names, () => new Histogram(bounds), max);
 }
 
-/** The series of a counter as a family has them. */
+/** Converts a counter table to the series of a `Family`. */
 export function counted(table: SeriesTable<Count>): Series<number>[] {
   return table.all().map(({ labels, value }) => ({ labels, value: value.value }));
 }
