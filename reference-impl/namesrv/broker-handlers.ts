@@ -23,7 +23,10 @@ import { isDataVersionChanged, registerBroker } from './registration.ts';
 import { liveKey, touchBroker } from './route-table.ts';
 import { changeWritePermission } from './topics.ts';
 
-/** What brokers send, and the write permission of a broker: 103, 104, 205, 322, 327; new also 904. */
+/**
+ * Registers the handlers for broker registration and write permission: codes 103, 104, 205, 322, 327, and 904 in
+ * release 5.
+ */
 export function handleBrokers(server: RemotingServer, namesrv: Namesrv): void {
   server.handle(registerBrokerCommand.code, (request, connection) => register(namesrv, request, connection));
   server.handle(unregisterBroker.code, (request) => unregister(namesrv, request));
@@ -56,7 +59,7 @@ function register(namesrv: Namesrv, request: RemotingCommand, connection: Connec
   const { clusterName, brokerName, brokerAddr } = header;
   const brokerId = required(header.brokerId, 'brokerId');
   const body = registeredBody(namesrv, request, header.compressed ?? false);
-  // RocketMQ keeps it under no name, where nobody finds it.
+  // Apache RocketMQ stores such a registration under a null name, where no lookup finds it.
   if (clusterName === null || brokerName === null || brokerAddr === null) {
     return { code: ResponseCode.SUCCESS, extFields: {} };
   }
@@ -102,23 +105,26 @@ function registeredBody(
       ? decodeCompressedRegisterBroker(body, version, release)
       : decodeRegisterBroker(body, version, release);
   if (body === null || registered.dataVersion !== noDataVersion) return registered;
-  // Topics without a version are as new as their registration.
+  // A body without a data version gets the current time as its version timestamp.
   return { ...registered, dataVersion: { ...noDataVersion, timestamp: clock.nowMs() } };
 }
 
 function unregister(namesrv: Namesrv, request: RemotingCommand): ResponseInit {
   const header = decodeHeader(unregisterBroker.request, request.extFields);
   const { clusterName, brokerName, brokerAddr, brokerId } = header;
-  // Nobody has registered without a name, so nobody leaves.
+  // No broker is registered with missing fields, so such a request succeeds without effect.
   const isNobody = clusterName === null || brokerName === null || brokerAddr === null || brokerId === null;
   const accepted = isNobody || namesrv.leave([{ clusterName, brokerName, brokerAddr, brokerId }]);
   return { code: accepted ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR };
 }
 
-/** Also the heartbeat of new brokers. Old renews the broker only when its version is unchanged. */
+/**
+ * Handles QUERY_DATA_VERSION (322), which release 5 also treats as a heartbeat. Release 4.9 does so only if the version
+ * is unchanged.
+ */
 function queryVersion({ table, release, clock }: Namesrv, request: RemotingCommand): ResponseInit {
   const header = decodeHeader(queryDataVersion.request, request.extFields);
-  // Old knows brokers by their address alone.
+  // Release 4.9 identifies brokers by address only.
   const clusterName = release === 'old' ? (header.clusterName ?? '') : required(header.clusterName, 'clusterName');
   const brokerAddr = required(header.brokerAddr, 'brokerAddr');
   const fieldsOfBody = release === 'old' ? requiredFields : parseFields;

@@ -9,9 +9,10 @@ import { decodeWhole, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { labTopic, type NamesrvLab, namesrvLab } from './lab.ts';
 
-// golden/remoting/captured-*.json: what stock clients and brokers asked 4.9.7 and 5.3.3 NameServers, and were answered.
+// Replays golden/remoting/captured-*.json: requests from Apache's clients and brokers to 4.9.7 and 5.3.3 NameServers,
+// with their responses.
 
-/** Brings a NameServer into the state that the captured answer shows. */
+/** Set-up by test case: puts the NameServer into the state that the recorded response implies. */
 const setUps: Record<string, (lab: NamesrvLab, answer: RemotingCommand) => Promise<void>> = {
   '105-GET_ROUTEINFO_BY_TOPIC-answer-0': async (lab, answer) => {
     const { brokerDatas, queueDatas } = decodeTopicRoute(answer.body);
@@ -33,16 +34,16 @@ const setUps: Record<string, (lab: NamesrvLab, answer: RemotingCommand) => Promi
   '327-ADD_WRITE_PERM_OF_BROKER-answer-0': (lab, answer) => registerMany(lab, answer.extFields!.addTopicCount!),
 };
 
-/** Topics of both captured brokers, `ob` of 4.9.7 and `nb` of 5.3.3. */
+/** Registers `count` topics on both recorded brokers: `ob` (4.9.7) and `nb` (5.3.3). */
 async function registerMany(lab: NamesrvLab, count: string): Promise<void> {
   const topics = Array.from({ length: Number(count) }, (_, i) => `topic-${i}`);
   for (const brokerName of ['ob', 'nb']) await lab.register({ brokerName }, { topics });
 }
 
-/** Codes of the captures that a NameServer answers. */
+/** The recorded request codes that a NameServer handles. */
 const codes = new Set([100, 102, 103, 105, 106, 205, 206, 216, 318, 319, 327]);
 
-/** A body as values: lists whose order is that of a Java hash map are sorted. */
+/** Parses a body for comparison, sorting the lists whose order comes from a Java hash map. */
 function bodyValue(code: number, body: Buffer | null): unknown {
   if (body === null) return null;
   if (code === 319) return null;
@@ -60,13 +61,13 @@ for (const [release, version] of [
   for (const { name, hex, responseHex } of readGolden(`remoting/captured-${version}.json`)) {
     const request = decodeWhole(Buffer.from(hex, 'hex'));
     if (!codes.has(request.code) || responseHex === undefined) continue;
-    test(`${version} ${name}`, async () => {
+    test(`the response to ${name} matches the one from ${version}`, async () => {
       const captured = decodeWhole(Buffer.from(responseHex, 'hex'));
       await using lab = await namesrvLab(release);
       await setUps[name]?.(lab, captured);
       const answer = await lab.ask(request);
       assert.equal(answer.code, captured.code);
-      // The text of an exception is Java's own.
+      // Java exception texts are not reproduced.
       if (captured.remark?.includes('Exception')) return;
       assert.equal(answer.remark, captured.remark);
       assert.deepEqual(answer.extFields ?? {}, captured.extFields ?? {});
@@ -76,7 +77,7 @@ for (const [release, version] of [
   }
 }
 
-/** Same keys, and same values where the captured process was not configured. */
+/** Asserts equal keys, and equal values except for the settings that were specific to the recording. */
 function sameConfiguration(release: Release, ours: string, captured: string): void {
   const configured =
     /^(\w+Path|listenPort|bindAddress|rocketmqHome|orderMessageEnable|enableControllerInNamesrv|controller.*|mappedFileSize)=/;
@@ -84,7 +85,7 @@ function sameConfiguration(release: Release, ours: string, captured: string): vo
   const keys = (text: string) => {
     return text.match(/^\w+/gm)!.filter((key) => !/^(controller|mappedFileSize)/.test(key));
   };
-  // Old writes them in the order of a hash map.
+  // Release 4.9 lists the keys in hash map order.
   const order = (items: string[]) => (release === 'old' ? items.sort((a, b) => (a < b ? -1 : 1)) : items);
   assert.deepEqual(order(lines(ours)), order(lines(captured)));
   assert.deepEqual(order(keys(ours)), order(keys(captured)));

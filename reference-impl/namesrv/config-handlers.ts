@@ -6,16 +6,16 @@ import { serverUpdateRefusal } from '../config/server-updates.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import type { RemotingServer, ResponseInit } from '../remoting/types.ts';
 
-/** The configuration: 318 changes it, 319 shows it. */
+/** Registers the handlers for UPDATE_NAMESRV_CONFIG (318) and GET_NAMESRV_CONFIG (319). */
 export function handleConfig(server: RemotingServer, config: LiveConfig<NamesrvConfig>, release: Release): void {
   server.handle(RequestCode.UPDATE_NAMESRV_CONFIG, ({ body }) => {
     if (body === null) return { code: ResponseCode.SUCCESS };
     let pairs: PropertyLine[];
     try {
-      // Java reads the bytes of the request as ISO-8859-1, like a file.
+      // Java reads the request body as ISO-8859-1, like a properties file.
       pairs = parseProperties(body.toString('latin1'), 'request');
     } catch {
-      // The only failure is a damaged escape; RocketMQ does not say more than this.
+      // Parsing fails only on a malformed escape. Apache RocketMQ's remark gives no details either.
       return { code: ResponseCode.SYSTEM_ERROR, remark: 'string2Properties error' };
     }
     const refused = refuse(pairs, config.current, release);
@@ -31,7 +31,7 @@ export function handleConfig(server: RemotingServer, config: LiveConfig<NamesrvC
   }));
 }
 
-/** One protected key refuses the whole text. 4.9.7 protects its two paths only. */
+/** Rejects the whole update if it contains a protected key. Release 4.9.7 protects only its two file paths. */
 function refuse(pairs: readonly PropertyLine[], config: NamesrvConfig, release: Release): ResponseInit | null {
   const paths = ['configStorePath', 'kvConfigPath'];
   const listed = config.configBlackList.split(';').map((key) => key.trim());

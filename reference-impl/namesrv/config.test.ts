@@ -14,7 +14,7 @@ function folder(): { path: string } & Disposable {
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: the key-value table answers, and stays after a restart`, async () => {
+  test(`${release}: key-value entries can be stored, read and deleted, and survive a restart`, async () => {
     using place = folder();
     const kvConfigPath = join(place.path, 'kv', 'kvConfig.json');
     const entry = { namespace: 'NS', key: 'k', value: 'v "1"' };
@@ -35,7 +35,7 @@ for (const release of ['old', 'new'] as const) {
     assert.deepEqual([unknown.code, unknown.remark], [22, 'No config item, Namespace: other']);
   });
 
-  test(`${release}: a configuration update is in force, and in the file`, async () => {
+  test(`${release}: a configuration update takes effect and is written to the file`, async () => {
     using place = folder();
     const configStorePath = join(place.path, 'namesrv.conf');
     writeFileSync(configStorePath, '# head\nlistenPort=9876\nsomebodyElses=\\u20ac 1\n');
@@ -51,7 +51,7 @@ for (const release of ['old', 'new'] as const) {
     assert.match(readFileSync(`${configStorePath}.bak`, 'latin1'), /^# head/);
   });
 
-  test(`${release}: one protected key refuses the whole update`, async () => {
+  test(`${release}: an update that contains a protected key is rejected as a whole`, async () => {
     await using lab = await namesrvLab(release);
     const body = Buffer.from('orderMessageEnable=true\nkvConfigPath=/elsewhere\n');
     const answer = await lab.ask({ code: RequestCode.UPDATE_NAMESRV_CONFIG, body });
@@ -61,14 +61,14 @@ for (const release of ['old', 'new'] as const) {
     assert.match(shown, /^orderMessageEnable=false$/m);
   });
 
-  test(`${release}: an update that is not readable is refused`, async () => {
+  test(`${release}: a malformed configuration update is rejected`, async () => {
     await using lab = await namesrvLab(release);
     const answer = await lab.ask({ code: RequestCode.UPDATE_NAMESRV_CONFIG, body: Buffer.from('a=\\u12') });
     assert.deepEqual([answer.code, answer.remark], [1, 'string2Properties error']);
   });
 }
 
-test('key-value pairs are there after a loss of power', async () => {
+test('key-value entries survive a power failure', async () => {
   const file = '/home/namesrv/kvConfig.json';
   await throughPowerFailures(
     ({ disk }) => {
@@ -79,7 +79,7 @@ test('key-value pairs are there after a loss of power', async () => {
   );
 });
 
-test('a damaged key-value file is named', () => {
+test('the error for a corrupt key-value file includes its path', () => {
   using place = folder();
   const file = join(place.path, 'kvConfig.json');
   writeFileSync(file, '{"configTable":');

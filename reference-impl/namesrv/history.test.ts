@@ -1,5 +1,6 @@
-// golden/namesrv/history-5.3.3.json: requests of two replica sets and of tools, mixed by chance, with the answers of a real NameServer.
-//   connection: requests with the same one share it | answer: code, remark of a refusal, ext, body of what only reads
+// golden/namesrv/history-5.3.3.json is a random mix of requests from two broker groups and admin tools, with the
+// responses of an Apache NameServer. Requests with the same `connection` share one connection. `answer` has the code,
+// the remark of an error, `ext`, and the body for read-only requests.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -18,7 +19,7 @@ interface Recorded {
   readonly answer: Readonly<Record<string, unknown>> & { readonly body?: string };
 }
 
-/** Lists of topics have no order. */
+/** Parses a body and sorts its topic list, whose order is unspecified. */
 function readBody(text: string): unknown {
   const body = parseFastjson(text) as { topicList?: string[] };
   return body.topicList === undefined ? body : { ...body, topicList: body.topicList.toSorted() };
@@ -33,7 +34,7 @@ function described({ code, remark, extFields, body }: RemotingCommand, { answer 
   };
 }
 
-test('brokers that come, go and move between sets are shown as by a NameServer of 5.3.3', async (t) => {
+test('brokers that join, leave and move between groups get the same responses as from 5.3.3', async (t) => {
   await using lab = await namesrvLab('new');
   const clients = new Map<string, RemotingClient>();
   t.after(() => Promise.all([...clients.values()].map((client) => client.close())));

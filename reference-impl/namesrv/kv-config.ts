@@ -1,4 +1,4 @@
-// kvConfig.json:  {"configTable":{"NAMESPACE":{"key":"value"}}}, rewritten at every change.
+// Format of kvConfig.json, which is rewritten on every change: {"configTable":{"NAMESPACE":{"key":"value"}}}
 import { type Disk, systemDisk } from '../base/disk.ts';
 import { replaceDurably } from '../base/durable-file.ts';
 import { SwitchlabError, errorText } from '../base/errors.ts';
@@ -6,16 +6,16 @@ import { fieldsOf, record, textKeyed } from '../remoting/bodies/fields.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import { writeFastjson } from '../base/fastjson-writer.ts';
 
-/** Namespace of the order configuration: topic to `broker-a:4;broker-b:4`. */
+/** The namespace for ordered topics. It maps a topic to a value such as `broker-a:4;broker-b:4`. */
 export const orderTopicConfigNamespace = 'ORDER_TOPIC_CONFIG';
 
-/** The key-value table of a NameServer, the only thing it keeps on disk. Source: `KVConfigManager`, 4.9.7 and 5.3.3. */
+/** A NameServer's key-value table, which is its only persistent state. Source: `KVConfigManager` in 4.9.7 and 5.3.3. */
 export class KvConfig {
   readonly #file: string;
   readonly #disk: Disk;
   readonly #table: Map<string, Map<string, string>>;
 
-  /** Loads `file` when it exists; throws CONFIG_FILE_UNREADABLE naming it. */
+  /** Loads `file` if it exists. Throws CONFIG_FILE_UNREADABLE. */
   constructor(file: string, disk: Disk = systemDisk) {
     this.#file = file;
     this.#disk = disk;
@@ -26,7 +26,7 @@ export class KvConfig {
     return this.#table.get(namespace)?.get(key) ?? null;
   }
 
-  /** All of one namespace; a namespace stays after its last key went. */
+  /** Returns all entries of a namespace. A namespace still exists after its last key is deleted. */
   namespace(namespace: string): ReadonlyMap<string, string> | null {
     return this.#table.get(namespace) ?? null;
   }

@@ -8,14 +8,14 @@ import { decodeHeader, encodeHeader } from '../remoting/header.ts';
 import type { RemotingServer } from '../remoting/types.ts';
 import type { KvConfig } from './kv-config.ts';
 
-/** The key-value table: 100, 101, 102, 219. */
+/** Registers the handlers for the key-value table: codes 100, 101, 102 and 219. */
 export function handleKvConfig(server: RemotingServer, kv: KvConfig): void {
   server.handle(putKvConfig.code, ({ extFields }) => {
     const { namespace, key, value } = decodeHeader(putKvConfig.request, extFields);
     if (namespace === null || key === null) {
       return { code: ResponseCode.SYSTEM_ERROR, remark: 'namespace or key is null' };
     }
-    // A null takes the place of the value.
+    // Apache RocketMQ stores the null value, which reads like a deleted key.
     if (value === null) kv.delete(namespace, key);
     else kv.put(namespace, key, value);
     return { code: ResponseCode.SUCCESS };

@@ -19,14 +19,14 @@ import { encodeHeader, type HeaderInit } from '../remoting/header.ts';
 import type { RemotingClient, RemotingCommand, RequestInit } from '../remoting/types.ts';
 import { startNamesrv } from './start.ts';
 
-/** A NameServer on a free port and a client of it, for tests. */
+/** A test NameServer on a free port, with a connected client. */
 export interface NamesrvLab extends AsyncDisposable {
   readonly address: string;
   readonly client: RemotingClient;
   ask(request: RequestInit): Promise<RemotingCommand>;
-  /** Registers `topics` with their read, write queues; the rest of the header has defaults. */
+  /** Registers a broker with the topics in `body`. Omitted header fields get the defaults of `registration`. */
   register(header: HeaderInit<typeof registerBroker.request>, body?: LabTable): Promise<RemotingCommand>;
-  /** The route as its ids, addresses and perms, null for code 17. */
+  /** Fetches a topic's route. Returns null on an error response, such as TOPIC_NOT_EXIST. */
   route(topic: string): Promise<TopicRouteData | null>;
 }
 
@@ -84,7 +84,9 @@ export function labTopic(topicName: string, fields: Partial<TopicConfig> = {}): 
   };
 }
 
-/** A registration of broker `fb` in cluster `c`: id 0 on 10.0.0.1:10911, id 1 on 10.0.0.2 and so on. */
+/**
+ * Builds a registration for broker `fb` in cluster `c`. Id 0 is at 10.0.0.1:10911, id 1 at 10.0.0.2:10911, and so on.
+ */
 export function registration(
   release: Release,
   header: HeaderInit<typeof registerBroker.request>,

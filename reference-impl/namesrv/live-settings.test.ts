@@ -56,17 +56,17 @@ const registerPair = async () => {
   await register({ enableActingMaster: true });
   await register({ brokerId: 1, brokerAddr, enableActingMaster: true });
 };
-/** Ids in the route once the master has left a slave that may stand in. */
+/** Probe: the broker ids in the route after the master has left and a slave could act as master. */
 const idsWithoutMaster: Look = async () => {
   await registerPair();
   await leaveMaster();
   return [...(await lab.route('FT'))!.brokerDatas[0]!.brokerAddrs.keys()].join();
 };
-/** Whether a broker is gone that was silent for two minutes and a half, and one look of half a minute later. */
+/** Probe: whether a broker has expired after 150 s without a heartbeat, which is 30 s past its timeout. */
 const isGone: Look = async () => {
-  // The look that was due by another setting.
+  // Let the scan that was scheduled with the previous interval run first.
   clock.pass(600_000);
-  // The connection of a silent broker is closed.
+  // Use a separate client, because the NameServer closes the connection of an expired broker.
   const silent = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const request = registration(
     'new',
@@ -80,7 +80,7 @@ const isGone: Look = async () => {
   await silent.close();
   return !isThere;
 };
-/** Whether a broker hears that its master left. Where it shall hear it, it is waited for. */
+/** Probe: whether a slave is notified that its master has left. Waits for the notification only if it is enabled. */
 const isTold: Look = async () => {
   const before = told;
   await registerPair();
@@ -116,7 +116,7 @@ const rows: readonly (readonly [set: string, look: Look, before: unknown, now: u
 const keyOf = (line: string) => line.slice(0, line.indexOf('='));
 
 for (const [set, look, before, now, given = ''] of rows) {
-  test(`${set} counts at once`, async () => {
+  test(`${set} takes effect without a restart`, async () => {
     const shown = String((await ask(RequestCode.GET_NAMESRV_CONFIG)).body);
     const keys = [...given.split('\n'), set].filter(Boolean).map(keyOf);
     const earlier = keys.map((key) => new RegExp(`^${key}=.*$`, 'm').exec(shown)![0]).join('\n');
@@ -128,14 +128,14 @@ for (const [set, look, before, now, given = ''] of rows) {
   });
 }
 
-test('every live key has a row, and every other one says why it is none', () => {
+test('every key that can change at run time has a test case', () => {
   const tried = rows.map(([set]) => keyOf(set)).sort();
   const known = Object.entries(namesrvServerKeys).filter(([, spec]) => knows(spec, 'new'));
   const live = known.map(([key]) => key).filter((key) => serverUseOf('namesrv', key) === 'live');
   assert.deepEqual(live.sort(), tried);
 });
 
-test('keys that need a restart, or that are not built, are refused by name, and nothing beside them counts', async () => {
+test('an update with a restart-only or unimplemented key is rejected as a whole and names the key', async () => {
   for (const [line, reason] of [
     ['listenPort=1', /listenPort cannot change while the NameServer runs/],
     ['clusterTest=true', /clusterTest cannot change/],

@@ -5,7 +5,7 @@ import { parseFastjson } from '../base/fastjson.ts';
 import type { ExtFields } from '../remoting/types.ts';
 import { namesrvLab } from './lab.ts';
 
-test('requests without their fields are answered as 5.3.3 does', async () => {
+test('requests with missing fields get the same response codes as from 5.3.3', async () => {
   await using lab = await namesrvLab('new');
   const code = async (request: number, extFields: ExtFields = {}) => (await lab.ask({ code: request, extFields })).code;
   const key = { namespace: 'N', key: 'k' };
@@ -18,7 +18,7 @@ test('requests without their fields are answered as 5.3.3 does', async () => {
   assert.equal(await code(RequestCode.BROKER_HEARTBEAT), 1);
 });
 
-test('a name that is missing is no name: nothing is found by it, and nobody registers under it', async () => {
+test('a missing name matches nothing, and a broker cannot register under one', async () => {
   await using lab = await namesrvLab('new');
   const broker = { brokerName: 'b', brokerAddr: '127.0.0.1:1', clusterName: 'c', brokerId: '0' };
   const ask = async (code: number, extFields: ExtFields) => {

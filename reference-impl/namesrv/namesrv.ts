@@ -6,7 +6,7 @@ import type { KvConfig } from './kv-config.ts';
 import type { MinBrokerIdChange, RouteTable } from './route-table.ts';
 import type { Leaving } from './unregistration.ts';
 
-/** What the handlers of one NameServer share. */
+/** The state shared by a NameServer's request handlers. */
 export interface Namesrv {
   readonly release: Release;
   readonly table: RouteTable;
@@ -14,8 +14,11 @@ export interface Namesrv {
   readonly config: LiveConfig<NamesrvConfig>;
   readonly clock: Clock;
   readonly startedMs: number;
-  /** Takes brokers out of the table, at once (old) or in the next batch (new). False when the queue is full. */
+  /**
+   * Unregisters brokers, immediately in release 4.9 and in the next batch in release 5. Returns false if the queue is
+   * full.
+   */
   leave(leaving: readonly Leaving[]): boolean;
-  /** Tells the brokers of a set of its new smallest id, when that is configured. */
+  /** Notifies a group's brokers of its new smallest broker id, if `notifyMinBrokerIdChanged` is set. */
   tell(change: MinBrokerIdChange): void;
 }

@@ -13,7 +13,7 @@ import {
   setQueueData,
 } from './route-table.ts';
 
-/** One REGISTER_BROKER (103), decoded. */
+/** A decoded REGISTER_BROKER (103) request. */
 export interface Registration {
   readonly clusterName: string;
   readonly brokerName: string;
@@ -21,31 +21,31 @@ export interface Registration {
   readonly brokerId: number;
   readonly haServerAddr: string | null;
   readonly zoneName: string | null;
-  /** Null from an old broker. */
+  /** Null if the broker is of release 4.9. */
   readonly enableActingMaster: boolean | null;
   readonly heartbeatTimeoutMillis: number | null;
   readonly body: RegisterBrokerBody;
   readonly connectionId: number;
 }
 
-/** What a registration answers and causes. */
+/** The result of a registration: the response fields and any notification to send. */
 export interface Registered {
-  /** Addresses of the master of the set, for a slave with a living one. */
+  /** The master's address. Set, like `haServerAddr`, only when a slave registers and its master is alive. */
   readonly masterAddr: string | null;
   readonly haServerAddr: string | null;
   readonly minBrokerIdChange: MinBrokerIdChange | null;
 }
 
-/** Silence after which a broker that asked for nothing else counts as gone. */
+/** The default heartbeat timeout, used unless the broker requests another. */
 export const brokerExpiredMs = 120_000;
 
 const nothing: Registered = { masterAddr: null, haServerAddr: null, minBrokerIdChange: null };
 
 /**
- * Takes a broker into the table. Null means "register broker failed": release new refuses an id that it does not know yet
- * with exactly one topic, which is what a topic change sends when it overtakes the first registration.
- * Source: `RouteInfoManager.registerBroker`, 4.9.7 and 5.3.3.
- * @param deletesTopics remove the topics of this broker that the registration does not name
+ * Adds or updates a broker in the route table. Returns null for "register broker failed": release 5 rejects an unknown
+ * broker id with exactly one topic, because that is a single-topic update that overtook the first full registration.
+ * Source: `RouteInfoManager.registerBroker` in 4.9.7 and 5.3.3.
+ * @param deletesTopics whether to remove this broker's topics that the registration does not list
  */
 export function registerBroker(
   table: RouteTable,
@@ -103,12 +103,12 @@ function addSet(table: RouteTable, cluster: string, brokerName: string): BrokerS
   return set;
 }
 
-/** An address has one id: a slave that became master leaves its old id. */
+/** Keeps one id per address, so a slave that has become master loses its old id. */
 function dropOtherIds(set: BrokerSet, brokerAddr: string, brokerId: number): void {
   for (const [id, addr] of set.brokerAddrs) if (addr === brokerAddr && id !== brokerId) set.brokerAddrs.delete(id);
 }
 
-/** Another address holds the id with a later epoch: in controller mode, a master that was replaced. */
+/** Whether another address holds this id with a newer epoch. In controller mode, this identifies a deposed master. */
 function isOutdated(
   table: RouteTable,
   set: BrokerSet,
@@ -121,8 +121,8 @@ function isOutdated(
 }
 
 /**
- * Topics come from the master; in release new also from the prime slave, the smallest id when there is no master.
- * Topics that the registration does not name stay, unless `deletesTopics`.
+ * Applies the topics of a registration. Only the master's topics count, and in release 5 also those of the prime slave
+ * (the smallest id when there is no master). Unlisted topics are kept unless `deletesTopics` is set.
  */
 function takeTopics(
   table: RouteTable,
@@ -157,7 +157,7 @@ function deleteOtherTopics(table: RouteTable, brokerName: string, kept: Readonly
   for (const topic of table.topicQueueTable.keys()) if (!kept.has(topic)) deleteQueueData(table, topic, brokerName);
 }
 
-/** True unless the broker is known with exactly this version. */
+/** Returns true unless the broker is registered with exactly this data version. */
 export function isDataVersionChanged(
   table: RouteTable,
   clusterName: string,
@@ -168,7 +168,7 @@ export function isDataVersionChanged(
   return live === undefined || !sameDataVersion(live.dataVersion, dataVersion);
 }
 
-/** A slave finds a master in its own cluster only. */
+/** Looks up a slave's master, within the slave's own cluster only. */
 function masterOf(
   table: RouteTable,
   set: BrokerSet,
@@ -180,7 +180,7 @@ function masterOf(
   return live === undefined ? nothing : { masterAddr: live.brokerAddr, haServerAddr: live.haServerAddr };
 }
 
-/** The others of the set learn of the smaller id and of its HA address. */
+/** Builds the notification that tells the other brokers of the group about the new smallest id and its HA address. */
 function joined(set: BrokerSet, haBrokerAddr: string | null): MinBrokerIdChange {
   const min = minBrokerId(set)!;
   const notify = [...set.brokerAddrs]

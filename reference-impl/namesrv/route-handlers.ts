@@ -19,14 +19,17 @@ import type { Namesrv } from './namesrv.ts';
 import { filterByZone, pickRoute } from './route.ts';
 import * as topics from './topics.ts';
 
-/** Senders from this version on read standard JSON only (4.9.4). */
+/** The protocol version of 4.9.4, from which on clients get standard JSON. */
 const standardJsonSince = 401;
 const faq = {
   old: '\nSee http://rocketmq.apache.org/docs/faq/ for further details.',
   new: '\nSee https://rocketmq.apache.org/docs/bestPractice/06FAQ for further details.',
 };
 
-/** Routes, cluster information, topic lists and topics: 105, 106, 206, 216, 224, 304, 311-313; new also 217, 901. */
+/**
+ * Registers the handlers for routes, cluster information and topics: codes 105, 106, 206, 216, 224, 304 and 311-313,
+ * plus 217 and 901 in release 5.
+ */
 export function handleRoutes(server: RemotingServer, namesrv: Namesrv): void {
   const { table, config, release } = namesrv;
   server.handle(getRouteinfoByTopic.code, (request) => route(namesrv, request));
@@ -85,14 +88,14 @@ function route({ table, kv, config, release, clock, startedMs }: Namesrv, reques
   const orderTopicConf = orderMessageEnable ? kv.get(orderTopicConfigNamespace, header.topic ?? '') : null;
   const found = { ...picked, orderTopicConf };
   const zoneName = release === 'new' && header.__ZONE_MODE ? header.__ZONE_NAME : null;
-  // The zone filter of RocketMQ writes the route anew, in the default form whoever asked.
+  // Apache RocketMQ's zone filter re-encodes the route in the default format, regardless of the client's version.
   if (zoneName) return { code: ResponseCode.SUCCESS, body: encodeTopicRoute(filterByZone(found, zoneName), release) };
   const standard = request.version >= standardJsonSince || header.acceptStandardJsonOnly === true;
   const encode = standard ? encodeStandardTopicRoute : encodeTopicRoute;
   return { code: ResponseCode.SUCCESS, body: encode(found, release) };
 }
 
-/** Release new leaves the remark of an answer that nobody filled in, although the answer is a success. */
+/** Handles GET_BROKER_MEMBER_GROUP (901). Like release 5, leaves the placeholder remark in the successful response. */
 function memberGroup({ table }: Namesrv, request: RemotingCommand): ResponseInit {
   const header = decodeHeader(getBrokerMemberGroup.request, request.extFields);
   const { brokerName, clusterName: cluster } = header;

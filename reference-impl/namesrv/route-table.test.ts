@@ -12,7 +12,7 @@ type Step =
   | { readonly kind: 'leave'; readonly leaving: Leaving }
   | { readonly kind: 'scan' };
 
-/** A broker of one of two sets in one of two clusters; a set has one cluster, as RocketMQ demands. */
+/** Generates a broker in one of two groups. Each group stays in its own cluster, as RocketMQ requires. */
 const broker = fc.record({
   set: fc.constantFrom('a', 'b'),
   id: fc.integer({ min: 0, max: 2 }),
@@ -93,7 +93,7 @@ function checkInvariants(table: RouteTable): void {
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: the tables agree with each other whatever happens`, () => {
+  test(`${release}: the route tables stay consistent under random registrations, departures and scans`, () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const table = createRouteTable(release);
@@ -106,11 +106,11 @@ for (const release of ['old', 'new'] as const) {
     );
   });
 
-  test(`${release}: after everybody was silent long enough nothing is left`, () => {
+  test(`${release}: no broker remains after all heartbeats have timed out`, () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const table = createRouteTable(release);
-        // Old believes the id of a 104: one that names a wrong id leaves an address behind that never expires.
+        // Release 4.9 trusts the id in UNREGISTER_BROKER, so a wrong id leaves an address that never expires.
         const honest = steps.filter(({ kind }) => release === 'new' || kind !== 'leave');
         honest.forEach((one, i) => apply(table, one, i * 100));
         apply(table, { kind: 'scan' }, 10_000_000);

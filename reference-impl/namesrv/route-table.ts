@@ -4,26 +4,26 @@ import type { TopicQueueMappingInfo } from '../remoting/bodies/topic-queue-mappi
 import type { QueueData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 
 /**
- * What a NameServer knows of brokers and topics (`RouteInfoManager`), all of it in memory. The functions of this folder
- * change it in place; they do no I/O and take the time as a value. Answers are encoded before the next change.
+ * A NameServer's in-memory state of brokers and topics (`RouteInfoManager`). The functions in this folder mutate it in
+ * place, do no I/O and take the time as an argument. Responses must be encoded before the next mutation.
  */
 export interface RouteTable {
   readonly release: Release;
-  /** Queues by topic and broker name. */
+  /** Queue data by topic and broker name. */
   readonly topicQueueTable: Map<string, Map<string, QueueData>>;
-  /** Replica sets by name; names are global, whatever the cluster. */
+  /** Broker groups by broker name. Names are global across clusters. */
   readonly brokerAddrTable: Map<string, BrokerSet>;
   /** Broker names by cluster. */
   readonly clusterAddrTable: Map<string, Set<string>>;
-  /** Brokers by `liveKey`. */
+  /** Live brokers by `liveKey`. */
   readonly brokerLiveTable: Map<string, LiveBroker>;
-  /** Filter servers by `liveKey`; current brokers have none. */
+  /** Filter servers by `liveKey`. Current broker releases have none. */
   readonly filterServerTable: Map<string, readonly string[]>;
-  /** Static topics by topic and broker name (new). */
+  /** Static topic mappings by topic and broker name. Release 5 only. */
   readonly topicQueueMappingInfoTable: Map<string, Map<string, TopicQueueMappingInfo>>;
 }
 
-/** One replica set. A `BrokerData` that changes. */
+/** One broker group: the mutable counterpart of `BrokerData`. */
 export interface BrokerSet {
   readonly cluster: string;
   readonly brokerName: string;
@@ -32,7 +32,7 @@ export interface BrokerSet {
   zoneName: string | null;
 }
 
-/** One registered broker, bound to the connection of its last registration. */
+/** A registered broker, tied to the connection of its latest registration. */
 export interface LiveBroker {
   readonly clusterName: string;
   readonly brokerAddr: string;
@@ -43,17 +43,17 @@ export interface LiveBroker {
   lastUpdateMs: number;
 }
 
-/** A change of the smallest id in a set, for the brokers that want to know (905). */
+/** The content of a NOTIFY_MIN_BROKER_ID_CHANGE (905) request, sent when a group's smallest broker id changes. */
 export interface MinBrokerIdChange {
   readonly minBrokerId: number;
   readonly minBrokerAddr: string;
   readonly offlineBrokerAddr: string | null;
   readonly haBrokerAddr: string | null;
-  /** Addresses of the brokers to tell. */
+  /** Addresses of the brokers to notify. */
   readonly notify: readonly string[];
 }
 
-/** Bits of `perm`. */
+/** The bits of a topic's `perm`. */
 export const Perm = { WRITE: 2, READ: 4 } as const;
 
 export function createRouteTable(release: Release): RouteTable {
@@ -68,12 +68,12 @@ export function createRouteTable(release: Release): RouteTable {
   };
 }
 
-/** Old tells brokers apart by address, new by cluster and address. */
+/** Returns the key that identifies a broker: its address in release 4.9, its cluster and address in release 5. */
 export function liveKey(table: RouteTable, clusterName: string, brokerAddr: string): string {
   return table.release === 'old' ? brokerAddr : `${clusterName}\n${brokerAddr}`;
 }
 
-/** Smallest id of a set that has a broker, else undefined. */
+/** Returns the smallest broker id of a group, or undefined if the group is empty. */
 export function minBrokerId(set: BrokerSet): number | undefined {
   return set.brokerAddrs.size === 0 ? undefined : Math.min(...set.brokerAddrs.keys());
 }
@@ -84,13 +84,13 @@ export function setQueueData(table: RouteTable, topic: string, data: QueueData):
   else queues.set(data.brokerName, data);
 }
 
-/** Takes a broker's queues out of a topic; a topic without queues goes too. */
+/** Removes a broker's queues from a topic, and the topic itself if no queues remain. */
 export function deleteQueueData(table: RouteTable, topic: string, brokerName: string): void {
   const queues = table.topicQueueTable.get(topic);
   if (queues?.delete(brokerName) && queues.size === 0) table.topicQueueTable.delete(topic);
 }
 
-/** Renews the time of a broker that showed up (904, 322). */
+/** Refreshes a broker's heartbeat time, on BROKER_HEARTBEAT or QUERY_DATA_VERSION. */
 export function touchBroker(table: RouteTable, clusterName: string, brokerAddr: string, nowMs: number): void {
   const live = table.brokerLiveTable.get(liveKey(table, clusterName, brokerAddr));
   if (live !== undefined) live.lastUpdateMs = nowMs;

@@ -3,13 +3,16 @@ import { type BrokerData, MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import type { QueueData, TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import { type BrokerSet, liveKey, minBrokerId, Perm, type RouteTable } from './route-table.ts';
 
-/** The route of this topic exists so that brokers see the true members of their set. */
+/**
+ * Brokers use the routes of these topics to see the real members of their group, so no acting master is substituted.
+ */
 const syncBrokerMemberPrefix = 'rmq_sys_SYNC_BROKER_MEMBER_';
 
 /**
- * The route of a topic, null when no broker of it is known. A set whose master is gone is shown with its slaves.
- * Source: `RouteInfoManager.pickupTopicRouteData`, 4.9.7 and 5.3.3.
- * @param supportActingMaster show the smallest slave as master of a read-only set without one (new)
+ * Builds a topic's route, or returns null if none of its brokers is known. A group without a master is listed with its
+ * slaves. Source: `RouteInfoManager.pickupTopicRouteData` in 4.9.7 and 5.3.3.
+ * @param supportActingMaster release 5: list the slave with the smallest id as the master of a read-only group that has
+ * none
  */
 export function pickRoute(table: RouteTable, topic: string, supportActingMaster: boolean): TopicRouteData | null {
   const queues = table.topicQueueTable.get(topic);
@@ -48,7 +51,7 @@ function filterServers(table: RouteTable, sets: readonly BrokerSet[]): Map<strin
   return servers;
 }
 
-/** Keeps the sets of one zone, and those without a master: these must stay readable. May leave nothing. */
+/** Keeps the groups in the given zone and those without a master, which must stay readable. The result may be empty. */
 export function filterByZone(route: TopicRouteData, zoneName: string): TopicRouteData {
   const kept = route.brokerDatas.filter(
     ({ brokerAddrs, zoneName: zone }) => !brokerAddrs.has(MASTER_ID) || zone?.toLowerCase() === zoneName.toLowerCase(),

@@ -13,7 +13,7 @@ async function topicList(lab: NamesrvLab, code: number, extFields: ExtFields = {
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: topic lists by cluster, by unit flags and of the system`, async () => {
+  test(`${release}: topics can be listed by cluster, by unit flags and as system topics`, async () => {
     await using lab = await namesrvLab(release);
     const unit = labTopic('unit', { topicSysFlag: 1 });
     const sub = labTopic('sub', { topicSysFlag: 2 });
@@ -31,7 +31,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal(decodeTopicList(system.body).brokerAddr, '10.0.0.1:10911');
   });
 
-  test(`${release}: a topic is deleted in one cluster or everywhere`, async () => {
+  test(`${release}: a topic can be deleted from one cluster or from all`, async () => {
     await using lab = await namesrvLab(release);
     await lab.register({});
     await lab.register({ brokerName: 'gb', clusterName: 'd', brokerAddr: '10.0.1.1:10911' });
@@ -44,7 +44,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal(await lab.route('FT'), null);
   });
 
-  test(`${release}: 327 makes every topic of a broker readable and writable, whatever it was`, async () => {
+  test(`${release}: ADD_WRITE_PERM_OF_BROKER sets every topic of a broker to read and write`, async () => {
     await using lab = await namesrvLab(release);
     await lab.register({}, { topics: [labTopic('seven', { perm: 7 }), labTopic('four', { perm: 4 })] });
     const answer = await lab.ask({ code: 327, extFields: { brokerName: 'fb' } });
@@ -55,7 +55,7 @@ for (const release of ['old', 'new'] as const) {
     assert.deepEqual([unknown.code, unknown.extFields], [0, { addTopicCount: '0' }]);
   });
 
-  test(`${release}: order configuration shows in routes and registration answers`, async () => {
+  test(`${release}: the ordered-topic configuration appears in routes and registration responses`, async () => {
     await using lab = await namesrvLab(release, { orderMessageEnable: true });
     const entry = { namespace: 'ORDER_TOPIC_CONFIG', key: 'FT', value: 'fb:4' };
     assert.equal((await lab.register({})).body, null);
@@ -65,7 +65,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('new: lists are refused when they are disabled', async () => {
+test('new: topic list requests are rejected when they are disabled', async () => {
   await using lab = await namesrvLab('new', { enableAllTopicList: false, enableTopicList: false });
   for (const code of [206, 224, 311, 312, 313]) {
     const answer = await lab.ask({ code, extFields: { cluster: 'c' } });
@@ -73,7 +73,7 @@ test('new: lists are refused when they are disabled', async () => {
   }
 });
 
-test('new: the zone filter keeps the sets of the zone and those without a master, in the default form', async () => {
+test('new: the zone filter keeps groups in the zone or without a master, and uses the default encoding', async () => {
   await using lab = await namesrvLab('new');
   await lab.register({ brokerName: 'near', brokerAddr: 'near:1', __ZONE_NAME: 'Z1' });
   await lab.register({ brokerName: 'far', brokerAddr: 'far:1', __ZONE_NAME: 'z2' });
@@ -85,7 +85,7 @@ test('new: the zone filter keeps the sets of the zone and those without a master
   assert.match(String(answer.body), /\{0:"near:1"\}/);
 });
 
-test('new: a registration removes the topics it does not name when told to', async () => {
+test('new: with deleteTopicWithBrokerRegistration, a registration removes the topics that it omits', async () => {
   for (const deleteTopicWithBrokerRegistration of [false, true]) {
     await using lab = await namesrvLab('new', { deleteTopicWithBrokerRegistration });
     await lab.register({}, { topics: ['a', 'b', 'c'] });
@@ -94,7 +94,7 @@ test('new: a registration removes the topics it does not name when told to', asy
   }
 });
 
-test('new: brokers are told when the smallest id of their set changes', async () => {
+test('new: brokers are notified when the smallest broker id of their group changes', async () => {
   const heard: (ExtFields | null)[] = [];
   const broker = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
   let wake = () => {};

@@ -31,18 +31,18 @@ export interface NamesrvOptions {
   readonly log: Log;
   readonly addressBook: AddressBook;
   readonly clock?: Clock;
-  /** Default: plain connections only. */
+  /** By default only plaintext connections are used. */
   readonly tls?: ProcessTls;
 }
 
-/** First scan and period: fixed in release old. */
+/** Schedule of the expiry scan in release 4.9, where it is not configurable. */
 const oldScan = { firstMs: 5000, periodMs: 10_000 };
 const newScanFirstMs = 5;
 const tellTimeoutMs = 300;
 
 /**
- * Starts a NameServer; resolves when it listens. Rejects with PORT_IN_USE or CONFIG_FILE_UNREADABLE.
- * Source: `NamesrvController`, 4.9.7 and 5.3.3.
+ * Starts a NameServer and resolves when it is listening. Rejects with PORT_IN_USE or CONFIG_FILE_UNREADABLE. Source:
+ * `NamesrvController` in 4.9.7 and 5.3.3.
  */
 export async function startNamesrv(options: NamesrvOptions): Promise<Running> {
   const { config, release, log, addressBook, clock = steadyClock, tls } = options;
@@ -96,7 +96,7 @@ export async function startNamesrv(options: NamesrvOptions): Promise<Running> {
       connections.get(broker.connectionId)?.close();
     }
   };
-  // After what came while the process was held up: heartbeats may be among it.
+  // Process pending I/O first: after a pause of this process, heartbeats may be waiting in the sockets.
   const scan = () => setImmediate(look);
   await server.start();
   const timer =
@@ -112,7 +112,10 @@ export async function startNamesrv(options: NamesrvOptions): Promise<Running> {
   };
 }
 
-/** Release old lets brokers go at once; new gathers them for one pass over the table, after the answer. */
+/**
+ * Builds `Namesrv.leave`. Release 4.9 unregisters brokers immediately; release 5 batches them and applies them after
+ * the response.
+ */
 function leaveOf(
   table: RouteTable,
   queueMax: () => number,

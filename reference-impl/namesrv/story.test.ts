@@ -10,13 +10,13 @@ import { registerBroker } from '../remoting/commands/register-broker.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { askTimeoutMs, namesrvLab, type NamesrvLab } from './lab.ts';
 
-// The registration story that running 4.9.7 and 5.3.3 NameServers were seen to tell, step by step.
+// Broker registration behaviour, as observed on running 4.9.7 and 5.3.3 NameServers.
 
 const first = '10.0.0.1:10911';
 const second = '10.0.0.2:10911';
 const setFields = { brokerName: 'fb', clusterName: 'c' };
 
-/** Ids and permissions of a route. */
+/** Reduces a route to its broker ids, addresses and permissions. */
 function shape(route: TopicRouteData | null): object | null {
   if (route === null) return null;
   return {
@@ -25,7 +25,7 @@ function shape(route: TopicRouteData | null): object | null {
   };
 }
 
-/** Asks until the answer is as wanted: release new applies an unregistration after it answered. */
+/** Polls until the result matches, because release 5 applies an unregistration only after it has responded. */
 async function eventually<T>(ask: () => Promise<T>, wanted: (answer: T) => boolean): Promise<T> {
   const deadlineMs = Date.now() + 2000;
   for (;;) {
@@ -49,7 +49,7 @@ function queryVersion(lab: NamesrvLab, counter: number): Promise<RemotingCommand
 }
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: a broker registers, is wiped, and stays wiped while its version is the same`, async () => {
+  test(`${release}: a wiped write permission stays wiped until the broker registers a new data version`, async () => {
     await using lab = await namesrvLab(release);
     await registersOneTopic(lab, release);
 
@@ -66,7 +66,7 @@ for (const release of ['old', 'new'] as const) {
     assert.deepEqual(shape(await lab.route('FT')), { ids: [{ 0: first, 1: second }], perms: [6] });
   });
 
-  test(`${release}: 322 compares versions and answers the stored one`, async () => {
+  test(`${release}: QUERY_DATA_VERSION reports whether the version changed and returns the stored one`, async () => {
     await using lab = await namesrvLab(release);
     await lab.register({ brokerId: 0 });
     const same = await queryVersion(lab, 1);
@@ -76,7 +76,7 @@ for (const release of ['old', 'new'] as const) {
     assert.deepEqual((await queryVersion(lab, 2)).extFields, { changed: 'true' });
   });
 
-  test(`${release}: a registration without a body has version 0`, async () => {
+  test(`${release}: a registration without a body gets data version 0`, async () => {
     await using lab = await namesrvLab(release);
     const extFields = { ...setFields, brokerId: '0', brokerAddr: first };
     assert.equal((await lab.ask({ code: registerBroker.code, extFields })).code, 0);
@@ -88,7 +88,7 @@ for (const release of ['old', 'new'] as const) {
     });
   });
 
-  test(`${release}: the cluster information has bare integer keys`, async () => {
+  test(`${release}: the cluster information has unquoted integer keys`, async () => {
     await using lab = await namesrvLab(release);
     await lab.register({ brokerId: 0 });
     const body = String((await lab.ask({ code: RequestCode.GET_BROKER_CLUSTER_INFO })).body);
@@ -97,7 +97,7 @@ for (const release of ['old', 'new'] as const) {
     assert.equal(body, `{"brokerAddrTable":{"fb":${set}},"clusterAddrTable":{"c":["fb"]}}`);
   });
 
-  test(`${release}: when the master leaves, the route keeps the slave`, async () => {
+  test(`${release}: when the master unregisters, the route keeps the slave`, async () => {
     await using lab = await namesrvLab(release);
     await lab.register({ brokerId: 0 });
     await lab.register({ brokerId: 1 });
@@ -112,7 +112,7 @@ for (const release of ['old', 'new'] as const) {
     );
   });
 
-  test(`${release}: a closed connection takes the routes of its broker at once`, async () => {
+  test(`${release}: a broker's routes are removed as soon as its connection closes`, async () => {
     await using lab = await namesrvLab(release);
     await lab.register({ brokerId: 0 });
     assert.notEqual(await lab.route('FT'), null);
@@ -123,7 +123,7 @@ for (const release of ['old', 'new'] as const) {
     );
   });
 
-  test(`${release}: a registration with a wrong checksum, without an id or with a damaged body is refused`, async () => {
+  test(`${release}: a registration with a wrong checksum, no id or a corrupt body is rejected`, async () => {
     await using lab = await namesrvLab(release);
     const wrong = await lab.register({ bodyCrc32: 7 });
     assert.deepEqual([wrong.code, wrong.remark], [1, 'crc32 not match']);
@@ -135,7 +135,10 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-/** The first registration names one topic only: accepted by old, refused by new, which then shows the set without address. */
+/**
+ * Checks a first registration with a single topic. Release 4.9 accepts it; release 5 rejects it but lists the group
+ * without addresses.
+ */
 async function registersOneTopic(lab: NamesrvLab, release: Release): Promise<void> {
   const answer = await lab.register({ brokerId: 0 }, { topics: ['FT'] });
   if (release === 'old') {
@@ -149,20 +152,20 @@ async function registersOneTopic(lab: NamesrvLab, release: Release): Promise<voi
   assert.equal(info.brokerAddrTable.get('fb')?.brokerAddrs.size, 0);
 }
 
-test('old: codes that it does not know get no answer', async () => {
+test('old: a request with an unknown code gets no response', async () => {
   await using lab = await namesrvLab('old');
   for (const code of [9999, RequestCode.GET_BROKER_MEMBER_GROUP, RequestCode.BROKER_HEARTBEAT, 217]) {
     await assert.rejects(lab.client.invoke(lab.address, { code }, 100), { code: 'REMOTING_TIMEOUT' });
   }
 });
 
-test('new: codes that it does not know are refused', async () => {
+test('new: a request with an unknown code is rejected', async () => {
   await using lab = await namesrvLab('new');
   const answer = await lab.ask({ code: 9999 });
   assert.deepEqual([answer.code, answer.remark], [3, ' request type 9999 not supported']);
 });
 
-test('new: 217 routes a topic with the given queues, an unknown broker ends it', async () => {
+test('new: REGISTER_TOPIC_IN_NAMESRV adds a route, unless it names an unknown broker', async () => {
   await using lab = await namesrvLab('new');
   await lab.register({ brokerId: 0 });
   const queues = (brokerName: string) =>
@@ -176,7 +179,7 @@ test('new: 217 routes a topic with the given queues, an unknown broker ends it',
   assert.equal(await lab.route('FT10'), null);
 });
 
-test('new: 901 answers the members of a set, none for an unknown one', async () => {
+test("new: GET_BROKER_MEMBER_GROUP returns a group's members, and none for an unknown group", async () => {
   await using lab = await namesrvLab('new');
   await lab.register({ brokerId: 0 });
   const ask = async (brokerName: string) => {
@@ -187,7 +190,7 @@ test('new: 901 answers the members of a set, none for an unknown one', async () 
   assert.deepEqual(await ask('nobody'), [0, []]);
 });
 
-test('new: a broker that is silent for longer than it asked for is removed and its connection closed', async () => {
+test('new: a broker that exceeds its heartbeat timeout is removed and disconnected', async () => {
   await using lab = await namesrvLab('new', { scanNotActiveBrokerInterval: 20 });
   const connection = await lab.client.connect(lab.address, askTimeoutMs);
   const closed = new Promise<void>((resolve) => connection.onClose(resolve));
@@ -198,11 +201,11 @@ test('new: a broker that is silent for longer than it asked for is removed and i
   assert.equal(await lab.route('FT'), null);
 });
 
-test('new: what a broker sent while the NameServer was held up counts before it is called silent', async () => {
+test('new: a heartbeat that arrived while the NameServer was paused is processed before the expiry scan', async () => {
   const clock = new HeldClock(Date.now());
   await using lab = await namesrvLab('new', {}, clock);
   await lab.register({ brokerId: 0 });
-  // Timers come before what is to be read.
+  // Continue in the timers phase of the event loop, which runs before socket reads.
   await new Promise((resolve) => {
     setTimeout(resolve);
   });
@@ -211,7 +214,7 @@ test('new: what a broker sent while the NameServer was held up counts before it 
   assert.notEqual(await lab.route('FT'), null);
 });
 
-test('new: 904 keeps a broker alive, and one for an unknown broker is answered too', async () => {
+test('new: BROKER_HEARTBEAT keeps a broker alive, and succeeds for an unknown broker too', async () => {
   await using lab = await namesrvLab('new', { scanNotActiveBrokerInterval: 20 });
   await lab.register({ brokerId: 0, heartbeatTimeoutMillis: 300 });
   const deadlineMs = Date.now() + 600;
@@ -222,7 +225,7 @@ test('new: 904 keeps a broker alive, and one for an unknown broker is answered t
   assert.equal((await lab.ask({ code: 904, extFields: { ...setFields, brokerAddr: second } })).code, 0);
 });
 
-test('new: with acting master the topics become read-only, and the slave shows as master only when it is allowed to', async () => {
+test('new: a group that loses its master turns read-only, and supportActingMaster lists the slave as master', async () => {
   for (const supportActingMaster of [false, true]) {
     await using lab = await namesrvLab('new', { supportActingMaster });
     await lab.register({ brokerId: 0, enableActingMaster: true });
@@ -240,7 +243,7 @@ test('new: with acting master the topics become read-only, and the slave shows a
   }
 });
 
-test('new: a master of an earlier epoch cannot take the route back', async () => {
+test('new: a master from an earlier epoch cannot replace the current one in the route', async () => {
   await using lab = await namesrvLab('new');
   await lab.register({ brokerId: 0, brokerAddr: second }, { dataVersion: { stateVersion: 3 } });
   const late = await lab.register({ brokerId: 0, brokerAddr: first }, { dataVersion: { stateVersion: 2 } });
@@ -248,7 +251,7 @@ test('new: a master of an earlier epoch cannot take the route back', async () =>
   assert.deepEqual(shape(await lab.route('FT')), { ids: [{ 0: second }], perms: [6] });
 });
 
-test('new: route queries wait for service after the start when told to', async () => {
+test('new: with needWaitForService, route queries are rejected shortly after startup', async () => {
   await using lab = await namesrvLab('new', { needWaitForService: true });
   const answer = await lab.ask({ code: 105, extFields: { topic: 'FT' } });
   assert.deepEqual([answer.code, answer.remark], [1, 'name server not ready']);

@@ -3,7 +3,7 @@ import type { TopicList } from '../remoting/bodies/topic-list.ts';
 import type { QueueData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import { deleteQueueData, Perm, type RouteTable, setQueueData } from './route-table.ts';
 
-/** Bits of `topicSysFlag`. */
+/** The bits of `topicSysFlag`. */
 const UNIT = 1;
 const UNIT_SUB = 2;
 
@@ -11,14 +11,17 @@ export function allTopics(table: RouteTable): TopicList {
   return { brokerAddr: null, topicList: [...table.topicQueueTable.keys()] };
 }
 
-/** Topics with queues in any broker of the cluster; none for an unknown cluster. */
+/** Lists the topics that have queues on any broker of the cluster. Empty for an unknown cluster. */
 export function topicsByCluster(table: RouteTable, cluster: string | null): TopicList {
   const names = cluster === null ? [] : [...(table.clusterAddrTable.get(cluster) ?? [])];
   const topics = [...table.topicQueueTable].filter(([, queues]) => names.some((name) => queues.has(name)));
   return { brokerAddr: null, topicList: topics.map(([topic]) => topic) };
 }
 
-/** Names that brokers register as topics of their own: clusters and broker names, with the address of any one broker. */
+/**
+ * Lists the cluster and broker names, which brokers also register as topics, along with the address of an arbitrary
+ * broker.
+ */
 export function systemTopics(table: RouteTable): TopicList {
   const topicList = new Set<string>();
   for (const [cluster, names] of table.clusterAddrTable) for (const name of [cluster, ...names]) topicList.add(name);
@@ -26,10 +29,10 @@ export function systemTopics(table: RouteTable): TopicList {
   return { brokerAddr: set?.brokerAddrs.values().next().value ?? null, topicList: [...topicList] };
 }
 
-/** Kinds of unit topics that 311, 312 and 313 ask for. */
+/** The kinds of unit topics that request codes 311, 312 and 313 list. */
 export type UnitKind = 'unit' | 'unit-sub' | 'unit-sub but not unit';
 
-/** Topics whose first broker, in the order of a route, has the flags. */
+/** Lists the topics of the given kind, based on the flags of each topic's first broker in route order. */
 export function unitTopics(table: RouteTable, kind: UnitKind): TopicList {
   const topics = [...table.topicQueueTable].filter(([, queues]) => {
     const [first = ''] = hashOrder(queues.keys());
@@ -40,13 +43,16 @@ export function unitTopics(table: RouteTable, kind: UnitKind): TopicList {
   return { brokerAddr: null, topicList: topics.map(([topic]) => topic) };
 }
 
-/** Forgets a topic, or its queues in the brokers of one cluster. */
+/** Deletes a topic from one cluster, or from all clusters if `clusterName` is empty. */
 export function deleteTopic(table: RouteTable, topic: string, clusterName: string | null): void {
   if (clusterName === null || clusterName === '') table.topicQueueTable.delete(topic);
   else for (const name of table.clusterAddrTable.get(clusterName) ?? []) deleteQueueData(table, topic, name);
 }
 
-/** Takes queues of one topic over (217). A broker that is not registered ends it: the rest is ignored. */
+/**
+ * Handles REGISTER_TOPIC_IN_NAMESRV (217). Processing stops at the first unregistered broker, and a new topic is then
+ * not added.
+ */
 export function registerTopic(table: RouteTable, topic: string, queueDatas: readonly QueueData[]): void {
   const isKnown = ({ brokerName }: QueueData) => table.brokerAddrTable.has(brokerName);
   const unknownAt = queueDatas.findIndex((data) => !isKnown(data));
@@ -56,7 +62,10 @@ export function registerTopic(table: RouteTable, topic: string, queueDatas: read
   for (const data of taken) setQueueData(table, topic, data);
 }
 
-/** Takes the write bit from every topic of a broker (205), or sets read and write whatever was there (327). Counts them. */
+/**
+ * Clears the write bit on all topics of a broker (request 205), or sets them to read and write (327). Returns the
+ * number of topics.
+ */
 export function changeWritePermission(table: RouteTable, brokerName: string, writable: boolean): number {
   let count = 0;
   for (const queues of table.topicQueueTable.values()) {

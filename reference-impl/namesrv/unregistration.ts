@@ -10,7 +10,10 @@ import {
   type RouteTable,
 } from './route-table.ts';
 
-/** A broker that leaves: it says so (104), its connection closed, or it was silent. */
+/**
+ * Identifies a broker to unregister, because it requested that (104), its connection closed, or its heartbeat timed
+ * out.
+ */
 export interface Leaving {
   readonly clusterName: string;
   readonly brokerName: string;
@@ -19,9 +22,9 @@ export interface Leaving {
 }
 
 /**
- * Takes brokers out of the table and says which sets have another smallest id now. A set without brokers goes with its
- * queues. A set that lost its master keeps its topics; with acting master they lose the write permission (new).
- * Source: `RouteInfoManager.unregisterBroker`, 4.9.7 and 5.3.3.
+ * Removes brokers from the table and returns the groups whose smallest id changed. An empty group is removed with its
+ * queues. A group that lost its master keeps its topics, which become read-only if it has `enableActingMaster`. Source:
+ * `RouteInfoManager.unregisterBroker` in 4.9.7 and 5.3.3.
  */
 export function unregisterBrokers(table: RouteTable, leaving: readonly Leaving[]): MinBrokerIdChange[] {
   const changes = new Map<string, MinBrokerIdChange>();
@@ -49,17 +52,17 @@ export function unregisterBrokers(table: RouteTable, leaving: readonly Leaving[]
   return [...changes.values()];
 }
 
-/** Brokers whose last registration came over this connection. */
+/** Returns the brokers whose latest registration arrived on the given connection. */
 export function brokersOfConnection(table: RouteTable, connectionId: number): LiveBroker[] {
   return [...table.brokerLiveTable.values()].filter((live) => live.connectionId === connectionId);
 }
 
-/** Brokers that were silent for longer than they may. */
+/** Returns the brokers whose heartbeat has timed out. */
 export function silentBrokers(table: RouteTable, nowMs: number): LiveBroker[] {
   return [...table.brokerLiveTable.values()].filter((live) => live.lastUpdateMs + live.heartbeatTimeoutMs < nowMs);
 }
 
-/** Names a living broker as one that leaves; without a name when it is in no set any more. */
+/** Looks up the group and id of a live broker in order to unregister it. The name is empty if no group lists it. */
 export function leavingBroker(table: RouteTable, { clusterName, brokerAddr }: LiveBroker): Leaving {
   for (const { cluster, brokerName, brokerAddrs } of table.brokerAddrTable.values()) {
     if (table.release === 'new' && cluster !== clusterName) continue;
@@ -70,7 +73,7 @@ export function leavingBroker(table: RouteTable, { clusterName, brokerAddr }: Li
   return { clusterName, brokerName: '', brokerAddr, brokerId: -1 };
 }
 
-/** Old removes the id that the request names, new the address. */
+/** Release 4.9 removes by broker id, release 5 by address. */
 function removeAddress(table: RouteTable, set: BrokerSet, { brokerAddr, brokerId }: Leaving): void {
   if (table.release === 'old') set.brokerAddrs.delete(brokerId);
   else for (const [id, addr] of set.brokerAddrs) if (addr === brokerAddr) set.brokerAddrs.delete(id);
@@ -94,7 +97,7 @@ function cleanTopics(table: RouteTable, removed: ReadonlySet<string>, reduced: R
   }
 }
 
-/** Everybody who is left learns who left and who has the smallest id now. */
+/** Builds the notification that tells the remaining brokers which one went offline and which has the smallest id. */
 function lost(set: BrokerSet, offlineBrokerAddr: string): MinBrokerIdChange {
   const min = minBrokerId(set)!;
   return {
