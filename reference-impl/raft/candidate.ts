@@ -6,10 +6,9 @@ import type { Outbox } from './outbox.ts';
 import { answerVote, VoteRound } from './vote.ts';
 
 /**
- * When a candidate votes, and in which term. A term that another member leads, or in which too few answered, is voted in
- * again: so a member that merely lost its connection does not push the terms of the others. The first vote of a process
- * comes at once, in the term that its disk knows; a member that is its own majority wins it.
- * Source: `DLedgerLeaderElector.maintainAsCandidate`, 0.3.1.2.
+ * Decides when a candidate requests votes, and in which term. It retries in the same term if another member is leader
+ * or too few responded, so a member that merely lost its connection does not inflate the group's term. After startup it
+ * requests votes immediately, in its persisted term. Source: `DLedgerLeaderElector.maintainAsCandidate` in 0.3.1.2.
  */
 export class Candidate {
   readonly #options: RaftOptions;
@@ -19,7 +18,10 @@ export class Candidate {
   #round: VoteRound | null = null;
   #nextVoteMs = 0;
   #nextTermFirst = false;
-  /** A larger term was heard of: take it over at once, then wait an interval for its leader before voting. */
+  /**
+   * Set after seeing a higher term: adopt it immediately, then wait one interval for its leader before requesting
+   * votes.
+   */
   #mustIncreaseTerm = false;
   #hurries = false;
 
@@ -35,25 +37,27 @@ export class Candidate {
     this.#hurries = false;
   }
 
-  /** The leader of now gives way: the next term is voted in at once, before anybody else misses it. */
+  /**
+   * Starts an election for the next term with a shortened delay, to win a leadership transfer before others time out.
+   */
   takeLeadership(): void {
     this.#mustIncreaseTerm = true;
     this.#hurries = true;
   }
 
-  /** It has a leader now: when it loses that one, it votes in the same term first. */
+  /** Called on becoming a follower, so that the next election starts in the current term. */
   followed(): void {
     this.#nextTermFirst = false;
     this.#mustIncreaseTerm = false;
   }
 
-  /** Ends a round under way: its answers do not count any more. */
+  /** Abandons the current vote round. Late responses to it are ignored. */
   abandon(): void {
     this.#round = null;
     this.#hurries = false;
   }
 
-  /** Returns whether the vote is won. */
+  /** Advances the election timers. Returns true if the election is won. */
   turn(nowMs: number): boolean {
     if (this.#round !== null) return this.#round.decided(nowMs) && this.#finish(this.#round, nowMs);
     if (nowMs < this.#nextVoteMs && !this.#mustIncreaseTerm) return false;
@@ -65,7 +69,7 @@ export class Candidate {
     return false;
   }
 
-  /** Takes an answer of the round under way; returns whether the vote is won. */
+  /** Processes a vote response. Returns true if the election is won. */
   answered(from: string, seq: number, response: RaftResponse | null, nowMs: number): boolean {
     const round = this.#round;
     if (round?.seq !== seq) return false;

@@ -4,15 +4,15 @@ import type { RaftLog } from './log.ts';
 import { type PushResponse, type PushType, RaftCode } from './messages.ts';
 import type { RaftTimings } from './options.ts';
 
-/** A push that a dispatcher wants sent; the node adds the envelope. */
+/** A push request to send, without the envelope that the leader adds. */
 export interface Push {
   readonly seq: number;
   readonly type: PushType;
-  /** None for COMMIT, one for COMPARE and TRUNCATE, consecutive ones for APPEND. */
+  /** Empty for COMMIT, one entry for COMPARE and TRUNCATE, and consecutive entries for APPEND. */
   readonly entries: readonly Entry[];
 }
 
-/** An append under way. */
+/** An APPEND that is in flight. */
 interface Sent {
   readonly count: number;
   readonly bytes: number;
@@ -22,26 +22,26 @@ interface Sent {
 const restartPauseMs = 500;
 const pipelineMax = 1000;
 const pipelineBytesMax = 33554432;
-/** Entries of one append: members of 0.3.1.2 take a batch, whatever their own `enableBatchPush` says. */
+/** Size limit of one APPEND batch. DLedger 0.3.1.2 accepts batches regardless of its own `enableBatchPush`. */
 const batchBytesMax = 262144;
 const commitPauseMs = 1000;
 
 /**
- * The leader's side of replication to one follower: finds the last common entry (COMPARE, one at a time), has the
- * follower cut behind it (TRUNCATE), then streams entries without waiting (APPEND).
+ * Replicates the leader's log to one follower. It finds the last common entry (COMPARE, one entry at a time), makes the
+ * follower truncate after it (TRUNCATE), and then pipelines the entries (APPEND).
  */
 export class Dispatcher {
-  /** The follower's log is known to equal ours up to here. */
+  /** The highest index up to which the follower's log is known to match the leader's. */
   matchIndex = -1;
   #phase: 'COMPARE' | 'TRUNCATE' | 'APPEND' = 'COMPARE';
   #index = -1;
   #waitingSeq: number | null = null;
   #sentAtMs = 0;
   #pauseUntilMs = 0;
-  /** Appends sent and not acknowledged, by first index, ascending. */
+  /** Unacknowledged appends, keyed by their first index in ascending order. */
   readonly #unacknowledged = new Map<number, Sent>();
   #unacknowledgedBytes = 0;
-  /** Answers to appends of an earlier streak are recognized by their sequence number. */
+  /** The sequence number at which the current APPEND phase began. Responses with a lower number are stale. */
   #streakSeq = 0;
   #lastPushMs = 0;
   readonly #log: RaftLog;
@@ -54,7 +54,7 @@ export class Dispatcher {
     this.#nextSeq = nextSeq;
   }
 
-  /** Pushes due now. */
+  /** Returns the pushes that should be sent now. */
   due(nowMs: number): Push[] {
     if (this.#phase === 'APPEND') return this.#dueAppends(nowMs);
     if (this.#waitingSeq !== null) {
@@ -65,7 +65,7 @@ export class Dispatcher {
     if (this.#phase === 'COMPARE' && (this.#index < 0 || this.#index > this.#log.endIndex)) {
       this.#index = this.#log.endIndex;
     }
-    // Deleted since the last answer: nothing older can be compared any more.
+    // The entry was deleted since the last response, so the comparison cannot go back any further.
     if (this.#index < this.#log.beginIndex) this.#truncateAt(this.#log.beginIndex);
     this.#waitingSeq = this.#nextSeq();
     this.#sentAtMs = nowMs;
@@ -76,7 +76,8 @@ export class Dispatcher {
     const pushes: Push[] = [];
     const oldest = this.#unacknowledged.entries().next().value;
     const isDueAgain = oldest !== undefined && nowMs - oldest[1].atMs > this.#timings.maxPushTimeOutMs;
-    // The follower needs what is deleted by now: it is told so by a comparison (DLedger: INDEX_LESS_THAN_LOCAL_BEGIN).
+    // The follower needs entries that have been deleted, so restart with COMPARE (DLedger:
+    // INDEX_LESS_THAN_LOCAL_BEGIN).
     if ((isDueAgain ? oldest[0] : this.#index) < this.#log.beginIndex) {
       this.#restart(nowMs, 0);
       return this.due(nowMs);
@@ -118,13 +119,13 @@ export class Dispatcher {
     return entry;
   }
 
-  /** Takes an answer, or null for none. What answers an abandoned phase is ignored. */
+  /** Processes a response, or null for a failed request. Responses from an earlier phase are ignored. */
   answered(seq: number, response: PushResponse | null, nowMs: number): void {
     if (this.#phase === 'APPEND') {
       if (seq < this.#streakSeq || response === null) return;
       const { code, index, endIndex } = response;
       if (code === RaftCode.SUCCESS && index >= 0) return this.#acknowledged(response);
-      // A COMMIT is answered without an index. Of a log that became shorter, the end went with the power or with the disk.
+      // A COMMIT response has no index. If it shows a shorter log, the follower lost data in a power or disk failure.
       if (code !== RaftCode.INCONSISTENT_STATE && (code !== RaftCode.SUCCESS || endIndex >= this.matchIndex)) return;
       this.matchIndex = Math.min(this.matchIndex, endIndex);
       return this.#restart(nowMs, 0);
@@ -144,7 +145,7 @@ export class Dispatcher {
   }
 
   #acknowledged(response: PushResponse): void {
-    // 0.3.1.2 counts; an older member leaves it out for a single entry.
+    // DLedger 0.3.1.2 always sends `count`; older versions omit it for a single entry.
     const last = response.index + Math.max(1, response.count) - 1;
     assert(last <= this.#log.endIndex, 'a follower acknowledged an entry that the leader does not have');
     this.matchIndex = Math.max(this.matchIndex, last);

@@ -1,10 +1,10 @@
 import { assert } from '../base/assert.ts';
 
-/** One log entry. Indexes start at 0 and have no gaps; terms never fall. */
+/** A Raft log entry. Indexes start at 0 and are consecutive, and terms never decrease. */
 export interface Entry {
   readonly index: number;
   readonly term: number;
-  /** Absolute byte position of the entry in the data segments: equal on every member, so it takes part in comparisons. */
+  /** Byte offset of the entry in the data segments. It is the same on every member and is part of entry equality. */
   readonly pos: number;
   /** Empty for the entry that a new leader appends before it serves. */
   readonly body: Uint8Array;
@@ -12,22 +12,25 @@ export interface Entry {
 
 export const entryHeaderBytes = 48;
 
-/** A segment keeps at least this much free behind its last entry, for the filler that ends it. */
+/** Bytes reserved after the last entry of a segment, for the end-of-segment filler. */
 export const segmentFillerBytes = 8;
 
-/** Bytes an entry takes in a segment. */
+/** Returns the size of an entry on disk, including its header. */
 export function entrySize(body: Uint8Array): number {
   return entryHeaderBytes + body.length;
 }
 
-/** Position of an entry of `size` bytes when the last one ended at `end`: right there, or at the next segment's start. */
+/**
+ * Returns the position for an entry of `size` bytes: `end` if it fits in the current segment, otherwise the start of
+ * the next.
+ */
 export function positionFor(end: number, size: number, segmentBytes: number): number {
   assert(size + segmentFillerBytes <= segmentBytes, `an entry of ${size} bytes does not fit a segment`);
   const left = segmentBytes - (end % segmentBytes);
   return size + segmentFillerBytes <= left ? end : end + left;
 }
 
-/** The equality that COMPARE asks for: everything but the unused checksums. */
+/** Entry equality as COMPARE defines it: all fields except the unused checksums. */
 export function sameEntry(a: Entry, b: Entry): boolean {
   if (a.index !== b.index || a.term !== b.term || a.pos !== b.pos || a.body.length !== b.body.length) return false;
   for (let i = 0; i < a.body.length; i++) if (a.body[i] !== b.body[i]) return false;

@@ -6,7 +6,7 @@ import { type Answer, type PushRequest, type PushResponse, type PushType, RaftCo
 import { RaftNode } from './node.ts';
 import { dledgerTimings, type LogKind } from './options.ts';
 
-/** A follower of n1 in term 2, whose log is `bodies`, all of term 1. */
+/** A follower of n1 in term 2. Its log holds `bodies`, all from term 1. */
 class FollowerUnderTest {
   readonly entries: Entry[] = [];
   readonly node: RaftNode;
@@ -30,7 +30,7 @@ class FollowerUnderTest {
     this.drain();
   }
 
-  /** Every body has one byte. */
+  /** Builds an entry. The position assumes that every body is one byte long. */
   entry(index: number, term: number, text: string): Entry {
     return { index, term, pos: index * 49, body: Buffer.from(text) };
   }
@@ -60,7 +60,7 @@ class FollowerUnderTest {
 
 const codes = (responses: readonly PushResponse[]) => responses.map(({ index, code }) => [index, code]);
 
-test('a differing tail is cut and replaced', () => {
+test('a follower truncates and replaces a divergent tail', () => {
   const follower = new FollowerUnderTest(['a', 'b', 'x', 'y']);
   assert.deepEqual(codes(follower.push('COMPARE', follower.entry(2, 1, 'c'))), [[2, RaftCode.INCONSISTENT_STATE]]);
   assert.deepEqual(codes(follower.push('COMPARE', follower.entry(1, 1, 'b'))), [[1, RaftCode.SUCCESS]]);
@@ -70,7 +70,7 @@ test('a differing tail is cut and replaced', () => {
   assert.equal(follower.text, 'abc');
 });
 
-test('appends wait for their predecessors, and are refused when those do not come', () => {
+test('an out-of-order append waits for its predecessors and is rejected if they do not arrive', () => {
   const follower = new FollowerUnderTest(['a']);
   assert.deepEqual(codes(follower.push('APPEND', follower.entry(2, 2, 'c'))), []);
   assert.deepEqual(codes(follower.push('APPEND', follower.entry(2, 2, 'c'))), [[2, RaftCode.REPEATED_PUSH]]);
@@ -86,14 +86,14 @@ test('appends wait for their predecessors, and are refused when those do not com
   ]);
 });
 
-test('a late TRUNCATE does not cut what this term acknowledged', () => {
+test('a delayed TRUNCATE does not remove entries acknowledged in the current term', () => {
   const follower = new FollowerUnderTest(['a', 'b']);
   follower.push('APPEND', follower.entry(2, 2, 'c'));
   assert.deepEqual(codes(follower.push('TRUNCATE', follower.entry(0, 1, 'a'))), [[0, RaftCode.SUCCESS]]);
   assert.equal(follower.text, 'abc');
 });
 
-test('nothing that is committed is cut', () => {
+test('committed entries are never truncated', () => {
   const follower = new FollowerUnderTest(['a', 'b', 'c']);
   follower.push('COMMIT', null, 0, 1);
   assert.equal(follower.node.status.commitIndex, 1);
@@ -104,7 +104,7 @@ test('nothing that is committed is cut', () => {
   assert.equal(follower.text, 'ab');
 });
 
-test('an entry at another position is refused: the segments have another size, or there is a gap', () => {
+test('an entry with a wrong position, an oversized body or an index gap is rejected', () => {
   const follower = new FollowerUnderTest(['a']);
   const moved = { ...follower.entry(1, 2, 'b'), pos: 4096 };
   assert.deepEqual(codes(follower.push('APPEND', moved)), [[1, RaftCode.INCONSISTENT_STATE]]);

@@ -6,12 +6,12 @@ import { type Answer, type PushRequest, type PushResponse, RaftCode } from './me
 
 const waitingAppendsMax = 1000;
 
-/** The commit index of the node that this is a side of. */
+/** The follower's access to its node's commit index. */
 export interface CommitIndex {
   readonly value: number;
-  /** Never lowers it. */
+  /** Raises the commit index to `index`, but never lowers it. */
   raiseTo(index: number): void;
-  /** Entries behind `index` are gone, committed or not. */
+  /** Lowers the commit index to `index` after the entries beyond it were truncated. */
   cutTo(index: number): void;
 }
 
@@ -22,8 +22,9 @@ interface WaitingAppend {
 }
 
 /**
- * The follower's side of replication. Appends may arrive ahead of their predecessors and wait for them, bounded in number
- * and time. Source: `DLedgerEntryPusher.EntryHandler`, 0.3.1.2; the two refusals marked "stricter" are ours.
+ * The follower's side of replication. Appends that arrive out of order wait for their predecessors, with limits on
+ * number and time. Source: `DLedgerEntryPusher.EntryHandler` in 0.3.1.2, plus the two checks marked "Stricter than
+ * DLedger".
  */
 export class Follower {
   readonly #member: MemberState;
@@ -39,7 +40,7 @@ export class Follower {
     this.#commitIndex = commitIndex;
   }
 
-  /** Answers a push, and whatever was waiting for it. */
+  /** Handles a push. Returns its response, if ready, and the responses to any waiting appends that it resolves. */
   push(token: number, request: PushRequest, nowMs: number): Answer[] {
     const member = this.#member;
     if (member.role !== 'FOLLOWER') return [this.#answer(token, request, RaftCode.NOT_FOLLOWER)];
@@ -58,7 +59,7 @@ export class Follower {
     }
   }
 
-  /** Refuses appends whose predecessors did not come in time: the leader then compares again. */
+  /** Rejects the appends whose predecessors did not arrive in time, which makes the leader restart with COMPARE. */
   expire(nowMs: number, afterMs: number): Answer[] {
     const answers: Answer[] = [];
     for (const [index, { token, request, sinceMs }] of this.#waiting) {
@@ -69,7 +70,7 @@ export class Follower {
     return answers;
   }
 
-  /** Refuses every waiting append with a code that leaders ignore. */
+  /** Rejects all waiting appends with a code that the leader ignores. */
   dropWaiting(): Answer[] {
     const answers = [...this.#waiting.values()].map(({ token, request }) =>
       this.#answer(token, request, RaftCode.INCONSISTENT_INDEX),
@@ -89,11 +90,12 @@ export class Follower {
     if (entry === undefined) return RaftCode.INCONSISTENT_STATE;
     const own = this.#log.entry(entry.index);
     const same = own !== undefined && sameEntry(own, entry);
-    // Stricter: a log that ends in this term came from this leader, so a late TRUNCATE must not cut acknowledged entries.
+    // Stricter than DLedger: entries of the current term came from this leader, so a delayed TRUNCATE must not remove
+    // them.
     const isLate = this.#log.endTerm === this.#member.currTerm && entry.index <= this.#log.endIndex;
     if (isLate) return same ? RaftCode.SUCCESS : RaftCode.INCONSISTENT_STATE;
     if (!same && this.#kind === 'COMMIT_LOG') return this.#beginAnew(entry, request);
-    // Stricter, where nothing else can be committed: what is committed stays.
+    // Stricter than DLedger: the log of a state machine never truncates committed entries.
     const kept = same ? entry.index : entry.index - 1;
     if (kept < this.#commitIndex.value && this.#kind === 'STATE_MACHINE') return RaftCode.INCONSISTENT_STATE;
     if (!this.#log.accepts(entry)) return RaftCode.INCONSISTENT_STATE;
@@ -104,8 +106,8 @@ export class Follower {
   }
 
   /**
-   * The leader found nothing in common, down to the beginning of its log. Old segments may be gone there, so nobody knows
-   * whether what is here before that entry is of use.
+   * Discards the whole log and restarts it at `entry`. The leader found no common entry back to the start of its own
+   * log, and it may have deleted older segments, so the local entries cannot be verified.
    */
   #beginAnew(entry: Entry, request: PushRequest): number {
     if (!this.#log.canBeginWith(entry)) return RaftCode.INCONSISTENT_STATE;

@@ -2,10 +2,10 @@ import type { MemberState } from './member.ts';
 import { type HeartBeatRequest, type HeartBeatResponse, RaftCode } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 
-/** What a heartbeat does to its receiver, beyond the answer. */
+/** The state change that a heartbeat requires of its receiver. */
 export type HeartBeatEffect = 'NONE' | 'REFRESH' | 'FOLLOW' | 'INCREASE_TERM';
 
-/** Answers a heartbeat. Source: `DLedgerLeaderElector.handleHeartBeat`, 0.3.1.2. */
+/** Computes the response to a heartbeat. Source: `DLedgerLeaderElector.handleHeartBeat` in 0.3.1.2. */
 export function answerHeartBeat(
   member: MemberState,
   { peerIds, selfId }: RaftOptions,
@@ -18,7 +18,7 @@ export function answerHeartBeat(
   if (!peerIds.includes(request.leaderId)) return answer(RaftCode.UNKNOWN_MEMBER);
   if (request.leaderId === selfId) return answer(RaftCode.UNEXPECTED_MEMBER);
   if (request.term < member.currTerm) return answer(RaftCode.EXPIRED_TERM, member.currTerm);
-  // It follows only when a later heartbeat finds the terms equal: the two-step increase.
+  // DLedger adopts a higher term in two steps: the member raises its term now and follows on a later heartbeat.
   if (request.term > member.currTerm) return answer(RaftCode.TERM_NOT_READY, -1, 'INCREASE_TERM');
   if (member.leaderId === null) return answer(RaftCode.SUCCESS, -1, 'FOLLOW');
   if (member.leaderId === request.leaderId) return answer(RaftCode.SUCCESS, -1, 'REFRESH');
@@ -27,7 +27,7 @@ export function answerHeartBeat(
 
 export type HeartBeatOutcome = 'QUORUM' | 'SEND_AGAIN' | 'OTHER_LEADER' | 'NO_QUORUM';
 
-/** Counts the answers of one round of heartbeats; the leader counts itself as a success. */
+/** Tallies the responses to one round of heartbeats. The leader counts itself as a success. */
 export class HeartBeatRound {
   readonly seq: number;
   readonly deadlineMs: number;
@@ -45,7 +45,7 @@ export class HeartBeatRound {
     this.#quorum = quorum;
   }
 
-  /** Counts the answer of `peer`, null for none; a repeated one does not count. */
+  /** Counts a peer's response, or null for a failed request. Duplicates are ignored. */
   count(peer: string, response: HeartBeatResponse | null): void {
     if (this.#answered.has(peer)) return;
     this.#answered.add(peer);

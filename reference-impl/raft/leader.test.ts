@@ -6,7 +6,7 @@ import { type Outgoing, type PushResponse, RaftCode, type RaftResponse } from '.
 import { RaftNode } from './node.ts';
 import { dledgerTimings } from './options.ts';
 
-/** Leader n0 of three in term 1, with a log of empty entries on disk. */
+/** Leader n0 of a three-member group in term 1, with `count` empty entries in its stored log. */
 class LeaderUnderTest {
   readonly entries: Entry[] = [];
   readonly node: RaftNode;
@@ -32,7 +32,7 @@ class LeaderUnderTest {
     assert.equal(this.node.status.role, 'LEADER');
   }
 
-  /** What it sends once `ms` have passed. */
+  /** Advances the clock by `ms` and returns the requests that the leader sends. */
   after(ms: number): readonly Outgoing[] {
     this.node.tick((this.nowMs += ms));
     const sent: Outgoing[] = [];
@@ -48,7 +48,7 @@ class LeaderUnderTest {
   }
 }
 
-test('a member that answers no heartbeat counts as dead, also when a majority has answered before', () => {
+test('a member that misses a heartbeat counts as dead, even if a majority has already responded', () => {
   const leader = new LeaderUnderTest(0);
   for (const n2Lives of [true, false]) {
     for (const sent of leader.after(dledgerTimings.heartBeatTimeIntervalMs)) {
@@ -60,7 +60,7 @@ test('a member that answers no heartbeat counts as dead, also when a majority ha
   }
 });
 
-test('a follower whose log became shorter gets it back although nobody appends anything', () => {
+test('a follower that loses its log is repaired even when there are no new appends', () => {
   const leader = new LeaderUnderTest(3);
   const types: string[] = [];
   let endIndex = 2;
@@ -76,7 +76,7 @@ test('a follower whose log became shorter gets it back although nobody appends a
       const response: PushResponse = { kind: 'push', code, term: 1, index, count: request.entries.length, ...range };
       leader.answer(sent, response);
     }
-    // Its disk is replaced.
+    // Simulate replacing the follower's disk.
     if (turn === 2) endIndex = -1;
   }
   assert.equal(endIndex, 2, types.join());

@@ -5,16 +5,19 @@ import { type PushRequest, RaftCode, type RaftResponse } from './messages.ts';
 import { quorumOf, type RaftOptions } from './options.ts';
 import type { Outbox } from './outbox.ts';
 
-/** One leadership: rounds of heartbeats, and a dispatcher for each follower. */
+/** The state of a leader for one term: its heartbeat rounds and one dispatcher per follower. */
 export class Leader {
   readonly #options: RaftOptions;
   readonly #log: RaftLog;
   readonly #outbox: Outbox;
   readonly #term: number;
-  /** What must be applied before this leader serves: its own empty entry, or in a commit log what it found there. */
+  /**
+   * The index that must be applied before this leader serves: its initial empty entry, or for a commit log the last
+   * existing entry.
+   */
   readonly servingIndex: number;
   readonly #dispatchers = new Map<string, Dispatcher>();
-  /** Members that follow, and answered what was asked last. */
+  /** Followers that accepted a heartbeat and have not failed a request since. */
   readonly #alive = new Set<string>();
   #round: HeartBeatRound | null = null;
   #nextHeartBeatMs: number;
@@ -33,7 +36,7 @@ export class Leader {
     }
   }
 
-  /** Returns whether it must step down. */
+  /** Advances the heartbeat timers. Returns true if the leader must step down. */
   turn(nowMs: number): boolean {
     const { heartBeatTimeIntervalMs, maxHeartBeatLeak } = this.#options.timings;
     if (this.#round?.decided(nowMs) && this.#finish(this.#round, nowMs)) return true;
@@ -42,7 +45,7 @@ export class Leader {
     return this.#startHeartBeat(nowMs);
   }
 
-  /** Takes an answer to a heartbeat or a push; returns whether it must step down. */
+  /** Processes a heartbeat or push response. Returns true if the leader must step down. */
   answered(from: string, seq: number, response: RaftResponse | null, nowMs: number): boolean {
     if (response === null) this.#alive.delete(from);
     else if (response.kind === 'heartBeat' && response.code === RaftCode.SUCCESS) this.#alive.add(from);
@@ -56,7 +59,7 @@ export class Leader {
     return round.decided(nowMs) && this.#finish(round, nowMs);
   }
 
-  /** Sends what the followers lack. */
+  /** Sends each follower the pushes that are due. */
   push(commitIndex: number, nowMs: number): void {
     const { group, selfId } = this.#options;
     for (const [to, dispatcher] of this.#dispatchers) {
@@ -72,14 +75,14 @@ export class Leader {
     return this.#alive.has(peer);
   }
 
-  /** The follower's log is known to equal this one up to here; -1 when nothing is known. */
+  /** Returns the highest index known to be replicated on `peer`, or -1. */
   matchIndexOf(peer: string): number {
     return this.#dispatchers.get(peer)?.matchIndex ?? -1;
   }
 
   /**
-   * The index up to which a majority has everything on disk. For a state machine -1 when its entry is not of this term:
-   * DLedger does not ask for that, and peers do not notice the difference (see LogKind).
+   * Returns the highest index that a majority has on disk. For a state machine, returns -1 unless that entry is from
+   * the current term. DLedger lacks this Raft rule, but peers cannot observe the difference (see `LogKind`).
    */
   committable(): number {
     const watermarks = [this.#log.stableIndex, ...[...this.#dispatchers.values()].map(({ matchIndex }) => matchIndex)];

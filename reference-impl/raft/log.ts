@@ -1,25 +1,25 @@
 import { assert } from '../base/assert.ts';
 import { type Entry, entrySize, positionFor, segmentFillerBytes } from './entry.ts';
 
-/** The part of the log that is on disk, read only. The owner of the disk appends what `Ready.entries` says. */
+/** A read-only view of the log on disk. The driver appends to it from `Ready.entries`. */
 export interface StoredLog {
-  /** Index of the first entry kept, 0 for an empty log: old segments may be gone. */
+  /** Index of the first retained entry, or 0 for an empty log. Older segments may have been deleted. */
   readonly beginIndex: number;
-  /** -1 when empty. */
+  /** Index of the last entry, or -1 for an empty log. */
   readonly endIndex: number;
-  /** The entry at `index`; undefined outside 0..endIndex. */
+  /** Returns the entry at `index`, or undefined if the log does not contain it. */
   entry(index: number): Entry | undefined;
 }
 
 /**
- * The log as the member sees it: what is stored, overlaid by entries that are not stored yet.
- * The overlay begins at any index, so it can replace the stored tail.
+ * The Raft log: the stored entries, overlaid with unstable entries that are not on disk yet. The overlay can start at
+ * any index, so it can replace the stored tail.
  */
 export class RaftLog {
   readonly #stored: StoredLog;
   readonly #segmentBytes: number;
   #unstable: Entry[] = [];
-  /** First index of a log that begins anew and is not stored yet; null otherwise. */
+  /** The new first index after `beginAnew`, until that is stored. Otherwise null. */
   #anewFrom: number | null = null;
 
   constructor(stored: StoredLog, segmentBytes: number) {
@@ -31,12 +31,12 @@ export class RaftLog {
     return this.#unstable.at(-1)?.index ?? this.#stored.endIndex;
   }
 
-  /** -1 when the log is empty. */
+  /** Index of the first entry, or -1 for an empty log. */
   get beginIndex(): number {
     return this.endIndex < 0 ? -1 : (this.#anewFrom ?? this.#stored.beginIndex);
   }
 
-  /** The first of `unstable` follows nothing: what is stored goes. */
+  /** Whether the stored log must be discarded before the unstable entries are written. */
   get beginsAnew(): boolean {
     return this.#anewFrom !== null;
   }
@@ -45,7 +45,7 @@ export class RaftLog {
     return this.entry(this.endIndex)?.term ?? -1;
   }
 
-  /** Last index whose entry is on disk and will stay there. */
+  /** The last index whose entry is on disk and not about to be replaced. */
   get stableIndex(): number {
     const first = this.#unstable[0];
     return first === undefined ? this.#stored.endIndex : first.index - 1;
@@ -58,22 +58,25 @@ export class RaftLog {
     return this.#unstable[index - first.index];
   }
 
-  /** Where an entry of `size` bytes goes when the log ends at `index - 1`. */
+  /** Returns the byte position for an entry of `size` bytes at `index`. */
   positionAt(index: number, size: number): number {
     const before = this.entry(index - 1);
-    // The first entry of a log whose old segments are gone stays where it is.
+    // If older segments were deleted, the first entry keeps its position.
     const end = before === undefined ? (this.entry(index)?.pos ?? 0) : before.pos + entrySize(before.body);
     return positionFor(end, size, this.#segmentBytes);
   }
 
-  /** Whether an entry of a peer may go where it says. */
+  /** Whether an entry from a peer has a valid index, size and position for this log. */
   accepts(entry: Entry): boolean {
     const fits = entrySize(entry.body) + segmentFillerBytes <= this.#segmentBytes;
     const follows = entry.index >= 0 && entry.index <= this.endIndex + 1;
     return follows && fits && entry.pos === this.positionAt(entry.index, entrySize(entry.body));
   }
 
-  /** Whether a log can begin with an entry of a peer: old segments go as a whole. */
+  /**
+   * Whether a log can start with this entry. It must be at the start of a segment, because only whole segments are
+   * deleted.
+   */
   canBeginWith({ body, pos }: Entry): boolean {
     return entrySize(body) + segmentFillerBytes <= this.#segmentBytes && pos % this.#segmentBytes === 0;
   }
@@ -82,7 +85,7 @@ export class RaftLog {
     this.replaceFrom(entry);
   }
 
-  /** Cuts the log so that `entry` is its last one. */
+  /** Truncates the log at the entry's index and appends `entry`. */
   replaceFrom(entry: Entry): void {
     assert(this.accepts(entry), `entry ${entry.index} is at the wrong position`);
     const first = this.#unstable[0];
@@ -90,22 +93,22 @@ export class RaftLog {
     else this.#unstable.splice(entry.index - first.index, Infinity, entry);
   }
 
-  /** Forgets the whole log: it begins with `entry`, which need not follow anything. */
+  /** Discards the whole log and restarts it with `entry`, which may have any index. */
   beginAnew(entry: Entry): void {
     this.#unstable = [entry];
     this.#anewFrom = entry.index;
   }
 
-  /** Entries to store now; the first one may replace a stored one, and what follows it. */
+  /** Returns the entries that must be stored. The first one may replace a stored entry and everything after it. */
   unstable(): readonly Entry[] {
     return this.#unstable.slice();
   }
 
-  /** These entries are on disk. */
+  /** Marks `entries` as written to disk. */
   stored(entries: readonly Entry[]): void {
     const last = entries.at(-1);
     const at = last === undefined ? -1 : this.#unstable.indexOf(last);
-    // Not found: the tail was replaced while it was being stored, and goes to disk again.
+    // The tail was replaced while it was being written, so it must be written again.
     if (at < 0) return;
     this.#unstable.splice(0, at + 1);
     this.#anewFrom = null;

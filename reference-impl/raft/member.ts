@@ -2,14 +2,14 @@ import { assert } from '../base/assert.ts';
 
 export type MemberRole = 'CANDIDATE' | 'FOLLOWER' | 'LEADER';
 
-/** What must be on disk before anything else of the same `Ready` happens. */
+/** Raft state that must be durable before any message of the same `Ready` is sent. */
 export interface HardState {
   readonly currTerm: number;
-  /** Whom this member voted for in currTerm. */
+  /** The member that this one voted for in `currTerm`. */
   readonly currVoteFor: string | null;
 }
 
-/** Role, term and vote of one member. A term grows in two steps: `knownMaxTerm` first, `nextTerm` before the next vote. */
+/** A member's role, term and vote. A higher term is first noted in `knownMaxTerm`, and adopted later by `nextTerm`. */
 export class MemberState {
   role: MemberRole = 'CANDIDATE';
   leaderId: string | null = null;
@@ -23,14 +23,14 @@ export class MemberState {
     this.knownMaxTerm = stored.currTerm;
   }
 
-  /** To the largest term heard of, or to the next one; forgets the vote. */
+  /** Advances to the highest known term, or at least to the next term, and clears the vote. */
   nextTerm(): void {
     assert(this.role === 'CANDIDATE', 'only a candidate enters a new term');
     this.currTerm = Math.max(this.knownMaxTerm, this.currTerm + 1);
     this.currVoteFor = null;
   }
 
-  /** Steps down, remembering `term`; the own term stays as it is. */
+  /** Steps down and notes `term` in `knownMaxTerm`. `currTerm` is unchanged. */
   becomeCandidate(term: number): void {
     this.role = 'CANDIDATE';
     this.leaderId = null;

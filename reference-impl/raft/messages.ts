@@ -1,6 +1,6 @@
 import type { Entry } from './entry.ts';
 
-/** Result codes inside DLedger responses (`DLedgerResponseCode`), those that a member of a group gives or understands. */
+/** The subset of DLedger's result codes (`DLedgerResponseCode`) that members send or interpret. */
 export const RaftCode = {
   SUCCESS: 200,
   NETWORK_ERROR: 302,
@@ -39,7 +39,10 @@ export type VoteResult =
   | 'REJECT_SMALL_LEDGER_END_INDEX'
   | 'REJECT_TAKING_LEADERSHIP';
 
-/** What every request carries: sender, receiver, and whom the sender holds for the leader (the candidate in a vote). */
+/**
+ * Fields common to all requests. `localId` is the sender, `remoteId` the receiver, and `leaderId` the leader or
+ * candidate.
+ */
 interface Envelope {
   readonly group: string;
   readonly localId: string;
@@ -50,7 +53,7 @@ interface Envelope {
 
 export interface VoteRequest extends Envelope {
   readonly kind: 'vote';
-  /** -1 for an empty log; so is the term. */
+  /** For an empty log, this and `ledgerEndTerm` are -1. */
   readonly ledgerEndIndex: number;
   readonly ledgerEndTerm: number;
 }
@@ -65,7 +68,7 @@ export interface PushRequest extends Envelope {
   readonly kind: 'push';
   readonly type: PushType;
   readonly commitIndex: number;
-  /** None for COMMIT, one for COMPARE and TRUNCATE, one or (batched) more for APPEND. */
+  /** Empty for COMMIT, one entry for COMPARE and TRUNCATE, and one or more for APPEND. */
   readonly entries: readonly Entry[];
 }
 
@@ -88,30 +91,30 @@ export interface PushResponse {
   readonly kind: 'push';
   readonly code: number;
   readonly term: number;
-  /** First index of the push that is answered; -1 for COMMIT. */
+  /** Index of the first entry in the request, or -1 for COMMIT. */
   readonly index: number;
   readonly count: number;
-  /** Range of the answering member's log; both -1 when it is empty. */
+  /** `beginIndex` and `endIndex` give the range of the responder's log. Both are -1 if it is empty. */
   readonly beginIndex: number;
   readonly endIndex: number;
 }
 
 export type RaftResponse = VoteResponse | HeartBeatResponse | PushResponse;
 
-/** What reaches a node: a peer's request, or the answer to an own one. */
+/** An input to a node: a request from a peer, or the response to one of the node's requests. */
 export type RaftInput =
   | { readonly kind: 'request'; readonly token: number; readonly request: RaftRequest }
-  /** `response` is null when none came: refused connection, or time-out. */
+  /** `response` is null after a connection failure or timeout. */
   | { readonly kind: 'answer'; readonly from: string; readonly seq: number; readonly response: RaftResponse | null };
 
-/** A request to send. The answer comes back with the same `seq`. */
+/** A request to send. Its response is passed back with the same `seq`. */
 export interface Outgoing {
   readonly to: string;
   readonly seq: number;
   readonly request: RaftRequest;
 }
 
-/** The answer to the request that came in with `token`. Every token is answered once. */
+/** The response to the incoming request identified by `token`. Each token gets exactly one response. */
 export interface Answer {
   readonly token: number;
   readonly response: RaftResponse;

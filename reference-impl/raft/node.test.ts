@@ -18,9 +18,9 @@ const alone: RaftOptions = {
 };
 const ofThree: RaftOptions = { ...alone, peerIds: ['n0', 'n1', 'n2'] };
 
-/** A stored log of empty entries of term 1, and a disk that keeps whatever comes. */
+/** An in-memory stored log, initialized with `count` empty entries of term 1. */
 class Disk implements StoredLog {
-  /** Earlier ones are deleted. */
+  /** Entries before this index count as deleted. */
   beginIndex = 0;
   readonly entries: Entry[] = [];
 
@@ -38,7 +38,7 @@ class Disk implements StoredLog {
     return index < this.beginIndex ? undefined : this.entries[index];
   }
 
-  /** Does what the node has to do; returns what it sends. */
+  /** Processes all pending `Ready`s of the node and returns the requests that it sends. */
   settle(node: RaftNode) {
     const sent = [];
     for (let ready = node.ready(); ready !== null; ready = node.ready()) {
@@ -53,7 +53,7 @@ class Disk implements StoredLog {
   }
 }
 
-test('a log of any length can be led again after a restart: all of it is applied, and then it serves', () => {
+test('after a restart, a leader applies a log of any length and then serves', () => {
   const disk = new Disk(25_000);
   const node = new RaftNode(alone, { currTerm: 1, currVoteFor: 'n0' }, disk);
   for (let nowMs = 0; nowMs <= 2000 && !node.status.serving; nowMs += 10) {
@@ -65,7 +65,7 @@ test('a log of any length can be led again after a restart: all of it is applied
   assert.equal(typeof node.propose([new Uint8Array(1)], 3000), 'object');
 });
 
-test('what its own term has not committed is bounded', () => {
+test("the number of uncommitted entries in the leader's term is bounded", () => {
   const disk = new Disk(0);
   const node = new RaftNode(alone, { currTerm: 0, currVoteFor: null }, disk);
   node.tick(0);
@@ -74,7 +74,7 @@ test('what its own term has not committed is bounded', () => {
   assert.equal(node.propose([new Uint8Array(0)], 1), 'LEADER_PENDING_FULL');
 });
 
-/** Term of the votes that a node asks for until `untilMs`. */
+/** Ticks the node until `untilMs` and returns the terms of the vote requests that it sends. */
 function termsAskedFor(node: RaftNode, disk: Disk, fromMs: number, untilMs: number): number[] {
   const terms: number[] = [];
   for (let nowMs = fromMs; nowMs <= untilMs; nowMs += 10) {
@@ -89,11 +89,11 @@ function heartBeat(node: RaftNode, term: number, nowMs: number): void {
   node.step({ kind: 'request', token: 1, request: { kind: 'heartBeat', ...envelope } }, nowMs);
 }
 
-test('a follower that is cut off votes in the term of its leader, also when an earlier vote was for the next one', () => {
+test("an isolated follower first requests votes in its leader's term, even after an earlier split vote", () => {
   const disk = new Disk(3);
   const node = new RaftNode(ofThree, { currTerm: 1, currVoteFor: null }, disk);
   node.tick(0);
-  // Everybody votes for itself, so the next vote would be one in term 2. But n1 leads that one before it comes.
+  // A split vote would move the next election to term 2, but n1 becomes leader of term 2 first.
   for (const { to, seq, request } of disk.settle(node)) {
     assert.equal(request.kind, 'vote');
     const response = { kind: 'vote', code: RaftCode.SUCCESS, term: 1, voteResult: 'REJECT_ALREADY_VOTED' } as const;
@@ -108,7 +108,7 @@ test('a follower that is cut off votes in the term of its leader, also when an e
   assert.deepEqual([...new Set(asked)], [2]);
 });
 
-test('a follower that was to take over, and goes on following, votes in the old term first', () => {
+test('after an aborted leadership transfer, a follower first requests votes in the current term', () => {
   const disk = new Disk(3);
   const node = new RaftNode(ofThree, { currTerm: 2, currVoteFor: 'n1' }, disk);
   heartBeat(node, 2, 0);
@@ -118,7 +118,7 @@ test('a follower that was to take over, and goes on following, votes in the old 
   assert.deepEqual([...new Set(termsAskedFor(node, disk, 10, 20_000))], [2]);
 });
 
-test('a request of a member that does not name itself is answered: DLedger 0.2', () => {
+test('a request without a sender id, as DLedger 0.2 sends it, is accepted', () => {
   const disk = new Disk(3);
   const node = new RaftNode(ofThree, { currTerm: 2, currVoteFor: null }, disk);
   const envelope = { group: 'grp', remoteId: 'n0', leaderId: 'n1', term: 2, ledgerEndIndex: 3, ledgerEndTerm: 1 };
@@ -131,7 +131,7 @@ test('a request of a member that does not name itself is answered: DLedger 0.2',
   assert.deepEqual([answerTo(''), answerTo('n9')], [RaftCode.SUCCESS, RaftCode.UNKNOWN_MEMBER]);
 });
 
-test('a leader that hears of a larger term asks for no votes in its own one again', () => {
+test('a leader that sees a higher term requests votes only in that term', () => {
   const disk = new Disk(3);
   const node = new RaftNode(ofThree, { currTerm: 1, currVoteFor: null }, disk);
   node.tick(0);
@@ -157,11 +157,11 @@ test('a leader that hears of a larger term asks for no votes in its own one agai
   assert.deepEqual([...new Set(asked)], [4]);
 });
 
-test('a leader has a follower that lacks deleted entries begin where its own log does', () => {
+test("a follower that needs deleted entries is reset to the start of the leader's log", () => {
   const disk = new Disk(20);
   const node = new RaftNode({ ...ofThree, kind: 'COMMIT_LOG' }, { currTerm: 1, currVoteFor: null }, disk);
   let nowMs = 0;
-  /** Pushes to n1 after this time; n2 never answers. */
+  /** Advances the clock and returns the requests sent to n1. n2 never responds. */
   const pushes = (afterMs: number) => {
     node.tick((nowMs += afterMs));
     return disk.settle(node).flatMap(({ to, seq, request }) => (to === 'n1' ? [{ seq, request }] : []));
@@ -176,7 +176,7 @@ test('a leader has a follower that lacks deleted entries begin where its own log
       if (request.kind !== 'push') continue;
       const { type, entries } = request;
       seen.push([type, entries[0]!.index]);
-      // It has five entries. Of what is appended then nothing arrives, until the leader has deleted the first ten.
+      // The follower has five entries. Appends to it are lost, and meanwhile the leader deletes its first ten entries.
       const isKnown = entries[0]!.index < 5 || type === 'TRUNCATE';
       const code = isKnown ? RaftCode.SUCCESS : RaftCode.INCONSISTENT_STATE;
       const response = {

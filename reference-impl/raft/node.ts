@@ -1,8 +1,8 @@
-// One member of a DLedger group, as a pure state machine: no clock, no disk, no network.
+// One member of a DLedger group, as a pure state machine without clock, disk or network.
 //
-// The contract with its driver, "persist before send": take `ready()`; put `hardState` and `entries` on disk, durably;
-// only then send `requests` and `answers` and apply `committed`; then call `advance`. Steps may happen in between, but the
-// next `ready()` comes only after `advance`. A driver that sends first can elect two leaders in one term, or lose what a
+// The driver must persist before it sends: call `ready()`, make `hardState` and `entries` durable, then send `requests`
+// and `answers` and apply `committed`, and finally call `advance`. Other inputs may be processed in between, but
+// `ready()` returns null until `advance`. Sending first could elect two leaders in one term or lose entries that a
 // majority acknowledged.
 import { assert } from '../base/assert.ts';
 import { Candidate } from './candidate.ts';
@@ -25,19 +25,19 @@ import { Outbox } from './outbox.ts';
 import { answerVote } from './vote.ts';
 
 export interface Ready {
-  /** Term and vote, when they changed. */
+  /** The term and vote, or null if they are unchanged. */
   readonly hardState: HardState | null;
-  /** Entries to store. The first may replace a stored one: cut there. */
+  /** Entries to store. If the first index is already stored, the log must be truncated there first. */
   readonly entries: readonly Entry[];
-  /** The first of `entries` follows nothing: everything stored goes. Never for a state machine. */
+  /** Whether to discard the whole stored log before writing `entries`. Never true for a state machine. */
   readonly beginsAnew: boolean;
   readonly requests: readonly Outgoing[];
   readonly answers: readonly Answer[];
-  /** Entries to apply, each once, in order. None for a commit log. */
+  /** Entries to apply, in order and exactly once. Always empty for a commit log. */
   readonly committed: readonly Entry[];
   /**
-   * Everything up to here is committed and was on disk before this `Ready`. Of a commit log it can go back, when entries
-   * are replaced that only another leader's majority knew (see LogKind).
+   * All entries up to this index are committed and were on disk before this `Ready`. For a commit log it can decrease,
+   * if a later leader replaces entries (see `LogKind`).
    */
   readonly appliedIndex: number;
 }
@@ -47,14 +47,14 @@ export interface RaftStatus {
   readonly leaderId: string | null;
   readonly currTerm: number;
   readonly commitIndex: number;
-  /** Not above commitIndex: a follower hears of a commit while the entry is still being written. */
+  /** Can lag `commitIndex`, because a follower may learn of a commit while it is still writing the entry. */
   readonly appliedIndex: number;
   readonly endIndex: number;
-  /** Leader that has applied everything that earlier terms left: its state is complete. */
+  /** Whether this member is leader and has applied all entries from earlier terms, so that its state is complete. */
   readonly serving: boolean;
 }
 
-/** Why nothing is appended (`DLedgerResponseCode`). */
+/** The reason why an append is rejected, named as in `DLedgerResponseCode`. */
 export type AppendRefusal = 'NOT_LEADER' | 'LEADER_PENDING_FULL' | 'LEADER_TRANSFERRING';
 
 export type Proposal = { readonly firstIndex: number; readonly lastIndex: number } | AppendRefusal;
@@ -69,20 +69,20 @@ export class RaftNode {
   readonly #outbox: Outbox;
   readonly #candidate: Candidate;
   readonly #follower: Follower;
-  /** Present exactly in role LEADER. */
+  /** Non-null exactly while the role is LEADER. */
   #leader: Leader | null = null;
   #transferee: string | null = null;
   #leaderSeenMs = 0;
   #persisted: HardState;
   #commitIndex = -1;
   #appliedIndex = -1;
-  /** As the last `Ready` said. */
+  /** The `appliedIndex` of the last `Ready`. */
   #reportedIndex = -1;
   #outstanding: Ready | null = null;
 
   /**
-   * @param stored what the last `Ready`s left on disk; a fresh member has term 0 and no vote
-   * @param appliedIndex what needs no second application: -1, or of a commit log what is known to be committed
+   * @param stored the persisted term and vote; a new member has term 0 and no vote
+   * @param appliedIndex the last index that need not be applied again: -1, or for a commit log the known commit index
    */
   constructor(options: RaftOptions, stored: HardState, log: StoredLog, appliedIndex = -1) {
     assert(options.peerIds.includes(options.selfId), 'a member belongs to its group');
@@ -112,20 +112,23 @@ export class RaftNode {
     };
   }
 
-  /** Lets time act. Call it every few milliseconds, and once after construction. */
+  /** Advances the timers. Call it once after construction and then every few milliseconds. */
   tick(nowMs: number): void {
     if (this.#leader !== null) this.#leaderTurn(this.#leader, nowMs);
     else if (this.#member.role === 'FOLLOWER') this.#followerTurn(nowMs);
     else if (this.#candidate.turn(nowMs)) this.#lead(nowMs);
   }
 
-  /** Takes a message of a peer. */
+  /** Processes a request or response from a peer. */
   step(input: RaftInput, nowMs: number): void {
     if (input.kind === 'request') this.#takeRequest(input.token, input.request, nowMs);
     else this.#takeAnswer(input.from, input.seq, input.response, nowMs);
   }
 
-  /** Appends one entry per body. They count only when they come out of `committed` with this term. */
+  /**
+   * Appends one entry per body. A proposal has succeeded only when its entries appear in `Ready.committed` with the
+   * same term.
+   */
   propose(bodies: readonly Uint8Array[], nowMs: number): Proposal {
     const firstIndex = this.nextIndex(bodies.length);
     if (typeof firstIndex === 'string') return firstIndex;
@@ -137,29 +140,30 @@ export class RaftNode {
     return { firstIndex, lastIndex: this.#log.endIndex };
   }
 
-  /** Index of the next entry, if this member may append `count` of them now; they are of the term in `status`. */
+  /** Returns the index for the next entry, or the reason why `count` entries cannot be appended now. */
   nextIndex(count: number): number | AppendRefusal {
     if (this.#leader === null) return 'NOT_LEADER';
     if (this.#transferee !== null) return 'LEADER_TRANSFERRING';
-    // What earlier terms left is committed together with the first entry of this one: a log of any length can be led.
+    // Entries from earlier terms do not count as pending. Otherwise a long log would block the first entry, which
+    // commits them.
     const settledIndex = Math.max(this.#commitIndex, this.#leader.servingIndex - 1);
     if (this.#log.endIndex - settledIndex + count > pendingMax) return 'LEADER_PENDING_FULL';
     return this.#log.endIndex + 1;
   }
 
-  /** Appends an entry that its owner built and placed itself, at `nextIndex`. It is sent with the next `push`. */
+  /** Appends an entry that the caller built for `nextIndex`, including its position. The next `push` sends it. */
   append(entry: Entry): void {
     assert(this.#leader !== null && entry.term === this.#member.currTerm, 'only the leader of a term appends to it');
     assert(entry.index === this.#log.endIndex + 1, `entry ${entry.index} is not the next one`);
     this.#log.append(entry);
   }
 
-  /** Leader: sends what the followers lack. */
+  /** On a leader, sends the followers the entries that they lack. */
   push(nowMs: number): void {
     this.#leader?.push(this.#commitIndex, nowMs);
   }
 
-  /** Leader: appends nothing more, so that `peer` can catch up and take over; null: goes on leading. */
+  /** On a leader, rejects further appends so that `peer` can catch up and take over. Null cancels the transfer. */
   giveWayTo(peer: string | null): void {
     this.#transferee = this.#leader === null ? null : peer;
   }
@@ -168,23 +172,23 @@ export class RaftNode {
     return this.#transferee;
   }
 
-  /** Follower: its leader gives way to it, so it asks for the next term. */
+  /** Starts an election for the next term, on the follower that a leadership transfer targets. */
   takeLeadership(): void {
     this.#becomeCandidate(this.#member.currTerm + 1);
     this.#candidate.takeLeadership();
   }
 
-  /** Leader: whether `peer` follows, and answered last time. */
+  /** On a leader, whether `peer` is following and responded to its last request. */
   isAlive(peer: string): boolean {
     return this.#leader?.isAlive(peer) ?? false;
   }
 
-  /** Leader: how far the log of `peer` is known to equal this one; -1 when nothing is known. */
+  /** On a leader, the highest index known to be replicated on `peer`. Otherwise -1. */
   matchIndexOf(peer: string): number {
     return this.#leader?.matchIndexOf(peer) ?? -1;
   }
 
-  /** What to do now, or null: nothing, or the last one is still under way. */
+  /** Returns the pending work, or null if there is none or the previous `Ready` has not been advanced yet. */
   ready(): Ready | null {
     if (this.#outstanding !== null) return null;
     const { currTerm, currVoteFor } = this.#member;
@@ -206,24 +210,24 @@ export class RaftNode {
     return this.#outstanding;
   }
 
-  /** The last `Ready` is done: stored, sent and applied. */
+  /** Reports that the last `Ready` has been stored, sent and applied. */
   advance(): void {
     const done = this.#outstanding;
     assert(done !== null, 'advance without ready');
     this.#outstanding = null;
     if (done.hardState !== null) this.#persisted = done.hardState;
     this.#log.stored(done.entries);
-    // Not what was cut meanwhile.
+    // The log may have been truncated in the meantime, which lowers the commit index.
     this.#appliedIndex = Math.min(done.appliedIndex, this.#commitIndex);
     this.#reportedIndex = done.appliedIndex;
     if (this.#leader !== null) this.#commitTo(this.#leader.committable());
   }
 
-  // Only what is on disk here is applied, so a crash never takes back what a state machine saw.
+  // Only entries on the local disk are applied, so a crash never loses an entry that the state machine has seen.
   #nextApplied(): number {
     const last = Math.min(this.#commitIndex, this.#log.stableIndex);
     if (this.#options.kind === 'COMMIT_LOG') return last;
-    // A TRUNCATE behind an applied entry stores that entry again: it stays applied.
+    // A TRUNCATE at an applied entry makes it unstable again, but the applied index must not go back.
     return Math.max(this.#appliedIndex, Math.min(last, this.#appliedIndex + applyBatchMax));
   }
 
@@ -247,7 +251,7 @@ export class RaftNode {
 
   #leaderTurn(leader: Leader, nowMs: number): void {
     if (leader.turn(nowMs)) return this.#becomeCandidate(this.#member.currTerm);
-    // A commit log that nobody adds to is committed by what is there.
+    // A commit log has no initial empty entry, so the commit index must also advance without new appends.
     this.#commitTo(leader.committable());
     leader.push(this.#commitIndex, nowMs);
   }
@@ -301,7 +305,7 @@ export class RaftNode {
     const { group, selfId, peerIds } = this.#options;
     let code: number | null = null;
     if (request.group !== group) code = RaftCode.UNKNOWN_GROUP;
-    // DLedger 0.2 names itself in its heartbeats only.
+    // DLedger 0.2 sets `localId` only in heartbeats.
     const isStranger = request.localId !== '' && !peerIds.includes(request.localId);
     if (request.remoteId !== selfId || isStranger) code = RaftCode.UNKNOWN_MEMBER;
     if (code === null) return null;
@@ -315,9 +319,9 @@ export class RaftNode {
     if (leader === null) {
       if (this.#candidate.answered(from, seq, response, nowMs)) this.#lead(nowMs);
     } else if (response?.kind === 'heartBeat' && response.term > this.#member.currTerm) {
-      // Stricter than DLedger, which looks at it only without a quorum: a member with a larger term and a shorter log can
-      // neither win nor follow, so it would stay outside until the next election. That is one in the larger term at least: in
-      // its own this member would win again, and be told again.
+      // Stricter than DLedger, which checks the term only when it lacks a quorum. A member with a higher term and a
+      // shorter log can neither win nor follow, so it would stay excluded until the next election. That election must
+      // use the higher term, or this member would win again and the cycle would repeat.
       this.#increaseTermTo(response.term);
     } else if (leader.answered(from, seq, response, nowMs)) this.#becomeCandidate(this.#member.currTerm);
     else {

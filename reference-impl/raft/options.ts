@@ -1,19 +1,19 @@
 import type { Random } from '../base/random.ts';
 
-/** Intervals of a member, all ms. Every member of a group must use the same. */
+/** Raft timings, in ms. All members of a group must use the same values. */
 export interface RaftTimings {
   readonly heartBeatTimeIntervalMs: number;
-  /** Heartbeat intervals without contact before a follower votes, or a leader steps down. */
+  /** The number of missed heartbeat intervals after which a follower starts an election or a leader steps down. */
   readonly maxHeartBeatLeak: number;
   readonly minVoteIntervalMs: number;
   readonly maxVoteIntervalMs: number;
-  /** An unacknowledged append is sent again after this; so long a gap may stay open on a follower. */
+  /** How long a leader waits before resending an append, and how long a follower waits for a missing predecessor. */
   readonly maxPushTimeOutMs: number;
-  /** Time-out of a request between members. */
+  /** Timeout of a request between members. */
   readonly requestTimeoutMs: number;
 }
 
-/** Defaults of `DLedgerConfig` 0.3.1.2. */
+/** The defaults of `DLedgerConfig` in 0.3.1.2. */
 export const dledgerTimings: RaftTimings = {
   heartBeatTimeIntervalMs: 2000,
   maxHeartBeatLeak: 3,
@@ -26,9 +26,9 @@ export const dledgerTimings: RaftTimings = {
 export interface RaftOptions {
   readonly group: string;
   readonly selfId: string;
-  /** Every member, this one included. */
+  /** The ids of all members, including this one. */
   readonly peerIds: readonly string[];
-  /** Size of a data segment: decides entry positions, so it must be equal across the group. */
+  /** Size of a data segment. It determines entry positions, so it must be the same on all members. */
   readonly segmentBytes: number;
   readonly timings: RaftTimings;
   readonly random: Random;
@@ -36,12 +36,13 @@ export interface RaftOptions {
 }
 
 /**
- * What the log is for. STATE_MACHINE: entries are applied one by one, from the first on. A leader begins with an empty
- * entry, and what earlier terms left counts as committed only together with it.
- * COMMIT_LOG: the log is the data, and holds nothing that nobody sent. So there is no empty entry, and an entry of an
- * earlier term counts as committed once a majority has it, as in DLedger. Whoever acknowledges only what was appended in
- * the leader's own term loses nothing by that; but in a chain of three leaders an unacknowledged entry can be seen and
- * then be replaced (figure 8 of the Raft paper), so committed entries may be cut.
+ * The purpose of the log, which determines the commit rule.
+ * STATE_MACHINE: entries are applied in order from the start. A new leader appends an empty entry, and entries from
+ * earlier terms commit only together with it.
+ * COMMIT_LOG: the log is the message store, so there is no empty entry. As in DLedger, an entry from an earlier term
+ * commits once a majority has it. Entries acknowledged in the leader's own term are safe, but across three successive
+ * leaders an unacknowledged entry can become visible and then be replaced (figure 8 of the Raft paper). Committed
+ * entries may therefore be truncated.
  */
 export type LogKind = 'STATE_MACHINE' | 'COMMIT_LOG';
 

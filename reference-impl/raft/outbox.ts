@@ -1,7 +1,7 @@
 import type { Answer, Outgoing, RaftRequest } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 
-/** What waits to be sent with the next `Ready`. */
+/** Buffers the requests and responses for the next `Ready`. */
 export class Outbox {
   readonly #options: RaftOptions;
   #requests: Outgoing[] = [];
@@ -12,7 +12,7 @@ export class Outbox {
     this.#options = options;
   }
 
-  /** A number for a request, or for all requests of one round. */
+  /** Returns a new sequence number, for one request or for all requests of one round. */
   readonly nextSeq = (): number => ++this.#seq;
 
   get empty(): boolean {
@@ -23,7 +23,7 @@ export class Outbox {
     this.#requests.push(outgoing);
   }
 
-  /** One request to every other member. */
+  /** Queues one request for each of the other members. */
   broadcast(seq: number, requestTo: (remoteId: string) => RaftRequest): void {
     const { selfId, peerIds } = this.#options;
     for (const to of peerIds) if (to !== selfId) this.request({ to, seq, request: requestTo(to) });

@@ -24,7 +24,7 @@ interface Case {
   readonly term?: number;
 }
 
-// The member is in term 5; its log ends with entry 9 of term 4.
+// In every case the voter is in term 5, and its last entry has index 9 and term 4.
 const cases: Record<string, Case> = {
   'a stranger': { request: { leaderId: 'n7' }, result: 'REJECT_UNKNOWN_LEADER' },
   'the own id from outside': { request: { leaderId: 'n0' }, result: 'REJECT_UNEXPECTED_LEADER' },
@@ -41,7 +41,7 @@ const cases: Record<string, Case> = {
 };
 
 for (const [name, { request, votedFor, leader, result }] of Object.entries(cases)) {
-  test(`the answer to ${name} is ${result}`, () => {
+  test(`a vote request with ${name} gets ${result}`, () => {
     const member = new MemberState({ currTerm: 5, currVoteFor: votedFor ?? null });
     if (leader !== undefined) member.becomeFollower(5, leader);
     const envelope = { kind: 'vote', group: 'grp', localId: 'n1', remoteId: 'n0', leaderId: 'n1' } as const;
@@ -54,7 +54,7 @@ for (const [name, { request, votedFor, leader, result }] of Object.entries(cases
   });
 }
 
-test('a log that is ahead of the term is told with its term', () => {
+test('a voter whose last log term exceeds the requested term responds with that log term', () => {
   const member = new MemberState({ currTerm: 3, currVoteFor: null });
   const request = { kind: 'vote', group: 'grp', localId: 'n1', remoteId: 'n0', leaderId: 'n1', term: 3 } as const;
   const log = { endIndex: 9, endTerm: 4 };
@@ -74,7 +74,7 @@ const outcomes: [VoteResult | null, VoteResult | null, VoteResult, VoteOutcome][
 ];
 
 for (const [own, n1, n2, outcome] of outcomes) {
-  test(`${own}, ${n1} and ${n2} make ${outcome}`, () => {
+  test(`the votes ${own}, ${n1} and ${n2} result in ${outcome}`, () => {
     const round = new VoteRound(5, 1, 1000, 3, 2);
     for (const [peer, voteResult] of [
       ['n0', own],

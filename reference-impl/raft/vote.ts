@@ -8,9 +8,9 @@ interface LogEnd {
 }
 
 /**
- * Answers a vote request, `fromSelf` for the own one, and notes the vote. A larger term is for the caller to take over.
- * The log is compared before any term is looked at: an outdated candidate cannot raise the terms of the others.
- * Source: `DLedgerLeaderElector.handleVote`, 0.3.1.2.
+ * Computes the response to a vote request and records the vote. `fromSelf` marks the member's own request. Adopting a
+ * higher term is left to the caller. Logs are compared before terms, so a stale candidate cannot raise the terms of the
+ * others. Source: `DLedgerLeaderElector.handleVote` in 0.3.1.2.
  */
 export function answerVote(
   member: MemberState,
@@ -54,14 +54,14 @@ export type VoteOutcome =
   | 'REVOTE_IMMEDIATELY'
   | 'WAIT_TO_REVOTE'
   | 'WAIT_TO_VOTE_NEXT'
-  /** Somebody leads: vote again in this term, after a whole heartbeat leak. */
+  /** Another member is leader: retry in this term after a full heartbeat timeout. */
   | 'HAS_LEADER'
-  /** Longer logs are a majority of the answers: vote again in this term, a second later. */
+  /** Too many voters have longer logs: retry in this term after an extra `maxVoteIntervalMs`. */
   | 'BIGGER_LEDGER'
-  /** A larger term was reported. */
+  /** A voter reported a higher term. */
   | 'LARGER_TERM';
 
-/** Counts the answers of one vote round. */
+/** Tallies the responses of one vote round. */
 export class VoteRound {
   readonly term: number;
   readonly seq: number;
@@ -84,7 +84,7 @@ export class VoteRound {
     this.#quorum = quorum;
   }
 
-  /** Counts the answer of `peer`, null for none; a repeated one does not count. */
+  /** Counts a peer's response, or null for a failed request. Duplicates are ignored. */
   count(peer: string, response: VoteResponse | null): void {
     if (this.#answered.has(peer)) return;
     this.#answered.add(peer);
@@ -121,7 +121,7 @@ export class VoteRound {
     );
   }
 
-  /** The order matters: the first condition that holds decides. */
+  /** The checks are in order of precedence. */
   outcome(): VoteOutcome {
     if (this.knownMaxTerm > this.term) return 'LARGER_TERM';
     if (this.#hasLeader) return 'HAS_LEADER';
