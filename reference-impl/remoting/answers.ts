@@ -7,8 +7,8 @@ interface Waiting {
 }
 
 /**
- * Requests of one connection that wait for their answer, by opaque. One timer serves them all: it is set to the nearest
- * deadline, and looks at every request only when it fires. Bounded by `inFlightMax`.
+ * The requests on one connection that await a response, keyed by `opaque` and limited to `inFlightMax`. A single timer
+ * tracks the nearest deadline, and the requests are scanned only when it fires.
  */
 export class PendingAnswers {
   readonly #waiting = new Map<number, Waiting>();
@@ -30,7 +30,7 @@ export class PendingAnswers {
     if (deadlineMs < this.#timerDeadlineMs) this.#arm(deadlineMs, timeoutMs);
   }
 
-  /** Hands `answer` to whoever waits for it; nobody does when it is late or nobody asked. */
+  /** Delivers a response to its request. A late or unsolicited response is dropped. */
   settle(answer: RemotingCommand): void {
     const waiting = this.#waiting.get(answer.opaque);
     if (waiting === undefined) return;
@@ -38,7 +38,7 @@ export class PendingAnswers {
     waiting.onAnswer(null, answer);
   }
 
-  /** Tells everybody that no answer will come. */
+  /** Fails all pending requests with `error`. */
   failAll(error: SwitchlabError): void {
     clearTimeout(this.#timer);
     this.#timerDeadlineMs = Number.POSITIVE_INFINITY;
@@ -50,9 +50,10 @@ export class PendingAnswers {
   #arm(deadlineMs: number, delayMs: number): void {
     clearTimeout(this.#timer);
     this.#timerDeadlineMs = deadlineMs;
-    // A process that was held up runs its timers before it reads what came meanwhile: answers have a turn to be read.
+    // After a process pause, timers run before socket reads. Defer the expiry so that responses already received are
+    // read first.
     const expire = () => setImmediate(() => this.#expire());
-    // The socket keeps the process alive, not the wait for it.
+    // Only the socket should keep the process alive, not this timer.
     this.#timer = setTimeout(expire, Math.max(1, Math.ceil(delayMs))).unref();
   }
 
@@ -68,7 +69,7 @@ export class PendingAnswers {
     }
     this.#timerDeadlineMs = Number.POSITIVE_INFINITY;
     if (nearestMs < Number.POSITIVE_INFINITY) this.#arm(nearestMs, nearestMs - nowMs);
-    // A process that was held up finds several at once.
+    // After a process pause several requests expire at once. Fail them in deadline order.
     expired.sort((a, b) => a.deadlineMs - b.deadlineMs);
     for (const { onAnswer } of expired) {
       onAnswer(new SwitchlabError('REMOTING_TIMEOUT', 'No answer came before the deadline.'), null);

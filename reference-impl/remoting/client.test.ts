@@ -33,7 +33,7 @@ function createClient(t: TestContext, options: Partial<RemotingClientOptions> = 
   return client;
 }
 
-test('invoke opens one connection per address, and a new one after a close', async (t) => {
+test('invoke reuses one connection per address and reconnects after a close', async (t) => {
   const { server, address } = await startServer(t);
   const client = createClient(t);
   await Promise.all([1, 2, 3].map(() => client.invoke(address, { code: echo }, 1000)));
@@ -46,7 +46,7 @@ test('invoke opens one connection per address, and a new one after a close', asy
   assert.notEqual(await client.connect(address, 1000), first);
 });
 
-test('both header encodings reach the server and come back from an old one', async (t) => {
+test('JSON and binary headers both round-trip through a release 4.9 server', async (t) => {
   const { server, address } = await startServer(t);
   for (const serializeType of [SerializeType.JSON, SerializeType.ROCKETMQ]) {
     const client = createClient(t, { serializeType });
@@ -60,7 +60,7 @@ test('both header encodings reach the server and come back from an old one', asy
   await server.stop();
 });
 
-test('a late answer rejects, closes the connection and fails the others on it', async (t) => {
+test('a timeout closes the connection and fails the other requests on it', async (t) => {
   const { address } = await startServer(t);
   const client = createClient(t);
   const connection = await client.connect(address, 1000);
@@ -68,11 +68,11 @@ test('a late answer rejects, closes the connection and fails the others on it', 
   await assert.rejects(client.invoke(address, { code: silent }, 50), { code: 'REMOTING_TIMEOUT' });
   await other;
   assert.equal(connection.closed, true);
-  // The time for a new connection is part of it.
+  // The timeout includes the time to open a new connection.
   await assert.rejects(client.invoke(address, { code: silent }, 1000), /did not answer request 2 in 1000 ms/);
 });
 
-test('deadlines are kept in their own order, whatever the order of the requests and however late the process is', async (t) => {
+test('requests time out in deadline order, even if the process was paused', async (t) => {
   const { address } = await startServer(t);
   const client = createClient(t);
   const connection = await client.connect(address, 1000);
@@ -98,7 +98,7 @@ test('deadlines are kept in their own order, whatever the order of the requests 
   assert.equal(connection.closed, false);
 });
 
-test('an answer that came while the process was held up is no late one', async (t) => {
+test('a response that arrived during a process pause does not count as a timeout', async (t) => {
   const { server, address } = await startServer(t);
   const client = createClient(t);
   const timeoutMs = 2000;
@@ -113,7 +113,7 @@ test('an answer that came while the process was held up is no late one', async (
   assert.equal((await connection.request({ code: 3 }, timeoutMs)).code, 0);
 });
 
-test('hundreds of requests in flight each get their own answer', async (t) => {
+test('thousands of concurrent requests each get their own response', async (t) => {
   const { address } = await startServer(t);
   const client = createClient(t);
   const connection = await client.connect(address, 1000);
@@ -131,7 +131,7 @@ test('hundreds of requests in flight each get their own answer', async (t) => {
   });
 });
 
-test('60 MB in flight in both directions at once come through: neither side waits for the other', async (t) => {
+test('60 MB in flight in both directions does not deadlock', async (t) => {
   const { address } = await startServer(t);
   const client = createClient(t);
   const connection = await client.connect(address, 1000);
@@ -141,7 +141,7 @@ test('60 MB in flight in both directions at once come through: neither side wait
   assert.ok(answers.every((answer) => answer.body!.length === body.length));
 });
 
-test('whoever hears that a connection closed gets a new one at once', async (t) => {
+test('a listener that reconnects when its connection closes gets a new connection', async (t) => {
   const { address } = await startServer(t);
   const client = createClient(t);
   const connection = await client.connect(address, 10_000);
@@ -152,7 +152,7 @@ test('whoever hears that a connection closed gets a new one at once', async (t) 
   assert.equal(next.closed, false);
 });
 
-test('more requests in flight than allowed are refused, never sent', async (t) => {
+test('requests beyond inFlightMax are rejected without being sent', async (t) => {
   const { address } = await startServer(t);
   const client = createClient(t, { inFlightMax: 2 });
   const connection = await client.connect(address, 1000);
@@ -162,7 +162,7 @@ test('more requests in flight than allowed are refused, never sent', async (t) =
   assert.equal((await Promise.all(held)).length, 2);
 });
 
-test('an address nobody listens on is REMOTING_CONNECT_FAILED; the address book decides where to dial', async (t) => {
+test('a closed port fails with REMOTING_CONNECT_FAILED, and the address book can redirect an address', async (t) => {
   const { server, address } = await startServer(t);
   await server.stop();
   const client = createClient(t);
@@ -175,7 +175,7 @@ test('an address nobody listens on is REMOTING_CONNECT_FAILED; the address book 
   assert.equal((await booked.invoke('broker-a:10911', { code: echo }, 1000)).code, 0);
 });
 
-test('a oneway arrives, and nothing comes back', async (t) => {
+test('a one-way request is delivered and gets no response', async (t) => {
   const { server, address } = await startServer(t);
   const arrived = Promise.withResolvers<RemotingCommand>();
   server.handle(3, (request) => {
@@ -189,7 +189,7 @@ test('a oneway arrives, and nothing comes back', async (t) => {
   assert.equal((await client.invoke(address, { code: echo }, 1000)).code, 0);
 });
 
-/** The address of a server that does with each socket what `accept` says. */
+/** Starts a raw TCP server that passes each socket to `accept`, and returns its address. */
 async function tcpServer(t: TestContext, accept: (socket: Socket) => void): Promise<string> {
   const sockets: Socket[] = [];
   const server = createTcpServer((socket) => {
@@ -206,7 +206,7 @@ async function tcpServer(t: TestContext, accept: (socket: Socket) => void): Prom
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-test('an answer that is no frame closes the connection', async (t) => {
+test('a response that is not a valid frame closes the connection', async (t) => {
   const address = await tcpServer(t, (socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
   const client = createClient(t);
   await assert.rejects(client.invoke(address, { code: echo }, 1000), { code: 'REMOTING_CONNECTION_CLOSED' });
@@ -220,7 +220,9 @@ const tls: ClientTls = {
   },
 };
 
-test('a closed client refuses, and gives up connections that are being opened', { timeout: 60_000 }, async (t) => {
+test('closing a client aborts pending connection attempts and rejects further requests', {
+  timeout: 60_000,
+}, async (t) => {
   const begun = Promise.withResolvers<void>();
   const address = await tcpServer(t, (socket) => socket.once('data', begun.resolve));
   const client = createClient(t, { tls });
@@ -231,7 +233,7 @@ test('a closed client refuses, and gives up connections that are being opened', 
   await assert.rejects(client.invoke(address, { code: echo }, 1000), { code: 'REMOTING_CONNECTION_CLOSED' });
 });
 
-test('a server that is silent during the TLS handshake is given up', { timeout: 60_000 }, async (t) => {
+test('a TLS handshake times out if the server does not respond', { timeout: 60_000 }, async (t) => {
   const begun = Promise.withResolvers<void>();
   const address = await tcpServer(t, (socket) => socket.once('data', begun.resolve));
   t.mock.timers.enable({ apis: ['setTimeout'] });

@@ -5,12 +5,12 @@ import { SocketConnection } from './socket-connection.ts';
 import { SerializeType, type RemotingClient, type RemotingClientOptions, type RequestHandler } from './types.ts';
 
 const idleMs = 120_000;
-/** Netty's, and so that of a Java client. */
+/** TLS handshake timeout: Netty's default, which Apache's client uses. */
 const handshakeMs = 10_000;
 
 /**
- * Outgoing connections of one process. Hot senders take a connection once (`connect`) and use `requestWith`; everybody
- * else uses `invoke`. Source: `NettyRemotingClient`, 4.9.7 and 5.3.3.
+ * Creates the client for a process's outgoing connections. Most callers use `invoke`; high-throughput senders call
+ * `connect` once and then `requestWith`. Source: `NettyRemotingClient` in 4.9.7 and 5.3.3.
  */
 export function createRemotingClient(options: RemotingClientOptions): RemotingClient {
   const handlers = new Map<number, RequestHandler>();
@@ -64,7 +64,7 @@ export function createRemotingClient(options: RemotingClientOptions): RemotingCl
         return await connection.request(request, deadlineMs - performance.now());
       } catch (thrown) {
         if (!(thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT')) throw thrown;
-        // The Java client, too, takes a silent connection for a dead one.
+        // Like Apache's client, treat a connection as dead after a timeout.
         connection.close();
         const text = `${address} did not answer request ${request.code} in ${timeoutMs} ms.`;
         throw new SwitchlabError('REMOTING_TIMEOUT', text, { cause: thrown });
@@ -84,12 +84,15 @@ export function createRemotingClient(options: RemotingClientOptions): RemotingCl
   };
 }
 
-/** A connected socket, secured where that is asked for. It never waits for ever: all who ask for the address wait with it. */
+/**
+ * Opens a socket, with TLS if configured. Each step has a timeout, because all callers for the address share this
+ * attempt.
+ */
 async function dial(address: string, options: RemotingClientOptions, dialling: Set<Socket>): Promise<Socket> {
   const { host, port } = options.addressBook.dial(address);
   const { connectTimeoutMs = 3000, tls, localAddress } = options;
   const socket = connectSocket({ host, port, localAddress, noDelay: true });
-  // The secured socket tells its errors itself.
+  // Once TLS is established, errors are reported on the TLS socket instead.
   socket.on('error', () => {});
   const giveUpAfter = (timeoutMs: number, what: string) =>
     setTimeout(() => socket.destroy(new Error(`${what} in ${timeoutMs} ms`)), timeoutMs);
@@ -114,7 +117,7 @@ async function dial(address: string, options: RemotingClientOptions, dialling: S
   }
 }
 
-/** `opening`, but no longer than `timeoutMs`; the attempt itself goes on for those who can wait. */
+/** Waits at most `timeoutMs` for `opening`. The attempt itself continues for callers with longer timeouts. */
 async function within<T>(opening: Promise<T>, timeoutMs: number, address: string): Promise<T> {
   let deadline: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_resolve, reject) => {

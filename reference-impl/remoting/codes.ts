@@ -1,4 +1,4 @@
-/** Request codes, by the names of `RequestCode` (4.9.7 and 5.3.3). */
+/** Request codes, named as in Java's `RequestCode` (4.9.7 and 5.3.3). */
 export const RequestCode = {
   SEND_MESSAGE: 10,
   PULL_MESSAGE: 11,
@@ -161,7 +161,7 @@ export const RequestCode = {
 } as const;
 export type RequestCode = (typeof RequestCode)[keyof typeof RequestCode];
 
-/** Codes that DLedger peers exchange (50000-51005). */
+/** The request codes of the DLedger protocol. */
 export const DLedgerCode = {
   METADATA: 50000,
   APPEND: 50001,
@@ -173,7 +173,7 @@ export const DLedgerCode = {
   LEADERSHIP_TRANSFER: 51005,
 } as const;
 
-/** Response codes, by the names of `ResponseCode` and `RemotingSysResponseCode`. */
+/** Response codes, named as in Java's `ResponseCode` and `RemotingSysResponseCode`. */
 export const ResponseCode = {
   RPC_TIME_OUT: -1006,
   RPC_SEND_TO_CHANNEL_FAILED: -1004,

@@ -15,8 +15,8 @@ export interface GreetingOptions {
 const handshake = 0x16;
 
 /**
- * Reads what can come before the first frame: a PROXY line, and a TLS handshake. `ready` gets the socket from which the frames
- * can be read, and the address of who is at the other end; it is forwarded when a PROXY line said it.
+ * Handles what may precede the first frame on an accepted socket: a PROXY protocol line and a TLS handshake. Then calls
+ * `ready` with the socket to read frames from, the peer's address, and whether that address came from a PROXY line.
  */
 export function greet(
   socket: Socket,

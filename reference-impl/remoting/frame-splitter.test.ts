@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { SwitchlabError } from '../base/errors.ts';
 import { FrameSplitter, frameLengthMax } from './frame-splitter.ts';
 
-/** Feeds `chunks`; returns the frames without their length field. */
+/** Feeds `chunks` to a splitter and returns the frames as hex, without their length field. */
 function split(chunks: readonly Buffer[]): string[] {
   const frames = new FrameSplitter();
   const found: string[] = [];
@@ -24,7 +24,7 @@ function frame(content: Uint8Array): Buffer {
 const contents = fc.array(fc.uint8Array({ minLength: 4, maxLength: 60 }), { maxLength: 20 });
 const cuts = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 30 });
 
-test('frames come out whole however the stream is cut', () => {
+test('frames are reassembled regardless of chunk boundaries', () => {
   fc.assert(
     fc.property(contents, cuts, (contents, cuts) => {
       const stream = Buffer.concat(contents.map(frame));
@@ -47,7 +47,7 @@ test('a frame within one chunk is not copied', () => {
   assert.equal(frames.bytes, chunk);
 });
 
-test('a connection without a frame to read keeps no memory of the last one', () => {
+test('an idle splitter does not retain the buffer of its last frame', () => {
   const frames = new FrameSplitter();
   const chunk = frame(Buffer.alloc(1000));
   for (const part of [chunk, chunk.subarray(0, 100), chunk.subarray(100)]) {
@@ -57,12 +57,12 @@ test('a connection without a frame to read keeps no memory of the last one', () 
   }
 });
 
-test('a frame of 16 MiB passes, one more byte does not', () => {
+test('a frame of 16 MiB is accepted, and one more byte is rejected', () => {
   assert.equal(split([frame(Buffer.alloc(frameLengthMax))]).length, 1);
   assert.throws(() => split([lengthField(frameLengthMax + 1)]), { code: 'FRAME_TOO_LARGE' });
 });
 
-test('a length that is none is refused as soon as it is read, also in pieces', () => {
+test('an invalid length field is rejected immediately, even if it arrives in pieces', () => {
   for (const length of [0, 3, -1, -2147483648]) {
     const bytes = lengthField(length);
     assert.throws(() => split([bytes]), { code: 'FRAME_MALFORMED' });
@@ -71,7 +71,7 @@ test('a length that is none is refused as soon as it is read, also in pieces', (
   assert.throws(() => split([Buffer.from('1603010078', 'hex')]), { code: 'NOT_BUILT' });
 });
 
-test('random bytes end in frames or in a refusal, never in another error', () => {
+test('random bytes yield frames or a SwitchlabError, never another exception', () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 50 }), { maxLength: 10 }), (chunks) => {
       try {

@@ -2,19 +2,19 @@
 import { assert } from '../base/assert.ts';
 import { SwitchlabError } from '../base/errors.ts';
 
-/** Largest value of the length field: the frame, its length field included, has at most 16 MiB. */
+/** Maximum value of the length field, so that a whole frame is at most 16 MiB. */
 export const frameLengthMax = 16777216 - 4;
 
-/** serializeType and headerLength are always there. */
+/** Every frame contains at least `serializeType` and `headerLength`. */
 const frameLengthMin = 4;
 
 const tlsHandshake = 0x16;
 const empty = Buffer.alloc(0);
 
 /**
- * Cuts the chunks of one socket into frames. A frame that lies within one chunk is not copied.
- * Use: `push` a chunk, then call `next` until it says false; each true leaves a frame in `bytes` from `start` to `end`,
- * length field excluded. Source: `NettyDecoder`, `LengthFieldBasedFrameDecoder`.
+ * Splits the chunks from one socket into frames, without copying frames that lie within one chunk. After each `push`,
+ * call `next` until it returns false. Each successful call exposes one frame, without its length field, as `bytes` from
+ * `start` to `end`. Source: `NettyDecoder`, `LengthFieldBasedFrameDecoder`.
  */
 export class FrameSplitter {
   bytes: Buffer = empty;
@@ -23,13 +23,13 @@ export class FrameSplitter {
 
   #chunk: Buffer = empty;
   #position = 0;
-  // A frame cut by the end of a chunk: first its length field, then the whole of it in a buffer of its own.
+  // State for a frame that spans chunks: its length field is collected first, then its content in a dedicated buffer.
   readonly #lengthField = Buffer.alloc(4);
   #lengthFieldBytes = 0;
   #cut: Buffer | null = null;
   #cutBytes = 0;
 
-  /** Whether bytes of the last chunk wait for `next`. */
+  /** Whether the current chunk still has unread bytes. */
   get pending(): boolean {
     return this.#position < this.#chunk.length;
   }
@@ -40,7 +40,9 @@ export class FrameSplitter {
     this.#position = 0;
   }
 
-  /** Moves to the next whole frame. Throws FRAME_TOO_LARGE or FRAME_MALFORMED: the stream is lost from there on. */
+  /**
+   * Advances to the next complete frame. Throws FRAME_TOO_LARGE or FRAME_MALFORMED, after which the stream is unusable.
+   */
   next(): boolean {
     if (this.#cut === null && this.#lengthFieldBytes === 0) {
       const chunk = this.#chunk;
@@ -59,12 +61,12 @@ export class FrameSplitter {
   }
 
   #assemble(): boolean {
-    // Between frames there is none to keep.
+    // Release the buffer of the previous frame.
     this.bytes = empty;
     if (this.#cut === null) {
       this.#lengthFieldBytes += this.#take(this.#lengthField, this.#lengthFieldBytes);
       if (this.#lengthFieldBytes < 4) return false;
-      // Reserved, not touched: a peer that announces 16 MiB and sends nothing costs address space only.
+      // The buffer is not initialized, so a peer that announces 16 MiB and sends nothing uses only address space.
       this.#cut = Buffer.allocUnsafeSlow(checkedLength(this.#lengthField, 0));
       this.#lengthFieldBytes = 0;
       this.#cutBytes = 0;
@@ -76,12 +78,12 @@ export class FrameSplitter {
     return true;
   }
 
-  /** Copies what fits from the chunk into `target` at `offset`; returns the number of bytes. */
+  /** Copies as much of the chunk as fits into `target` at `offset`, and returns the number of bytes. */
   #take(target: Buffer, offset: number): number {
     const count = this.#chunk.copy(target, offset, this.#position);
     this.#position += count;
     if (!this.pending) {
-      // A cut frame, or an idle connection, must not keep the chunk alive.
+      // Release the chunk, so that a partial frame or an idle connection does not retain it.
       this.#chunk = empty;
       this.#position = 0;
     }

@@ -9,7 +9,7 @@ import { SerializeType, type ExtFields, type RemotingCommand } from './types.ts'
 
 const versions = ['4.9.7', '5.3.3'] as const;
 
-/** Both frames of every entry that has frames. */
+/** Returns the request and response frames of the entries, skipping those that hold only a body. */
 function framesOf(entries: readonly GoldenEntry[]): { name: string; bytes: Buffer }[] {
   return entries
     .flatMap(({ name, version, hex, responseHex }) => [
@@ -19,10 +19,10 @@ function framesOf(entries: readonly GoldenEntry[]): { name: string; bytes: Buffe
     .filter(({ bytes }) => isFrame(bytes));
 }
 
-/** The empty field of this one is absent once read; what Java writes can then not be written again. */
+/** These frames have an empty field, which decoding drops, so they cannot round-trip byte for byte. */
 const losesEmptyValue = new Set(['request-empty-value-rocketmq', 'oneway-utf8-rocketmq']);
 
-test('80 frames written by RemotingCommand are read, and written again to the same bytes', () => {
+test("80 frames written by Apache's RemotingCommand round-trip to identical bytes", () => {
   const entries = versions.flatMap((version) => [
     ...readGolden(`remoting/remoting-command-${version}.json`),
     ...readGolden(`remoting/encoded-${version}.json`),
@@ -39,7 +39,7 @@ test('80 frames written by RemotingCommand are read, and written again to the sa
   assert.equal(exact, 80);
 });
 
-test('every field of the frames written by RemotingCommand is what its Java reader sees', () => {
+test("frames written by Apache's RemotingCommand decode to the same fields as in Java", () => {
   for (const version of versions) {
     for (const { name, hex, decoded, decodedByReceiver } of readGolden(`remoting/remoting-command-${version}.json`)) {
       const { serializeType, language, body, ...fields } = decodeWhole(Buffer.from(hex, 'hex'));
@@ -65,7 +65,7 @@ function withoutNulls(extFields: unknown): ExtFields | null {
   return Object.fromEntries(Object.entries(extFields as ExtFields).filter(([, value]) => value !== null));
 }
 
-test('503 captured frames are read, and the 404 that Java wrote are written again to the same bytes', () => {
+test('503 recorded frames decode, and the 404 written by Java round-trip to identical bytes', () => {
   const entries = versions.flatMap((version) => readGolden(`remoting/captured-${version}.json`));
   const frames = framesOf([...entries, ...readGolden('remoting/probes.json')]);
   let exact = 0;
@@ -76,12 +76,12 @@ test('503 captured frames are read, and the 404 that Java wrote are written agai
     const command = decodeWhole(bytes);
     const written = encodeFrame(command);
     const again = decodeWhole(written);
-    // A language without a name is not written.
+    // An unknown language is omitted when encoding.
     const language = command.language < 0 ? again.language : command.language;
     assert.deepEqual(again, { ...command, language }, name);
     const bodyStart = 8 + bytes.readUIntBE(5, 3);
     assert.equal((command.body ?? Buffer.alloc(0)).toString('hex'), bytes.subarray(bodyStart).toString('hex'), name);
-    // The prober wrote its own JSON with blanks, and binary headers that are incomplete on purpose.
+    // Some probe frames were hand-written: JSON with spaces, and deliberately incomplete binary headers.
     const javaWrote = !bytes.includes('{"code": ') && !/(send rmq|language 99)$/.test(name);
     if (javaWrote) assert.equal(written.toString('hex'), bytes.toString('hex'), name);
     if (javaWrote) exact++;
@@ -111,11 +111,11 @@ const command: fc.Arbitrary<RemotingCommand> = fc.record(
   { noNullPrototype: true },
 );
 
-test('what is written is what is read', () => {
+test('any command round-trips through encoding and decoding', () => {
   fc.assert(fc.property(command, (command) => assert.deepEqual(decodeWhole(encodeFrame(command)), command)));
 });
 
-test('a header is read as leniently as fastjson does', () => {
+test('a JSON header is parsed as leniently as by fastjson', () => {
   const read = (header: string) => decodeWhole(jsonFrame(header));
   assert.equal(read("{code:105,'flag':2,}").code, 105);
   assert.equal(read("{code:105,'flag':2,}").flag, 2);
@@ -130,7 +130,7 @@ test('a header is read as leniently as fastjson does', () => {
   assert.deepEqual(read(`{extFields:${fields}}`).extFields, expected);
 });
 
-test('a header that Java cannot read is refused', () => {
+test('a header that Java cannot parse is rejected', () => {
   for (const header of [
     'hello',
     '5',
@@ -153,7 +153,7 @@ function isMalformed(thrown: unknown): boolean {
   return thrown instanceof SwitchlabError && thrown.code === 'FRAME_MALFORMED';
 }
 
-test('a frame above 16 MiB is not written', () => {
+test('encoding a frame larger than 16 MiB fails', () => {
   const command: RemotingCommand = {
     code: 0,
     language: 0,
@@ -168,7 +168,7 @@ test('a frame above 16 MiB is not written', () => {
   assert.throws(() => encodeFrame(command), { code: 'FRAME_TOO_LARGE' });
 });
 
-test('a body in parts is the body that they make together', () => {
+test('a body given in parts is encoded like their concatenation', () => {
   const command = { code: 0, language: 0, version: 479, opaque: 7, flag: 1, remark: null, extFields: null } as const;
   for (const serializeType of [SerializeType.JSON, SerializeType.ROCKETMQ]) {
     const writer = new FrameWriter();
@@ -182,7 +182,7 @@ test('a body in parts is the body that they make together', () => {
   }
 });
 
-test('a binary header keeps its fields and their order, whichever of them have one letter', () => {
+test('a binary header preserves its fields and their order for any mix of one-letter and longer names', () => {
   const names = fc.array(fc.constantFrom('a', 'b', 'c', 'i', 'm', 'n', 'o', 'topic', 'ab'), { maxLength: 16 });
   fc.assert(
     fc.property(names, (chosen) => {
@@ -195,7 +195,7 @@ test('a binary header keeps its fields and their order, whichever of them have o
   );
 });
 
-test('what a socket may still read is not written over; afterwards its memory is used again, for any connection', () => {
+test('a slab is not overwritten until it is sent, and is then reused by any connection', () => {
   const [writer, other] = [new FrameWriter(), new FrameWriter()];
   const written = (code: number, writer: FrameWriter) => {
     const command = { code, language: 0, version: 0, opaque: 1, flag: 0, remark: null, extFields: null, body: null };

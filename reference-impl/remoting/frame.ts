@@ -5,9 +5,9 @@ import { decodeRocketmqHeader } from './rocketmq-header.ts';
 import { SerializeType, type RemotingCommand } from './types.ts';
 
 /**
- * Decodes the frame that `frames` is at. Its body is a view of the received bytes.
- * Throws FRAME_MALFORMED: a header longer than the frame, an unknown serializeType, a header that does not parse.
- * Source: `RemotingCommand.decode`.
+ * Decodes the splitter's current frame. The body is a view into the received bytes. Throws FRAME_MALFORMED if the
+ * header is longer than the frame, has an unknown `serializeType`, or cannot be parsed. Source:
+ * `RemotingCommand.decode`.
  */
 export function decodeFrame(frames: FrameSplitter): RemotingCommand {
   const { bytes, start, end } = frames;

@@ -2,28 +2,29 @@ import { SwitchlabError } from '../base/errors.ts';
 import type { ExtFields } from './types.ts';
 
 /**
- * Typed custom headers (`CommandCustomHeader`). A command's file declares its fields once; both directions follow.
- * On the wire every value is a string. `int` and `long` are decimal, `boolean` is `true` in any case or false.
- * A missing field is null: the Java decoder never refuses one (docs/formats.md), so a handler that needs it asks `required`.
+ * The type of a field in a custom header (Java's `CommandCustomHeader`). On the wire every value is a string: `int` and
+ * `long` are decimal, and a `boolean` is true only for a case-insensitive "true". Like the Java decoder, `decodeHeader`
+ * accepts missing fields (see docs/formats.md) and returns null for them; handlers call `required` for the ones they
+ * need.
  */
 export type FieldType = 'string' | 'int' | 'long' | 'boolean';
 export type HeaderSchema = Readonly<Record<string, FieldType>>;
 
 type FieldValue = { string: string; int: number; long: number; boolean: boolean };
 
-/** Decoded header: every field present, null when absent or unparsable. */
+/** A decoded header. Fields that are absent or malformed are null. */
 export type HeaderOf<S extends HeaderSchema> = { [K in keyof S]: FieldValue[S[K]] | null };
 
-/** Values to encode; null and undefined fields are left out. */
+/** Header values to encode. Null and undefined fields are omitted. */
 export type HeaderInit<S extends HeaderSchema> = { [K in keyof S]?: FieldValue[S[K]] | null };
 
 const decimal = /^[+-]?\d+$/;
 const intMax = 2147483647;
 const longMax = 2 ** 63;
-/** The largest double that is a Java long. */
+/** The largest double that fits in a Java long. */
 const longMaxDouble = 2 ** 63 - 1024;
 
-/** Reads the declared fields. A number that does not parse is null, as in the generic Java decoder. */
+/** Decodes the fields of `schema`. A malformed number becomes null, as in the generic Java decoder. */
 export function decodeHeader<S extends HeaderSchema>(schema: S, extFields: ExtFields | null): HeaderOf<S> {
   const header: Record<string, unknown> = {};
   for (const name in schema) header[name] = decodeField(schema[name]!, extFields?.[name]);
@@ -41,7 +42,7 @@ function decodeField(type: FieldType, text: string | undefined): unknown {
   return Math.min(value, longMaxDouble);
 }
 
-/** Writes the fields that have a value, in the order of the schema. */
+/** Encodes the fields that have a value, in schema order. */
 export function encodeHeader<S extends HeaderSchema>(schema: S, values: HeaderInit<S>): ExtFields {
   const extFields: ExtFields = {};
   for (const name in schema) {
@@ -51,25 +52,30 @@ export function encodeHeader<S extends HeaderSchema>(schema: S, values: HeaderIn
   return extFields;
 }
 
-/** The field's value; throws HEADER_FIELD_ILLEGAL (answered as code 1) when it is null. */
+/**
+ * Returns a header field's value. Throws HEADER_FIELD_ILLEGAL, which becomes a SYSTEM_ERROR response, if it is null.
+ */
 export function required<T>(value: T | null, name: string): T {
   if (value === null) throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `Header field "${name}" is missing or illegal.`);
   return value;
 }
 
-/** A text that Java joins to others without looking: `null` when it is missing. */
+/** Formats a nullable string as Java's string concatenation does, with "null" for a missing value. */
 export function javaText(value: string | null): string {
   return value ?? 'null';
 }
 
-/** One command: its code and the headers of its request and of its response. */
+/** A request code with the schemas of its request and response headers. */
 export interface Command<Q extends HeaderSchema, R extends HeaderSchema> {
   readonly code: number;
   readonly request: Q;
   readonly response: R;
 }
 
-/** Declares a command; see `commands/`. */
+/**
+ * Declares a command. In the comments in `commands/`, "ext" lists the header fields, where `!` marks a required field
+ * and `?` an optional one.
+ */
 export function defineCommand<const Q extends HeaderSchema, const R extends HeaderSchema>(
   command: Command<Q, R>,
 ): Command<Q, R> {

@@ -14,13 +14,13 @@ const sendFields = 'abcdefghijkmn'
 const common = '"flag":0,"language":"JAVA","opaque":7,"serializeTypeCurrentRPC":"JSON","version":479';
 const send = `{"code":310,"extFields":{${sendFields.join()}},${common}}`;
 
-/** What the quick reader makes of `text`; other bytes follow it, as in a frame. */
+/** Parses `text` with the fast reader, with trailing bytes as in a real frame. */
 function readQuickly(text: string): RemotingCommand | null {
   const bytes = Buffer.from(text);
   return reader.read(Buffer.concat([bytes, Buffer.from('"}}')]), 0, bytes.length, null);
 }
 
-/** What the reader of everything makes of it: the blank keeps the quick one away. */
+/** Parses `text` with the general parser. The leading space makes the fast reader decline it. */
 function readSlowly(text: string): RemotingCommand | null {
   const bytes = Buffer.from(` ${text}`);
   try {
@@ -30,10 +30,10 @@ function readSlowly(text: string): RemotingCommand | null {
   }
 }
 
-/** The order of the fields counts too. */
+/** Serializes a header, so that comparisons include the field order. */
 const shown = (header: RemotingCommand | null) => JSON.stringify(header);
 
-test('the header of a send is read in one pass, to what the reader of everything sees', () => {
+test('the fast reader handles common headers and agrees with the general parser', () => {
   const retry = send.replace('"m":', '"l":"16","m":');
   const signed = send.replace('"a":', '"AccessKey":"me","a":');
   const pull = `{"code":11,"extFields":{"topic":"T","b":"1","a":"2","b":"3"},${common}}`;
@@ -43,7 +43,7 @@ test('the header of a send is read in one pass, to what the reader of everything
   }
 });
 
-test('an unusual header is left to the reader of everything', () => {
+test('the fast reader leaves unusual headers to the general parser', () => {
   const fields = ['"a":1', '"a":null', '"a":"é"', String.raw`"a":"\n"`, String.raw`"a":"\u000a"`, '"__proto__":"x"'];
   const numbers = ['-1', '2147483648', '007', '1.5', '"7"', 'null'];
   const unusual = [
@@ -62,9 +62,9 @@ test('an unusual header is left to the reader of everything', () => {
   for (const text of unusual) assert.equal(readQuickly(text), null, text);
 });
 
-test('damaged headers are read as the reader of everything reads them', () => agree(2_000, 1));
+test('the fast reader agrees with the general parser on corrupted headers', () => agree(2_000, 1));
 
-test('100,000 damaged headers are read as the reader of everything reads them', repeated, () => agree(100_000, 2));
+test('the fast reader agrees with the general parser on 100,000 corrupted headers', repeated, () => agree(100_000, 2));
 
 function agree(times: number, seed: number): void {
   const random = seededRandom(seed);
@@ -79,7 +79,7 @@ function agree(times: number, seed: number): void {
   assert.ok(read > times / 10, `${read} of ${times} were read in one pass`);
 }
 
-/** One or two of its characters lost, doubled or replaced by others that stand in headers. */
+/** Deletes, duplicates or replaces one or two characters of `text`. */
 function damaged(text: string, random: Random): string {
   const others = String.raw`"\,:{}[]0129-.eu aln${'\u0001'}é`;
   let result = text;

@@ -1,6 +1,6 @@
 import type { RemotingCommand } from './types.ts';
 
-/** Where the parts of a JSON header are that differ from request to request. */
+/** The offsets of the parts of a JSON header that vary between requests. */
 export interface HeaderPlaces {
   readonly fieldsStart: number;
   readonly fieldsEnd: number;
@@ -9,12 +9,12 @@ export interface HeaderPlaces {
 }
 
 const bytesMax = 512;
-/** A power of two. */
+/** The number of cache slots. Must be a power of two. */
 const places = 8;
 
 /**
- * A header without its fields and its opaque: what is left is the same in one request after another, and comparing bytes is
- * quicker than reading names and values.
+ * A cached JSON header without its `extFields` and `opaque`. The rest repeats from request to request, and comparing
+ * bytes is faster than parsing them.
  */
 export class KnownHeader {
   code = 0;
@@ -22,28 +22,28 @@ export class KnownHeader {
   version = 0;
   flag = 0;
   remark: string | null = null;
-  /** What stands before the fields, between them and the opaque, and behind it. */
+  /** Three byte ranges: before `extFields`, between `extFields` and `opaque`, and after `opaque`. */
   readonly #bytes = new Uint8Array(bytesMax);
   #headEnd = 0;
   #middleEnd = 0;
   #tailEnd = 0;
 
-  /** Where the fields of the header at `at` begin, or -1 when it begins otherwise. */
+  /** Matches the bytes before `extFields` at offset `at`. Returns the offset of the fields, or -1 on a mismatch. */
   beginsAt(bytes: Buffer, at: number): number {
     return this.#headEnd === 0 ? -1 : this.#behind(0, this.#headEnd, bytes, at);
   }
 
-  /** The same of its opaque, for the place behind its fields. */
+  /** Matches the bytes between `extFields` and `opaque`. Returns the offset of `opaque`, or -1 on a mismatch. */
   goesOnAt(bytes: Buffer, at: number): number {
     return this.#behind(this.#headEnd, this.#middleEnd, bytes, at);
   }
 
-  /** The same of its end, for the place behind its opaque. */
+  /** Matches the bytes after `opaque`. Returns the end of the header, or -1 on a mismatch. */
   endsAt(bytes: Buffer, at: number): number {
     return this.#behind(this.#middleEnd, this.#tailEnd, bytes, at);
   }
 
-  /** Takes the place of the one before, unless the fields come behind the opaque or are none. */
+  /** Replaces the cached header, unless the new one is too long, has no `extFields`, or has them after `opaque`. */
   remember(bytes: Buffer, start: number, end: number, at: HeaderPlaces, header: RemotingCommand): void {
     const { fieldsStart, fieldsEnd, opaqueStart, opaqueEnd } = at;
     if (fieldsStart === 0 || opaqueStart < fieldsEnd) return;
@@ -67,11 +67,11 @@ export class KnownHeader {
   }
 }
 
-/** The last header of some kinds: requests of several clients come in turn. */
+/** Caches the latest header for several request codes, because different kinds of requests are interleaved. */
 export class KnownHeaders {
   readonly #headers = Array.from({ length: places }, () => new KnownHeader());
 
-  /** The one whose place a header at `at` has: `{"code":` and then digits tell the kind. */
+  /** Returns the cache slot for the header at `at`, hashed from the digits after `{"code":`. */
   at(bytes: Buffer, at: number): KnownHeader {
     return this.#headers[(bytes[at + 8]! + 3 * bytes[at + 9]! + 5 * bytes[at + 10]!) & (places - 1)]!;
   }

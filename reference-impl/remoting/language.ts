@@ -1,4 +1,4 @@
-/** `LanguageCode` names by ordinal. Old knows them up to RUST. */
+/** The names of Java's `LanguageCode`, by ordinal. Release 4.9 has them up to RUST. */
 const languageNames = [
   'JAVA',
   'CPP',
@@ -18,18 +18,18 @@ const languageNames = [
 
 const ordinals = new Map<unknown, number>(languageNames.map((name, ordinal) => [name, ordinal]));
 
-/** What both generations write into every frame of their own. */
+/** The language that both releases put in the frames they send. */
 export const javaLanguage = 0;
 
-/** What a reader makes of a language it does not know: never an error. */
+/** The ordinal for an unknown language, which is never an error. */
 export const unknownLanguage = -1;
 
-/** Ordinal of a `LanguageCode` name, -1 when unknown. */
+/** Returns the ordinal of a `LanguageCode` name, or -1 if it is unknown. */
 export function languageOrdinal(name: unknown): number {
   return ordinals.get(name) ?? unknownLanguage;
 }
 
-/** Name of a `LanguageCode` ordinal, undefined when unknown. */
+/** Returns the name of a `LanguageCode` ordinal, or undefined if it is unknown. */
 export function languageName(ordinal: number): string | undefined {
   return languageNames[ordinal];
 }

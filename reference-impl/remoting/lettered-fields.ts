@@ -1,16 +1,16 @@
 import type { ExtFields } from './types.ts';
 
 export const letterA = 0x61;
-/** A send has fields with names of one letter, `a` to `n`. */
+/** A V2 send header has the one-letter fields `a` to `n`. */
 export const letterCount = 14;
 
-/** All but `l`, which only retries have, and `n`, which older clients leave out. */
+/** Bit mask of the fields in a typical send: all except `l` (retries only) and `n` (omitted by older clients). */
 const always = 0b01_0111_1111_1111;
 const brokerName = 1 << 13;
 
 /**
- * Fields with the letters whose bits are in `seen`, in their order. One literal: a dozen fields added one by one cost three times
- * as much.
+ * Builds the `ExtFields` for the letters whose bits are set in `seen`. The typical case uses one object literal, which
+ * is three times faster than adding a dozen properties one by one.
  */
 export function lettered(values: readonly string[], seen: number): ExtFields {
   if ((seen & ~brokerName) !== always) {

@@ -1,6 +1,9 @@
 let counter = 0;
 
-/** Next correlation id of this process: one i32 counter from 0 shared by all its connections, as in `RemotingCommand`. */
+/**
+ * Returns the next correlation id. As in Java's `RemotingCommand`, all connections share one i32 counter that starts at
+ * 0.
+ */
 export function nextOpaque(): number {
   const opaque = counter;
   counter = (counter + 1) | 0;

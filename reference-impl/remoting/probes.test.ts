@@ -1,4 +1,5 @@
-// The recorded probes of both releases, replayed byte for byte against our server: raw bytes in, raw bytes or a close out.
+// Replays the probes recorded from both releases against the server, comparing raw response bytes and connection
+// closes.
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { test, type TestContext } from 'node:test';
@@ -25,8 +26,8 @@ async function startServer(
 }
 
 /**
- * Sends `bytes` and returns what came back as hex, or `closed`, or `silence`. A request that is always served follows on
- * another connection: once its answer is there, the probe had its turn, and the server serves others unharmed.
+ * Sends `bytes` and returns the response as hex, or `closed`, or `silence`. Silence is detected without a timer: once
+ * valid requests on other connections have been served, the probe must have been processed too.
  */
 function probe(server: RemotingServer, bytes: Buffer, answerBytes: number): Promise<string> {
   return new Promise((resolve, reject) => {
@@ -59,7 +60,7 @@ function request(header: object): Buffer {
 
 const releaseOf = { '4.9.7': 'old', '5.3.3': 'new' } as const;
 
-test('all 90 recorded answers leave our server with the same bytes, in the header type and with the texts of the release', async (t) => {
+test('all 90 recorded responses are reproduced byte for byte for their release', async (t) => {
   const answered = readGolden('remoting/probes.json').filter(({ hex, responseHex }) => {
     return responseHex !== undefined && isFrame(Buffer.from(hex, 'hex'));
   });
@@ -72,7 +73,7 @@ test('all 90 recorded answers leave our server with the same bytes, in the heade
       port: 0,
     });
     const { code, remark, extFields, body } = decodeWhole(Buffer.from(responseHex!, 'hex'));
-    // Unknown codes answer themselves; for the others the handler says what the release said.
+    // The server rejects unknown codes by itself. For other codes, a handler returns the recorded response.
     if (code !== 3) {
       server.handle(decodeWhole(Buffer.from(hex, 'hex')).code, () => ({ code, remark, extFields, body }));
       byHandler++;
@@ -85,7 +86,7 @@ test('all 90 recorded answers leave our server with the same bytes, in the heade
   assert.deepEqual({ answered: answered.length, byHandler }, { answered: 90, byHandler: 79 });
 });
 
-test('what the old NameServer closed on or was silent about, ours closes on or is silent about', async (t) => {
+test('the server closes or stays silent on the same probes as a 4.9.7 NameServer', async (t) => {
   const server = await startServer(t, 'old', 'ignore');
   const entries = readGolden('remoting/probes.json').filter((entry) => framingOutcome(entry) !== undefined);
   assert.equal(entries.length, 10);
@@ -94,7 +95,7 @@ test('what the old NameServer closed on or was silent about, ours closes on or i
   }
 });
 
-/** Outcome of a probe that the NameServer did not answer. A TLS handshake is not built: ours closes. */
+/** The expected outcome of a probe that got no response. This server has no TLS, so it closes on a handshake. */
 function framingOutcome({ name, description }: GoldenEntry): string | undefined {
   if (description.startsWith('NameServer: closed') || name.startsWith('first byte 0x16')) return 'closed';
   return description.startsWith('NameServer: no answer') ? 'silence' : undefined;
@@ -102,7 +103,7 @@ function framingOutcome({ name, description }: GoldenEntry): string | undefined 
 
 const haproxyLine = Buffer.from('PROXY TCP4 1.2.3.4 5.6.7.8 111 222\r\n');
 
-/** [what is sent, outcome of old, outcome of new]; `served` stands for an answer. */
+/** Columns: name, bytes sent, outcome on release 4.9, outcome on release 5. `served` means any response. */
 const framing: readonly (readonly [name: string, bytes: Buffer, old: string, fresh: string])[] = [
   ['length field 16777213', Buffer.from('00fffffd0000000a78787878', 'hex'), 'closed', 'closed'],
   ['length field 2 GiB - 1', Buffer.from('7fffffff0000000a78787878', 'hex'), 'closed', 'closed'],
@@ -132,7 +133,7 @@ const framing: readonly (readonly [name: string, bytes: Buffer, old: string, fre
 ];
 
 for (const release of ['old', 'new'] as const) {
-  test(`framing of the ${release} release`, async (t) => {
+  test(`${release}: malformed and unusual frames are handled as by Apache RocketMQ`, async (t) => {
     const server = await startServer(t, release, 'refuse');
     for (const [name, bytes, old, fresh] of framing) {
       const expected = release === 'old' ? old : fresh;
@@ -142,7 +143,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('a PROXY line names the peer; an opaque comes back as it was', async (t) => {
+test('a PROXY line sets the peer address, and a negative opaque is echoed unchanged', async (t) => {
   const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
   server.handle(servedCode, (_request, connection) => ({ code: 0, remark: connection.remoteAddress }));
   t.after(() => server.stop());
@@ -152,7 +153,7 @@ test('a PROXY line names the peer; an opaque comes back as it was', async (t) =>
   assert.deepEqual([answer.remark, answer.opaque], ['1.2.3.4:111', -2147483648]);
 });
 
-test('a binary request is answered in binary by old and in JSON by new', async (t) => {
+test('a binary request gets a binary response from release 4.9 and a JSON response from release 5', async (t) => {
   const binary = Buffer.from('0000001901000015006900019700000007000000000000000000000000', 'hex');
   for (const [release, serializeType] of [
     ['old', '01'],
@@ -164,13 +165,13 @@ test('a binary request is answered in binary by old and in JSON by new', async (
   }
 });
 
-test('10000 random writes on 100 connections: each is closed or waits, and everybody else is served', async (t) => {
+test('10000 random writes on 100 connections do not stop the server from serving other clients', async (t) => {
   for (const release of ['old', 'new'] as const) {
     const server = await startServer(t, release, 'refuse');
     const random = seededRandom(20261123);
     for (let connection = 0; connection < 100; connection++) {
       const socket = connect({ port: server.port, host: '127.0.0.1' });
-      socket.on('error', () => {}); // a reset by the server is the expected end
+      socket.on('error', () => {}); // The server is expected to reset the connection.
       for (let write = 0; write < 100; write++) socket.write(randomBytes(random, request({})));
       await serveWitnesses(server, 1);
       socket.destroy();
@@ -178,7 +179,7 @@ test('10000 random writes on 100 connections: each is closed or waits, and every
   }
 });
 
-/** Noise, or a request with one byte broken, or a whole one. */
+/** Returns random noise, a request with one corrupted byte, or a valid request. */
 function randomBytes(random: Random, valid: Buffer): Buffer {
   const kind = random.int(3);
   if (kind === 0) return Buffer.from(Array.from({ length: 1 + random.int(64) }, () => random.int(256)));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Preamble } from './proxy-protocol.ts';
 
-/** Feeds `text` byte by byte; returns what is left once the preamble is over, or null. */
+/** Feeds `text` byte by byte. Returns the text after the preamble, or null if the preamble is incomplete. */
 function feed(preamble: Preamble, text: string): string | null {
   let rest: string | null = null;
   for (const character of text) {
@@ -12,20 +12,20 @@ function feed(preamble: Preamble, text: string): string | null {
   return rest;
 }
 
-test('a PROXY line is taken away, however it is cut', () => {
+test('a PROXY line is stripped even if it arrives byte by byte', () => {
   const preamble = new Preamble();
   assert.equal(feed(preamble, 'PROXY TCP6 ::1 ::2 111 222\r\nframe'), 'frame');
   assert.equal(preamble.sourceAddress, '::1:111');
 });
 
-test('12 bytes are awaited; anything but a PROXY line stays', () => {
+test('the preamble waits for 12 bytes and passes on anything that is not a PROXY line', () => {
   const preamble = new Preamble();
   assert.equal(feed(preamble, 'elevenbytes'), null);
   assert.equal(feed(preamble, '!'), 'elevenbytes!');
   assert.equal(preamble.sourceAddress, null);
 });
 
-test('an unknown source names nobody; a line without an end or of another family is refused', () => {
+test('PROXY UNKNOWN sets no address, and an unterminated line or unknown protocol is rejected', () => {
   const preamble = new Preamble();
   assert.equal(feed(preamble, 'PROXY UNKNOWN\r\n'), '');
   assert.equal(preamble.sourceAddress, null);

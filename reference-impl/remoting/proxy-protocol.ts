@@ -5,16 +5,16 @@ const awaitedBytes = 12;
 const proxyLineBytesMax = 107;
 
 /**
- * What a new server reads before the first frame: it waits for 12 bytes, and takes a PROXY line (v1) away.
- * The binary PROXY v2 is not built: its first bytes are an illegal frame length.
- * Source: `HandshakeHandler` and `HAProxyMessageForwarder` of 5.3.3.
+ * Handles the start of a connection like a release 5 server: waits for 12 bytes and strips a PROXY protocol v1 line.
+ * The binary v2 is not implemented, and fails as an invalid frame length. Source: `HandshakeHandler` and
+ * `HAProxyMessageForwarder` in 5.3.3.
  */
 export class Preamble {
-  /** `ip:port` that the PROXY line names as the source, null when there was none. */
+  /** The source `ip:port` from the PROXY line, or null if there was none. */
   sourceAddress: string | null = null;
   #bytes: Buffer = Buffer.alloc(0);
 
-  /** Bytes from the first frame on, null while more are awaited. Throws FRAME_MALFORMED. */
+  /** Consumes a chunk. Returns the bytes after the preamble, or null if more are needed. Throws FRAME_MALFORMED. */
   take(chunk: Buffer): Buffer | null {
     this.#bytes = this.#bytes.length === 0 ? chunk : Buffer.concat([this.#bytes, chunk]);
     if (this.#bytes.length < awaitedBytes) return null;

@@ -1,6 +1,6 @@
 // ROCKETMQ header, big-endian:  0 code i16 | 2 language u8 | 3 version i16 | 5 opaque i32 | 9 flag i32 |
 //   13 remarkLength i32 | remark UTF-8 | extFieldsLength i32 | extFields: keyLength i16, key, valueLength i32, value, ...
-// A length of 0 reads as null, for a value too: the field is then absent.  Source: RocketMQSerializable, 4.9.7 and 5.3.3.
+// A length of 0 means null, and a field with an empty value is dropped. Source: RocketMQSerializable, 4.9.7 and 5.3.3.
 import { SwitchlabError } from '../base/errors.ts';
 import { letterA, letterCount, lettered } from './lettered-fields.ts';
 import { SerializeType, type ExtFields, type RemotingCommand } from './types.ts';
@@ -11,7 +11,7 @@ import { languageName, unknownLanguage } from './language.ts';
 const fixedBytes = 21;
 const texts = new TextCache();
 
-/** Decodes the header in `bytes` from `start` to `end`; throws FRAME_MALFORMED. */
+/** Decodes the header in `bytes` from `start` to `end`. Throws FRAME_MALFORMED. */
 export function decodeRocketmqHeader(bytes: Buffer, start: number, end: number, body: Buffer | null): RemotingCommand {
   if (end - start < fixedBytes) throw malformed('it is too short');
   const remarkStart = start + 17;
@@ -32,7 +32,7 @@ export function decodeRocketmqHeader(bytes: Buffer, start: number, end: number, 
   };
 }
 
-/** Values of the fields `a` to `n` of the header that is being read. */
+/** Scratch space for the values of the fields `a` to `n` of the current header. */
 const letters: string[] = Array.from({ length: letterCount }, () => '');
 
 function decodeExtFields(bytes: Buffer, start: number, end: number): ExtFields {
@@ -70,14 +70,14 @@ function malformed(what: string): SwitchlabError {
   return new SwitchlabError('FRAME_MALFORMED', `Binary header: ${what}.`);
 }
 
-/** Upper bound of the bytes that `encodeRocketmqHeader` writes. */
+/** Returns an upper bound on the bytes that `encodeRocketmqHeader` writes. */
 export function rocketmqHeaderBytesMax(remark: string | null, extFields: ExtFields | null): number {
   let bytes = fixedBytes + 3 * (remark?.length ?? 0);
   for (const key in extFields) bytes += 6 + 3 * (key.length + extFields[key]!.length);
   return bytes;
 }
 
-/** Writes the header at `offset` and returns its length. Code and version keep their low 16 bits, as in Java. */
+/** Writes the header at `offset` and returns its length. Code and version are truncated to 16 bits, as in Java. */
 export function encodeRocketmqHeader(command: Omit<RemotingCommand, 'body'>, out: Buffer, offset: number): number {
   const { code, language, version, opaque, flag, remark, extFields } = command;
   out.writeUInt16BE(code & 0xffff, offset);

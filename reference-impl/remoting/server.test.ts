@@ -42,7 +42,7 @@ async function dial(t: TestContext, port: number): Promise<Socket> {
   return socket;
 }
 
-/** Reads `count` answers. */
+/** Reads `count` responses from the socket. */
 async function answers(socket: Socket, count: number): Promise<RemotingCommand[]> {
   const frames = new FrameSplitter();
   const found: RemotingCommand[] = [];
@@ -54,7 +54,7 @@ async function answers(socket: Socket, count: number): Promise<RemotingCommand[]
   return found;
 }
 
-test('answers given in one turn leave in one write, in the order they were given', async (t) => {
+test('responses from one event loop turn are sent in order in a single write', async (t) => {
   const server = createServer(t);
   server.handle(1, (request) => ({ code: 0, body: request.body }));
   let writes = 0;
@@ -71,7 +71,7 @@ test('answers given in one turn leave in one write, in the order they were given
   assert.equal(writes, 1);
 });
 
-test('a handler that throws, also later, is answered with code 1 and its text; sends get an extFields object', async (t) => {
+test('a handler error becomes SYSTEM_ERROR with its message, with empty extFields for a send', async (t) => {
   const server = createServer(t);
   server.handle(1, () => {
     throw new Error('broken now');
@@ -85,7 +85,7 @@ test('a handler that throws, also later, is answered with code 1 and its text; s
   assert.deepEqual([later!.code, later!.remark, later!.extFields], [1, 'broken later', {}]);
 });
 
-test('a handler may answer later through the connection', async (t) => {
+test('a handler can respond later through the connection', async (t) => {
   const server = createServer(t);
   const held: [RemotingCommand, Connection][] = [];
   server.handle(1, (request, connection) => {
@@ -109,7 +109,7 @@ test('a handler may answer later through the connection', async (t) => {
   );
 });
 
-test('a peer that asks and does not read is no longer read from, and gets everything once it reads', async (t) => {
+test('the server stops reading from a client that does not read its responses, and resumes when it does', async (t) => {
   const server = createServer(t);
   const answer = { code: 0, body: Buffer.alloc(65536) };
   let served = 0;
@@ -122,7 +122,7 @@ test('a peer that asks and does not read is no longer read from, and gets everyt
   socket.pause();
   const total = 2000;
   for (let i = 0; i < total; i++) socket.write(request(i));
-  // 128 MB of answers were asked for. Once others are served and nothing moves any more, the bound holds.
+  // The requests ask for 128 MB of responses. Wait until the server has stopped making progress, then check the bound.
   let before = -1;
   while (before !== served) {
     before = served;
@@ -134,7 +134,7 @@ test('a peer that asks and does not read is no longer read from, and gets everyt
   assert.equal(found.at(-1)!.opaque, total - 1);
 });
 
-test('what was sent to a peer takes no memory while its connection is idle', async (t) => {
+test('an idle connection does not retain the memory of its sent responses', async (t) => {
   const server = createServer(t);
   const answer = { code: 0, body: Buffer.alloc(4 * 1048576) };
   server.handle(1, () => answer);
@@ -149,12 +149,12 @@ test('what was sent to a peer takes no memory while its connection is idle', asy
     socket.write(request(1));
     await answers(socket, 1);
   }
-  // What is collected is counted out a little later.
+  // The memory statistics reflect a garbage collection only after a short delay.
   for (let turn = 0; turn < 100 && memory() > most; turn++) await immediate();
   assert.ok(memory() < most);
 });
 
-/** Is served 20 times on a connection of its own. */
+/** Completes 20 requests on a separate connection, which gives the server time to process other work. */
 async function witness(t: TestContext, port: number): Promise<void> {
   const socket = await dial(t, port);
   for (let i = 0; i < 20; i++) {
@@ -164,7 +164,7 @@ async function witness(t: TestContext, port: number): Promise<void> {
   socket.destroy();
 }
 
-test('an idle connection is closed, a busy one is not', async (t) => {
+test('an idle connection is closed, but a busy one stays open', async (t) => {
   const server = createServer(t, { idleSeconds: 0.2 });
   server.handle(1, () => ({ code: 0 }));
   await server.start();
@@ -180,14 +180,14 @@ test('an idle connection is closed, a busy one is not', async (t) => {
   assert.equal(busy.closed, false);
 });
 
-test('a taken port is PORT_IN_USE with the address', async (t) => {
+test('a port that is in use fails with PORT_IN_USE and the address', async (t) => {
   const first = createServer(t);
   await first.start();
   const second = createServer(t, { port: first.port });
   await assert.rejects(second.start(), { code: 'PORT_IN_USE', message: new RegExp(`127.0.0.1:${first.port}`) });
 });
 
-test('a connection that the system cannot open ends no server', async (t) => {
+test('an accept error does not stop the server', async (t) => {
   const listeners: Server[] = [];
   const hear = (message: unknown) => listeners.push((message as { server: Server }).server);
   subscribe('tracing:net.server.listen:asyncEnd', hear);
@@ -201,7 +201,7 @@ test('a connection that the system cannot open ends no server', async (t) => {
   assert.equal((await answers(socket, 1))[0]!.code, 0);
 });
 
-test('stop sends what was answered, closes every connection and frees the port', async (t) => {
+test('stop flushes pending responses, closes every connection and frees the port', async (t) => {
   const server = createServer(t);
   const closed: number[] = [];
   server.onConnection((connection) => connection.onClose(() => closed.push(connection.id)));
@@ -224,7 +224,7 @@ test('stop sends what was answered, closes every connection and frees the port',
   await next.start();
 });
 
-test('a server asks over the connection that its client opened', async (t) => {
+test('a server can send requests over a connection that its client opened', async (t) => {
   const server = createServer(t);
   server.handle(1, async (_request, connection) => {
     const answer = await connection.request({ code: 40, extFields: { consumerGroup: 'G' } }, 1000);

@@ -13,19 +13,19 @@ import {
 const backlog = 1024;
 const stopMs = 1000;
 
-/** Requests a server may have waiting for an answer on one connection: reply pushes come in bursts. */
+/** Limit on server-initiated requests in flight per connection. Reply messages are pushed in bursts. */
 const inFlightMax = 1024;
 
 /**
- * A server of the remoting protocol. Bytes that are no frame close their connection without an answer, and no other.
- * Source: `NettyRemotingServer`, 4.9.7 and 5.3.3.
+ * Creates a remoting server. Malformed input closes only its own connection, without a response. Source:
+ * `NettyRemotingServer` in 4.9.7 and 5.3.3.
  */
 export function createRemotingServer(options: RemotingServerOptions): RemotingServer {
   const handlers = new Map<number, RequestHandler>();
   const openListeners: ((connection: Connection) => void)[] = [];
   const connections = new Set<SocketConnection>();
 
-  /** Open sockets from which no frame could come yet. */
+  /** Accepted sockets that have not finished the PROXY or TLS preamble. */
   const greeting = new Set<Socket>();
   const idleMs = 1000 * (options.idleSeconds ?? 120);
 
@@ -88,7 +88,7 @@ function listen(listener: Server, { bindAddress: host, port, log }: RemotingServ
   });
 }
 
-/** Sockets get a moment to send what they hold; then they are dropped. */
+/** Stops the server. Connections get `stopMs` to flush their output before they are destroyed. */
 function stop(
   listener: Server,
   connections: ReadonlySet<SocketConnection>,
@@ -105,7 +105,7 @@ function stop(
       resolve();
     });
     for (const connection of open) connection.close();
-    // Who has said nothing yet waits for nothing.
+    // Sockets that have not sent a frame yet have no responses to flush.
     for (const socket of greeted) socket.destroy();
   });
 }

@@ -8,7 +8,7 @@ import { createRemotingServer } from './server.ts';
 import { signature, signed } from './signing.ts';
 import type { Account, ExtFields, Guard } from './types.ts';
 
-test('signs the requests of the ACL hook of both releases', () => {
+test("signatures match those of Apache's ACL hook in both releases", () => {
   for (const version of ['4.9.7', '5.3.3']) {
     for (const { name, hex, decoded } of readGolden(`remoting/acl-${version}.json`)) {
       const { extFields, body } = decodeWhole(Buffer.from(hex, 'hex'));
@@ -21,7 +21,7 @@ test('signs the requests of the ACL hook of both releases', () => {
   }
 });
 
-test('orders names by UTF-16 unit and leaves an old signature out', () => {
+test('a signature sorts fields by UTF-16 code unit and ignores an existing Signature field', () => {
   const fields = {
     topic: 'TopicTest',
     Zeta: 'z',
@@ -33,7 +33,7 @@ test('orders names by UTF-16 unit and leaves an old signature out', () => {
   assert.equal(signature(fields, Buffer.from('BODY'), 'SK12345678'), 'qUF1F/Ji5RyM/NzexNhk8o4+srU=');
 });
 
-test('a client signs what it asks, and a server can refuse before any handler', async (t) => {
+test('a client signs its requests, and a server guard can reject them before any handler runs', async (t) => {
   const account = { accessKey: 'reader', secretKey: 'secret of the reader' };
   const guard: Guard = ({ extFields, body }) =>
     extFields?.Signature === signature(extFields ?? {}, body, account.secretKey) ? null : { code: 16, remark: 'no' };
@@ -55,7 +55,7 @@ test('a client signs what it asks, and a server can refuse before any handler', 
   );
 });
 
-test('a client of the old release does not sign the field that old brokers leave out', async (t) => {
+test('a release 4.9 client leaves _UNIQUE_KEY_QUERY out of the signature', async (t) => {
   const account = { accessKey: 'reader', secretKey: 'secret of the reader' };
   const asked: ExtFields[] = [];
   for (const release of ['old', 'new'] as const) {

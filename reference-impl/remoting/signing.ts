@@ -2,9 +2,9 @@ import { createHmac } from 'node:crypto';
 import type { Account, ExtFields } from './types.ts';
 
 /**
- * The fields of a request with AccessKey, SecurityToken and Signature added.
- * Signed are the values of all fields, in UTF-16 order of their names and without separators, then the body; code, opaque,
- * version and flag are not. Source: `AclClientRPCHook` and `AclUtils`, 4.9.7 and 5.3.3.
+ * Returns a request's fields with AccessKey, SecurityToken and Signature added. The signature covers all field values,
+ * concatenated in UTF-16 order of their names, followed by the body. It does not cover code, opaque, version or flag.
+ * Source: `AclClientRPCHook` and `AclUtils` in 4.9.7 and 5.3.3.
  */
 export function signed(extFields: ExtFields | null, body: Uint8Array | null, account: Account): ExtFields {
   const fields: ExtFields = { ...extFields, AccessKey: account.accessKey };
@@ -12,7 +12,7 @@ export function signed(extFields: ExtFields | null, body: Uint8Array | null, acc
   return { ...fields, Signature: signature(fields, body, account.secretKey) };
 }
 
-/** Base64 of the HMAC-SHA1 over `fields`, its Signature left out, and `body`. */
+/** Computes the Base64 HMAC-SHA1 of `fields` (except Signature) and `body`. */
 export function signature(fields: ExtFields, body: Uint8Array | null, secretKey: string): string {
   const names = Object.keys(fields).filter((name) => name !== 'Signature');
   const text = names

@@ -1,6 +1,6 @@
 import { viewOf } from '../base/bytes.ts';
 
-/** Memory that outgoing frames are written into. */
+/** A reusable buffer for outgoing frames. */
 export interface Slab {
   readonly bytes: Buffer;
   readonly view: DataView;
@@ -10,10 +10,15 @@ const leastBytes = 64 * 1024;
 const mostBytes = 512 * 1024;
 const freeMost = 8;
 
-/** Of all connections of the process: what was written last is still near the processor. */
+/**
+ * Pool shared by all connections. It is a stack, because the most recently used slab is likely still in the CPU cache.
+ */
 const free: Slab[] = [];
 
-/** @param tooSmall size of the slab that did not suffice for one turn, or 0: the next one is larger */
+/**
+ * Returns a slab of at least `bytes` bytes.
+ * @param tooSmall the size of a slab that filled up within one turn, or 0; the new slab is made larger
+ */
 export function takeSlab(bytes: number, tooSmall: number): Slab {
   const size = Math.max(bytes, leastBytes, Math.min(2 * tooSmall, mostBytes));
   const last = free.at(-1);

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { TextCache } from './text-cache.ts';
 
-test('every text comes back as itself, whatever was seen before', () => {
-  // Few letters and short texts, so that places are shared and hit.
+test('the cache returns the correct string regardless of earlier lookups', () => {
+  // Short strings from a small alphabet produce both cache hits and slot collisions.
   const short = fc.string({ unit: fc.constantFrom('a', 'b', 'ü', '0', '\u0001'), maxLength: 6 });
   const texts = fc.array(fc.oneof(short, fc.string({ unit: 'binary', maxLength: 40 })), { maxLength: 200 });
   const cache = new TextCache();
@@ -18,7 +18,7 @@ test('every text comes back as itself, whatever was seen before', () => {
   );
 });
 
-test('a text is found again when others took its place', () => {
+test('the cache returns the correct string after its slot was evicted', () => {
   const cache = new TextCache();
   const texts = Array.from({ length: 5000 }, (_, i) => String(i));
   for (let round = 0; round < 2; round++) {

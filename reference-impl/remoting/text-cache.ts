@@ -1,19 +1,19 @@
-/** Longest text that is remembered, bytes. */
+/** Maximum size of a cached string, in bytes. */
 const textBytesMax = 24;
-/** A power of two. */
+/** The number of cache slots. Must be a power of two. */
 const places = 1024;
 
 /**
- * Short texts by their bytes. The names of header fields, and most of their values, are the same in one request after
- * another: comparing a few bytes costs a fraction of making a string, and the same string is quick to look up in a map.
- * A place holds the text that was seen there last, so the memory is bounded whatever peers send.
+ * A direct-mapped cache from bytes to short strings. Header field names and most values repeat across requests.
+ * Comparing a few bytes is much cheaper than creating a string, and a reused string is faster as a map key. Each slot
+ * keeps only its latest string, so memory is bounded.
  */
 export class TextCache {
   readonly #texts: string[] = Array.from({ length: places }, () => '');
   readonly #lengths = new Uint8Array(places);
   readonly #bytes = new Uint8Array(places * textBytesMax);
 
-  /** The UTF-8 text in `bytes` from `start` to `end`. */
+  /** Decodes the UTF-8 string in `bytes` from `start` to `end`. */
   text(bytes: Buffer, start: number, end: number): string {
     const length = end - start;
     if (length > textBytesMax) return bytes.toString('utf8', start, end);

@@ -10,7 +10,7 @@ const texts = fc.oneof(
   fc.constantFrom('', '"', '\\', 'a\nb', 'ü', '\u2028', '😀', '\u007f', '~'),
 );
 
-test('a text is its UTF-8, wherever it is written', () => {
+test('writeText writes UTF-8 at the given offset', () => {
   fc.assert(
     fc.property(texts, (text) => {
       const out = Buffer.alloc(300);
@@ -20,7 +20,7 @@ test('a text is its UTF-8, wherever it is written', () => {
   );
 });
 
-test('a fixed text is itself, whatever its length and place', () => {
+test('FixedText writes its text for any length and offset', () => {
   const out = Buffer.alloc(40);
   for (let length = 0; length <= 20; length++) {
     const text = 'abcdefghijklmnopqrstuvwxyz'.slice(0, length);
@@ -29,7 +29,7 @@ test('a fixed text is itself, whatever its length and place', () => {
   }
 });
 
-test('an integer is its decimal text', () => {
+test('writeInteger writes the decimal form of an integer', () => {
   const integers = fc.oneof(fc.maxSafeInteger(), fc.integer(), fc.constantFrom(0, 9, 10, 99, 100, 2147483647, -1));
   fc.assert(
     fc.property(integers, (value) => {
@@ -39,7 +39,7 @@ test('an integer is its decimal text', () => {
   );
 });
 
-test('what is quoted without escapes reads back as JSON, and the rest is left to others', () => {
+test('writePlainQuoted writes valid JSON, or returns -1 for long text or text that needs escapes', () => {
   fc.assert(
     fc.property(texts, (text) => {
       const out = Buffer.alloc(300);

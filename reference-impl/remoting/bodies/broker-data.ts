@@ -1,18 +1,18 @@
-// BrokerData, one replica set in routes and cluster information:
-//   brokerAddrs {id: "ip:port"} | brokerName | cluster | enableActingMaster boolean (new) | zoneName (new, when known)
+// `BrokerData` describes one broker group in routes and cluster information. Fields:
+//   brokerAddrs {id: "ip:port"} | brokerName | cluster | enableActingMaster (release 5) | zoneName (release 5, if set)
 import type { Release } from '../../base/release.ts';
 import { booleanField, fieldsOf, intKeyed, textField } from './fields.ts';
 
 export interface BrokerData {
   readonly cluster: string;
   readonly brokerName: string;
-  /** Address by broker id; id 0 is the master. */
+  /** Addresses by broker id. Id 0 is the master. */
   readonly brokerAddrs: ReadonlyMap<number, string>;
   readonly enableActingMaster: boolean;
   readonly zoneName: string | null;
 }
 
-/** Id of a master in routes and registrations. */
+/** The broker id of a master in routes and registrations. */
 export const MASTER_ID = 0;
 
 export function readBrokerData(value: unknown): BrokerData {
@@ -26,7 +26,7 @@ export function readBrokerData(value: unknown): BrokerData {
   };
 }
 
-/** The members that `release` writes; ids are written bare. */
+/** Returns the JSON fields that `release` writes. Broker ids become unquoted keys. */
 export function brokerDataFields(data: BrokerData, release: Release): object {
   const { brokerAddrs, brokerName, cluster, enableActingMaster, zoneName } = data;
   const fields = { brokerAddrs, brokerName, cluster };

@@ -1,17 +1,17 @@
-// DataVersion:  counter long | stateVersion long (new) | timestamp long
+// Fields of `DataVersion`:  counter long | stateVersion long (release 5) | timestamp long
 import type { Release } from '../../base/release.ts';
 import { fieldsOf, numberField } from './fields.ts';
 
-/** Version of a broker's topic table. Two are equal when all members are. */
+/** The version of a broker's topic table. Two versions are equal if all their fields are. */
 export interface DataVersion {
   readonly counter: number;
-  /** Epoch of the master that changed the table; 0 outside controller mode and from old brokers. */
+  /** The master epoch in which the table changed. 0 outside controller mode and in release 4.9. */
   readonly stateVersion: number;
-  /** Of the last change, ms since the epoch. */
+  /** Time of the last change, in ms since the epoch. */
   readonly timestamp: number;
 }
 
-/** Reads a DataVersion; `old` does not see its stateVersion. Null when there is none. */
+/** Reads a `DataVersion`, or returns null if it is absent. Release 4.9 ignores `stateVersion`. */
 export function readDataVersion(value: unknown, release: Release): DataVersion | null {
   if (value === null || value === undefined) return null;
   const fields = fieldsOf(value, 'DataVersion');
@@ -22,7 +22,7 @@ export function readDataVersion(value: unknown, release: Release): DataVersion |
   };
 }
 
-/** The members that `release` writes. */
+/** Returns the JSON fields that `release` writes. */
 export function dataVersionFields({ counter, stateVersion, timestamp }: DataVersion, release: Release): object {
   return release === 'old' ? { counter, timestamp } : { counter, stateVersion, timestamp };
 }

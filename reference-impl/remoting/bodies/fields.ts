@@ -1,10 +1,10 @@
 import { SwitchlabError, errorText } from '../../base/errors.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 
-/** Members of a parsed body. Java leaves a missing member at its default, so every reader here takes a fallback. */
+/** The fields of a parsed JSON body. As in Java, the accessors below return a default for a missing field. */
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Parses a JSON body; throws BODY_MALFORMED naming `what`. An empty body has no members. */
+/** Parses a JSON body; an empty body has no fields. Throws BODY_MALFORMED, with `what` in the message. */
 export function parseFields(body: Uint8Array | null, what: string): Fields {
   if (body === null || body.length === 0) return {};
   const text = Buffer.from(body.buffer, body.byteOffset, body.length).toString('utf8');
@@ -15,20 +15,20 @@ export function parseFields(body: Uint8Array | null, what: string): Fields {
   }
 }
 
-/** Parses the body of a request that is nothing without one; throws BODY_MALFORMED. */
+/** Like `parseFields`, but also throws BODY_MALFORMED if the body is empty. */
 export function requiredFields(body: Uint8Array | null, what: string): Fields {
   if (body === null || body.length === 0) throw new SwitchlabError('BODY_MALFORMED', `${what} is missing.`);
   return parseFields(body, what);
 }
 
-/** The members of an object; none when it is null or missing. Throws BODY_MALFORMED for anything else. */
+/** Returns the fields of an object, or none for null or undefined. Throws BODY_MALFORMED for any other value. */
 export function fieldsOf(value: unknown, what: string): Fields {
   if (value === null || value === undefined) return {};
   if (typeof value === 'object' && !Array.isArray(value)) return value as Fields;
   throw new SwitchlabError('BODY_MALFORMED', `${what} is not an object.`);
 }
 
-/** A finite number, also when it was written as text. Throws BODY_MALFORMED when it is neither. */
+/** Reads a finite number, which may be encoded as a string. Throws BODY_MALFORMED for any other value. */
 export function numberField(fields: Fields, name: string, fallback: number): number {
   const value = fields[name] ?? fallback;
   const number = typeof value === 'number' ? value : Number(typeof value === 'string' ? value : Number.NaN);
@@ -46,7 +46,10 @@ export function booleanField(fields: Fields, name: string): boolean {
   return value === true || (typeof value === 'string' && value.toLowerCase() === 'true');
 }
 
-/** A constant of a Java enum, by its name in any case or its place; null for text that names none. Throws BODY_MALFORMED. */
+/**
+ * Reads a Java enum by case-insensitive name or by ordinal. Returns null for an unknown name, and throws BODY_MALFORMED
+ * for an invalid ordinal.
+ */
 export function constantField<T extends string>(fields: Fields, name: string, constants: readonly T[]): T | null {
   const value = fields[name] ?? null;
   if (typeof value === 'string') return constants.find((known) => known.toLowerCase() === value.toLowerCase()) ?? null;
@@ -57,24 +60,24 @@ export function constantField<T extends string>(fields: Fields, name: string, co
   return constant;
 }
 
-/** Items of a list, as text; none when it is missing. */
+/** Reads a list of strings. A missing list is empty. */
 export function textList(value: unknown, what: string): string[] {
   if (value === null || value === undefined) return [];
   if (!Array.isArray(value)) throw new SwitchlabError('BODY_MALFORMED', `${what} is not a list.`);
   return value.map(String);
 }
 
-/** A map with integer keys, in the order of the text. */
+/** Reads a JSON object as a map with integer keys. */
 export function intKeyed<V>(value: unknown, what: string, read: (member: unknown) => V): Map<number, V> {
   return new Map(Object.entries(fieldsOf(value, what)).map(([key, member]) => [Number(key), read(member)]));
 }
 
-/** A map with text keys, in the order of the text. */
+/** Reads a JSON object as a map with string keys. */
 export function textKeyed<V>(value: unknown, what: string, read: (member: unknown) => V): Map<string, V> {
   return new Map(Object.entries(fieldsOf(value, what)).map(([key, member]) => [key, read(member)]));
 }
 
-/** The entries of a map with text keys as the record that a writer takes: keys quoted. */
+/** Converts a map to a plain object, whose keys `writeFastjson` writes quoted. */
 export function record<V, W>(map: ReadonlyMap<string, V>, write: (value: V) => W): Record<string, W> {
   return Object.fromEntries([...map].map(([key, value]) => [key, write(value)]));
 }

@@ -1,4 +1,4 @@
-// KVTable, body of 219 and of registration answers:  table {text: text}
+// `KVTable` is the response body of GET_KVLIST_BY_NAMESPACE (219) and REGISTER_BROKER:  table {string: string}
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { parseFields, record, textKeyed } from './fields.ts';
 

@@ -34,15 +34,16 @@ interface Entry {
   readonly decoded: string | Frame;
 }
 
-// golden/remoting/namesrv-bodies-*.json: bytes that the stock classes wrote. `hex` is the body, or the frame of a request.
+// golden/remoting/namesrv-bodies-*.json holds bytes written by Apache's classes. `hex` is a body, or a whole request
+// frame.
 const versions = { old: '4.9.7', new: '5.3.3' } as const;
 
-/** Body of a frame: what follows the four bytes of its length, the four of the header's and the header. */
+/** Extracts a frame's body, which follows the 4-byte frame length, the 4-byte header length and the header. */
 function bodyOf(frame: Buffer): Buffer {
   return frame.subarray(8 + (frame.readUInt32BE(4) & 0xffffff));
 }
 
-/** How to write again what was read from the bytes of the entry with this name. */
+/** Decodes and re-encodes a golden entry, by entry name. */
 const roundTrips: Record<string, (bytes: Buffer, release: Release, text: string) => Uint8Array | string> = {
   'data-version': (bytes, release) => versionText(bytes, release),
   'data-version-fresh': (bytes, release) => versionText(bytes, release),
@@ -63,7 +64,7 @@ function versionText(bytes: Buffer, release: Release): string {
   return writeFastjson(dataVersionFields(readDataVersion(parseFastjson(bytes.toString()), release)!, release));
 }
 
-/** The wrapper that old brokers and tests of both releases send alone. */
+/** Round-trips a standalone `TopicConfigSerializeWrapper`, as old brokers and the tests of both releases send it. */
 function wrapperText(bytes: Buffer, release: Release): string {
   const wrapper = parseFields(bytes, 'wrapper');
   const table = Object.entries(fieldsOf(wrapper.topicConfigTable, 'topicConfigTable')).map(([name, topic]) => {
@@ -84,7 +85,7 @@ for (const release of ['old', 'new'] as const) {
   const file = new URL(`../../../golden/remoting/namesrv-bodies-${versions[release]}.json`, import.meta.url);
   for (const { name, hex, decoded } of JSON.parse(readFileSync(file, 'utf8')) as Entry[]) {
     const bytes = Buffer.from(hex, 'hex');
-    test(`${versions[release]} ${name}`, () => {
+    test(`${name} from ${versions[release]} round-trips`, () => {
       if (name === 'cluster-info-shared-object') {
         assert.throws(() => decodeClusterInfo(bytes), { code: 'BODY_MALFORMED', message: /\$ref/ });
       } else if (typeof decoded === 'object') {
@@ -106,7 +107,7 @@ function checkFrame(name: string, frame: Frame, bytes: Buffer, release: Release)
   assert.equal(frame.extFields.bodyCrc32, String(javaCrc32(body)));
   if (frame.extFields.compressed === 'true') {
     const again = encodeCompressedRegisterBroker(decodeCompressedRegisterBroker(body, frame.version, release), release);
-    // The zlib of Node packs differently: what both inflate to must be the same bytes.
+    // Node's zlib compresses differently from Java's, so compare the inflated bytes.
     assert.equal(inflateSync(again).toString('latin1'), inflateSync(body).toString('latin1'));
   } else {
     const again = encodeRegisterBroker(decodeRegisterBroker(body, frame.version, release), release);
@@ -114,22 +115,22 @@ function checkFrame(name: string, frame: Frame, bytes: Buffer, release: Release)
   }
 }
 
-test('an old NameServer refuses the topic lines of a new broker', () => {
+test('a release 4.9 NameServer rejects the compressed topic lines of a release 5 broker', () => {
   assert.throws(() => parseTopicConfigLine('TopicTest 8 8 6 SINGLE_TAG {}', 'old'), { code: 'BODY_MALFORMED' });
 });
 
-test('an empty body registers nothing', () => {
+test('an empty registration body decodes to no topics', () => {
   const body = decodeRegisterBroker(null, 479, 'new');
   assert.equal(body.topicConfigTable.size, 0);
   assert.deepEqual(body.dataVersion, { counter: 0, stateVersion: 0, timestamp: 0 });
 });
 
-test('a damaged body is refused', () => {
+test('a malformed registration body is rejected', () => {
   assert.throws(() => decodeRegisterBroker(Buffer.from('{"x'), 479, 'new'), { code: 'BODY_MALFORMED' });
   assert.throws(() => decodeCompressedRegisterBroker(Buffer.from('{}'), 479, 'new'), { code: 'BODY_MALFORMED' });
 });
 
-test('the standard form escapes what is not ASCII', () => {
+test('the standard JSON encoding escapes non-ASCII characters', () => {
   const route = decodeTopicRoute(Buffer.from('{"orderTopicConf":"主:4"}'));
   assert.match(encodeStandardTopicRoute(route, 'new').toString(), /"orderTopicConf":"\\u4E3B:4"/);
 });

@@ -1,5 +1,7 @@
-// SyncStateSet body of 1001 (both ways), 1003, 1004, 1008:  {"syncStateSet":[<broker id>],"syncStateSetEpoch":<int>}
-// Source: org.apache.rocketmq.remoting.protocol.body.SyncStateSet, 5.3.3. Ids ascend, as small numbers do in a Java HashSet.
+// The `SyncStateSet` body of request codes 1001 (both directions), 1003, 1004 and 1008:
+//   {"syncStateSet":[<broker id>],"syncStateSetEpoch":<int>}
+// Ids are in ascending order, as small numbers are in a Java HashSet. Source:
+// org.apache.rocketmq.remoting.protocol.body.SyncStateSet in 5.3.3.
 import { SwitchlabError } from '../../base/errors.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { numberField, parseFields } from './fields.ts';
@@ -14,7 +16,7 @@ export function encodeSyncStateSet({ syncStateSet, syncStateSetEpoch }: SyncStat
   return Buffer.from(writeFastjson({ syncStateSet: ascending, syncStateSetEpoch }));
 }
 
-/** Throws BODY_MALFORMED. An id that is written twice counts once. */
+/** Decodes the body and removes duplicate ids. Throws BODY_MALFORMED. */
 export function decodeSyncStateSet(body: Uint8Array | null): SyncStateSet {
   const fields = parseFields(body, 'SyncStateSet');
   const ids = fields.syncStateSet;

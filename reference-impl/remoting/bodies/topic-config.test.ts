@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { type TopicConfig, topicConfigFields, topicTableJson } from './topic-config.ts';
 
-test('a table has the text of its topics', () => {
+test('topicTableJson writes the same text as the generic fastjson writer', () => {
   const plain: TopicConfig = {
     topicName: 'Orders',
     readQueueNums: 8,

@@ -1,6 +1,8 @@
-// TopicConfig:  attributes {text: text} (new) | order boolean | perm int | readQueueNums int | topicFilterType
-//             | topicName | topicSysFlag int | writeQueueNums int
-// As a line of a compressed registration:  name read write perm filterType [attributes as JSON (new)], one blank between.
+// Fields of `TopicConfig`:
+//   attributes {string: string} (release 5) | order boolean | perm int | readQueueNums int | topicFilterType
+//   | topicName | topicSysFlag int | writeQueueNums int
+// A compressed registration has one space-separated line per topic instead:
+//   name read write perm filterType [attributes as JSON (release 5)]
 import { SwitchlabError } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
@@ -11,19 +13,19 @@ export interface TopicConfig {
   readonly topicName: string;
   readonly readQueueNums: number;
   readonly writeQueueNums: number;
-  /** 4 read, 2 write, 1 inherit, 8 priority. */
+  /** Permission bits: 4 read, 2 write, 1 inherit, 8 priority. */
   readonly perm: number;
   /** SINGLE_TAG or MULTI_TAG. */
   readonly topicFilterType: string;
-  /** 1 unit, 2 unit-sub. Not in a compressed registration. */
+  /** Bits: 1 unit, 2 unit-sub. A compressed registration omits this field. */
   readonly topicSysFlag: number;
-  /** Not in a compressed registration. */
+  /** A compressed registration omits this field. */
   readonly order: boolean;
-  /** Release new only. */
+  /** Release 5 only. */
   readonly attributes: ReadonlyMap<string, string>;
 }
 
-/** Reads one topic; missing members take the defaults of the Java class. */
+/** Reads one topic. Missing fields get the defaults of the Java class. */
 export function readTopicConfig(value: unknown, topicName: string): TopicConfig {
   const fields = fieldsOf(value, 'TopicConfig');
   return {
@@ -38,14 +40,16 @@ export function readTopicConfig(value: unknown, topicName: string): TopicConfig 
   };
 }
 
-/** The members that `release` writes. */
+/** Returns the JSON fields that `release` writes. */
 export function topicConfigFields(topic: TopicConfig, release: Release): object {
   const { order, perm, readQueueNums, topicFilterType, topicName, topicSysFlag, writeQueueNums } = topic;
   const fields = { order, perm, readQueueNums, topicFilterType, topicName, topicSysFlag, writeQueueNums };
   return release === 'old' ? fields : { attributes: record(topic.attributes, String), ...fields };
 }
 
-/** A table of `topicConfigFields`, written several times faster: it can have thousands. */
+/**
+ * Serializes a topic table several times faster than via `topicConfigFields`, because it can have thousands of topics.
+ */
 export function topicTableJson(topics: Iterable<readonly [string, TopicConfig]>, release: Release): WrittenJson {
   const members = Array.from(topics, ([name, topic]) => `${quoteFastjson(name)}:${topicConfigJson(topic, release)}`);
   return new WrittenJson(`{${members.join(',')}}`);
@@ -61,7 +65,7 @@ function topicConfigJson({ attributes, ...topic }: TopicConfig, release: Release
   );
 }
 
-/** Writes the line of a compressed registration. */
+/** Formats a topic as a line of a compressed registration. */
 export function topicConfigLine(topic: TopicConfig, release: Release): string {
   const { topicName, readQueueNums, writeQueueNums, perm, topicFilterType } = topic;
   const line = `${topicName} ${readQueueNums} ${writeQueueNums} ${perm} ${topicFilterType}`;
@@ -69,8 +73,8 @@ export function topicConfigLine(topic: TopicConfig, release: Release): string {
 }
 
 /**
- * Reads the line of a compressed registration as `release` does: old wants exactly five items, new takes five or more and
- * loses attributes that hold a blank. Throws BODY_MALFORMED.
+ * Parses a line of a compressed registration as `release` does. Release 4.9 requires exactly five items. Release 5
+ * accepts more, but drops the attributes if they contain a space. Throws BODY_MALFORMED.
  */
 export function parseTopicConfigLine(line: string, release: Release): TopicConfig {
   const items = line.split(' ');

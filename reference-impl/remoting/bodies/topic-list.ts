@@ -1,4 +1,5 @@
-// TopicList, body of 206, 224, 304 and 311-313:  brokerAddr (304 only) | topicList [text]
+// `TopicList` is the response body of request codes 206, 224, 304 and 311-313:  brokerAddr (304 only) | topicList
+// [string]
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { parseFields, textField, textList } from './fields.ts';
 

@@ -1,19 +1,21 @@
-// TopicQueueMappingDetail (new): where the logical queues of a static topic are, as one broker knows it.
-//   bname | currIdMap {} | dirty boolean | epoch long | hostedQueues {globalId int: [item]} | scope | topic | totalQueues int
-// item (LogicQueueMappingItem), oldest first, the last one takes the messages:
-//   bname | endOffset long | gen int | logicOffset long | queueId int | startOffset long | timeOfEnd long | timeOfStart long
+// `TopicQueueMappingDetail` (release 5) is one broker's view of where the logical queues of a static topic are hosted:
+//   bname | currIdMap {} | dirty boolean | epoch long | hostedQueues {globalId int: [item]} | scope | topic
+//   | totalQueues int
+// Each item is a `LogicQueueMappingItem`. Items are listed oldest first, and the last one receives new messages:
+//   bname | endOffset long | gen int | logicOffset long | queueId int | startOffset long | timeOfEnd long
+//   | timeOfStart long
 import { SwitchlabError } from '../../base/errors.ts';
 import { type Fields, fieldsOf, intKeyed, numberField, textField } from './fields.ts';
 import { readMappingInfo, type TopicQueueMappingInfo } from './topic-queue-mapping-info.ts';
 
-/** A physical queue that holds, or held, the messages of a logical one from `logicOffset` on. */
+/** A physical queue that holds the messages of a logical queue, starting at `logicOffset`. */
 export interface LogicQueueMappingItem {
   readonly bname: string;
-  /** Physical, exclusive; -1: open. */
+  /** The exclusive end offset in the physical queue, or -1 while it is open-ended. */
   readonly endOffset: number;
-  /** Grows with each remapping. */
+  /** The generation, which increases with each remapping. */
   readonly gen: number;
-  /** -1: not decided yet. */
+  /** The first logical offset, or -1 if it is not determined yet. */
   readonly logicOffset: number;
   readonly queueId: number;
   readonly startOffset: number;
@@ -31,7 +33,7 @@ export function readMappingDetail(value: unknown): TopicQueueMappingDetail {
   return { ...readMappingInfo(value), hostedQueues: intKeyed(hostedQueues, 'hostedQueues', readItems) };
 }
 
-/** Members in the order in which RocketMQ writes them. */
+/** Returns the JSON fields in the order in which Apache RocketMQ writes them. */
 export function mappingDetailFields(detail: TopicQueueMappingDetail) {
   const { bname, currIdMap, dirty, epoch, hostedQueues, scope, topic, totalQueues } = detail;
   return { bname, currIdMap, dirty, epoch, hostedQueues, scope, topic, totalQueues };

@@ -1,4 +1,4 @@
-// TopicQueueMappingInfo (new), the static part of a topic in one broker:
+// `TopicQueueMappingInfo` (release 5) summarizes one broker's share of a static topic:
 //   bname | currIdMap {int: int} | dirty boolean | epoch long | scope | topic | totalQueues int
 import { booleanField, fieldsOf, intKeyed, numberField, textField } from './fields.ts';
 

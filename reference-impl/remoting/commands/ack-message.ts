@@ -1,5 +1,5 @@
-// ACK_MESSAGE (200051), consumer -> broker: a message that POP gave out is consumed. New only.
-//   request  ext consumerGroup!, topic! (the one that holds it: the retry topic of a message that came again), queueId!, offset!,
+// ACK_MESSAGE (200051), consumer -> broker: acknowledges a popped message. Release 5 only.
+//   request  ext consumerGroup!, topic! (the retry topic for a redelivered message), queueId!, offset!,
 //                extraInfo! (its receipt handle), bname?
 //   response nothing
 // Source: AckMessageRequestHeader, 5.3.3.

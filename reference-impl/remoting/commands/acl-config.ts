@@ -1,11 +1,11 @@
-// Accounts of a broker with aclEnable, tools -> broker.
+// ACL 1.0 account management on a broker with aclEnable, tools -> broker.
 //   UPDATE_AND_CREATE_ACL_CONFIG (50)      ext accessKey!, secretKey!, whiteRemoteAddress, admin, defaultTopicPerm, defaultGroupPerm,
-//                                          topicPerms and groupPerms (comma lists); fields that are not sent stay as they are
+//                                          topicPerms and groupPerms (comma lists); omitted fields are unchanged
 //   DELETE_ACL_CONFIG (51)                 ext accessKey!
-//   GET_BROKER_CLUSTER_ACL_INFO (52)       response ext version (DataVersion), allAclFileVersion (old: by file), brokerName,
+//   GET_BROKER_CLUSTER_ACL_INFO (52)       response ext version (DataVersion), allAclFileVersion (release 4.9: per file), brokerName,
 //                                          brokerAddr, clusterName
 //   UPDATE_GLOBAL_WHITE_ADDRS_CONFIG (53)  ext globalWhiteAddrs! (comma list), aclFileFullPath?
-// Source: CreateAccessConfigRequestHeader and its neighbours, 4.9.7 and 5.3.2.
+// Source: CreateAccessConfigRequestHeader and related headers, 4.9.7 and 5.3.2.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';
 

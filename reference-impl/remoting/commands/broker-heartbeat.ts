@@ -1,7 +1,7 @@
-// BROKER_HEARTBEAT (904), broker -> every reachable controller, oneway; also broker -> new NameServer (acting master).
+// BROKER_HEARTBEAT (904), broker -> every reachable controller, oneway; also broker -> release 5 NameServer (acting master).
 //   request  ext clusterName!, brokerAddr!, brokerName!, brokerId (controller id), epoch (last of the epoch file, -1: none),
 //                maxOffset, confirmOffset, heartbeatTimeoutMills ms, electionPriority (smaller is preferred),
-//                asyncLearner (of this project: RocketMQ neither sends nor reads it)
+//                asyncLearner (a Switchlab extension that Apache RocketMQ neither sends nor reads)
 //   response nothing; remark "Heart beat success"
 // Source: BrokerHeartbeatRequestHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';

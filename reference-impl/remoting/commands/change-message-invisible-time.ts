@@ -1,6 +1,6 @@
-// CHANGE_MESSAGE_INVISIBLETIME (200053), consumer -> broker: a message stays invisible for another time, from now. New only.
+// CHANGE_MESSAGE_INVISIBLETIME (200053), consumer -> broker: restarts a popped message's invisible time. Release 5 only.
 //   request  ext as ACK_MESSAGE, and invisibleTime! ms
-//   response ext popTime!, invisibleTime!, reviveQid!: what the next receipt handle is made of
+//   response ext popTime!, invisibleTime!, reviveQid!: the parts of the new receipt handle
 // Source: ChangeInvisibleTimeRequestHeader and ChangeInvisibleTimeResponseHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';

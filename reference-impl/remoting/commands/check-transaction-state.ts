@@ -1,6 +1,7 @@
-// CHECK_TRANSACTION_STATE (39), broker -> producer, oneway: how did this half message end? The answer is a 37.
+// CHECK_TRANSACTION_STATE (39), broker -> producer, oneway: asks for the outcome of a half message.
+// The producer replies with END_TRANSACTION (37).
 //   request  ext tranStateTableOffset! and commitLogOffset! (of the newest half record), msgId? and transactionId? (UNIQ_KEY),
-//                offsetMsgId?, topic? (the half topic) and bname? (new);
+//                offsetMsgId?, topic? (the half topic) and bname? (release 5);
 //            body the half record, with its real topic and queue
 // Source: CheckTransactionStateRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';

@@ -1,5 +1,6 @@
-// CLEAN_BROKER_DATA (1011), tools -> controller leader: forget a broker set, or some of its brokers.
-//   request  ext clusterName, brokerName!, brokerControllerIdsToClean ("1;2"; none: the set), isCleanLivingBroker, invokeTime
+// CLEAN_BROKER_DATA (1011), tools -> controller leader: removes a broker group or some of its brokers.
+//   request  ext clusterName, brokerName!, brokerControllerIdsToClean ("1;2"; omitted: the whole group),
+//                isCleanLivingBroker, invokeTime
 //   response nothing
 // Source: CleanControllerBrokerDataRequestHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';

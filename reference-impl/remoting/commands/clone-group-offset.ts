@@ -1,5 +1,5 @@
-// CLONE_GROUP_OFFSET (314), tools -> broker: a group starts where another one is.
-//   request  ext srcGroup!, destGroup!, topic? (every topic of the group without it), offline
+// CLONE_GROUP_OFFSET (314), tools -> broker: copies one consumer group's offsets to another.
+//   request  ext srcGroup!, destGroup!, topic? (default: all topics of the group), offline
 //   response nothing
 // Source: CloneGroupOffsetRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';

@@ -1,5 +1,5 @@
 // CONSUME_MESSAGE_DIRECTLY (309), tools -> broker -> consumer. The broker adds the message as body.
-//   request  ext consumerGroup!, clientId?, msgId?, brokerName?; new: topic?, topicSysFlag?, groupSysFlag?
+//   request  ext consumerGroup!, clientId?, msgId?, brokerName?; release 5: topic?, topicSysFlag?, groupSysFlag?
 //   response body JSON ConsumeMessageDirectlyResult
 // Source: ConsumeMessageDirectlyResultRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';

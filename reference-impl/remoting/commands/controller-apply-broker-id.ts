@@ -1,5 +1,5 @@
-// CONTROLLER_APPLY_BROKER_ID (1013), broker -> controller leader: give me this id.
-//   request  ext clusterName!, brokerName!, appliedBrokerId!, registerCheckCode! (`ip:port;ms`: the broker's address, and its secret)
+// CONTROLLER_APPLY_BROKER_ID (1013), broker -> controller leader: claims a broker id.
+//   request  ext clusterName!, brokerName!, appliedBrokerId!, registerCheckCode! (`ip:port;ms`: identifies the applying broker)
 //   response ext clusterName!, brokerName!
 // Source: ApplyBrokerIdRequestHeader, ApplyBrokerIdResponseHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';

@@ -1,6 +1,7 @@
-// CONTROLLER_REGISTER_BROKER (1003), broker -> controller leader: here I am, with the id I was given.
+// CONTROLLER_REGISTER_BROKER (1003), broker -> controller leader: registers a broker under its granted id.
 //   request  ext clusterName!, brokerName!, brokerId!, brokerAddress!, invokeTime? ms
-//   response ext clusterName!, brokerName!; with a living master: masterBrokerId, masterAddress, masterEpoch, syncStateSetEpoch
+//   response ext clusterName!, brokerName!; if the master is alive: masterBrokerId, masterAddress, masterEpoch,
+//                syncStateSetEpoch
 //            body SyncStateSet
 // Source: RegisterBrokerToControllerRequestHeader, RegisterBrokerToControllerResponseHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';

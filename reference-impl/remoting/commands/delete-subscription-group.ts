@@ -1,5 +1,5 @@
 // DELETE_SUBSCRIPTIONGROUP (207), tools -> broker.
-//   request  ext groupName!, cleanOffset (new) / removeOffset (old): each release ignores the other name
+//   request  ext groupName!, cleanOffset (release 5) or removeOffset (release 4.9); each ignores the other name
 //   response nothing
 // Source: DeleteSubscriptionGroupRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';

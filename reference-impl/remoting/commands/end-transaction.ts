@@ -1,8 +1,8 @@
-// END_TRANSACTION (37), producer -> broker, oneway from the stock client. How a half message ends.
-//   request  ext producerGroup!, tranStateTableOffset! (of the half record in its queue), commitLogOffset! (of the same),
+// END_TRANSACTION (37), producer -> broker, oneway from Apache's client. Commits or rolls back a half message.
+//   request  ext producerGroup!, tranStateTableOffset! (queue offset of the half message), commitLogOffset!,
 //                commitOrRollback! 0 unknown | 8 commit | 12 rollback, fromTransactionCheck, msgId! (UNIQ_KEY), transactionId?,
-//                topic? and bname? (new)
-//   response nothing; none at all to 0
+//                topic? and bname? (release 5)
+//   response nothing; no response at all if commitOrRollback is 0
 // Source: EndTransactionRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';

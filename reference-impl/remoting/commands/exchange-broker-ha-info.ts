@@ -1,6 +1,6 @@
-// EXCHANGE_BROKER_HA_INFO (906, new): a slave asks its master where to copy from, or a master tells a slave.
+// EXCHANGE_BROKER_HA_INFO (906, release 5): a slave requests its master's HA address, or a master pushes it.
 //   request  ext none, or masterAddress, masterFlushOffset, masterHaAddress
-//   response ext the same three, of a master that was asked
+//   response ext the same three fields, if the request had none
 // Source: ExchangeHAInfoRequestHeader, ExchangeHAInfoResponseHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';

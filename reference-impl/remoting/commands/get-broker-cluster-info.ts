@@ -1,6 +1,6 @@
 // GET_BROKER_CLUSTER_INFO (106), tool or broker -> NameServer; no request fields.
 //   response body ClusterInfo:  brokerAddrTable {brokerName: BrokerData} | clusterAddrTable {cluster: [brokerName]}
-// Source: ClusterInfo, 4.9.7 and 5.3.3. Integer keys are always bare.
+// Source: ClusterInfo, 4.9.7 and 5.3.3. Integer keys are always unquoted.
 import type { Release } from '../../base/release.ts';
 import { type BrokerData, brokerDataFields, readBrokerData } from '../bodies/broker-data.ts';
 import { parseFields, record, textKeyed, textList } from '../bodies/fields.ts';

@@ -1,7 +1,7 @@
-// GET_BROKER_MEMBER_GROUP (901, new), broker -> NameServer.
+// GET_BROKER_MEMBER_GROUP (901, release 5), broker -> NameServer.
 //   request  ext clusterName! brokerName!
 //   response body {"brokerMemberGroup":{"brokerAddrs":{id: "ip:port"},"brokerName":"b","cluster":"c"}}
-// Source: GetBrokerMemberGroupRequestHeader, GetBrokerMemberGroupResponseBody, 5.3.3. Integer keys are always bare.
+// Source: GetBrokerMemberGroupRequestHeader, GetBrokerMemberGroupResponseBody, 5.3.3. Integer keys are always unquoted.
 import { fieldsOf, intKeyed, parseFields, textField } from '../bodies/fields.ts';
 import { RequestCode } from '../codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
@@ -13,14 +13,14 @@ export const getBrokerMemberGroup = defineCommand({
   response: {},
 });
 
-/** Members of one replica set by id; none when the NameServer does not know it. */
+/** The addresses of a broker group's members, by id. Empty if the NameServer does not know the group. */
 export interface BrokerMemberGroup {
   readonly brokerAddrs: ReadonlyMap<number, string>;
   readonly brokerName: string;
   readonly cluster: string;
 }
 
-/** With the names that the request had. */
+/** Encodes the response body. The names are echoed from the request, so they may be null. */
 export function encodeBrokerMemberGroup({
   brokerAddrs,
   brokerName,

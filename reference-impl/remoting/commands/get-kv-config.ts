@@ -1,6 +1,6 @@
 // GET_KV_CONFIG (101), client or tool -> NameServer.
 //   request  ext namespace! key!
-//   response ext value; code 22 without one
+//   response ext value; code 22 if the key is not found
 // Source: GetKVConfigRequestHeader, GetKVConfigResponseHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';

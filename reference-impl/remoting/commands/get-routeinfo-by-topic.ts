@@ -1,10 +1,10 @@
 // GET_ROUTEINFO_BY_TOPIC (105), client or broker -> NameServer.
-//   request  ext topic! acceptStandardJsonOnly; zone filter (new): __ZONE_MODE __ZONE_NAME
+//   request  ext topic! acceptStandardJsonOnly; zone filter (release 5): __ZONE_MODE __ZONE_NAME
 //   response body TopicRouteData:
 //     brokerDatas [BrokerData] | filterServerTable {address: [address]} | orderTopicConf (when known)
 //     | queueDatas [{brokerName, perm int, readQueueNums int, topicSysFlag int, writeQueueNums int}]
-//     | topicQueueMappingByBroker {brokerName: TopicQueueMappingInfo} (new, when known)
-// Default form: integer keys bare. Standard form: keys quoted, maps sorted by key, non-ASCII as \uXXXX.
+//     | topicQueueMappingByBroker {brokerName: TopicQueueMappingInfo} (release 5, when known)
+// Default form: integer keys unquoted. Standard form: keys quoted, maps sorted by key, non-ASCII as \uXXXX.
 // Source: GetRouteInfoRequestHeader, TopicRouteData, 4.9.7 and 5.3.3.
 import type { Release } from '../../base/release.ts';
 import { type BrokerData, brokerDataFields, readBrokerData } from '../bodies/broker-data.ts';
@@ -21,12 +21,12 @@ export const getRouteinfoByTopic = defineCommand({
   response: {},
 });
 
-/** Queues of a topic in one replica set. */
+/** The queues of a topic in one broker group. */
 export interface QueueData {
   readonly brokerName: string;
   readonly readQueueNums: number;
   readonly writeQueueNums: number;
-  /** 4 read, 2 write, 1 inherit. */
+  /** Permission bits: 4 read, 2 write, 1 inherit. */
   readonly perm: number;
   readonly topicSysFlag: number;
 }
@@ -39,17 +39,17 @@ export interface TopicRouteData {
   readonly topicQueueMappingByBroker: ReadonlyMap<string, TopicQueueMappingInfo> | null;
 }
 
-/** Writes the form that senders of a version below 401 get. */
+/** Encodes a route in the default form, with unquoted integer keys, for clients older than version 401 (4.9.4). */
 export function encodeTopicRoute(route: TopicRouteData, release: Release): Buffer {
   return Buffer.from(writeFastjson(routeFields(route, release)));
 }
 
-/** Writes the form that is JSON for everybody. */
+/** Encodes a route as standard JSON. */
 export function encodeStandardTopicRoute(route: TopicRouteData, release: Release): Buffer {
   return Buffer.from(standardJson(routeFields(route, release)));
 }
 
-/** Reads either form. Throws BODY_MALFORMED. */
+/** Decodes a route in either form. Throws BODY_MALFORMED. */
 export function decodeTopicRoute(body: Uint8Array | null): TopicRouteData {
   const fields = parseFields(body, 'TopicRouteData');
   const mappings = fields.topicQueueMappingByBroker;
@@ -80,7 +80,7 @@ function queueDataFields({ brokerName, perm, readQueueNums, topicSysFlag, writeQ
   return { brokerName, perm, readQueueNums, topicSysFlag, writeQueueNums };
 }
 
-/** Reads one item of queueDatas; `topicSynFlag` is the name that 3.x senders wrote. */
+/** Reads one item of `queueDatas`. Release 3.x misspells `topicSysFlag` as `topicSynFlag`. */
 export function readQueueData(value: unknown): QueueData {
   const fields = fieldsOf(value, 'QueueData');
   return {
@@ -92,7 +92,10 @@ export function readQueueData(value: unknown): QueueData {
   };
 }
 
-/** Quoted keys, sorted maps, \uXXXX in upper case from DEL on: fastjson's BrowserCompatible and MapSortField. */
+/**
+ * Serializes like fastjson with BrowserCompatible and MapSortField: quoted keys, sorted maps, and upper-case \uXXXX
+ * escapes from DEL upwards.
+ */
 function standardJson(value: object): string {
   const text = JSON.stringify(value, (_key, member: unknown) => {
     if (member === null) return undefined;

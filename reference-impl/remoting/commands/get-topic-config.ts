@@ -1,6 +1,6 @@
-// GET_TOPIC_CONFIG (351, new), tools -> broker.
+// GET_TOPIC_CONFIG (351, release 5), tools -> broker.
 //   request  ext topic!
-//   response body TopicConfig (JSON); unknown: 17
+//   response body TopicConfig (JSON); code 17 for an unknown topic
 // Source: GetTopicConfigRequestHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';

@@ -1,4 +1,4 @@
-// NOTIFICATION (200054, new): answered once a POP of the same kind would find something, or when pollTime is over.
+// NOTIFICATION (200054, release 5): long poll that returns when a POP would find a message, or after pollTime.
 //   request  ext consumerGroup!, topic!, queueId! (-1: any), pollTime! ms, bornTime! ms, order?, attemptId?, expType?, exp?
 //   response ext hasMsg!, pollingFull!
 // Source: NotificationRequestHeader, NotificationResponseHeader, 5.3.3.

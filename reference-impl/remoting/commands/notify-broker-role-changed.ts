@@ -1,6 +1,6 @@
 // NOTIFY_BROKER_ROLE_CHANGED (1008), controller leader -> broker, oneway.
 //   request  ext masterAddress?, masterEpoch!, syncStateSetEpoch!, masterBrokerId?   body SyncStateSet
-//   The broker acts when masterBrokerId is there and masterEpoch is larger than its own.
+//   The broker changes role only if masterBrokerId is present and masterEpoch is newer than its own.
 // Source: NotifyBrokerRoleChangedRequestHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';

@@ -1,5 +1,5 @@
-// NOTIFY_MIN_BROKER_ID_CHANGE (905, new), NameServer -> brokers, oneway.
-//   request  ext minBrokerId minBrokerAddr offlineBrokerAddr (after a loss) haBrokerAddr (after a join); brokerName is never set
+// NOTIFY_MIN_BROKER_ID_CHANGE (905, release 5), NameServer -> brokers, oneway.
+//   request  ext minBrokerId minBrokerAddr offlineBrokerAddr (if one left) haBrokerAddr (if one joined); brokerName is never set
 // Source: NotifyMinBrokerIdChangeRequestHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';

@@ -1,4 +1,4 @@
-// PEEK_MESSAGE (200052, new): what a POP would hand out next, without doing so.
+// PEEK_MESSAGE (200052, release 5): returns the messages that a POP would deliver next, without popping them.
 //   request  ext consumerGroup!, topic!, queueId! (-1: any), maxMsgNums!
 //   response ext restNum!; popTime, invisibleTime, reviveQid are 0     body whole records back to back
 // Source: PeekMessageRequestHeader, PopMessageResponseHeader, 5.3.3.

@@ -1,5 +1,5 @@
-// POLLING_INFO (200055, new): how many POP requests a broker holds.
-//   request  ext consumerGroup!, topic!, queueId! (-1: those for any queue, and no others)
+// POLLING_INFO (200055, release 5): counts the suspended POP requests on a broker.
+//   request  ext consumerGroup!, topic!, queueId! (-1: only the requests that were made for any queue)
 //   response ext pollingNum!
 // Source: PollingInfoRequestHeader, PollingInfoResponseHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';

@@ -1,4 +1,5 @@
-// POP_MESSAGE (200050), consumer -> broker: takes messages of any queue, which stay invisible to the group for a while. New only.
+// POP_MESSAGE (200050), consumer -> broker: fetches messages and hides them from the rest of the group for
+// invisibleTime. Release 5 only.
 //   request  ext consumerGroup!, topic!, queueId! (-1 any), maxMsgNums! (at most 32), invisibleTime! ms, pollTime! ms,
 //                bornTime! ms, initMode! 0 from the first message | 1 from the last, expType?, exp?, order, attemptId?, bname?
 //   response ext popTime!, invisibleTime!, reviveQid!, restNum!, startOffsetInfo, msgOffsetInfo, orderCountInfo (orderly only);

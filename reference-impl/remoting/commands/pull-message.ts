@@ -1,8 +1,9 @@
-// PULL_MESSAGE (11), LITE_PULL_MESSAGE (361, new), consumer -> broker.
+// PULL_MESSAGE (11), LITE_PULL_MESSAGE (361, release 5), consumer -> broker.
 //   request  ext consumerGroup!, topic!, queueId!, queueOffset!, maxMsgNums!, sysFlag! (PullSysFlag), commitOffset!,
-//                suspendTimeoutMillis!, subVersion!, subscription?, expressionType?; new: maxMsgBytes?,
+//                suspendTimeoutMillis!, subVersion!, subscription?, expressionType?; release 5: maxMsgBytes?,
 //                requestSource? (1: a Proxy, for a broadcasting consumer), proxyFrowardClientId? (its clientID)
-//   response ext suggestWhichBrokerId!, nextBeginOffset!, minOffset!, maxOffset!; new: topicSysFlag, groupSysFlag, forbiddenType?
+//   response ext suggestWhichBrokerId!, nextBeginOffset!, minOffset!, maxOffset!;
+//                release 5: topicSysFlag, groupSysFlag, forbiddenType?
 //            remark = name of the store status               body whole records back to back
 // Source: PullMessageRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';

@@ -1,4 +1,4 @@
-// PUSH_REPLY_MESSAGE_TO_CLIENT (326), broker -> producer that waits for a reply. Body: that of the reply.
+// PUSH_REPLY_MESSAGE_TO_CLIENT (326), broker -> producer that waits for a reply. The body is the reply's body.
 //   request  ext producerGroup! (of the replier), topic!, defaultTopic!, defaultTopicQueueNums!, queueId!, sysFlag!, bornTimestamp!,
 //                flag!, properties?, reconsumeTimes?, unitMode?, bornHost!, storeHost! (ip:port), storeTimestamp!
 //   response code 0, or 1 `process reply message fail`

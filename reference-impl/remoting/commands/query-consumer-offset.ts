@@ -1,6 +1,6 @@
 // QUERY_CONSUMER_OFFSET (14), consumer -> broker.
-//   request  ext consumerGroup!, topic!, queueId!, setZeroIfNotFound? (new)
-//   response ext offset!; none stored: 22
+//   request  ext consumerGroup!, topic!, queueId!, setZeroIfNotFound? (release 5)
+//   response ext offset!; code 22 if no offset is stored
 // Source: QueryConsumerOffsetRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';

@@ -1,4 +1,4 @@
-// QUERY_CORRECTION_OFFSET (308), tools -> broker: how far the slowest group of a topic is, queue by queue.
+// QUERY_CORRECTION_OFFSET (308), tools -> broker: returns the slowest consumer group's offset for each queue.
 //   request  ext topic!, compareGroup!, filterGroups? (joined by commas)
 //   response body {"correctionOffsets":{<queueId>:<offset>}}
 // Source: QueryCorrectionOffsetHeader, 4.9.7 and 5.3.3.

@@ -1,4 +1,4 @@
-// QUERY_TOPICS_BY_CONSUMER (343), tools -> broker. New only.
+// QUERY_TOPICS_BY_CONSUMER (343), tools -> broker. Release 5 only.
 //   request  ext group!
 //   response body {"brokerAddr":"ip:port","topicList":[...]}    topics that the group has offsets in
 // Source: QueryTopicsByConsumerRequestHeader, 5.3.3.

@@ -1,5 +1,5 @@
-// RECALL_MESSAGE (370), client -> broker: takes back a timer message that is not due yet. New only.
-//   request  ext producerGroup?, topic!, recallHandle! (of the send's answer), bname?
+// RECALL_MESSAGE (370), client -> broker: cancels a timer message that is not due yet. Release 5 only.
+//   request  ext producerGroup?, topic!, recallHandle! (from the send response), bname?
 //   response ext msgId! (UNIQ_KEY of the message)
 // Source: RecallMessageRequestHeader and RecallMessageResponseHeader, 5.3.3.
 import { RequestCode } from '../codes.ts';

@@ -1,7 +1,8 @@
-// Body of REGISTER_BROKER with compressed=true: one zlib stream (RFC 1950, level 9) of, every length i32 big-endian,
+// The body of REGISTER_BROKER with compressed=true is one zlib stream (RFC 1950, level 9). Lengths and counts are
+// big-endian i32:
 //   length, DataVersion JSON | count, count x (length, topic line) | length, filter server list JSON
-//   | new: count, count x (length, TopicQueueMappingInfo JSON)
-// topicSysFlag and order are not carried. Readers take the last section only from senders of version 413 and later.
+//   | release 5: count, count x (length, TopicQueueMappingInfo JSON)
+// `topicSysFlag` and `order` are not included. The last section is read only if the sender's version is 413 or later.
 // Source: RegisterBrokerBody.encode and decode, 4.9.7 and 5.3.3.
 import { constants, deflateSync, inflateSync } from 'node:zlib';
 import { SwitchlabError, errorText } from '../../base/errors.ts';
@@ -15,10 +16,10 @@ import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { noDataVersion, type RegisterBrokerBody } from './register-broker.ts';
 
 const mappingsSince = 413;
-/** A table of a million topics stays below: what inflates to more is an attack or damage. */
+/** Guards against decompression bombs. A table of a million topics still fits. */
 const inflatedBytesMax = 256 * 1024 * 1024;
 
-/** Writes the compressed body as `release` does. */
+/** Encodes the compressed body as `release` does. */
 export function encodeCompressedRegisterBroker(body: RegisterBrokerBody, release: Release): Buffer {
   const parts: Buffer[] = [];
   const int = (value: number) => {
@@ -42,7 +43,7 @@ export function encodeCompressedRegisterBroker(body: RegisterBrokerBody, release
   return deflateSync(Buffer.concat(parts), { level: constants.Z_BEST_COMPRESSION });
 }
 
-/** Reads the compressed body of a sender with `version` as `release` does. Throws BODY_MALFORMED. */
+/** Decodes a compressed body as `release` does. `version` is the sender's protocol version. Throws BODY_MALFORMED. */
 export function decodeCompressedRegisterBroker(
   body: Uint8Array,
   version: number,
@@ -67,7 +68,7 @@ export function decodeCompressedRegisterBroker(
   }
 }
 
-/** Reads lengths, counts and texts one after the other; a read beyond the end throws RangeError. */
+/** Reads length-prefixed strings and lists sequentially. Reading past the end throws `RangeError`. */
 class SectionReader {
   readonly #bytes: Buffer;
   #offset = 0;

@@ -1,12 +1,12 @@
-// REGISTER_BROKER (103), broker -> every NameServer; oneway from old brokers at a topic change.
+// REGISTER_BROKER (103), broker -> every NameServer; release 4.9 brokers send it oneway after a topic change.
 //   request  ext brokerName! brokerAddr! clusterName! haServerAddr! brokerId! compressed bodyCrc32
-//                enableActingMaster (new; absent marks an old broker) heartbeatTimeoutMillis (new) __ZONE_NAME
+//                enableActingMaster (absent in release 4.9) heartbeatTimeoutMillis (release 5) __ZONE_NAME
 //            body plain:      {"filterServerList":[..],"topicConfigSerializeWrapper":{..}}, the wrapper alone below version 37
 //            body compressed: see register-broker-compressed.ts
 //            bodyCrc32 covers the body as sent; 0 means not checked
 //   response ext haServerAddr masterAddr, both of the master, for a slave; body KVTable of ORDER_TOPIC_CONFIG
-// wrapper:  dataVersion | mappingDataVersion (new) | topicConfigTable {topic: TopicConfig}
-//           | topicQueueMappingDetailMap {} (new) | topicQueueMappingInfoMap {topic: TopicQueueMappingInfo} (new)
+// wrapper:  dataVersion | mappingDataVersion (release 5) | topicConfigTable {topic: TopicConfig}
+//           | topicQueueMappingDetailMap {} (release 5) | topicQueueMappingInfoMap {topic: TopicQueueMappingInfo} (release 5)
 // Source: RegisterBrokerRequestHeader, RegisterBrokerBody, TopicConfigAndMappingSerializeWrapper, 4.9.7 and 5.3.3.
 import type { Release } from '../../base/release.ts';
 import { type DataVersion, dataVersionFields, readDataVersion } from '../bodies/data-version.ts';
@@ -34,22 +34,22 @@ export const registerBroker = defineCommand({
   response: { haServerAddr: 'string', masterAddr: 'string' },
 });
 
-/** What a broker registers: its topics, and the version of that table. */
+/** The body of a registration: the broker's topics and the version of its topic table. */
 export interface RegisterBrokerBody {
   readonly dataVersion: DataVersion;
   readonly topicConfigTable: ReadonlyMap<string, TopicConfig>;
   readonly filterServerList: readonly string[];
-  /** Static topics (new), by topic. */
+  /** Static topic mappings by topic. Release 5 only. */
   readonly topicQueueMappingInfoMap: ReadonlyMap<string, TopicQueueMappingInfo>;
 }
 
-/** Versions below this one send the wrapper without its envelope. */
+/** Brokers with an older protocol version send only the wrapper as the body. */
 const envelopeSince = 37;
 
-/** Version that an empty body stands for. */
+/** The data version assumed for an empty body. */
 export const noDataVersion: DataVersion = { counter: 0, stateVersion: 0, timestamp: 0 };
 
-/** Writes the plain body; both the DataVersion of the topics and that of the mappings are `dataVersion`. */
+/** Encodes the uncompressed body. `dataVersion` is written as the version of both the topics and the mappings. */
 export function encodeRegisterBroker(body: RegisterBrokerBody, release: Release): Buffer {
   const dataVersion = dataVersionFields(body.dataVersion, release);
   const topicConfigTable = written(body.topicConfigTable, release);
@@ -67,14 +67,14 @@ export function encodeRegisterBroker(body: RegisterBrokerBody, release: Release)
   return Buffer.from(writeFastjson({ filterServerList: body.filterServerList, topicConfigSerializeWrapper }));
 }
 
-/** The last table that was written: brokers register the same one every 30 s. */
+/** Caches the JSON of the last topic table, because a broker usually registers the same table every 30 s. */
 let last = {
   table: new Map<string, TopicConfig>() as ReadonlyMap<string, TopicConfig>,
   release: 'new',
   json: new WrittenJson('{}'),
 };
 
-/** A `TopicConfig` is replaced, never changed: the same ones have the same text. */
+/** Returns the JSON of a topic table. `TopicConfig` objects are immutable, so identical objects mean identical JSON. */
 function written(table: ReadonlyMap<string, TopicConfig>, release: Release): WrittenJson {
   if (last.release !== release || !isSame(last.table, table)) {
     last = { table, release, json: topicTableJson(table, release) };
@@ -82,7 +82,7 @@ function written(table: ReadonlyMap<string, TopicConfig>, release: Release): Wri
   return last.json;
 }
 
-/** The order counts too. */
+/** Whether both tables hold the same objects in the same order. */
 function isSame(a: ReadonlyMap<string, TopicConfig>, b: ReadonlyMap<string, TopicConfig>): boolean {
   if (a.size !== b.size) return false;
   const others = b.entries();
@@ -93,7 +93,10 @@ function isSame(a: ReadonlyMap<string, TopicConfig>, b: ReadonlyMap<string, Topi
   return true;
 }
 
-/** Reads the plain body of a sender with `version` as `release` does; an empty one registers no topic. Throws BODY_MALFORMED. */
+/**
+ * Decodes an uncompressed body as `release` does. `version` is the sender's protocol version. An empty body has no
+ * topics. Throws BODY_MALFORMED.
+ */
 export function decodeRegisterBroker(body: Uint8Array | null, version: number, release: Release): RegisterBrokerBody {
   const fields = parseFields(body, 'RegisterBrokerBody');
   if (version < envelopeSince) return readWrapper(fields, [], release);

@@ -1,5 +1,5 @@
 // SEARCH_OFFSET_BY_TIMESTAMP (29), consumer or tools -> broker.
-//   request  ext topic!, queueId!, timestamp! (ms), boundaryType? LOWER or UPPER (new)
+//   request  ext topic!, queueId!, timestamp! (ms), boundaryType? LOWER or UPPER (release 5)
 //   response ext offset!
 // Source: SearchOffsetRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';

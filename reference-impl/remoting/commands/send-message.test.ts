@@ -9,7 +9,7 @@ import { decodeSendMessage, encodeSendMessageV2 } from './send-message.ts';
 for (const { name, version, hex } of readGolden('client/send.json')) {
   const bytes = Buffer.from(hex, 'hex');
   if (isFrame(bytes)) {
-    test(`${name} of ${version} is read, and written back as V2`, () => {
+    test(`${name} from ${version} is decoded and re-encoded as a V2 header`, () => {
       const { code, extFields } = decodeWhole(bytes);
       const header = decodeSendMessage(code, extFields);
       assert.equal(header.topic, 'TopicA');
@@ -20,13 +20,13 @@ for (const { name, version, hex } of readGolden('client/send.json')) {
       assert.deepEqual(decodeSendMessage(RequestCode.SEND_MESSAGE_V2, again), { ...header });
     });
   } else {
-    test(`${name} of ${version} is read and written back`, () => {
+    test(`${name} from ${version} round-trips as a batch body`, () => {
       assert.deepEqual(encodeBatch(decodeBatch(bytes)), bytes);
     });
   }
 }
 
-test('a number is read as Java writes it, anything else is refused', () => {
+test('numeric header fields accept only plain decimal integers', () => {
   const fields = encodeSendMessageV2({ ...decodeSendMessage(310, null), topic: 'T' }, 'b');
   fc.assert(
     fc.property(fc.maxSafeInteger(), (value) => {

@@ -2,8 +2,8 @@
 // batch (message/batch.ts).
 //   V2 a producerGroup! b topic! c defaultTopic! d defaultTopicQueueNums! e queueId! f sysFlag! g bornTimestamp! h flag!
 //      i properties? j reconsumeTimes? k unitMode? l maxReconsumeTimes? m batch? n bname?        V1 has the long names
-//   response ext msgId!, queueId!, queueOffset!, MSG_REGION!, TRACE_ON!; new: transactionId?
-// Decoded by hand: these are the requests that come by the ten thousand. Source: SendMessageRequestHeader(V2), both releases.
+//   response ext msgId!, queueId!, queueOffset!, MSG_REGION!, TRACE_ON!; release 5: transactionId?
+// The header is decoded by hand because sends are the hot path. Source: SendMessageRequestHeader(V2), both releases.
 import { SwitchlabError } from '../../base/errors.ts';
 import { RequestCode } from '../codes.ts';
 import { decodeHeader } from '../header.ts';
@@ -13,19 +13,19 @@ export interface SendMessageHeader {
   readonly producerGroup: string;
   readonly topic: string;
   readonly defaultTopic: string;
-  /** NaN when the producer did not say. */
+  /** NaN if the request omits it. */
   readonly defaultTopicQueueNums: number;
-  /** Negative: the broker chooses. */
+  /** A negative value lets the broker choose the queue. */
   readonly queueId: number;
   readonly sysFlag: number;
-  /** ms since the epoch */
+  /** Milliseconds since the epoch. */
   readonly bornTimestamp: number;
   readonly flag: number;
-  /** `name 0x01 value 0x02 …`; empty when absent. */
+  /** The encoded properties (`name 0x01 value 0x02 …`), or empty if absent. */
   readonly properties: string;
   readonly reconsumeTimes: number;
   readonly unitMode: boolean;
-  /** Null when the producer did not say. */
+  /** Null if the request omits it. */
   readonly maxReconsumeTimes: number | null;
   readonly batch: boolean;
 }
@@ -33,7 +33,7 @@ export interface SendMessageHeader {
 const intMax = 2147483647;
 const noFields: ExtFields = {};
 
-/** The topic is looked at first: without one nothing else of a header counts. */
+/** Placeholder for a header without a topic. The topic is checked first, so the other fields are not decoded. */
 export const withoutTopic: SendMessageHeader = {
   producerGroup: '',
   topic: '',
@@ -51,8 +51,8 @@ export const withoutTopic: SendMessageHeader = {
 };
 
 /**
- * Decodes the header of 10, 310 or 320; `withoutTopic` when there is none.
- * Throws HEADER_FIELD_ILLEGAL naming the first number that is missing or none.
+ * Decodes the header of request code 10, 310 or 320. Returns `withoutTopic` if it has no topic. Throws
+ * HEADER_FIELD_ILLEGAL for the first required number that is missing or malformed.
  */
 export function decodeSendMessage(code: number, extFields: ExtFields | null): SendMessageHeader {
   const fields = extFields ?? noFields;
@@ -81,7 +81,7 @@ function decodeV2(fields: ExtFields): SendMessageHeader {
 const v1Optional = { defaultTopicQueueNums: 'int', reconsumeTimes: 'int', maxReconsumeTimes: 'int' } as const;
 
 function decodeV1(fields: ExtFields): SendMessageHeader {
-  // Read as other headers are: what is no number is missing.
+  // As in other headers, a malformed optional number counts as missing.
   const { defaultTopicQueueNums, reconsumeTimes, maxReconsumeTimes } = decodeHeader(v1Optional, fields);
   return {
     producerGroup: fields.producerGroup ?? '',
@@ -100,7 +100,7 @@ function decodeV1(fields: ExtFields): SendMessageHeader {
   };
 }
 
-/** Fields of 310 and 320, in the order of the stock client. */
+/** Encodes the header of request codes 310 and 320, in the field order of Apache's client. */
 export function encodeSendMessageV2(header: SendMessageHeader, brokerName: string): ExtFields {
   const fields: ExtFields = {
     a: header.producerGroup,
@@ -125,7 +125,9 @@ function int(text: string | undefined, name: string): number {
   return integer(text, name, intMax);
 }
 
-/** A decimal text as a number of at most `max`, digit by digit: half the cost of a pattern and `Number`. */
+/**
+ * Parses a decimal integer up to `max`. Going digit by digit is twice as fast as a regular expression plus `Number`.
+ */
 function integer(text: string | undefined, name: string, max: number): number {
   if (text === undefined) throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `Header field "${name}" is missing.`);
   const negative = text.charCodeAt(0) === 45;

@@ -1,6 +1,6 @@
 // UPDATE_AND_CREATE_TOPIC (17), tools -> broker.
 //   request  ext topic!, defaultTopic!, readQueueNums!, writeQueueNums!, perm!, topicFilterType!, topicSysFlag?, order!;
-//                new: attributes? (`+key=value,-key`), force?
+//                release 5: attributes? (`+key=value,-key`), force?
 //   response nothing
 // Source: CreateTopicRequestHeader, 4.9.7 and 5.3.3.
 import { RequestCode } from '../codes.ts';

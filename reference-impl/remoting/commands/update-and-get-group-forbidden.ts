@@ -1,5 +1,5 @@
-// UPDATE_AND_GET_GROUP_FORBIDDEN (353, new), tools -> broker.
-//   request  ext group!, topic!, readable?: without it nothing changes
+// UPDATE_AND_GET_GROUP_FORBIDDEN (353, release 5), tools -> broker.
+//   request  ext group!, topic!, readable? (if omitted, the request only reads the setting)
 //   response body {"group","readable","topic"}
 // Source: UpdateGroupForbiddenRequestHeader, GroupForbidden, 5.3.3.
 import { RequestCode } from '../codes.ts';

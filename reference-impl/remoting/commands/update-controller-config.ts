@@ -1,6 +1,6 @@
 // UPDATE_CONTROLLER_CONFIG (1009), tools -> each controller.
 //   request  body properties text
-//   response nothing; 16 when a key of the black list is among them
+//   response nothing; code 16 if any key is in configBlackList
 import { RequestCode } from '../codes.ts';
 import { defineCommand } from '../header.ts';
 
