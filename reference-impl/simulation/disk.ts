@@ -3,13 +3,13 @@ import type { Disk, DiskFile } from '../base/disk.ts';
 import type { Random } from '../base/random.ts';
 import type { SimulatedProcess, VirtualTime } from './virtual-time.ts';
 
-/** A write, or with null a new size. */
+/** A write at `position`, or if `bytes` is null a resize to `position`. */
 interface Change {
   readonly position: number;
   readonly bytes: Buffer | null;
 }
 
-/** A name that a file or folder got, or with null lost. */
+/** A directory change: `path` is linked to `inode`, or removed if that is null. */
 interface Naming {
   readonly path: string;
   readonly inode: Inode | null;
@@ -17,21 +17,22 @@ interface Naming {
 
 export type Power = 'KEPT' | 'LOST';
 
-/** A write never splits what stood in a sector before. */
+/** Overwriting existing data is atomic per sector. */
 const sectorBytes = 512;
 const flushMaxMs = 30;
 
 export interface DiskDefect {
-  /** A crash takes the files with these names away. */
+  /** Files whose path matches are deleted in a crash. */
   readonly loses?: RegExp;
-  /** Flushes are done before anything is durable. */
+  /** Flushes report completion before the data is durable. */
   readonly liesAboutFlush?: boolean;
 }
 
 /**
- * The disk of one machine. It outlives the processes that use it. A process that dies leaves all that the kernel took, up
- * to any byte of the write that it died in. When the power fails, too, only what was synced stays for sure: names as far as
- * a directory was synced or the journal came, and each sector as it was at some moment since it was synced.
+ * The simulated disk of one machine, which persists across process restarts. A process crash keeps everything that
+ * reached the kernel, including any prefix of the interrupted write. A power failure guarantees only synced data:
+ * unsynced directory changes survive up to a random point, and each unsynced sector reverts to some state since its
+ * last sync.
  */
 export class SimulatedDisk {
   readonly #time: VirtualTime;
@@ -39,11 +40,11 @@ export class SimulatedDisk {
   readonly #losesPower: boolean;
   readonly #defect: DiskDefect;
   #files = new Files();
-  /** Writes and moves until the process dies in one of them; 0: it does not. */
+  /** Countdown of disk changes until the process crashes in one. 0 disables it. */
   #changesLeft = 0;
   #dies: () => void = () => {};
 
-  /** @param losesPower keeps account of what is durable, for `crash('LOST')` */
+  /** @param losesPower whether to track which data is durable, as `crash('LOST')` requires */
   constructor(time: VirtualTime, random: Random, losesPower: boolean, defect: DiskDefect = {}) {
     this.#time = time;
     this.#random = random;
@@ -51,7 +52,7 @@ export class SimulatedDisk {
     this.#defect = defect;
   }
 
-  /** What a process sees. */
+  /** Returns the `Disk` interface for one process. */
   openedBy(process: SimulatedProcess): Disk {
     const files = this.#files;
     const changed = () => this.#changed(process, null);
@@ -72,7 +73,7 @@ export class SimulatedDisk {
       open,
       exists: (path) => files.has(path),
       size: (path) => (files.names.get(path) ?? fail(missing(path))).seen.size,
-      // Nothing grows old in a simulation, and the disk is never full.
+      // Simulated files never age, and the disk never fills up.
       modifiedMs: () => this.#time.nowMs,
       usedPercent: () => 0,
       totalBytes: () => Infinity,
@@ -102,7 +103,7 @@ export class SimulatedDisk {
         changed();
       },
       remove(path) {
-        // What is in a folder goes before it.
+        // Remove in reverse order, so that a directory's contents go before the directory.
         for (const name of [...files.names.keys()].reverse()) {
           if (name === path || name.startsWith(`${path}/`)) files.name(name, null);
         }
@@ -133,7 +134,8 @@ export class SimulatedDisk {
       datasync: (done) => {
         const changes = inode.mark();
         const delayMs = this.#random.int(flushMaxMs);
-        // The kernel does it, also for a frozen process; after a crash the crash decided what stays.
+        // The kernel completes a flush even if the process is frozen. After a crash, `crash` has already decided what
+        // survives.
         this.#time.after(delayMs, null, () => process.alive && inode.keep(changes));
         this.#time.after(this.#defect.liesAboutFlush ? 0 : delayMs + 10, process, () => done(null));
       },
@@ -142,30 +144,34 @@ export class SimulatedDisk {
     };
   }
 
-  /** The process dies in one of its next changes; `dies` ends it. */
+  /** Arranges for `dies` to kill the process during its `count`-th next disk change. */
   dieAtChange(count: number, dies: () => void): void {
     this.#changesLeft = count;
     this.#dies = dies;
   }
 
-  /** @param write the change, when it is one that can be done in part and is not done yet */
+  /**
+   * Counts a disk change and triggers the planned crash. `write` is a write that has not been applied yet and may be
+   * torn.
+   */
   #changed(process: SimulatedProcess, write: { inode: Inode; change: Change } | null): void {
     if (!process.alive || this.#changesLeft === 0 || --this.#changesLeft > 0) return;
     if (write === null) return this.#dies();
     const { inode, change } = write;
     inode.change(torn(change, inode.seen, this.#random));
-    // What the process does for the rest of its turn, beginning with the rest of this write, nobody sees any more.
+    // The process keeps running until the end of its turn, but the crash snapshots the files, so its further changes
+    // are lost.
     this.#dies();
   }
 
-  /** The process that uses this disk died. */
+  /** Applies a crash of the process that uses this disk. */
   crash(power: Power): void {
     this.#changesLeft = 0;
     this.#files = power === 'LOST' ? this.#files.afterPowerLoss(this.#random) : this.#files.afterCrash();
     for (const path of this.#files.names.keys()) if (this.#defect.loses?.test(path)) this.#files.names.delete(path);
   }
 
-  /** Bytes of a file, as the kernel has them or as they are durable; null when there are fewer. */
+  /** Reads a file's bytes from the page cache, or only its durable state. Returns null if the file is too short. */
   peek(path: string, position: number, length: number, durable: boolean): Buffer | null {
     const inode = this.#files.names.get(path);
     if (inode === undefined) return null;
@@ -179,12 +185,12 @@ export class SimulatedDisk {
   }
 }
 
-/** Names and what they name, as the process sees them and as far as they are durable. */
+/** The file system's namespace, both as processes see it and as far as it is durable. */
 class Files {
   names = new Map<string, Inode>();
   #durable = new Map<string, Inode>();
   #pending: Naming[] = [];
-  /** All that ever were folders. A test may use others without making them: those are always there. */
+  /** Every path that was created as a directory. Directories that a test uses without creating them always exist. */
   #folders = new Set<string>();
 
   has(path: string): boolean {
@@ -248,7 +254,7 @@ class Files {
   }
 }
 
-/** Those on the way to `path`, and itself, the outermost first. */
+/** Returns the directories that must be created for `path` to exist, outermost first. */
 function missingFolders(files: Files, path: string): string[] {
   if (files.has(path)) return [];
   return [...missingFolders(files, dirname(path)), path];
@@ -263,7 +269,7 @@ function copied(names: ReadonlyMap<string, Inode>, copy: (inode: Inode) => Inode
   return new Map(Array.from(names, ([path, inode]) => [path, copy(inode)]));
 }
 
-/** A file: its content as the kernel has it, and what of that is durable. */
+/** A file's content in the page cache, and its durable content. */
 class Inode {
   seen = new Content();
   readonly isFolder: boolean;
@@ -286,7 +292,7 @@ class Inode {
     if (this.#losesPower) this.#pending.push(change);
   }
 
-  /** What was written until now, for `keep`. */
+  /** Returns the unsynced changes, to pass to `keep` when a sync completes. */
   mark(): readonly Change[] {
     return [...this.#pending];
   }
@@ -294,7 +300,7 @@ class Inode {
   keep(changes: readonly Change[]): void {
     for (const change of changes) {
       const at = this.#pending.indexOf(change);
-      // A later sync was faster.
+      // A later sync has already made this change durable.
       if (at === -1) continue;
       this.#pending.splice(at, 1);
       this.#durable.change(change);
@@ -312,10 +318,10 @@ class Inode {
   afterPowerLoss(random: Random): Inode {
     const left = new Inode(true, this.isFolder);
     left.seen = this.#durable.copy();
-    // The kernel brings sectors, not writes, to the disk: each as it was at some moment.
+    // The kernel writes back whole sectors, so each sector stops at a random point in the sequence of writes.
     const settled = new Set<number>();
     for (const change of this.#pending) {
-      // Sizes are kept with the names, in order.
+      // Size changes are metadata and are applied in order.
       if (change.bytes === null) left.seen.change(change);
       else
         for (const { sector, piece } of sectorsOf(change.position, change.bytes)) {
@@ -337,7 +343,7 @@ function* sectorsOf(position: number, bytes: Buffer): Generator<{ sector: number
   }
 }
 
-/** What is done of a write when it is interrupted. */
+/** Returns the prefix of an interrupted write that takes effect. */
 function torn(change: Change, before: Content, random: Random): Change {
   const { position, bytes } = change;
   if (bytes === null) return change;
@@ -349,7 +355,7 @@ function torn(change: Change, before: Content, random: Random): Change {
   return { position, bytes: bytes.subarray(0, length) };
 }
 
-/** Bytes of a file; behind what was written they are zeros and take no space. */
+/** A file's bytes. The sparse tail after the last write reads as zeros and uses no memory. */
 class Content {
   size = 0;
   #bytes = Buffer.alloc(0);

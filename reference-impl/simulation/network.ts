@@ -13,26 +13,29 @@ import type {
   ResponseInit,
 } from '../remoting/types.ts';
 
-/** A process that listens at an address, and may dial others. */
+/** A process's presence on the network: it listens at an address and can send requests. */
 export interface Endpoint {
   readonly address: string;
   readonly process: SimulatedProcess;
   readonly handlers: Map<number, RequestHandler>;
-  /** Connections that others opened to it, by the process that opened them. */
+  /** Incoming connections, keyed by the process that opened them. */
   readonly accepted: Map<SimulatedProcess, SimulatedConnection>;
-  /** Counts up with the processes: connections of an earlier life have smaller ids. */
+  /**
+   * Increases with every process start. It serves as the connection id, so connections from before a restart have lower
+   * ids.
+   */
   readonly life: number;
 }
 
 export type SimulatedClient = Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
 
-/** What becomes of a frame; a repeated or late one arrives, too. */
+/** What happens to a frame. Repeated and late frames are still delivered. */
 export type FrameFate = 'Sent' | 'Cut' | 'Lost' | 'Repeated' | 'Late';
 
 export interface NetworkOptions {
-  /** Callers wait no longer than this, whatever they say. */
+  /** Upper limit on every request's timeout. */
   readonly timeoutMaxMs?: number;
-  /** Of a frame that is not late; default 40. */
+  /** Maximum delay of a frame that is not deliberately late. Default: 40. */
   readonly delayMaxMs?: number;
   readonly onFrame?: (fate: FrameFate) => void;
 }
@@ -41,7 +44,7 @@ const repeatedEvery = 20;
 const lateEvery = 30;
 const lateMaxMs = 1500;
 
-/** Frames between addresses: lost, delayed, reordered, repeated, and not carried at all where a direction is cut. */
+/** A simulated network that loses, delays, reorders and duplicates frames, and supports one-way partitions. */
 export class SimulatedNetwork {
   readonly #time: VirtualTime;
   readonly #random: Random;
@@ -51,7 +54,7 @@ export class SimulatedNetwork {
   readonly #endpoints = new Map<string, Endpoint>();
   readonly #cut = new Set<string>();
   #lives = 0;
-  /** Share of frames that get lost. 0 is calm: then none is late or repeated either. */
+  /** The fraction of frames that are lost. At 0, no frames are late or duplicated either. */
   lossRate = 0;
 
   constructor(time: VirtualTime, random: Random, options: NetworkOptions = {}) {
@@ -70,7 +73,10 @@ export class SimulatedNetwork {
     return { ...endpoint, handle: (code, handler) => handlers.set(code, handler) };
   }
 
-  /** @param repeats false for what must happen once: TCP repeats nothing, which replicas and controllers need not rely on */
+  /**
+   * @param repeats whether requests may be duplicated. Replicas and controllers tolerate that; applications rely on TCP
+   * not doing it.
+   */
   client(from: Endpoint, repeats = true): SimulatedClient {
     return {
       invoke: (to, request, timeoutMs) =>
@@ -109,7 +115,10 @@ export class SimulatedNetwork {
     });
   }
 
-  /** The answer of whoever listens at `to` now; null when nobody does, undefined when it dies before it answers. */
+  /**
+   * Delivers a request. Returns the response, null if no process listens at `to`, or undefined if it dies before
+   * responding.
+   */
   async #serve(from: Endpoint, to: string, request: RequestInit): Promise<ResponseInit | null | undefined> {
     const target = this.#endpoints.get(to);
     if (target === undefined || !target.process.alive) return null;
@@ -137,7 +146,7 @@ export class SimulatedNetwork {
     return connection;
   }
 
-  /** A process died: those that it was connected to hear of it, unless the way to them is cut. */
+  /** Closes the connections of a dead process at its peers, except for peers that are partitioned from it. */
   hangUp(dead: Endpoint): void {
     for (const target of this.#endpoints.values()) {
       const connection = target.accepted.get(dead.process);
@@ -146,7 +155,7 @@ export class SimulatedNetwork {
     }
   }
 
-  /** From now on nothing gets from one of these to one of those. */
+  /** Drops all frames from the addresses in `from` to those in `to`, until `heal`. */
   cut(from: readonly string[], to: readonly string[]): void {
     for (const a of from) for (const b of to) if (a !== b) this.#cut.add(`${a}>${b}`);
   }
@@ -170,7 +179,8 @@ export class SimulatedNetwork {
       const late = !calm && this.#random.int(lateEvery) === 0;
       if (late) this.#onFrame('Late');
       const delayMs = this.#random.int(late ? lateMaxMs : this.#delayMaxMs);
-      // A request reaches whoever lives there when it arrives; an answer, only the life that asked.
+      // A request reaches whichever process is at the address on arrival. A response reaches only the process that sent
+      // the request.
       this.#time.after(delayMs, life ?? (() => this.#living(to)), deliver);
     }
   }
@@ -181,7 +191,7 @@ export class SimulatedNetwork {
   }
 }
 
-/** What a server sees of a connection. It asks nothing that awaits an answer. */
+/** The server side of a simulated connection. It can send only one-way requests. */
 class SimulatedConnection implements Omit<Connection, 'request' | 'requestWith'> {
   readonly id: number;
   readonly remoteAddress: string;
@@ -196,7 +206,7 @@ class SimulatedConnection implements Omit<Connection, 'request' | 'requestWith'>
     this.oneway = oneway;
   }
 
-  /** What a handler answers after it returned, if it ever does. */
+  /** Resolves when the handler calls `reply` for `request` after returning, which may never happen. */
   late(request: RemotingCommand): Promise<ResponseInit> {
     return new Promise((resolve) => this.#late.set(request, resolve));
   }
@@ -218,7 +228,7 @@ class SimulatedConnection implements Omit<Connection, 'request' | 'requestWith'>
   }
 }
 
-/** Runs at the first call only. */
+/** Wraps `run` so that only the first call executes it. */
 function once(run: () => void): () => void {
   let ran = false;
   return () => {

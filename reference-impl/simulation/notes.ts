@@ -3,7 +3,7 @@ import type { VirtualTime } from './virtual-time.ts';
 const linesMax = 80;
 const charactersMax = 300;
 
-/** The last things that happened in a schedule, for whoever reads one that failed. */
+/** A log of a schedule's most recent events, which is printed when the schedule fails. */
 export class Notes {
   readonly lines: string[] = [];
   readonly #time: VirtualTime;
@@ -14,7 +14,7 @@ export class Notes {
     this.#startMs = time.nowMs;
   }
 
-  /** Since the schedule began. */
+  /** Simulated time since the schedule started. */
   get ms(): number {
     return this.#time.nowMs - this.#startMs;
   }

@@ -4,19 +4,22 @@ import { seededRandom } from '../base/random.ts';
 import { type Power, SimulatedDisk } from './disk.ts';
 import { VirtualTime } from './virtual-time.ts';
 
-/** A life of a process on a simulated machine. */
+/** The disk and clock of one process run on a simulated machine. */
 export interface Life {
   readonly disk: Disk;
   readonly clock: Clock;
 }
 
-/** What a process does until the power fails; with 'KEPT' only the process dies. */
+/** One process run. It ends in a power failure, or in a plain process crash if it returns 'KEPT'. */
 type Live = (life: Life) => Promise<Power | void> | Power | void;
 
 const machines = 30;
 const lifeMs = 120_000;
 
-/** Lives one after the other on the same disk. On many machines, since the power may also leave what nobody made durable. */
+/**
+ * Runs the given processes in sequence on one disk, with a crash after each. Repeats with many seeds, because unsynced
+ * data can survive by chance.
+ */
 export async function throughPowerFailures(...lives: readonly Live[]): Promise<void> {
   for (let seed = 1; seed <= machines; seed++) {
     const random = seededRandom(seed);

@@ -3,20 +3,20 @@ import { errorText } from '../base/errors.ts';
 
 const progressEveryMs = 10_000;
 
-/** What a schedule went through. */
+/** The result of one schedule. */
 export interface Outcome {
   readonly seed: number;
-  /** Null when everything held. */
+  /** The violated invariant, or null if all held. */
   readonly violation: string | null;
   readonly atMs: number;
-  /** The last things that happened. */
+  /** The most recent events of the schedule. */
   readonly notes: readonly string[];
   readonly counts: Readonly<Record<string, number>>;
 }
 
-/** A command that runs schedules until one breaks a promise. */
+/** A command-line simulation that runs schedules until one violates an invariant. */
 export interface Program {
-  /** As users type it. */
+  /** The command as users type it, for the replay hint. */
   readonly command: string;
   readonly usage: string;
   readonly defects: object;
@@ -24,25 +24,28 @@ export interface Program {
   readonly print: (run: Run) => void;
 }
 
-/** What a run came to. */
+/** The result of running a range of schedules. */
 export interface Run extends Options {
-  /** Schedules that were run. */
+  /** The number of schedules that were run. */
   readonly done: number;
   readonly counts: Readonly<Record<string, number>>;
-  /** How a promise was broken, and how to see it again; null when all held. */
+  /** The violation and the command that replays it, or null if all invariants held. */
   readonly report: string | null;
-  /** Time and speed. */
+  /** The elapsed time and schedules per second, formatted for output. */
   readonly pace: string;
 }
 
 interface Options {
   readonly schedules: number;
-  /** The first one. */
+  /** The first seed. */
   readonly seed: number;
   readonly defect: string | null;
 }
 
-/** Does what the command line asks for. Exit codes: 0 as it should be, 1 a promise is broken or a defect was not found, 3 usage. */
+/**
+ * Runs a simulation from the command line. Exits with 1 on a violation or an undetected injected defect, 3 on a usage
+ * error, and 0 otherwise.
+ */
 export async function runProgram(program: Program): Promise<void> {
   let options: Options | null;
   try {
@@ -58,7 +61,7 @@ export async function runProgram(program: Program): Promise<void> {
   process.exitCode = (run.defect === null) === (run.report === null) ? 0 : 1;
 }
 
-/** Null: help was asked for. */
+/** Parses the command line. Returns null for `--help`. */
 function readOptions(defects: object): Options | null {
   const { values } = parseArgs({
     options: {

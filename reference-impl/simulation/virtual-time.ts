@@ -1,28 +1,31 @@
 import type { Clock, Timer } from '../base/clock.ts';
 import type { Random } from '../base/random.ts';
 
-/** One life of a simulated process. A crash ends it for ever; whatever was under way in it never happens. */
+/** One run of a simulated process. A crash ends it permanently and cancels its pending timers. */
 export interface SimulatedProcess {
   alive: boolean;
-  /** Frozen until then: what falls due meanwhile happens late. */
+  /** The process is frozen until this time, and its timers are delayed until then. */
   frozenUntilMs: number;
 }
 
-/** Null: the world itself, which neither dies nor freezes. A function is asked when the time has come. */
+/**
+ * The process that a timer belongs to. Null is the simulation itself, which never dies or freezes. A function is
+ * evaluated when the timer fires.
+ */
 type Owner = SimulatedProcess | null | (() => SimulatedProcess | null);
 
 interface Due {
   readonly owner: Owner;
-  /** Null once cancelled. */
+  /** Null if the timer was cancelled. */
   run: (() => void) | null;
 }
 
-/** Everything falls on a multiple of this. */
+/** The resolution of virtual time. */
 const instantMs = 5;
 
 /**
- * Time that passes only when everything due is done. What is due at one instant happens in an order that the seed decides;
- * promises of a process settle before the next thing happens to it, as in a real event loop.
+ * A virtual clock that advances only after all due callbacks have run. The seed determines the order of callbacks
+ * within one instant. As in a real event loop, a process's promises settle before its next callback runs.
  */
 export class VirtualTime {
   nowMs: number;
@@ -34,7 +37,7 @@ export class VirtualTime {
     this.nowMs = startMs;
   }
 
-  /** Runs `run` after at least one instant, unless its owner dies first. */
+  /** Schedules `run` at least one instant from now. It is dropped if its owner dies first. */
   after(delayMs: number, owner: Owner, run: () => void): Timer {
     const due: Due = { owner, run };
     this.#add(this.nowMs + Math.max(instantMs, delayMs), due);
@@ -78,17 +81,17 @@ export class VirtualTime {
       }
       busy.add(owner);
       try {
-        // Not again through `one`: what ran in between may have cancelled it.
+        // Check for cancellation again, because other code may have run during the await.
         one.run?.();
       } catch (thrown) {
-        // Died in the middle of it: what it would have done after that never happens.
+        // Ignore errors from a process that crashed during the callback.
         if (owner === null || owner.alive) throw thrown;
       }
     }
     await settled();
   }
 
-  /** The clock of a process. */
+  /** Returns a `Clock` whose timers belong to `owner`. */
   clockOf(owner: SimulatedProcess): Clock {
     return {
       nowMs: () => this.nowMs,
@@ -105,7 +108,7 @@ export class VirtualTime {
   }
 }
 
-/** Every promise that can settle without time passing has settled: Node takes the next tick when no promise job is left. */
+/** Waits until all promise jobs have run. Node processes the next-tick queue only when the microtask queue is empty. */
 function settled(): Promise<void> {
   return new Promise((resolve) => {
     process.nextTick(resolve);

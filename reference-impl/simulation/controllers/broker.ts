@@ -18,9 +18,9 @@ export const clusterName = 'simulated';
 const heartbeatMs = 400;
 const heartbeatTimeoutMills = 1000;
 const actionMs = 100;
-/** A broker that knows its master has something to ask once in so many actions. */
+/** A broker that knows its master sends a request on one in this many actions, on average. */
 const asksEvery = 3;
-/** One start in so many, of a broker that has its id, is at another address. */
+/** A broker that has an id restarts at a new address on one in this many starts, on average. */
 const movesEvery = 4;
 
 interface Life {
@@ -29,15 +29,15 @@ interface Life {
   readonly calls: ControllerCalls;
 }
 
-/** What a broker has written down before it applies for an id. */
+/** The pending id application, which a broker persists before it sends it. */
 interface Application {
   readonly brokerId: number;
   readonly registerCheckCode: string;
 }
 
 /**
- * What controllers see of a broker: it applies for an id and keeps it, registers, sends heartbeats, asks who is master or for
- * an election, and as master changes the SyncStateSet, here at random. It has no log, only an offset.
+ * Simulates a broker as controllers see it. It applies for an id, registers, sends heartbeats, polls for the master or
+ * requests an election, and as master makes random SyncStateSet changes. It has only an offset instead of a log.
  */
 export class SimulatedBroker {
   readonly name: string;
@@ -45,7 +45,7 @@ export class SimulatedBroker {
   readonly #controllers: readonly string[];
   #port: number;
   readonly #addresses = new Set<string>();
-  /** On disk, as are the application and the offset. */
+  /** The id, the application and the offset model on-disk state and survive a crash. */
   #brokerId: number | null = null;
   #application: Application | null = null;
   #maxOffset = 0;
@@ -56,7 +56,7 @@ export class SimulatedBroker {
   #masterBrokerId: number | null = null;
   #syncStateSetEpoch = 0;
 
-  /** @param name brokerName, and the host of its address */
+  /** @param name the broker name, also used as the host name */
   constructor(world: World, name: string, port: number, controllers: readonly string[]) {
     this.#world = world;
     this.name = name;
@@ -68,22 +68,22 @@ export class SimulatedBroker {
     return `${this.name}:${this.#port}`;
   }
 
-  /** Whether this is its address, or was: a registration of an earlier life may be the last that the controllers got. */
+  /** Whether this broker has ever had `address`. The controllers' latest registration may be from before a restart. */
   hadAddress(address: string): boolean {
     return this.#addresses.has(address);
   }
 
-  /** Null until a controller granted one. */
+  /** Null until a controller has granted an id. */
   get brokerId(): number | null {
     return this.#brokerId;
   }
 
-  /** Of the newest master that it heard of. */
+  /** The newest master epoch that this broker has seen. */
   get masterEpoch(): number {
     return this.#masterEpoch;
   }
 
-  /** Null while it is down. */
+  /** Null while the broker is down. */
   get process(): SimulatedProcess | null {
     return this.#life?.process ?? null;
   }
@@ -179,7 +179,7 @@ export class SimulatedBroker {
   async #elect(calls: ControllerCalls, brokerId: number): Promise<void> {
     const header = { clusterName, brokerName: this.name, brokerId, designateElect: false };
     const answer = await calls.call(controllerElectMaster, header);
-    // With SUCCESS the body names other things, too: the next poll brings the set.
+    // The election response has no SyncStateSet body in the usual format, so poll for it.
     if (answer?.code === ResponseCode.SUCCESS || answer?.code === ResponseCode.CONTROLLER_MASTER_STILL_EXIST)
       await this.#poll(calls);
   }

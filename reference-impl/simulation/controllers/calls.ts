@@ -6,11 +6,11 @@ import type { World } from './world.ts';
 
 const callTimeoutMs = 400;
 
-/** Asks one controller after the other until it finds the leader, as brokers and tools do. */
+/** Sends requests to the controllers, rotating through them to find the leader, as brokers and admin tools do. */
 export class ControllerCalls {
   readonly controllers: readonly string[];
   readonly client: SimulatedClient;
-  /** Index of the one that is asked now. */
+  /** Index of the controller that gets the next request. */
   #asked: number;
 
   constructor(world: World, controllers: readonly string[], client: SimulatedClient) {
@@ -19,7 +19,10 @@ export class ControllerCalls {
     this.#asked = world.random.int(controllers.length);
   }
 
-  /** The answer of one controller, null for none; after a refusal the next one is asked the next time. */
+  /**
+   * Sends one request, or returns null if it fails. After a failure or CONTROLLER_NOT_LEADER, the next call uses the
+   * next controller.
+   */
   async call<Q extends HeaderSchema>(
     command: Command<Q, HeaderSchema>,
     header: HeaderInit<Q>,
@@ -31,7 +34,7 @@ export class ControllerCalls {
       if (answer.code === ResponseCode.CONTROLLER_NOT_LEADER) this.#tryNext();
       return answer;
     } catch {
-      this.#tryNext(); // Lost on its way: for the asker the same as a controller that is down.
+      this.#tryNext(); // A lost request looks the same as a controller that is down.
       return null;
     }
   }

@@ -15,13 +15,13 @@ import type { SimulatedProcess } from '../virtual-time.ts';
 import { Watch } from './watch.ts';
 import type { World } from './world.ts';
 
-/** Small, so that a schedule fills several. */
+/** Segments are small so that one schedule fills several of them. */
 const segmentBytes = 2048;
 const intervals = { scanNotActiveBrokerInterval: 300, scanInactiveMasterInterval: 500 };
 const defaults = controllerConfig({ ...intervals, controllerDLegerGroup: 'grp', mappedFileSize: segmentBytes });
-/** One flush in so many is the last thing that a controller does. */
+/** On average, one flush in this many triggers a power failure. */
 const crashAtFlushEvery = 75;
-/** Before, while or shortly after the flush. */
+/** The power fails within this time after the flush starts, so the flush may or may not have completed. */
 const crashInFlushMs = 30;
 
 interface Life {
@@ -32,14 +32,14 @@ interface Life {
   readonly replicas: ReplicasInfo;
 }
 
-/** A group of controllers; none of them runs. */
+/** Creates a group of controllers without starting them. */
 export function controllerGroup(world: World, size: number): SimulatedController[] {
   const ids = Array.from({ length: size }, (_, i) => `n${i}`);
   const peers = ids.map((id, i) => `${id}-controller:${9870 + i}`).join(';');
   return ids.map((id) => new SimulatedController(world, id, peers));
 }
 
-/** A controller: the real one, on a simulated disk, clock and network. */
+/** Runs the real controller code on a simulated disk, clock and network. */
 export class SimulatedController {
   readonly id: string;
   readonly #world: World;
@@ -48,7 +48,7 @@ export class SimulatedController {
   readonly #disk: ControllerDisk;
   #life: Life | null = null;
   #applied = 0;
-  /** Entries of this life up to here were shown as committed. */
+  /** The last index reported to the invariant checker as committed since this controller started. */
   #shownIndex = -1;
 
   constructor(world: World, id: string, peers: string) {
@@ -67,7 +67,7 @@ export class SimulatedController {
     return this.#members.selfAddress;
   }
 
-  /** Null while it is down. */
+  /** Null while the controller is down. */
   get process(): SimulatedProcess | null {
     return this.#life?.process ?? null;
   }
@@ -76,7 +76,7 @@ export class SimulatedController {
     return this.#life?.driver.status ?? null;
   }
 
-  /** Events applied since it started. */
+  /** The number of events applied since the controller started. */
   get applied(): number {
     return this.#applied;
   }
@@ -132,7 +132,7 @@ export class SimulatedController {
     this.#life = null;
   }
 
-  /** Shows the promises what this controller holds for committed. */
+  /** Reports the entries that this controller considers committed to the invariant checker. */
   showCommitted(): void {
     if (this.#life === null) return;
     const { driver, store } = this.#life;
@@ -142,13 +142,16 @@ export class SimulatedController {
     }
   }
 
-  /** Proposes events past the queue, all at once; what it acknowledges must be agreed. */
+  /**
+   * Proposes a batch of events directly to Raft, bypassing the decision queue, and checks that acknowledged events are
+   * committed.
+   */
   async propose(events: readonly ControllerEvent[]): Promise<void> {
     if (this.#life === null) return;
     try {
       await this.#life.driver.propose(events.map(encodeEvent));
     } catch (thrown) {
-      if (thrown instanceof SwitchlabError) return; // Not the leader, or not for long enough: no promise was made.
+      if (thrown instanceof SwitchlabError) return; // The proposal failed, for example on a follower, so there is nothing to check.
       throw thrown;
     }
     for (const event of events) {

@@ -1,4 +1,6 @@
-/** What schedules went through, in the words of a report: a run that met no fault, or in which nothing was agreed, proves nothing. */
+/**
+ * Coverage counters and their labels in the report. They show that a passing run really had faults and made progress.
+ */
 export const countNames = {
   controllers: 'controllers',
   controllerStarts: 'starts of a controller',

@@ -1,5 +1,5 @@
-// Deliberate defects, from outside the code they break: a disk, a request or an answer is changed on its way. Each one must
-// be found by the schedules, or the simulation proves nothing.
+// Defects that are injected from outside the controller code, by altering a disk, request or response. The simulation
+// must detect each of them, which shows that its checks work.
 import type { DiskDefect } from '../disk.ts';
 import type { ControllerConfig } from '../../config/controller.ts';
 import { decodeSyncStateSet, encodeSyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
@@ -10,17 +10,17 @@ import type { RaftDriver } from '../../dledger/driver.ts';
 import { decodeRequest, encodeRequest, requestCodes } from '../../dledger/wire.ts';
 import { type BrokerSet, ReplicasInfo } from '../../controller/state/replicas.ts';
 
-/** What a planted defect does to a disk. */
+/** The disk faults that an injected defect can enable. */
 interface ControllerDiskDefect extends DiskDefect {
   readonly forgetsVote?: boolean;
 }
 
-/** What a defect may replace; absent: nothing. */
+/** The hooks through which a defect is injected. An absent hook changes nothing. */
 export interface Defect {
   readonly disk?: ControllerDiskDefect;
   readonly config?: Partial<ControllerConfig>;
   readonly replicas?: () => ReplicasInfo;
-  /** Changes a request before a controller sees it. */
+  /** Alters a request before the controller handles it. */
   readonly request?: (request: RemotingCommand, replicas: ReplicasInfo) => RemotingCommand;
   readonly driver?: (driver: RaftDriver) => void;
 }
@@ -33,9 +33,9 @@ class EpochStandsStill extends ReplicasInfo {
 }
 
 export const defects = {
-  /** A crash takes the vote of the term away. */
+  /** A member loses its vote for the current term in a crash. */
   FORGETS_VOTE: { disk: { forgetsVote: true } },
-  /** A member acknowledges entries that are not on its disk yet. */
+  /** A member acknowledges entries before they are on disk. */
   ACKNOWLEDGES_BEFORE_PERSISTING: { disk: { liesAboutFlush: true } },
   /** Members vote for candidates whose log is shorter than their own. */
   VOTES_FOR_SHORTER_LOG: {
@@ -46,7 +46,7 @@ export const defects = {
       return { ...command, body: encodeRequest(ahead) };
     },
   },
-  /** A follower says yes to TRUNCATE, and cuts nothing. */
+  /** A follower acknowledges TRUNCATE without truncating. */
   IGNORES_TRUNCATE: {
     request(command) {
       if (command.code !== requestCodes.push) return command;
@@ -55,7 +55,7 @@ export const defects = {
       return { ...command, body: encodeRequest({ ...push, type: 'COMMIT', entries: [] }) };
     },
   },
-  /** Followers apply what the leader has, not what a majority has. */
+  /** Followers apply entries before a majority has them. */
   APPLIES_BEFORE_COMMIT: {
     request(command) {
       if (command.code !== requestCodes.push) return command;
@@ -63,19 +63,19 @@ export const defects = {
       return { ...command, body: encodeRequest({ ...push, commitIndex: Number.MAX_SAFE_INTEGER } as PushRequest) };
     },
   },
-  /** The leader answers before a majority has the event. */
+  /** The leader responds before a majority has the event. */
   ANSWERS_BEFORE_COMMIT: {
     driver(driver) {
       const propose = driver.propose.bind(driver);
       driver.propose = (bodies) => {
-        propose(bodies).catch(() => {}); // The defect is that nobody waits for it.
+        propose(bodies).catch(() => {}); // Not waiting for the commit is the injected defect.
         return Promise.resolve();
       };
     },
   },
-  /** A leader answers reads without asking a majority whether it still is one. */
+  /** A leader serves reads without confirming its leadership with a majority. */
   READS_WITHOUT_MAJORITY: { config: { processReadEvent: false } },
-  /** The id of a broker is given to another one. */
+  /** The controller grants a broker id that another broker already holds. */
   SHARES_BROKER_ID: {
     request(command, replicas) {
       const { brokerName, appliedBrokerId } = command.extFields ?? {};
@@ -85,11 +85,11 @@ export const defects = {
       return { ...command, extFields: { ...command.extFields, registerCheckCode: holder.registerCheckCode } };
     },
   },
-  /** Somebody outside the SyncStateSet may become master. */
+  /** A broker outside the SyncStateSet can be elected. */
   ELECTS_OUTSIDE_SYNC_STATE_SET: { config: { enableElectUncleanMaster: true } },
-  /** A second election does not raise masterEpoch. */
+  /** Elections after the first do not raise `masterEpoch`. */
   EPOCH_STANDS_STILL: { replicas: () => new EpochStandsStill() },
-  /** A change of the SyncStateSet is accepted on top of one that its master did not know. */
+  /** A SyncStateSet change with a stale epoch is accepted. */
   STALE_SYNC_STATE_SET_EPOCH: {
     request(command, replicas) {
       const set = replicas.set(command.extFields?.brokerName ?? '');
@@ -98,7 +98,7 @@ export const defects = {
       return { ...command, body: encodeSyncStateSet({ syncStateSet, syncStateSetEpoch: set.syncStateSetEpoch }) };
     },
   },
-  /** A deposed master may change the SyncStateSet. */
+  /** A SyncStateSet change from a deposed master is accepted. */
   STALE_MASTER: {
     request(command, replicas) {
       const set = replicas.set(command.extFields?.brokerName ?? '');

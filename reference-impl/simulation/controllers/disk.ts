@@ -7,7 +7,7 @@ import type { World } from './world.ts';
 
 const folder = '/controller/dledger';
 
-/** The disk of one controller, with the real files of its log. It outlives the processes that have it open. */
+/** The simulated disk of one controller, holding its log in the real file format. It persists across restarts. */
 export class ControllerDisk {
   readonly #world: World;
   readonly #machine: SimulatedDisk;
@@ -18,14 +18,14 @@ export class ControllerDisk {
     this.#machine = new SimulatedDisk(time, random, true, defect.disk);
   }
 
-  /** @param onFlush runs when a flush begins: the moment at which a crash hurts most */
+  /** @param onFlush called when a flush starts, which is the most dangerous moment for a crash */
   openedBy(process: SimulatedProcess, onFlush: () => void): StoreDisk {
     const store = folderDisk(folder, withFlushes(this.#machine.openedBy(process), onFlush));
     if (this.#world.defect.disk?.forgetsVote !== true) return store;
     return { ...store, readText: (name) => store.readText(name)?.replace(/^voteLeader=.*$/m, 'voteLeader=') ?? null };
   }
 
-  /** The process that has the disk open dies. */
+  /** Applies a crash of the controller's process to the disk. */
   crash(power: 'KEPT' | 'LOST'): void {
     const { count } = this.#world;
     count(power === 'LOST' ? 'powerCrashes' : 'processCrashes');

@@ -7,10 +7,10 @@ import type { World } from './world.ts';
 
 const frozenMaxMs = 2000;
 const pipelineMax = 6;
-/** Tools ask a frozen leader so long before it goes on. */
+/** The admin tool sends its reads to a frozen leader this long before the leader resumes. */
 const asksBeforeMs = 50;
 
-/** What goes wrong in a schedule, and what operators do meanwhile, one thing at a time. */
+/** Injects random faults and operator actions into a schedule, one at a time. */
 export class Faults {
   readonly #world: World;
   readonly #random: Random;
@@ -32,7 +32,7 @@ export class Faults {
     this.#tool = tool;
   }
 
-  /** One turn of the dice. */
+  /** Picks and injects the next random fault, if any. */
   next(): void {
     const controller = this.#oneOf(this.#controllers);
     const leader = this.#controllers.find(({ status }) => status?.role === 'LEADER') ?? controller;
@@ -47,7 +47,7 @@ export class Faults {
     else if (dice < 44) this.#world.network.heal();
     else if (dice < 46) this.#freeze(this.#oneOf(this.#everyone), this.#random.int(frozenMaxMs));
     else if (dice < 48) {
-      // Long enough for another one to lead and to elect, while requests wait here.
+      // Freeze the leader long enough for a successor to elect a new master, so that its queued reads would be stale.
       const forMs = frozenMaxMs / 2 + this.#random.int(frozenMaxMs);
       this.#freeze(leader, forMs);
       broker.crash();
@@ -79,7 +79,7 @@ export class Faults {
     process.frozenUntilMs = this.#world.time.nowMs + forMs;
   }
 
-  /** Cuts two processes, one from all others, or everybody into two halves; sometimes only one way. */
+  /** Partitions two processes, the leader from all others, or two random halves. Some partitions are one-way. */
   #partition(leader: SimulatedController): void {
     const addresses = this.#everyone.map(({ address }) => address);
     const dice = this.#random.int(10);
@@ -96,7 +96,10 @@ export class Faults {
     if (way !== 1) this.#world.network.cut(others, some);
   }
 
-  /** Events of a set that nobody knows, to whoever holds itself for the leader. Nobody waits: they fill the pipeline. */
+  /**
+   * Proposes dummy events to a controller that believes it is leader, without waiting, to fill the replication
+   * pipeline.
+   */
   #propose(): void {
     const leaders = this.#controllers.filter(({ status }) => status?.role === 'LEADER');
     if (leaders.length === 0) return;

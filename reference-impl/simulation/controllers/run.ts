@@ -1,4 +1,4 @@
-// npm run simulate
+// Entry point of `npm run simulate`.
 import { runProgram } from '../program.ts';
 import { countNames } from './counts.ts';
 import { type DefectName, defects } from './defects.ts';

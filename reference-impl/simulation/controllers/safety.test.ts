@@ -1,4 +1,4 @@
-// Every promise can be seen broken: a run without a violation means something only because of these.
+// Shows that the checker detects a violation of every invariant. Otherwise a passing simulation would prove nothing.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Entry } from '../../raft/entry.ts';
@@ -18,7 +18,7 @@ function set(changed: Partial<BrokerSet> = {}): BrokerSet {
   return { clusterName: 'c', nextBrokerId: 3, brokers, ...state, ...changed };
 }
 
-/** As members get it from their log. */
+/** Round-trips an event through its encoding, as members receive it from the log. */
 const read = (event: ControllerEvent): ControllerEvent => decodeEvent(encodeEvent(event))!;
 
 const elects = (id: number | null) => {
@@ -38,7 +38,7 @@ const grant: Grant = {
   newSyncStateSetEpoch: 3,
 };
 
-/** Broker 2 is elected into epoch 2, then broker 1 into epoch 3. */
+/** Elects broker 2 in epoch 2, and then broker 1 in epoch 3. */
 function twoElections(safety: Safety): void {
   const second = set({ masterBrokerId: 2, masterEpoch: 2, syncStateSet: [2], syncStateSetEpoch: 3 });
   safety.applied('n0', 0, elects(2), set(), second);
@@ -52,7 +52,7 @@ function oneChange(safety: Safety): void {
 }
 
 interface Case {
-  /** What is in order. */
+  /** Reports valid steps, which must not cause a violation. */
   readonly given: (safety: Safety) => void;
   readonly breaks: (safety: Safety) => void;
   readonly text: RegExp;
@@ -186,7 +186,7 @@ const cases: Record<string, Case> = {
 };
 
 for (const [name, { given, breaks, text }] of Object.entries(cases)) {
-  test(`${name} is noticed`, () => {
+  test(`the checker detects ${name}`, () => {
     const safety = new Safety();
     given(safety);
     assert.equal(safety.violation, null);

@@ -1,23 +1,24 @@
-// What must hold after every step, whatever the network, the disks and the crashes do:
-//   election safety       one leader per Raft term
+// The invariants that must hold after every step, under any network, disk or process fault:
+//   election safety       there is at most one leader per Raft term
 //   leader completeness   a leader has every entry that was committed in an earlier term
-//   log matching          entries of equal index and term are equal, and so is everything before them
-//   state-machine safety  an index holds one committed entry for ever; members apply one sequence of events, each of them a
-//                         part of it from the beginning, and get equal states
-//   masters               one master per (brokerName, masterEpoch), elected from inside the SyncStateSet; epochs only grow
-//   SyncStateSet          changed only by the master of the epoch that knows the set it changes
+//   log matching          entries with the same index and term are equal, and so are all earlier entries
+//   state-machine safety  a committed entry never changes; all members apply a prefix of the same event sequence
+//                         and reach the same states
+//   masters               there is one master per (brokerName, masterEpoch), elected from the SyncStateSet;
+//                         epochs never decrease
+//   SyncStateSet          only the current master can change it, and only with the current SyncStateSet epoch
 //   identity              a broker id belongs to one broker
-//   answers               what a controller says is agreed, and stays so; a read through the log knows all that was agreed
-//                         when it was asked
+//   answers               responses reflect committed state; a read through the log sees everything that was
+//                         committed before the request arrived
 import type { Entry } from '../../raft/entry.ts';
 import { sameEntry } from '../../raft/entry.ts';
 import { type ControllerEvent, decodeEvent, encodeEvent } from '../../controller/state/events.ts';
 import type { BrokerSet } from '../../controller/state/replicas.ts';
 
-/** How far a set is: nothing of it ever falls. */
+/** The counters of a broker group that must never decrease. */
 export type Progress = Pick<BrokerSet, 'nextBrokerId' | 'masterEpoch' | 'syncStateSetEpoch'>;
 
-/** The SyncStateSet that a master asked for, and got. */
+/** A SyncStateSet change that a master requested and the controller granted. */
 export interface Grant {
   readonly brokerName: string;
   readonly masterBrokerId: number | null;
@@ -34,7 +35,7 @@ interface Stored {
 
 interface Committed {
   readonly entry: Entry;
-  /** At the latest. */
+  /** The entry was committed in this term or an earlier one. */
   readonly inTerm: number;
 }
 
@@ -51,9 +52,9 @@ interface Change {
 const progressNames = ['nextBrokerId', 'masterEpoch', 'syncStateSetEpoch'] as const;
 
 export class Safety {
-  /** The first thing that went wrong. */
+  /** The first violation found, or null. */
   violation: string | null = null;
-  /** An event was agreed. */
+  /** Called when an event is applied for the first time by any member. */
   onAgreed: () => void = () => {};
   readonly #leaders = new Map<number, string>();
   readonly #stored = new Map<string, Stored>();
@@ -61,11 +62,11 @@ export class Safety {
   readonly #agreed: Agreed[] = [];
   readonly #events = new Set<string>();
   #forgotten = 0;
-  /** After the last agreed event. */
+  /** The state of each broker group after the latest committed event. */
   readonly #sets = new Map<string, BrokerSet>();
-  /** By broker name and masterEpoch: the master, null when an election found none. */
+  /** The master by broker name and master epoch. Null if that election found no candidate. */
   readonly #masters = new Map<string, number | null>();
-  /** By broker name and the SyncStateSet epoch that came of it. */
+  /** SyncStateSet changes by broker name and resulting SyncStateSet epoch. */
   readonly #changes = new Map<string, Change>();
   readonly #holders = new Map<string, string>();
 
@@ -77,12 +78,12 @@ export class Safety {
     return this.#committed.length;
   }
 
-  /** Events that at least one member applied. */
+  /** The number of events that at least one member has applied. */
   get agreedCount(): number {
     return this.#agreed.length;
   }
 
-  /** Elections by their masters, null for one that found nobody. */
+  /** The winner of each election, or null if it found no candidate. */
   get masters(): (number | null)[] {
     return [...this.#masters.values()];
   }
@@ -95,7 +96,7 @@ export class Safety {
     return this.#forgotten;
   }
 
-  /** A set as it is agreed so far; undefined when nothing is. */
+  /** Returns the committed state of a broker group, or undefined if it has none. */
   set(brokerName: string): BrokerSet | undefined {
     return this.#sets.get(brokerName);
   }
@@ -104,7 +105,7 @@ export class Safety {
     if (!condition) this.violation ??= broken;
   }
 
-  /** @param entryAt the log of the leader */
+  /** Records that a member became leader. `entryAt` reads its log. */
   leads(memberId: string, term: number, entryAt: (index: number) => Entry | undefined): void {
     const known = this.#leaders.get(term);
     this.require((known ?? memberId) === memberId, `election safety: ${known} and ${memberId} lead term ${term}`);
@@ -118,7 +119,7 @@ export class Safety {
     }
   }
 
-  /** An entry is in the log of a member. */
+  /** Records that a member has stored an entry. */
   stored(memberId: string, entry: Entry, previousTerm: number): void {
     const key = `${entry.index}/${entry.term}`;
     const known = this.#stored.get(key);
@@ -129,7 +130,7 @@ export class Safety {
     }
   }
 
-  /** A member, now in `currTerm`, holds an entry for committed; every member shows them in order. */
+  /** Records that a member in `currTerm` considers an entry committed. Each member must report its entries in order. */
   committed(memberId: string, entry: Entry, currTerm: number): void {
     const { index } = entry;
     const known = this.#committed[index];
@@ -140,7 +141,7 @@ export class Safety {
     }
   }
 
-  /** A member applied its event number `position`, which left its set from `before` as `after`. */
+  /** Records that a member applied event number `position`, which changed the broker group from `before` to `after`. */
   applied(
     memberId: string,
     position: number,
@@ -188,14 +189,14 @@ export class Safety {
     this.require(inside, `election outside the SyncStateSet: ${stateText(before)} became ${stateText(after)}`);
   }
 
-  /** A controller told somebody who is master. */
+  /** Checks a response or notification that names a master. */
   told(memberId: string, brokerName: string, masterEpoch: number, masterBrokerId: number): void {
     const agreed = this.#masters.get(`${brokerName}/${masterEpoch}`);
     const what = `${memberId} says that ${masterBrokerId} is master of ${brokerName} in epoch ${masterEpoch}`;
     this.require(agreed === masterBrokerId, `answers: ${what}, agreed is ${agreed ?? 'nobody'}`);
   }
 
-  /** A controller told a master that its SyncStateSet is agreed. */
+  /** Checks a response that grants a SyncStateSet change. */
   granted(memberId: string, grant: Grant): void {
     const { brokerName, newSyncStateSetEpoch, syncStateSetEpoch } = grant;
     const change = this.#changes.get(`${brokerName}/${newSyncStateSetEpoch}`);
@@ -212,7 +213,7 @@ export class Safety {
     this.require(same, `answers: ${what}, agreed is ${stateText(after)}`);
   }
 
-  /** A controller told a broker that an id is its own. */
+  /** Checks a response that grants a broker id. */
   identified(memberId: string, brokerName: string, brokerId: number, checkCode: string): void {
     const key = `${brokerName}/${brokerId}`;
     const holder = this.#holders.get(key) ?? checkCode;
@@ -221,13 +222,13 @@ export class Safety {
     this.require(holder === checkCode, `identity: ${what}, but it is that of ${holder}`);
   }
 
-  /** A controller told whoever proposed an event that it is agreed. */
+  /** Checks that an event acknowledged to its proposer is committed. */
   acknowledged(memberId: string, event: ControllerEvent): void {
     const text = JSON.stringify(decodeEvent(encodeEvent(event)));
     this.require(this.#events.has(text), `answers: ${memberId} acknowledged ${text}, which is not agreed`);
   }
 
-  /** A controller that reads through the log answered with `seen`; when it was asked, `since` was agreed. */
+  /** Checks that a read through the log is not stale. `since` is the committed state when the request arrived. */
   read(memberId: string, brokerName: string, seen: Partial<Progress>, since: Progress): void {
     const what = `${memberId} read ${JSON.stringify(seen)} of ${brokerName}`;
     const { nextBrokerId, masterEpoch, syncStateSetEpoch } = since;
@@ -236,7 +237,7 @@ export class Safety {
   }
 }
 
-/** Whether nothing in `later` is behind `earlier`; what is left out does not count. */
+/** Whether no counter in `later` is lower than in `earlier`. Missing counters are ignored. */
 function reaches(later: Partial<Progress>, earlier: Progress): boolean {
   return progressNames.every((name) => (later[name] ?? Infinity) >= earlier[name]);
 }

@@ -1,5 +1,5 @@
-// A controller group with its brokers over a simulated network and simulated disks, under a seed: the same seed replays the
-// same run. The controllers are the real ones; brokers, time, network and disks are simulated.
+// Deterministic simulation of a controller group: the same seed replays the same run. The controllers run the real
+// code, while brokers, time, network and disks are simulated.
 import { parseAddress } from '../../base/address.ts';
 import { errorText } from '../../base/errors.ts';
 import { seededRandom, type Random } from '../../base/random.ts';
@@ -17,7 +17,7 @@ import { SimulatedTool } from './tool.ts';
 import { VirtualTime } from '../virtual-time.ts';
 import type { World } from './world.ts';
 
-/** One schedule in so many has faults from the first moment on. */
+/** On average, one schedule in this many injects faults from the very start. */
 const coldStartEvery = 4;
 const faultsForMs = 8000;
 const calmAtLeastMs = 1000;
@@ -25,15 +25,15 @@ const calmAtMostMs = 10_000;
 const turnMs = 100;
 const delayMaxMs = 25;
 const lossRateMax = 0.15;
-/** Sizes of the group, each as likely as it is often here. */
+/** The group size is drawn from this list, so repetitions act as weights. */
 const sizes = [1, 3, 3, 3, 3, 3, 5, 5];
-/** How many brokers each set has. */
+/** The number of brokers in each broker group. */
 const brokerSets = new Map([
   ['broker-a', 3],
   ['broker-b', 2],
 ]);
 
-/** Runs the schedule of a seed. */
+/** Runs the schedule that `seed` determines. */
 export async function runSchedule(seed: number, defect: DefectName | null = null): Promise<Outcome> {
   const schedule = new Schedule(seed, defect === null ? {} : defects[defect]);
   await schedule.run();
@@ -99,7 +99,10 @@ class Schedule {
     return { seed, violation, atMs: this.#notes.ms, notes: this.#notes.lines, counts };
   }
 
-  /** Calm until all brokers are in place, mostly; then faults, then calm in which everything must come to agree. Ends at the first violation. */
+  /**
+   * Usually lets the cluster start without faults, then injects faults, then heals and waits for convergence. Stops at
+   * the first violation.
+   */
   async run(): Promise<void> {
     try {
       this.#bootAll();
@@ -148,7 +151,7 @@ class Schedule {
     return this.#brokers.filter((broker) => broker.name === name);
   }
 
-  /** What a healed group has not reached yet. */
+  /** Describes what has not converged yet, or returns null. */
   #missing(): string | null {
     const leader = this.#controllers.find(({ status }) => status?.serving);
     if (leader === undefined) return 'nobody leads';

@@ -7,11 +7,11 @@ import { ControllerCalls } from './calls.ts';
 import { clusterName, type SimulatedBroker } from './broker.ts';
 import type { World } from './world.ts';
 
-/** An id far from those that controllers propose. */
+/** The id of the ghost broker, far above the ids that controllers suggest. */
 const ghostBrokerId = 99;
 const askTimeoutMs = 400;
 
-/** What an operator does with mqadmin: at any moment, without looking. It never crashes. */
+/** Simulates an operator who runs mqadmin commands at arbitrary times. It never crashes. */
 export class SimulatedTool {
   readonly #world: World;
   readonly #calls: ControllerCalls;
@@ -22,27 +22,30 @@ export class SimulatedTool {
     this.#calls = new ControllerCalls(world, controllers, world.network.client(endpoint));
   }
 
-  /** `electMaster`: this broker or nobody. */
+  /** Runs `electMaster` for a designated broker. */
   async designate({ name: brokerName, brokerId }: Pick<SimulatedBroker, 'name' | 'brokerId'>): Promise<void> {
     if (brokerId === null) return;
     await this.#calls.call(controllerElectMaster, { clusterName, brokerName, brokerId, designateElect: true });
   }
 
-  /** Asks one controller, perhaps not the leader, who is master. */
+  /** Requests the master of a group from one specific controller, which may not be the leader. */
   async ask(controller: string, brokerName: string): Promise<void> {
     const extFields = encodeHeader(controllerGetReplicaInfo.request, { brokerName });
     const request = { code: controllerGetReplicaInfo.code, extFields };
-    await this.#calls.client.invoke(controller, request, askTimeoutMs).catch(() => {}); // The answer is checked where it is given.
+    await this.#calls.client.invoke(controller, request, askTimeoutMs).catch(() => {}); // `Watch` checks the response on the controller's side.
   }
 
-  /** An id is given to a broker that nobody ever sees. */
+  /** Applies for an id on behalf of a ghost broker, which never registers or sends heartbeats. */
   async admitGhost(brokerName: string): Promise<void> {
     const registerCheckCode = `${brokerName}:99;1`;
     const ghost = { clusterName, brokerName, appliedBrokerId: ghostBrokerId, registerCheckCode };
     await this.#calls.call(controllerApplyBrokerId, ghost);
   }
 
-  /** `cleanBrokerMetadata` of that broker. In a set that never had a master it would forget the other brokers, too. */
+  /**
+   * Runs `cleanBrokerMetadata` for the ghost broker. Skipped if the group never had a master, where it would drop the
+   * other brokers too.
+   */
   async forgetGhost(brokerName: string): Promise<void> {
     if (!this.#world.safety.set(brokerName)?.masterEpoch) return;
     const ghost = { clusterName, brokerName, brokerControllerIdsToClean: `${ghostBrokerId}` };

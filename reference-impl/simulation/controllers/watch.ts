@@ -18,10 +18,10 @@ import type { SimulatedClient } from '../network.ts';
 import type { Progress } from './safety.ts';
 import type { World } from './world.ts';
 
-/** A set that no broker belongs to. */
+/** The name of a nonexistent broker group, used for the dummy events that fill the pipeline. */
 export const pipedBrokerName = 'nobody';
 
-/** Shows the promises what one controller stores, applies, sends and answers. Changes nothing of it. */
+/** Instruments one controller, reporting what it stores, applies, sends and responds to the invariant checker. */
 export class Watch {
   readonly #id: string;
   readonly #world: World;
@@ -39,7 +39,8 @@ export class Watch {
     };
     for (let index = 0; index <= store.endIndex; index++) note(index);
     const persist = store.persist.bind(store);
-    // Nobody hears of an entry before it is on disk, and a leader that lost one may put another one in its place.
+    // Report entries only once they are durable. Until then they are not sent, and a leader that loses one may reuse
+    // its index.
     store.persist = async (ready) => {
       const first = ready.entries[0];
       if (first !== undefined && first.index <= store.endIndex) count('tailsReplaced');
@@ -49,7 +50,7 @@ export class Watch {
     return store;
   }
 
-  /** @param onApply runs for each event; its return is the event's number */
+  /** @param onApply called for each event; returns the event's sequence number */
   replicas(replicas: ReplicasInfo, onApply: () => number): ReplicasInfo {
     const { safety, note } = this.#world;
     const apply = replicas.apply.bind(replicas);
@@ -94,7 +95,7 @@ export class Watch {
     };
   }
 
-  /** @param since what was agreed about the set when the request came */
+  /** Checks a response. `since` is the group's committed state when the request arrived. */
   #answered({ code, extFields, body }: RemotingCommand, response: ResponseInit, since: Progress | undefined): void {
     if (response.code !== ResponseCode.SUCCESS) return;
     const { safety, readsThroughLog, count } = this.#world;
@@ -111,7 +112,7 @@ export class Watch {
       safety.identified(this.#id, brokerName, appliedBrokerId!, registerCheckCode!);
       count('answersChecked');
     }
-    // The answers of 1002, 1003 and 1004 name the master in the same way.
+    // The responses to codes 1002, 1003 and 1004 use the same fields for the master.
     if (tellsMaster.has(code)) {
       this.#told(brokerName, decodeHeader(controllerElectMaster.response, response.extFields ?? null));
     }
@@ -139,7 +140,10 @@ export class Watch {
     this.#world.safety.told(this.#id, brokerName, masterEpoch, masterBrokerId);
   }
 
-  /** A bug that the controller caught and lived through is still one. */
+  /**
+   * Returns a logger that turns logged errors into violations, so that bugs which the controller caught are still
+   * reported.
+   */
   log(): Log {
     const failed = (fields: { err?: unknown }, text: string) => {
       this.#world.safety.require(false, `${this.#id}: ${text}: ${errorText(fields.err)}`);

@@ -6,22 +6,22 @@ import type { SimulatedNetwork } from '../network.ts';
 import type { Safety } from './safety.ts';
 import type { VirtualTime } from '../virtual-time.ts';
 
-/** What every simulated process lives in. */
+/** The environment shared by all processes of a controller simulation. */
 export interface World {
   readonly time: VirtualTime;
   readonly network: SimulatedNetwork;
   readonly random: Random;
   readonly safety: Safety;
   readonly defect: Defect;
-  /** Of the controllers' Raft group. */
+  /** The timings of the controllers' Raft group. */
   readonly timings: RaftTimings;
-  /** Whose address it is. */
+  /** Returns the broker name that an address belongs to. */
   readonly brokerNameAt: (address: string) => string;
-  /** Ids that brokers of a set hold. */
+  /** Returns the ids held by the brokers of a group. */
   readonly brokerIds: (brokerName: string) => number[];
-  /** `processReadEvent`: no read may be older than its request. */
+  /** Whether `processReadEvent` is set, so that reads must never be stale. */
   readonly readsThroughLog: boolean;
-  /** Notes what happened, for whoever reads a failing schedule. */
+  /** Adds a line to the event log that is printed when a schedule fails. */
   readonly note: (text: string) => void;
   readonly count: (name: CountName) => void;
 }

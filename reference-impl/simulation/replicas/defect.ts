@@ -7,24 +7,24 @@ import type { MessageStore } from '../../store/types.ts';
 
 export type Client = Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
 
-/** What a defect may replace; absent: nothing. */
+/** The hooks through which a defect is injected. An absent hook changes nothing. */
 export interface Defect {
   readonly disk?: DiskDefect;
-  /** Machines lose their power in every schedule. */
+  /** Forces power failures in every schedule. */
   readonly losesPower?: boolean;
   readonly config?: Partial<BrokerConfig>;
-  /** What replication sees of the store. */
+  /** Wraps the store as seen by replication. */
   readonly store?: (store: MessageStore) => MessageStore;
   readonly client?: (client: Client, fullBrokerIds: () => readonly number[]) => Client;
-  /** What acknowledgements see of the role. */
+  /** Wraps the role as seen by send acknowledgements. */
   readonly acknowledgedBy?: (role: ControlledBrokerRole) => ControlledBrokerRole;
-  /** What requests and services of the broker see. */
+  /** Wraps the store as seen by the broker's request handlers and services. */
   readonly served?: (store: MessageStore) => MessageStore;
   readonly servedClient?: (client: Client) => Client;
   readonly clock?: (clock: Clock) => Clock;
 }
 
-/** `target` with some members replaced; the others are its own. */
+/** Returns a proxy of `target` in which the given members are overridden. */
 export function instead<T extends object>(target: T, members: { readonly [K in keyof T]?: () => T[K] }): T {
   return new Proxy(target, {
     get(_, key) {

@@ -1,5 +1,5 @@
-// Deliberate defects, from outside the code they break: a store, a role, a request or a disk is changed on its way. Each one
-// must be found by the schedules, or the simulation proves nothing.
+// Defects that are injected from outside the broker code, by altering a store, role, request or disk. The simulation
+// must detect each of them, which shows that its checks work.
 import { decodeSyncStateSet, encodeSyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { RemotingCommand, RequestInit } from '../../remoting/types.ts';
@@ -8,9 +8,9 @@ import { type Client, type Defect, instead } from './defect.ts';
 
 export const defects = {
   ...applicationDefects,
-  /** A producer is told before every member has its message. */
+  /** A send is acknowledged before every in-sync replica has the message. */
   ACKNOWLEDGES_EARLY: { acknowledgedBy: (role) => instead(role, { replicatedOffset: () => Infinity }) },
-  /** Sends to a former master are answered when its log is that long again. */
+  /** A deposed master acknowledges its pending sends once its log reaches their offsets again. */
   ACKNOWLEDGES_FOR_FORMER_ROLE: {
     acknowledgedBy: (role) =>
       instead(role, {
@@ -20,13 +20,13 @@ export const defects = {
         replicatedOffset: () => (role.name === 'SLAVE' ? Infinity : role.replicatedOffset),
       }),
   },
-  /** Consumers see what is written, whoever has it. */
+  /** Consumers see messages before they are replicated. */
   SHOWS_UNREPLICATED: {
     store: (store) => instead(store, { setConfirmOffset: () => () => store.setConfirmOffset(store.writtenOffset) }),
   },
-  /** A slave keeps what its master does not have. */
+  /** A slave does not truncate the tail that its master lacks. */
   KEEPS_TAIL: { store: (store) => instead(store, { truncateTo: () => () => {} }) },
-  /** A slave reports what it has not written. */
+  /** A slave reports offsets before it has written them. */
   REPORTS_UNWRITTEN: {
     store(store) {
       const listeners: (() => void)[] = [];
@@ -46,11 +46,11 @@ export const defects = {
       });
     },
   },
-  /** One frame holds the bytes of two epochs. */
+  /** A replication frame spans two epochs. */
   FRAME_SPANS_EPOCHS: {
     store: (store) => instead(store, { readRaw: () => (offset: number) => store.readRaw(offset, 700) }),
   },
-  /** Every replica is proposed for the SyncStateSet, whatever it has. */
+  /** Every replica is proposed for the SyncStateSet, even if it has not caught up. */
   JOINS_BEFORE_CAUGHT_UP: {
     client: (client, fullBrokerIds) =>
       altering(client, (request, send) => {
@@ -59,27 +59,27 @@ export const defects = {
         return send({ ...request, body: encodeSyncStateSet({ syncStateSet: all, syncStateSetEpoch }) });
       }),
   },
-  /** A master that is alone counts itself as the whole set before the controller agreed. */
+  /** A master shrinks the SyncStateSet to itself before the controller has agreed. */
   SHRINKS_ALONE: {
     client: (client) =>
       altering(client, (request, send) => {
         const { syncStateSet, syncStateSetEpoch } = decodeSyncStateSet(Buffer.from(request.body!));
         const answer = send(request);
         if (syncStateSet.length > 1) return answer;
-        answer.catch(() => {}); // The defect is that nobody waits for it.
+        answer.catch(() => {}); // Not waiting for the response is the injected defect.
         const body = encodeSyncStateSet({ syncStateSet, syncStateSetEpoch: syncStateSetEpoch + 1 });
         return Promise.resolve({ code: ResponseCode.SUCCESS, extFields: {}, body } as unknown as RemotingCommand);
       }),
   },
-  /** A crash takes the newest epoch away. */
+  /** A crash loses the epoch file, and with it the newest epoch. */
   FORGETS_EPOCH: { disk: { loses: /epochFileCheckpoint$/ } },
-  /** Flushes are answered before they are done. */
+  /** Flushes report completion before the data is durable. */
   FLUSHES_LATER: { losesPower: true, disk: { liesAboutFlush: true } },
 } as const satisfies Record<string, Defect>;
 
 export type DefectName = keyof typeof defects;
 
-/** A client whose requests for another SyncStateSet go through `alter`. */
+/** Wraps a client so that its CONTROLLER_ALTER_SYNC_STATE_SET requests go through `alter`. */
 function altering(
   client: Client,
   alter: (request: RequestInit, send: (request: RequestInit) => Promise<RemotingCommand>) => Promise<RemotingCommand>,

@@ -5,7 +5,7 @@ import { decodeHeader, encodeHeader } from '../../remoting/header.ts';
 import { namesrvAddress } from './names.ts';
 import type { World } from './world.ts';
 
-/** What replicas need of a NameServer: it tells slaves where the last master that registered can be found. */
+/** Starts a minimal NameServer, which only gives slaves the addresses of the most recently registered master. */
 export function startNameServer({ network }: World): void {
   const process: SimulatedProcess = { alive: true, frozenUntilMs: 0 };
   let master = { masterAddr: '', haServerAddr: '' };

@@ -1,4 +1,4 @@
-/** What every schedule calls its cluster, and where things are. */
+/** The names and addresses that all schedules use. */
 export const clusterName = 'simulated';
 export const brokerName = 'broker';
 export const namesrvAddress = 'namesrv:9876';

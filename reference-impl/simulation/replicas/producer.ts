@@ -9,7 +9,7 @@ const bodyMaxBytes = 400;
 const batchMax = 4;
 const host = { ip: Uint8Array.of(127, 0, 0, 1), port: 10911 };
 
-/** Sends to whoever believes to be master, or sometimes to anybody, and counts the answers. */
+/** Sends messages to a replica that believes it is master, or occasionally to any replica, and counts the outcomes. */
 export class Producer {
   readonly #world: World;
   readonly #number: number;

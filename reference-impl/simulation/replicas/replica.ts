@@ -26,7 +26,7 @@ import { brokerName, clusterName, namesrvAddress } from './names.ts';
 import type { Sent } from './safety.ts';
 import type { World } from './world.ts';
 
-/** Much faster than the documented ones, and in the same proportions. */
+/** Intervals that are much shorter than the defaults but have similar proportions. */
 const timings: Partial<BrokerConfig> = {
   haSendHeartbeatInterval: 300,
   haHousekeepingInterval: 900,
@@ -54,7 +54,7 @@ const timings: Partial<BrokerConfig> = {
   reviveInterval: 200,
   reviveQueueNum: 2,
 };
-/** Small, so that a schedule fills many. */
+/** Segments are small so that one schedule fills many of them. */
 const segmentBytes = 8192;
 const sweepMs = 100;
 const registerMs = 1000;
@@ -73,7 +73,7 @@ interface Life {
   stopping: boolean;
 }
 
-/** A broker of the set: the real one, on a simulated disk, clock and network. */
+/** Runs the real broker code on a simulated disk, clock and network. */
 export class SimulatedReplica {
   readonly number: number;
   readonly learner: boolean;
@@ -112,7 +112,7 @@ export class SimulatedReplica {
     });
   }
 
-  /** Null while it is down. */
+  /** Null while the broker is down. */
   get process(): SimulatedProcess | null {
     return this.#life?.process ?? null;
   }
@@ -125,12 +125,12 @@ export class SimulatedReplica {
     return this.#life?.role ?? null;
   }
 
-  /** It believes so itself. */
+  /** Whether the broker believes that it is master. It may have been deposed. */
   get isMaster(): boolean {
     return this.role !== null && this.role.name !== 'SLAVE' && !this.role.fenced;
   }
 
-  /** It is elected, and replicates as master, perhaps before it serves. */
+  /** Whether the broker replicates as master, which starts before it serves requests. */
   get leads(): boolean {
     return (this.role?.ha.syncStateSet.members.size ?? 0) > 0;
   }
@@ -225,7 +225,7 @@ export class SimulatedReplica {
       role,
       remotingClient: {
         ...(defect.servedClient?.(client) ?? client),
-        // Nobody changes topics here but by sending.
+        // Topics change only through sends here, so the client needs no handlers.
         handle() {},
         close: () => Promise.resolve(),
       } as unknown as RemotingClient,
@@ -233,7 +233,7 @@ export class SimulatedReplica {
     });
   }
 
-  /** As the broker does for its own sends, and with the defects of a schedule. */
+  /** Wires up send acknowledgements as the broker does, plus any injected defect. */
   #acknowledge(life: Life, store: MessageStore, role: ControlledRole): Acknowledgements {
     const { time, safety, defect, coverage } = this.#world;
     const acknowledgements = new Acknowledgements({
@@ -259,7 +259,7 @@ export class SimulatedReplica {
     return acknowledgements;
   }
 
-  /** The checks of the broker's send path, then the store, then an answer when it is safe. */
+  /** Models the broker's send path: admission checks, append, and an acknowledgement once the message is replicated. */
   send(key: string, messages: readonly MessageToStore[], answer: (answer: SendAnswer) => void): void {
     const life = this.#life;
     const { store = null, role = null, acknowledgements = null } = life ?? {};
@@ -282,7 +282,7 @@ export class SimulatedReplica {
     waiting.answer(code === ResponseCode.SUCCESS ? 'ACKNOWLEDGED' : 'UNKNOWN');
   }
 
-  /** @param power LOST: only what is flushed stays, and nobody is told that the connections are gone */
+  /** @param power with LOST, unflushed data may be lost and peers are not told that the connections closed */
   crash(power: Power, how = ''): void {
     if (this.#life === null) return;
     const { network, streams, coverage } = this.#world;
@@ -296,7 +296,7 @@ export class SimulatedReplica {
     streams.hangUp(process, power);
   }
 
-  /** It dies within one of its next changes of the disk. */
+  /** Arranges a crash during the broker's `count`-th next disk change. */
   crashAtChange(count: number): void {
     this.#disk.dieAtChange(count, () => {
       this.#world.coverage.tornWrites++;
@@ -304,7 +304,7 @@ export class SimulatedReplica {
     });
   }
 
-  /** A clean end, which leaves a checkpoint. */
+  /** Shuts down cleanly, which writes a checkpoint. */
   async stop(): Promise<void> {
     const life = this.#life;
     if (life === null || life.work === null || life.stopping) return;
@@ -313,7 +313,8 @@ export class SimulatedReplica {
     this.#world.note(`${this.address} stops`);
     life.acknowledgements?.abandon();
     await life.work.stop(() => Promise.resolve());
-    // Whatever else is due in it would run on a closed store.
+    // The process may have crashed during the shutdown. Otherwise end it now, so that no timer runs on the closed
+    // store.
     if (!life.process.alive) return;
     this.#end();
     this.#disk.crash('KEPT');
@@ -329,7 +330,7 @@ export class SimulatedReplica {
     this.#life = null;
   }
 
-  /** Bytes of the log as the disk has them; null when they are not all there. */
+  /** Reads commit log bytes directly from the disk. Returns null if any are missing. */
   logBytes(from: number, to: number, durable: boolean): Buffer | null {
     const pieces: Buffer[] = [];
     for (let at = from; at < to; ) {
@@ -344,7 +345,9 @@ export class SimulatedReplica {
     return Buffer.concat(pieces);
   }
 
-  /** A bug that the broker caught and lived through is still one. */
+  /**
+   * Returns a logger that turns logged bugs into violations, so that they are reported even if the broker caught them.
+   */
   #log(process: SimulatedProcess): Log {
     const { safety } = this.#world;
     const seen = (fields: object, text: string) => {

@@ -1,4 +1,4 @@
-// npm run simulate:replication
+// Entry point of `npm run simulate:replication`.
 import { runProgram } from '../program.ts';
 import { type DefectName, defects } from './defects.ts';
 import { runSchedule } from './simulation.ts';

@@ -1,16 +1,16 @@
-// What must hold after every step, whatever the network, the disks and the crashes do:
-//   history    what was acknowledged or shown to consumers stays where it is: one value per physical offset, for ever
-//   members    everybody in the controller's SyncStateSet has the whole history, so whoever is elected has it, too
-//   masters    one per epoch; the records of an epoch begin where its master said; confirm offsets of masters only grow
-//   epochs     every list ascends and lies within its log; no frame holds bytes of two epochs
-//   learners   are in no SyncStateSet and never master
+// The invariants that must hold after every step, under any network, disk or process fault:
+//   history    bytes that were acknowledged or exposed to consumers never change or move
+//   members    every member of the controller's SyncStateSet has the whole history, so any elected master does
+//   masters    each epoch has one master and one start offset; a master's confirm offset never decreases
+//   epochs     every epoch list ascends and lies within its log; no frame spans two epochs
+//   learners   a learner is never in the SyncStateSet and never master
 import type { BrokerSet } from '../../controller/state/replicas.ts';
 import type { ControlledRole } from '../../broker/role/controlled.ts';
 import type { AppendResult, MessageStore } from '../../store/types.ts';
 import { type MasterFrame, masterFrameFormat } from '../../ha/auto-switch-frames.ts';
 import { FrameReader } from '../../ha/frame-reader.ts';
 
-/** What a producer sent at once, the places that it got, and the epoch whose master put it there. */
+/** One send: its key, the offsets that its messages got, and the epoch of the master that stored them. */
 export interface Sent {
   readonly key: string;
   readonly results: readonly AppendResult[];
@@ -18,7 +18,7 @@ export interface Sent {
   readonly masterEpoch: number;
 }
 
-/** What a replica shows of itself; null while it is down. */
+/** The view of a replica that the checker needs. `store` and `role` are null while it is down. */
 export interface WatchedReplica {
   readonly number: number;
   readonly learner: boolean;
@@ -31,11 +31,11 @@ export interface WatchedReplica {
   logBytes(from: number, to: number, durable: boolean): Buffer | null;
 }
 
-/** What was seen of a replica, as long as it lives. */
+/** The last observed state of a replica's store since its start. */
 interface Seen {
   maxPhyOffset: number;
   confirmOffset: number;
-  /** End of the whole records before it: what consumers see. */
+  /** The end of the last complete record before `confirmOffset`, which is what consumers can see. */
   shownOffset: number;
   wasMaster: boolean;
 }
@@ -48,16 +48,16 @@ interface Master {
 export interface SafetyOptions {
   readonly replicas: readonly WatchedReplica[];
   readonly set: () => BrokerSet | undefined;
-  /** Only what is durable counts as what a member has. */
+  /** If true, only durable bytes count as present on a member. */
   readonly losesPower: boolean;
 }
 
 export class Safety {
-  /** The first thing that went wrong. */
+  /** The first violation found, or null. */
   violation: string | null = null;
   readonly acknowledgedSends: Sent[] = [];
   #options: SafetyOptions = { replicas: [], set: () => undefined, losesPower: false };
-  /** The log up to the last byte that was acknowledged or confirmed. */
+  /** The log up to the last byte that was acknowledged or exposed to consumers. */
   #history = Buffer.alloc(0);
   readonly #masters = new Map<number, Master>();
   readonly #seen = new WeakMap<object, Seen>();
@@ -74,7 +74,7 @@ export class Safety {
     if (!condition) this.violation ??= broken;
   }
 
-  /** The controller agreed to an event. */
+  /** Called when the controllers have committed an event. */
   agreed(): void {
     const set = this.#options.set();
     if (set === undefined) return;
@@ -86,13 +86,13 @@ export class Safety {
     this.#membersHaveAll('after the SyncStateSet changed');
   }
 
-  /** A replica recovered its store. */
+  /** Called when a replica has recovered its store. */
   booted(replica: WatchedReplica): void {
     this.#look(replica);
     if (this.#members().includes(replica)) this.#hasAll(replica, 'after its start');
   }
 
-  /** A replica takes the role of the master. */
+  /** Called when a replica starts serving as master. */
   serves(replica: WatchedReplica): void {
     const { role, store } = replica;
     if (role === null || store === null) return;
@@ -101,7 +101,7 @@ export class Safety {
     const known = this.#masters.get(masterEpoch);
     const one = known === undefined || known.number === replica.number;
     this.require(one, `masters: replica-${known?.number} and ${replica.address} are masters of epoch ${masterEpoch}`);
-    // One that lost its power may begin again earlier: nobody has bytes that it had not flushed.
+    // After a power failure the epoch may restart at a lower offset, because unflushed bytes were never replicated.
     const atMost = known?.startOffset ?? startOffset;
     const same = startOffset !== -1 && (this.#options.losesPower ? startOffset <= atMost : startOffset === atMost);
     this.require(
@@ -110,15 +110,17 @@ export class Safety {
     );
     this.#masters.set(masterEpoch, { number: replica.number, startOffset });
     this.#look(replica);
-    // An outdated answer can make one master of an epoch that is over: nobody acknowledges what it stores.
+    // A stale response can make a broker master of an old epoch. That is harmless, because none of its writes get
+    // acknowledged.
     if (masterEpoch !== this.#options.set()?.masterEpoch) return;
     this.#hasAll(replica, `as master of epoch ${masterEpoch}`);
-    // One that comes back in its own epoch shows what its checkpoint remembers until its replicas are there, as RocketMQ.
+    // As in Apache RocketMQ, a master that restarts in its own epoch uses the checkpointed confirm offset until
+    // replicas connect.
     const shown = known !== undefined || store.confirmOffset >= this.#history.length;
     this.require(shown, `history: ${replica.address} shows ${store.confirmOffset} of ${this.#history.length}`);
   }
 
-  /** Written, flushed or confirm offset of a replica moved, or its log was cut. */
+  /** Called when a replica's written, flushed or confirm offset changes, or its log is truncated. */
   moved(replica: WatchedReplica): void {
     const { store } = replica;
     if (store === null) return;
@@ -154,7 +156,10 @@ export class Safety {
     return seen;
   }
 
-  /** A slave shows what its master told it; a master makes it. */
+  /**
+   * Checks the bytes that a replica newly exposes to consumers. A master extends the history; a slave must stay within
+   * it.
+   */
   #shows(replica: WatchedReplica, from: number, to: number): void {
     if (replica.leads && to > this.#history.length) this.#settle(replica, to, `shown by ${replica.address}`);
     const known = Math.min(to, this.#history.length);
@@ -164,7 +169,7 @@ export class Safety {
     this.require(to <= known, `history: ${replica.address} shows ${to}, no master showed more than ${known}`);
   }
 
-  /** A producer is told that its message is safe. */
+  /** Called when a send is acknowledged to its producer. */
   acknowledged(replica: WatchedReplica, sent: Sent): void {
     this.acknowledgedSends.push(sent);
     const { endOffset } = sent.results.at(-1)!;
@@ -178,7 +183,7 @@ export class Safety {
     if (endOffset > this.#history.length) this.#settle(replica, endOffset, `acknowledged by ${replica.address}`);
   }
 
-  /** The log of `replica` up to `end` is history from now on. */
+  /** Extends the history with the log of `replica` up to `end`, and checks that all members have those bytes. */
   #settle(replica: WatchedReplica, end: number, how: string): void {
     const from = this.#history.length;
     const bytes = replica.logBytes(from, end, false);
@@ -191,7 +196,7 @@ export class Safety {
     }
   }
 
-  /** Ids of the replicas that may be in the SyncStateSet. */
+  /** The broker ids of the replicas that are not learners. */
   get fullBrokerIds(): number[] {
     const set = this.#options.set();
     if (set === undefined) return [];
@@ -215,7 +220,7 @@ export class Safety {
     this.require(has, `members: ${replica.address} lacks a part of the history of ${end} bytes ${when}`);
   }
 
-  /** Reads what masters send on one connection; `epochs` are those of the sender. */
+  /** Returns a function that checks the frames which `replica` sends as master on one connection. */
   frames(replica: WatchedReplica): (chunk: Uint8Array) => void {
     const reader = new FrameReader(masterFrameFormat);
     const sink = { header: (frame: MasterFrame) => this.#sends(replica, frame), body() {} };
@@ -232,7 +237,7 @@ export class Safety {
     this.require(named, `epochs: ${replica.address} sends ${what}, its list is ${JSON.stringify(epochs)}`);
   }
 
-  /** After healing: null when everybody has the same, else what is missing. */
+  /** Describes how the replicas still differ after healing, or returns null if they have converged. */
   difference(): string | null {
     const set = this.#options.set();
     const { replicas } = this.#options;
@@ -258,7 +263,7 @@ export class Safety {
     return null;
   }
 
-  /** After healing, besides `difference`: everything acknowledged is readable everywhere, once. */
+  /** Checks after healing that every acknowledged message is readable exactly once on every replica. */
   requireReadable(topic: string, queueCount: number): void {
     for (const replica of this.#options.replicas) {
       const { store, role } = replica;
@@ -297,7 +302,10 @@ export class Safety {
   }
 }
 
-/** End of the last whole record between `from`, a record's start, and `to`. A record begins with its size, and so does a BLANK. */
+/**
+ * Returns the end of the last complete record between `from` (a record boundary) and `to`. Records and end-of-segment
+ * markers both start with their size.
+ */
 function wholeRecords(replica: WatchedReplica, from: number, to: number): number {
   let end = from;
   for (;;) {

@@ -1,5 +1,5 @@
-// A replica set over a simulated network and simulated disks, under a seed: the same seed replays the same run. Stores,
-// replication, roles, acknowledgements and the controllers are the real ones.
+// Deterministic simulation of a broker group: the same seed replays the same run. Stores, replication, roles,
+// acknowledgements and controllers run the real code, on a simulated network and disks.
 import { errorText } from '../../base/errors.ts';
 import { type Random, seededRandom } from '../../base/random.ts';
 import { raftTimings } from '../../dledger/timings.ts';
@@ -24,21 +24,21 @@ import { SimulatedStreams } from './streams.ts';
 import { brokerName, namesrvAddress, queueCount, topic } from './names.ts';
 import type { Coverage, World } from './world.ts';
 
-/** A store takes a time stamp of 0 for none. */
+/** The clock starts above 0, because the store treats a timestamp of 0 as unset. */
 const startMs = 1_000_000;
 const faultsForMs = 6000;
 const faultEveryMs = 75;
-/** Traffic goes on for a while after everything is healed. */
+/** How long traffic continues after all faults are healed. */
 const trafficForMs = 500;
 const healingMaxMs = 20_000;
 const callTimeoutMs = 400;
 const controllerCount = 3;
-/** A controller is down for so many faults, on average. */
+/** The average number of fault turns for which a crashed controller stays down. */
 const controllerDownTurns = 4;
 const frozenMaxMs = 1500;
 const changesMax = 12;
 
-/** Runs the schedule of a seed. */
+/** Runs the schedule that `seed` determines. */
 export async function runSchedule(seed: number, defect: DefectName | null = null): Promise<Outcome> {
   const schedule = new Schedule(seed, defect === null ? {} : defects[defect]);
   await schedule.run();
@@ -135,7 +135,7 @@ class Schedule {
     return { seed, violation: this.#violation, atMs, notes, counts: { ...this.#coverage } };
   }
 
-  /** Faults, then calm in which everything must come to be equal. Ends at the first violation. */
+  /** Injects faults, then heals and waits for the replicas to converge. Stops at the first violation. */
   async run(): Promise<void> {
     this.#network.lossRate = this.#random.int(4) === 0 ? 0.01 : this.#random.next() * 0.12;
     this.#bootAll();
@@ -157,7 +157,7 @@ class Schedule {
     let missing: string | null = null;
     for (let ms = 0; ms < healingMaxMs && !this.#failed; ms += faultEveryMs) {
       await this.#pass();
-      // A process may have died of what was planned for it before.
+      // A crash that was armed before healing may still have fired.
       this.#bootAll();
       if (ms < trafficForMs) continue;
       const serves = this.#coverage.acknowledged > before;
@@ -168,7 +168,7 @@ class Schedule {
     this.#safety.require(false, `progress: ${missing}`);
   }
 
-  /** What applications still wait for, once every log is the same. */
+  /** Checks the applications once the logs have converged, and describes a delivery that is still outstanding. */
   #unfinished(): string | null {
     const { store } = this.#replicas.find(({ isMaster }) => isMaster)!;
     for (const application of this.#applications) {
@@ -256,14 +256,14 @@ class Schedule {
     if (replica.process !== null) this.#safety.require(false, `end of ${replica.address}: ${text}`);
   }
 
-  /** A tool asks for another master. */
+  /** Simulates an operator who elects `replica` as master. */
   #designate(replica: SimulatedReplica): void {
     const brokers = this.#promises.set(brokerName)?.brokers ?? [];
     const brokerId = [...brokers].find(([, { address }]) => address === replica.address)?.[0] ?? null;
     void this.#tool.designate({ name: brokerName, brokerId });
   }
 
-  /** Nothing passes between these and the others, or sometimes only one way. */
+  /** Partitions the given addresses from all others, sometimes in one direction only. */
   #isolate(some: readonly string[]): void {
     const others = this.#everyone.filter((address) => !some.includes(address));
     const dice = this.#random.int(4);

@@ -5,25 +5,29 @@ import type { SimulatedNetwork } from '../network.ts';
 import type { HaNetwork, HaServer, HaSocket } from '../../ha/network.ts';
 
 const delayMaxMs = 15;
-/** A sender whose way is cut tries again. */
+/** Retransmission interval while the connection is partitioned. */
 const retransmitMs = 40;
-/** Waiting bytes from which on a socket says that it is full, and what it then says: senders pause at 1 MiB. */
+/**
+ * With `fullBytes` pending, a socket reports a `writableLength` of `fullLength`, above the 1 MiB at which senders
+ * pause.
+ */
 const fullBytes = 600;
 const fullLength = 2 * 1024 * 1024;
 
-/** The machine that a process runs on, by the address that the network knows. */
+/** A process with the name and network address of its machine. */
 interface Host {
   readonly name: string;
   readonly address: string;
   readonly process: SimulatedProcess;
 }
 
-/** Who sees what the accepting side of a new connection writes. */
+/** Creates an observer for the bytes that the accepting side of a new connection writes. */
 type Watch = (host: Host) => (chunk: Uint8Array) => void;
 
 /**
- * TCP between brokers: bytes in order, in chunks of any size, late. Where the network is cut they wait; a process that dies
- * hangs up, one that loses its power does not, and what it had sent may still arrive, to any byte.
+ * Simulates TCP between brokers: bytes arrive in order, delayed and in arbitrary chunks, and wait during a partition. A
+ * process crash closes its connections, but a power failure does not. Any prefix of the bytes in flight may still
+ * arrive.
  */
 export class SimulatedStreams {
   readonly #time: VirtualTime;
@@ -39,7 +43,7 @@ export class SimulatedStreams {
     this.#network = network;
   }
 
-  /** What a process on the machine `name` uses; `address` is how the network calls it. */
+  /** Returns the `HaNetwork` for a process on machine `name`. `address` identifies it for partitions. */
   of(name: string, address: string, process: SimulatedProcess): HaNetwork {
     const host = { name, address, process };
     return {
@@ -48,7 +52,7 @@ export class SimulatedStreams {
     };
   }
 
-  /** A process died. */
+  /** Ends the connections of a process that has died. */
   hangUp(process: SimulatedProcess, power: 'KEPT' | 'LOST'): void {
     for (const socket of this.#sockets) if (socket.host.process === process) socket.die(power === 'KEPT');
   }
@@ -84,7 +88,7 @@ export class SimulatedStreams {
     if (!from.process.alive) return socket;
     this.#time.after(this.delay(), null, () => {
       const server = this.#servers.get(to);
-      // Nobody answers a lost connection attempt: the one that tries gives up by itself.
+      // The connection attempt is lost without a reply, so the client has to time out.
       if (server === undefined || this.isCut(from, server.host) || this.isCut(server.host, from)) return;
       if (!server.host.process.alive || server.closed) {
         this.after(this.delay(), from, () => socket.destroy(new Error('ECONNREFUSED')));
@@ -135,18 +139,18 @@ class SimulatedServer extends EventEmitter {
   }
 }
 
-/** One end of a connection. */
+/** One end of a simulated TCP connection. */
 class SimulatedSocket extends EventEmitter {
   readonly remoteAddress = 'peer';
   readonly remotePort = 1;
   readonly host: Host;
   peer: SimulatedSocket | null = null;
-  /** Somebody listens to what arrives. */
+  /** Whether the owner has attached its listeners, so that data can be delivered. */
   ready = false;
   readonly #streams: SimulatedStreams;
   readonly #watch: (chunk: Uint8Array) => void;
   #destroyed = false;
-  /** Written and not delivered. */
+  /** Bytes that were written but not delivered yet. */
   #sent: Uint8Array[] = [];
   #sentBytes = 0;
   #wasFull = false;
@@ -204,7 +208,7 @@ class SimulatedSocket extends EventEmitter {
     return this;
   }
 
-  /** The process is dead; its kernel may live and hang up. */
+  /** Handles the death of the owning process. `hangsUp` is true if its kernel survives and closes the connection. */
   die(hangsUp: boolean): void {
     this.#destroyed = true;
     this.#streams.gone(this);
@@ -225,7 +229,7 @@ class SimulatedSocket extends EventEmitter {
     this.#streams.after(this.#streams.delay(), peer.host, () => this.#arrive(peer));
   }
 
-  /** At the peer: the next chunk, or the end. */
+  /** Delivers the next chunk, or the end of the stream, to the peer. */
   #arrive(peer: SimulatedSocket): void {
     this.#underWay = false;
     const isCut = this.#streams.isCut(this.host, peer.host);
@@ -250,7 +254,7 @@ class SimulatedSocket extends EventEmitter {
     }
   }
 
-  /** The other end is gone: it says so, when it can. */
+  /** The peer is gone: reset this socket, unless a partition blocks the reset. */
   #refused(): void {
     this.#sent = [];
     this.#sentBytes = 0;
@@ -258,7 +262,7 @@ class SimulatedSocket extends EventEmitter {
     this.#streams.after(this.#streams.delay(), this.host, () => this.destroy(new Error('ECONNRESET')));
   }
 
-  /** Of what is not delivered yet, any part is lost. */
+  /** Drops a random suffix of the undelivered bytes. */
   #loseRest(): void {
     this.#sent = [this.#take(this.#streams.int(this.#sentBytes + 1))];
     this.#sentBytes = this.#sent[0]!.length;

@@ -5,29 +5,29 @@ import type { Defect } from './defect.ts';
 import type { Safety } from './safety.ts';
 import type { SimulatedStreams } from './streams.ts';
 
-/** What a schedule went through. */
+/** Counts the faults and traffic of a schedule. */
 export interface Coverage {
-  /** Masters that took their role. */
+  /** How often a replica became master. */
   switches: number;
   crashes: number;
   powerLosses: number;
-  /** Crashes within a change of the disk. */
+  /** Crashes in the middle of a disk change. */
   tornWrites: number;
-  /** Logs that were cut to what the master has. */
+  /** How often a slave truncated its log to match its master. */
   truncations: number;
   cuts: number;
-  /** Records of a chosen size are what a schedule sends; the answers to it. */
+  /** `acknowledged`, `refused` and `unknown` count the producers' sends by outcome. */
   acknowledged: number;
   refused: number;
   unknown: number;
-  /** Timer messages and half messages that the broker took. */
+  /** `timers` and `halfMessages` count the messages of each kind that the broker accepted. */
   timers: number;
   halfMessages: number;
-  /** Messages that POP handed out. */
+  /** Messages delivered by POP. */
   popped: number;
 }
 
-/** What every simulated process lives in. */
+/** The environment shared by all processes of a replication simulation. */
 export interface World {
   readonly time: VirtualTime;
   readonly network: SimulatedNetwork;
@@ -35,11 +35,11 @@ export interface World {
   readonly random: Random;
   readonly safety: Safety;
   readonly defect: Defect;
-  /** `controllerAddr`. */
+  /** The value of the brokers' `controllerAddr`. */
   readonly controllers: string;
-  /** Machines may lose their power: everything is flushed before it is acknowledged. */
+  /** Whether this schedule includes power failures. If so, brokers use SYNC_FLUSH. */
   readonly losesPower: boolean;
   readonly coverage: Coverage;
-  /** Notes what happened, for whoever reads a failing schedule. */
+  /** Adds a line to the event log that is printed when a schedule fails. */
   readonly note: (text: string) => void;
 }

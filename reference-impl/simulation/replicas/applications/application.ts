@@ -11,20 +11,20 @@ import { brokerName } from '../names.ts';
 import type { SimulatedReplica } from '../replica.ts';
 import type { World } from '../world.ts';
 
-/** An application at work during a schedule. What it was promised must have come true in the end. */
+/** A client workload that runs during a schedule and whose delivery guarantees are checked at the end. */
 export interface Application {
-  /** It begins nothing new from now on. */
+  /** Stops sending new messages. */
   end(): void;
-  /** What a promise says that does not hold, whatever is still to come; null when there is none. */
+  /** Describes a violated safety guarantee, or returns null. */
   broken(log: MessageStore): string | null;
-  /** What has not come yet; null when everything has. */
+  /** Describes a delivery that is still outstanding, or returns null. */
   missing(log: MessageStore): string | null;
 }
 
 export const queueCount = 4;
 const timeoutMs = 400;
 
-/** The way of an application to whoever is master. */
+/** An application's network endpoint, with helpers for reaching the current master. */
 export class Access {
   readonly client: SimulatedClient;
   readonly endpoint: Endpoint;
@@ -40,12 +40,12 @@ export class Access {
     this.client = world.network.client(this.endpoint, false);
   }
 
-  /** Runs `act` again and again until `end`, at most `maxMs` apart. */
+  /** Runs `act` repeatedly at random intervals of up to `maxMs`, until `end` is called. */
   often(maxMs: number, act: () => Promise<void>): void {
     const { time, random } = this.world;
     time.after(random.int(maxMs), null, () => {
       if (this.#ended) return;
-      // Whoever is not answered tries something else.
+      // Failed requests are expected under faults and are ignored.
       act().catch(() => {});
       this.often(maxMs, act);
     });
@@ -55,18 +55,18 @@ export class Access {
     this.#ended = true;
   }
 
-  /** Addresses of those who believe to be master. */
+  /** The addresses of the replicas that believe they are master. */
   get masters(): string[] {
     return this.#replicas.filter(({ isMaster }) => isMaster).map(({ address }) => address);
   }
 
-  /** One of them; null when nobody does. */
+  /** A random one of `masters`, or null if there is none. */
   get master(): string | null {
     const { masters } = this;
     return masters[this.world.random.int(masters.length)] ?? null;
   }
 
-  /** Sends once. Null without an answer that says where the message is: then it may be there or not. */
+  /** Sends a message once. Returns null unless it succeeds; the message may then be stored or not. */
   async send(topic: string, key: string, message: Omit<MessageInit, 'body'> = {}): Promise<RemotingCommand | null> {
     const { random, time } = this.world;
     const { master } = this;
@@ -79,7 +79,7 @@ export class Access {
   }
 }
 
-/** What consumers can get of a topic, by key. */
+/** Returns a topic's consumable messages, grouped by key. */
 export function messagesOf(log: MessageStore, topic: string): Map<string, StoredMessage[]> {
   const found = new Map<string, StoredMessage[]>();
   for (let queueId = 0; queueId < queueCount; queueId++) {

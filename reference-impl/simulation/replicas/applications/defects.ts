@@ -8,9 +8,9 @@ import { type Defect, instead } from '../defect.ts';
 const clockAheadMs = 1500;
 const marksAheadMs = 3000n;
 
-/** Deliberate defects of what delivers later. */
+/** Injected defects in timer messages, transactions and POP. */
 export const applicationDefects = {
-  /** A new master does not look for what the former one has delivered. */
+  /** A new master does not check which timer messages its predecessor has delivered. */
   DELIVERS_AGAIN: {
     served: (store) =>
       instead(store, {
@@ -18,7 +18,7 @@ export const applicationDefects = {
       }),
   },
   DELIVERS_EARLY: { clock: (clock) => ({ ...clock, nowMs: () => clock.nowMs() + clockAheadMs }) },
-  /** A slave takes slots for emptied whose messages it has not seen. */
+  /** A slave's timer checkpoint runs ahead, so it skips slots whose messages were never delivered. */
   SKIPS_SLOTS: {
     servedClient: (client) => ({
       ...client,
@@ -39,7 +39,7 @@ export const applicationDefects = {
       }),
   },
   NEVER_ASKS_PRODUCERS: { config: { transactionCheckInterval: 1_000_000 } },
-  /** Nothing tells a new master which transactions have ended. */
+  /** A new master cannot tell which transactions are already resolved. */
   FORGETS_DECISIONS: {
     served: (store) =>
       instead(
@@ -47,12 +47,12 @@ export const applicationDefects = {
         { queryByKey: () => () => [] },
       ),
   },
-  /** What POP handed out is gone when its consumer dies. */
+  /** POP checkpoints are dropped, so a message is lost if its consumer dies. */
   FORGETS_CHECK_POINTS: { served: (store) => forgetting(store, (message) => tagOf(message) === 'ck') },
   FORGETS_ACKNOWLEDGEMENTS: { served: (store) => forgetting(store, (message) => tagOf(message) === 'ack') },
 } as const satisfies Record<string, Defect>;
 
-/** A store that takes some messages, and does not keep them. */
+/** Wraps a store so that it reports success for matching messages without storing them. */
 function forgetting(store: MessageStore, isForgotten: (message: MessageToStore) => boolean): MessageStore {
   const stored = (): AppendResult => {
     const { maxPhyOffset } = store;

@@ -16,18 +16,18 @@ interface Handed {
 }
 
 /**
- * Sends messages and consumes them by POP: each comes until it is acknowledged, not again while it is invisible, and not after
- * its acknowledgement was answered in time.
+ * Sends messages and consumes them with POP. Checks that each is redelivered until acknowledged, but not while it is
+ * invisible or after a timely acknowledgement.
  */
 export class PopApplication implements Application {
   readonly #access: Access;
   readonly #calls: PopCalls;
-  /** Keys with whether the broker has them. */
+  /** The keys sent, and whether the broker acknowledged each send. */
   readonly #sent = new Map<string, boolean>();
   readonly #handed = new Map<string, Handed>();
-  /** Keys that were acknowledged, with when that was known. */
+  /** The keys acknowledged in time, with the time of the broker's response. */
   readonly #done = new Map<string, number>();
-  /** Acknowledged too late, or without an answer. */
+  /** Keys whose acknowledgement was late or got no response. */
   readonly #perhapsDone = new Set<string>();
   #broken: string | null = null;
   #ended = false;
@@ -39,7 +39,7 @@ export class PopApplication implements Application {
     consumer.often(popMaxMs, () => this.#pop());
   }
 
-  /** It goes on consuming. */
+  /** Stops sending but keeps consuming. */
   end(): void {
     this.#access.end();
     this.#ended = true;
@@ -57,7 +57,7 @@ export class PopApplication implements Application {
     const request = { brokerName, consumerGroup, topic, maxMsgNums, invisibleTime, pollTime: 0 };
     for (const message of await this.#calls.pop(master, request)) {
       this.#look(message);
-      // Some consumers are slow, and some die.
+      // Skip some acknowledgements, to simulate slow or crashed consumers.
       if (this.#ended || world.random.int(5) > 0) void this.#acknowledge(master, message);
     }
   }
@@ -84,7 +84,7 @@ export class PopApplication implements Application {
       () => true,
       () => false,
     );
-    // When its time was over it may have been on its way back already.
+    // After the invisible time, the message may already be scheduled for redelivery.
     const inTime = time.nowMs < popped.popTime + popped.invisibleTime;
     if (isAnswered && inTime && !this.#done.has(key)) this.#done.set(key, time.nowMs);
     else this.#perhapsDone.add(key);

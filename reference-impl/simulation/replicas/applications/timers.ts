@@ -10,7 +10,7 @@ interface Timed {
   acknowledged: boolean;
 }
 
-/** Sends messages for a certain time: each comes once, and not before. */
+/** Sends timer messages and checks that each is delivered exactly once and not early. */
 export class TimerApplication implements Application {
   readonly #access: Access;
   readonly #sent = new Map<string, Timed>();

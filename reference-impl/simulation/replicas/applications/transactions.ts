@@ -14,10 +14,13 @@ const sendMaxMs = 250;
 const heartbeatMs = 300;
 const timeoutMs = 400;
 
-/** Sends half messages, ends most of them itself, and answers for the others: each comes once or never, as it was decided. */
+/**
+ * Sends half messages, ends most transactions itself and leaves the rest to transaction checks. Checks that committed
+ * messages are delivered exactly once and rolled-back ones never.
+ */
 export class TransactionApplication implements Application {
   readonly #access: Access;
-  /** Keys of half messages, with whether the broker has them. */
+  /** The keys sent, and whether the broker acknowledged each half message. */
   readonly #sent = new Map<string, boolean>();
 
   constructor(access: Access) {
@@ -37,7 +40,7 @@ export class TransactionApplication implements Application {
   #beat(): void {
     const { client, masters, endpoint } = this.#access;
     const beat = producerHeartbeat(endpoint.address, topic, 'new');
-    for (const master of masters) client.invoke(master, beat, timeoutMs).catch(() => {}); // The next beat comes soon.
+    for (const master of masters) client.invoke(master, beat, timeoutMs).catch(() => {}); // A failed heartbeat is covered by the next one.
   }
 
   async #send(): Promise<void> {
@@ -64,7 +67,7 @@ export class TransactionApplication implements Application {
     await client.invoke(master, requestOf(endTransaction, header), timeoutMs);
   }
 
-  /** As the stock client does, without waiting for an answer. */
+  /** Replies to a transaction check with a one-way request, like Apache's client. */
   #answer(question: RemotingCommand, connection: Connection): void {
     const key = decodeRecord(question.body!).body.toString();
     const header = {
@@ -95,7 +98,7 @@ function isCommitted(key: string): boolean {
   return Number(key.split('-')[1]) % 3 !== 0;
 }
 
-/** 8 commits, 12 rolls back. */
+/** Returns the `commitOrRollback` value for a key: 8 commits, 12 rolls back. */
 function decisionOf(key: string): number {
   return isCommitted(key) ? 8 : 12;
 }
