@@ -3,14 +3,14 @@ import type { Disk } from '../base/disk.ts';
 import type { Release } from '../base/release.ts';
 import { writeFully } from '../base/file-io.ts';
 
-// <root>/abort exists while a process uses the store: found at start, it means that the last one crashed.
-// Old: empty. New: the process id in decimal; its write-with-backup helper also leaves an empty abort.bak.
+// The file <root>/abort exists while the store is open, so finding it at startup means that the last process crashed.
+// Release 4.9 leaves it empty. Release 5 writes its process id in decimal and also leaves an empty abort.bak.
 
 export function wasAborted(disk: Disk, rootDir: string): boolean {
   return disk.exists(join(rootDir, 'abort'));
 }
 
-/** It is on disk when the call returns: without power, too, the next start must not trust what it finds. */
+/** Creates the abort file durably, so that even a power failure leads to crash recovery. */
 export function createAbortFile(disk: Disk, rootDir: string, release: Release): void {
   const file = disk.open(join(rootDir, 'abort'), 'w');
   const text = Buffer.from(release === 'new' ? String(process.pid) : '');

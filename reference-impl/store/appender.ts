@@ -11,12 +11,12 @@ import { type LightMessage, withLightPlaces, withoutPlaces } from './light-queue
 import { looksTorn, type StoreParts } from './recovery.ts';
 import type { AppendRefusal, AppendResult, StoreOptions } from './types.ts';
 
-/** DLedger's entry buffers: a larger entry stops its other members. */
+/** The size of DLedger's entry buffers. A larger entry would stop the other members. */
 const entryBytesMax = 4194304;
-/** What the records of one batch may take beyond maxMessageSize: the rest of RocketMQ's encoding buffer. */
+/** How far the records of a batch may exceed `maxMessageSize`: the slack in Apache RocketMQ's encoding buffer. */
 const batchOverheadMax = 65536;
 
-/** Places messages at the end of the log and gives them their queue offsets, or says why not. */
+/** Validates messages, appends them to the commit log and assigns their queue offsets. */
 export class Appender {
   readonly #parts: StoreParts;
   readonly #options: StoreOptions;
@@ -25,7 +25,7 @@ export class Appender {
   readonly #dledger: DLedgerLog | null;
   readonly #placed: () => void;
 
-  /** @param placed is told when there is something to write */
+  /** @param placed called after an append, to schedule the write to disk */
   constructor(
     parts: StoreParts,
     options: StoreOptions,
@@ -53,7 +53,7 @@ export class Appender {
     if (busy !== null) return busy;
     const isInner = isInnerBatch(message.sysFlag);
     const queue = queues.queue(topic, message.queueId, isInner);
-    // Clients count the messages of an inner batch from its place in a batch queue alone.
+    // Clients can compute the offsets within an inner batch only if it is in a batch consume queue.
     if (isInner && (!queue.isBatch || innerNumOf(message.sysFlag, message.properties) > innerNumMax))
       return 'MESSAGE_ILLEGAL';
     const takesQueueOffset = isInQueue(message.sysFlag);
@@ -65,7 +65,7 @@ export class Appender {
     try {
       size = log.append(placed, topic.bytes, magic, queueOffset, storeTimestamp);
     } catch (thrown) {
-      // A new segment could not be created, or a full chunk not be written.
+      // Creating a new segment or writing a full chunk failed.
       this.#disk.fail(thrown);
       return 'SERVICE_NOT_AVAILABLE';
     }
@@ -118,7 +118,7 @@ export class Appender {
     });
   }
 
-  /** DLedger: each message of a batch is an entry of its own. Nothing is placed unless all may be. */
+  /** With DLedger, each message of a batch becomes its own entry. All are validated before any is appended. */
   #appendEach(
     dledger: DLedgerLog,
     messages: readonly MessageToStore[],
@@ -150,7 +150,10 @@ export class Appender {
   }
 }
 
-/** Whether the records of these messages together take more than `bytesMax`. Few texts have to be measured for it. */
+/**
+ * Whether the records of these messages exceed `bytesMax` in total. Properties are measured only if the upper bound is
+ * too large.
+ */
 function isBeyond(bytesMax: number, messages: readonly MessageToStore[], topic: Uint8Array): boolean {
   let bound = 0;
   for (const message of messages) bound += recordSizeBound(message, topic);

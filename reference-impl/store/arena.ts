@@ -1,7 +1,7 @@
 import { viewOf } from '../base/bytes.ts';
 import type { Segment } from '../base/segments.ts';
 
-/** Log bytes in memory: `bytes[i]` is the byte at log offset `startOffset + i`, for all offsets below `endOffset`. */
+/** A range of the commit log in memory. `bytes[i]` is the byte at log offset `startOffset + i`, up to `endOffset`. */
 export interface LogWindow {
   readonly startOffset: number;
   readonly endOffset: number;
@@ -9,7 +9,10 @@ export interface LogWindow {
   readonly view: DataView;
 }
 
-/** A piece of the arena: consecutive log bytes of one segment. `used` bytes are placed, `written` of them handed over. */
+/**
+ * A buffer for consecutive bytes of one segment. `used` bytes hold records, and `written` of those have been written to
+ * the file.
+ */
 export class ArenaChunk implements LogWindow {
   readonly bytes: Buffer;
   readonly view: DataView;
@@ -17,7 +20,7 @@ export class ArenaChunk implements LogWindow {
   startOffset: number;
   used = 0;
   written = 0;
-  /** Somebody holds views of these bytes: they must never change again. */
+  /** Whether a reader may hold views of this buffer. If so, it must never be overwritten. */
   lent = false;
 
   constructor(bytes: Buffer, segment: Segment, startOffset: number) {
@@ -33,15 +36,15 @@ export class ArenaChunk implements LogWindow {
 }
 
 const chunkSize = 4 * 1048576;
-/** Chunks that a broker keeps for reads of the tail: 32 MiB. */
+/** The number of 4 MiB chunks that a broker keeps for reading the tail of the log. */
 export const tailChunks = 8;
 
 /**
- * The newest bytes of the log, in chunks that records are encoded straight into and that tail reads are served from. A
- * chunk whose bytes were lent to a reader goes to the garbage collector, any other one is used again.
+ * Holds the tail of the commit log in memory. Records are encoded directly into its chunks, and tail reads are served
+ * from them. An evicted chunk is reused unless it was lent to a reader.
  */
 export class Arena {
-  /** Ascending and, within a segment, without gaps. */
+  /** The chunks in ascending order, without gaps within a segment. */
   readonly chunks: ArenaChunk[] = [];
   #spare: ArenaChunk | null = null;
   readonly #chunksMax: number;
@@ -50,7 +53,7 @@ export class Arena {
     this.#chunksMax = chunksMax;
   }
 
-  /** A new last chunk with room for at least `size` bytes. Everything older must have been written. */
+  /** Starts a new chunk with room for at least `size` bytes. All earlier chunks must already be written to disk. */
   begin(segment: Segment, startOffset: number, size: number): ArenaChunk {
     if (this.chunks.length === this.#chunksMax) this.#retire(this.chunks.shift()!);
     const chunk = this.#take(segment, startOffset, size);
@@ -58,7 +61,7 @@ export class Arena {
     return chunk;
   }
 
-  /** The chunk that holds the byte at `offset`, or null. */
+  /** Returns the chunk that contains `offset`, or null. */
   at(offset: number): ArenaChunk | null {
     for (let i = this.chunks.length - 1; i >= 0; i--) {
       const chunk = this.chunks[i]!;
@@ -67,7 +70,7 @@ export class Arena {
     return null;
   }
 
-  /** Forgets the bytes from `offset` on. Views of them stay as they are: the next record goes to a new chunk. */
+  /** Drops the bytes from `offset` on. Existing views stay valid, because the next record goes into a new chunk. */
   cut(offset: number): void {
     while (this.chunks.length > 0 && this.chunks.at(-1)!.startOffset >= offset) this.chunks.pop();
     const last = this.chunks.at(-1);

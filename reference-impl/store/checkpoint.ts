@@ -2,16 +2,21 @@ import { readInt64, viewOf, writeInt64 } from '../base/bytes.ts';
 import type { Disk, DiskFile } from '../base/disk.ts';
 import { readFully, writeFully } from '../base/file-io.ts';
 
-// checkpoint, 4096 bytes, big-endian:  0 physicMsgTimestamp i64 | 8 logicsMsgTimestamp i64 | 16 indexMsgTimestamp i64
-//   new only:  24 masterFlushedOffset i64 | 32 confirmPhyOffset i64      the rest is 0; old keeps what it finds there
+// The checkpoint file, 4096 bytes, big-endian:
+//   0 physicMsgTimestamp i64 | 8 logicsMsgTimestamp i64 | 16 indexMsgTimestamp i64
+//   release 5 only: 24 masterFlushedOffset i64 | 32 confirmPhyOffset i64
+// The rest is zeros. Release 4.9 preserves the fields that it does not know.
 
 const checkpointSize = 4096;
-/** Slack of RocketMQ between the stamps and what is surely on disk. */
+/** The safety margin that Apache RocketMQ subtracts from the checkpoint's timestamps. */
 const slackMs = 3000;
 
-/** How far each part of the store is surely on disk, by store time (ms): where recovery after a crash begins. */
+/** Records up to which store timestamp (ms) each part of the store is durable. Crash recovery starts from there. */
 export class Checkpoint {
-  /** How often it was lowered: stamps that were taken before may say too much. */
+  /**
+   * Counts calls to `lowerTo` and truncations, so that a checkpoint in progress can detect that its timestamps are
+   * stale.
+   */
   lowered = 0;
   readonly path: string;
   readonly #disk: Disk;
@@ -27,7 +32,7 @@ export class Checkpoint {
     file.close();
   }
 
-  /** Commit log flushed up to the record of this time. */
+  /** The commit log is flushed up to the record with this timestamp. */
   get physicMsgTimestamp(): number {
     return readInt64(this.#view, 0);
   }
@@ -36,7 +41,7 @@ export class Checkpoint {
     writeInt64(this.#view, 0, timestampMs);
   }
 
-  /** Queues flushed up to the record of this time. */
+  /** The consume queues are flushed up to the record with this timestamp. */
   get logicsMsgTimestamp(): number {
     return readInt64(this.#view, 8);
   }
@@ -45,7 +50,7 @@ export class Checkpoint {
     writeInt64(this.#view, 8, timestampMs);
   }
 
-  /** Key index flushed up to the record of this time: for RocketMQ, which asks for it after a crash. */
+  /** The key index is flushed up to the record with this timestamp. Only Apache RocketMQ reads this, after a crash. */
   set indexMsgTimestamp(timestampMs: number) {
     writeInt64(this.#view, 16, timestampMs);
   }
@@ -58,14 +63,15 @@ export class Checkpoint {
     writeInt64(this.#view, 32, offset);
   }
 
-  /** Commit log and queues are whole up to here. */
+  /** The timestamp up to which both the commit log and the queues are complete. */
   get minTimestamp(): number {
     return Math.max(0, Math.min(this.physicMsgTimestamp, this.logicsMsgTimestamp) - slackMs);
   }
 
   /**
-   * A record of `timestampMs` came behind others although the stamps vouch for that time: the log was cut, or the clock that
-   * stamps it went back. The key index knows by offsets how far it is. Durable when the call returns: recovery must not begin behind records that it has to dispatch.
+   * Durably lowers the timestamps, so that recovery does not start after records that it must dispatch. This is needed
+   * when a new record has a timestamp that the checkpoint already covers, after a truncation or a backward clock step.
+   * The key index tracks its progress by offset and is unaffected.
    */
   lowerTo(timestampMs: number): void {
     this.lowered++;
@@ -76,7 +82,7 @@ export class Checkpoint {
     file.close();
   }
 
-  /** Hands the file to the kernel. */
+  /** Writes the file without syncing it. */
   write(): void {
     this.#open().close();
   }

@@ -4,7 +4,7 @@ import type { DiskGuard } from './disk-guard.ts';
 import type { Flusher } from './flusher.ts';
 import type { StoreParts } from './recovery.ts';
 
-/** Makes log, queues and index durable, and then says so in the checkpoint: recovery trusts everything it names. */
+/** Syncs the commit log, queues and key index, and only then updates the checkpoint, because recovery trusts it. */
 export class Checkpointer {
   readonly #parts: StoreParts;
   readonly #flusher: Flusher;
@@ -12,10 +12,10 @@ export class Checkpointer {
   readonly #guard: DiskGuard;
   readonly #confirmOffset: () => number | null;
   #running: Promise<void> | null = null;
-  /** Up to here log, queues and index are surely on disk, as far as this process knows. */
+  /** The offset up to which this process knows the log, queues and index to be durable. */
   durableOffset = 0;
 
-  /** @param confirmOffset to be kept in the checkpoint; null outside controller mode */
+  /** @param confirmOffset returns the confirm offset to store in the checkpoint, or null outside controller mode */
   constructor(parts: StoreParts, flusher: Flusher, disk: Disk, guard: DiskGuard, confirmOffset: () => number | null) {
     this.#parts = parts;
     this.#flusher = flusher;
@@ -24,12 +24,12 @@ export class Checkpointer {
     this.#confirmOffset = confirmOffset;
   }
 
-  /** Starts a round unless one runs. */
+  /** Starts a checkpoint unless one is in progress. */
   start(): void {
     this.#running ??= this.#round();
   }
 
-  /** A whole round from now on. */
+  /** Runs a full checkpoint that starts after this call. */
   async run(): Promise<void> {
     await this.#running;
     this.start();
@@ -56,11 +56,11 @@ export class Checkpointer {
     queues.write();
     const files = [...queues.takeUnsyncedFiles(), ...index.write()];
     const directories = [...queues.takeUnsyncedDirectories(), ...index.takeUnsyncedDirectories()];
-    // Before the first wait the stamps and the bytes belong together; after it new messages may have come.
+    // The timestamps were captured before the first await, because new messages can arrive during it.
     await this.#flusher.flushed();
     for (const file of files) {
       await syncFile(this.#disk, file);
-      // The broker stands still for each, and many new queues have many.
+      // Directory syncs block the event loop, so spread them out. Many new queues mean many directories.
       this.#syncNames(directories.splice(0, 2));
     }
     this.#syncNames(directories);
@@ -73,7 +73,7 @@ export class Checkpointer {
     if (indexTimestamp > 0) checkpoint.indexMsgTimestamp = indexTimestamp;
     if (confirmOffset !== null) checkpoint.confirmPhyOffset = confirmOffset;
     checkpoint.write();
-    // Not at once: the broker would stand still for as long as the file system writes everything else.
+    // Sync asynchronously: a blocking sync could stall the broker while the file system writes all other dirty data.
     await syncFile(this.#disk, checkpoint.path);
   }
 
@@ -82,7 +82,7 @@ export class Checkpointer {
   }
 }
 
-/** A file deleted meanwhile needs no sync. */
+/** Syncs a file, unless it has been deleted in the meantime. */
 async function syncFile(disk: Disk, path: string): Promise<void> {
   if (!disk.exists(path)) return;
   const file = disk.open(path, 'r');

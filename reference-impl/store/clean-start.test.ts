@@ -10,7 +10,7 @@ import { message, placed, storeOptions, temporaryFolder } from './store.fixture.
 const sizes = { mappedFileSizeCommitLog: 1_048_576, maxIndexNum: 2_000 };
 const count = 800;
 
-/** A store that was closed; where its last record starts. */
+/** Creates and cleanly closes a store. Returns its root and the offsets of its last record. */
 async function closedStore(t: TestContext) {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root, sizes));
@@ -23,7 +23,7 @@ async function closedStore(t: TestContext) {
   return { root, lastOffset, endOffset: store.maxPhyOffset };
 }
 
-/** Tells the positions at which the files of a folder are read. */
+/** Returns a disk that records the positions of all reads in `folder`. */
 function watchedDisk(folder: 'commitlog' | 'index', positions: number[]): Disk {
   return {
     ...systemDisk,
@@ -45,7 +45,7 @@ function watchedDisk(folder: 'commitlog' | 'index', positions: number[]): Disk {
   };
 }
 
-test('after a clean exit the log is read from the last record on', async (t) => {
+test('after a clean shutdown, recovery reads the log only from its last record', async (t) => {
   const { root, lastOffset, endOffset } = await closedStore(t);
   const positions: number[] = [];
   const store = await openStore(storeOptions(root, { ...sizes, disk: watchedDisk('commitlog', positions) }));
@@ -55,7 +55,7 @@ test('after a clean exit the log is read from the last record on', async (t) => 
   await store.close();
 });
 
-test('where the last records are missing, the log is looked through, and ends with what is there', async (t) => {
+test('if the last records are missing after a clean shutdown, recovery scans the log and truncates the queues', async (t) => {
   const { root, lastOffset, endOffset } = await closedStore(t);
   const recordBytes = endOffset - lastOffset;
   const firstMissing = lastOffset - 2 * recordBytes;
@@ -69,7 +69,7 @@ test('where the last records are missing, the log is looked through, and ends wi
   await store.close();
 });
 
-test('a key that every message has takes few reads of the index', async (t) => {
+test('querying a key that every message has takes only a few index reads', async (t) => {
   const root = temporaryFolder(t);
   let nowMs = 1_000_000;
   const options = storeOptions(root, { maxIndexNum: 10_000, clock: { ...systemClock, nowMs: () => nowMs } });
@@ -78,7 +78,7 @@ test('a key that every message has takes few reads of the index', async (t) => {
   await store.close();
   const positions: number[] = [];
   const again = await openStore({ ...options, disk: watchedDisk('index', positions) });
-  // Between the first two messages.
+  // This time range lies between the first two messages.
   assert.equal(again.queryByKey('TopicA', 'k', 10, 1_003_000, 1_006_000).length, 0);
   assert.ok(positions.length < 50, `${positions.length} reads`);
   assert.equal(again.queryByKey('TopicA', 'k', 10, 1_009_000, 1_020_000).length, 2);

@@ -9,27 +9,27 @@ import { type Framing, plainFraming } from './framing.ts';
 import type { LogFolders } from './log-folders.ts';
 import { WrittenLog } from './written-log.ts';
 
-/** `append…`: the properties take more than 32767 bytes. */
+/** Result of `append` and `appendAll`: the properties exceed 32767 bytes. */
 export const propertiesTooLong = -1;
-/** `append…`: larger than a segment. */
+/** Result of `append` and `appendAll`: the data does not fit in one segment. */
 export const recordTooLong = -2;
 
-/** Twice the largest body, which may consist of zeros. */
+/** A run of this many zeros marks the end of the data. It is twice the largest body, which may itself be all zeros. */
 const zerosEnough = 8 * 1048576;
 
 /**
- * The commit log: records back to back in segments. Records are encoded into the arena; `write` hands all
- * of them to the kernel with one call per segment touched. A record goes where `size + 8` bytes are left, otherwise the
- * segment is closed with a BLANK mark and the record starts the next one.
+ * The commit log: consecutive records in fixed-size segments. Records are encoded into the arena, and `write` passes
+ * them to the kernel with one call per segment. If fewer than `size + 8` bytes remain in a segment, it is closed with a
+ * BLANK marker and the record starts the next one.
  */
 export class CommitLog {
   readonly segmentSize: number;
   readonly framing: Framing;
-  /** For readers. */
+  /** The written part of the log, for readers. */
   readonly written: WrittenLog;
-  /** Those that get new segments. */
+  /** The directories in which new segments are created. */
   readonly directories: readonly string[];
-  /** Of those, which are passed over while others have room. */
+  /** The directories that count as full. They are skipped as long as others have room. */
   fullDirectories: readonly string[] = [];
   readonly #files: OpenFiles;
   readonly #segments: Segments;
@@ -38,8 +38,8 @@ export class CommitLog {
   #maxOffset: number;
 
   /**
-   * Takes every segment as completely written; recovery then cuts the end with `truncateTo`.
-   * @param chunksMax pieces of 4 MiB that stay in memory for readers
+   * Opens the log, treating every segment as full until recovery calls `truncateTo`.
+   * @param chunksMax the number of 4 MiB chunks to keep in memory for readers
    */
   constructor(
     disk: Disk,
@@ -63,29 +63,30 @@ export class CommitLog {
     return this.#segments.all;
   }
 
-  /** Start of the first segment; 0 for an empty log. */
+  /** The start of the first segment, or 0 for an empty log. */
   get minOffset(): number {
     return this.segments[0]?.startOffset ?? 0;
   }
 
-  /** Size of its files. */
+  /** The total size of the segment files. */
   get fileBytes(): number {
     return this.segments.length * this.segmentSize;
   }
 
-  /** End of what was placed. */
+  /** The end of the appended data, including data that is still only in memory. */
   get maxOffset(): number {
     return this.#maxOffset;
   }
 
-  /** End of what was handed to the kernel. */
+  /** The end of the data that has been written to the files. */
   get writtenOffset(): number {
     return this.written.endOffset;
   }
 
   /**
-   * Places one record at `maxOffset` before the call, or at the next segment's start: `maxOffset - size` afterwards.
-   * @returns its size, propertiesTooLong or recordTooLong
+   * Appends one record in memory, starting a new segment if necessary. Afterwards the record starts at `maxOffset -
+   * size`.
+   * @returns the record's size, `propertiesTooLong` or `recordTooLong`
    */
   append(message: MessageToStore, topic: Uint8Array, magic: number, queueOffset: number, nowMs: number): number {
     const { framing } = this;
@@ -111,8 +112,8 @@ export class CommitLog {
   }
 
   /**
-   * Places the record of a whole frame at log position `position`: the end, or the next segment's start. What stands
-   * before it is written anew.
+   * Appends an encoded record at `position`, which must be the end of the log or the start of the next segment. The
+   * frame's prefix is regenerated.
    */
   appendFrame(position: number, record: Uint8Array): void {
     const { framing } = this;
@@ -126,22 +127,22 @@ export class CommitLog {
     this.#maxOffset += size;
   }
 
-  /** Closes segments until the log ends at `position`, the start of one. */
+  /** Closes segments until the log ends at `position`, which must be a segment boundary. */
   closeUpTo(position: number): void {
     while (this.#maxOffset < position) this.#closeSegment();
   }
 
-  /** Drops everything; the log goes on at `position`. */
+  /** Discards the whole log and continues at `position`. */
   beginAt(position: number): void {
     this.#startAt(position);
   }
 
-  /** Creates the segment of the next record now. A broker that finds none drops all queues. */
+  /** Creates the segment for the next record in advance. A broker that finds no segment at startup drops all queues. */
   beginSegment(): void {
     this.#lastSegment();
   }
 
-  /** The `size` bytes at `offset` that were placed and are perhaps not written yet, as a view that never changes. */
+  /** Returns an immutable view of `size` appended bytes at `offset`, which need not be written yet. */
   placed(offset: number, size: number): Buffer {
     const chunk = this.#arena.at(offset);
     assert(chunk !== null && offset + size <= chunk.endOffset, `nothing was placed at ${offset}`);
@@ -151,8 +152,8 @@ export class CommitLog {
   }
 
   /**
-   * Places consecutive records of a plain log, all in one segment or none: they end at `maxOffset`.
-   * @returns the sizes, or propertiesTooLong or recordTooLong
+   * Appends a batch of records to a plain log, all in one segment or not at all. Afterwards they end at `maxOffset`.
+   * @returns the record sizes, `propertiesTooLong` or `recordTooLong`
    */
   appendAll(
     messages: readonly MessageToStore[],
@@ -193,7 +194,7 @@ export class CommitLog {
     }
   }
 
-  /** Places raw log bytes at `offset`: the end, or anywhere in an empty log. */
+  /** Appends raw log bytes at `offset`, which must be the end of the log unless the log is empty. */
   appendRaw(offset: number, data: Uint8Array): void {
     if (offset !== this.#maxOffset && this.#maxOffset === this.minOffset) this.#startAt(offset);
     assert(offset === this.#maxOffset, `raw bytes for ${offset}, but the log ends at ${this.#maxOffset}`);
@@ -209,19 +210,22 @@ export class CommitLog {
     }
   }
 
-  /** Hands everything placed to the kernel: one write per segment touched. Throws what the system threw. */
+  /** Writes all appended data to the files, with one write per segment. Throws I/O errors. */
   write(): void {
     for (const chunk of this.#arena.chunks) this.#writeChunk(chunk);
     this.written.endOffset = this.#maxOffset;
   }
 
-  /** Deletes the first of several segments. Throws what the system threw: then it is still there. */
+  /** Deletes the first segment, which must not be the only one. On an I/O error it throws and keeps the segment. */
   deleteFirstSegment(): void {
     assert(this.segments.length > 1, 'the last segment stays');
     this.#segments.deleteFirst();
   }
 
-  /** Cuts the log at `offset`: later segments go, the rest of its own segment becomes zeros, so no reader finds it again. */
+  /**
+   * Truncates the log at `offset`. Later segments are deleted, and the rest of that segment is zeroed so that recovery
+   * cannot find it.
+   */
   truncateTo(offset: number): void {
     assert(offset >= this.minOffset && offset <= this.#maxOffset, `cut at ${offset} outside the log`);
     for (const chunk of this.#arena.chunks) this.#writeChunk(chunk);
@@ -232,12 +236,12 @@ export class CommitLog {
     this.written.cut(offset);
   }
 
-  /** End of the segment that holds `offset`. */
+  /** Returns the end of the segment that contains `offset`. */
   segmentEnd(offset: number): number {
     return offset - (offset % this.segmentSize) + this.segmentSize;
   }
 
-  /** Makes what was written from `from` to `to` durable, and the names of its segments. */
+  /** Makes the written range from `from` to `to` durable, including the directory entries of its segments. */
   sync(from: number, to: number): Promise<void> {
     return this.#segments.sync(this.segments.filter((segment) => segment.endOffset > from && segment.startOffset < to));
   }
@@ -246,12 +250,12 @@ export class CommitLog {
     this.#files.closeAll();
   }
 
-  /** The chunk that takes `size` more bytes at `maxOffset`. */
+  /** Returns a chunk with room for `size` more bytes at `maxOffset`. */
   #room(size: number): ArenaChunk {
     const chunk = this.#chunk;
     if (chunk !== null && chunk.used + size <= chunk.bytes.length && this.#maxOffset < chunk.segment.endOffset)
       return chunk;
-    // Bounds what a turn can pile up: a full chunk leaves at once.
+    // Write a full chunk immediately, which bounds the memory that one event loop turn can accumulate.
     if (chunk !== null) this.#writeChunk(chunk);
     const segment = this.#lastSegment();
     this.#chunk = this.#arena.begin(segment, this.#maxOffset, size);
@@ -264,7 +268,7 @@ export class CommitLog {
     chunk.written = chunk.used;
   }
 
-  /** The segment that takes the byte at `maxOffset`; created when the last one is full. */
+  /** Returns the segment for `maxOffset`, creating it if the last one is full. */
   #lastSegment(): Segment {
     const { last } = this.#segments;
     if (last !== undefined && this.#maxOffset < last.endOffset) return last;

@@ -6,19 +6,22 @@ import { isExtAddress, readExtTagsCode } from './consume-queue-ext.ts';
 import { UnitLog, type Units } from './unit-log.ts';
 
 // Consume queue unit, 20 bytes, big-endian:  0 physicalOffset i64 | 8 size i32 | 12 tagsCode i64
-// In segments of a multiple of 20 bytes; the file position of a unit is its queue offset times 20. What stands before the
-// first unit of a queue that does not start at 0 is filled with units 0 | 0x7FFFFFFF | 0.
+// A unit's file position is its queue offset times 20, and segment sizes are multiples of 20. If a queue does not start
+// at 0, its first segment is padded with filler units: 0 | 0x7FFFFFFF | 0.
 
 export const unitSize = 20;
 const fillerSize = 0x7fffffff;
 const tailUnits = 800;
 
-/** What becomes of one unit. `again`: put as the first one, and all that were there went. */
+/**
+ * The result of `put`. `known`: a duplicate. `gap`: appended despite skipped offsets. `again`: the queue was reset to
+ * this unit.
+ */
 export type PutResult = 'put' | 'known' | 'gap' | 'again';
 
 /**
- * The index of one queue: where in the commit log each message is. Whatever a crash takes is put again by recovery, since the
- * checkpoint names only units that are on disk.
+ * Maps the offsets of one queue to commit log positions. Recovery rebuilds any units lost in a crash, because the
+ * checkpoint covers only durable units.
  */
 export class ConsumeQueue {
   readonly isBatch = false;
@@ -27,14 +30,14 @@ export class ConsumeQueue {
   readonly files: UnitLog;
   readonly #extDirectory: string;
   readonly #openFiles: OpenFiles;
-  /** End, in the commit log, of the last message indexed. */
+  /** The commit log offset at which the last indexed message ends. */
   maxPhysicOffset = 0;
-  /** Queue offset of the first message that the commit log still holds. */
+  /** Queue offset of the oldest message that is still in the commit log. */
   minOffset = 0;
-  /** Queue offset that the next appended message takes: ahead of `maxOffset` while messages are undispatched. */
+  /** The queue offset for the next appended message. It is ahead of `maxOffset` while messages await dispatch. */
   nextOffset = 0;
 
-  /** Takes the units that the files hold, as far as they are whole. */
+  /** Loads the queue from its files, up to the last complete unit. */
   constructor(rootDir: string, topic: string, queueId: number, fileSize: number, files: OpenFiles) {
     this.topic = topic;
     this.queueId = queueId;
@@ -49,15 +52,15 @@ export class ConsumeQueue {
     this.nextOffset = this.maxOffset;
   }
 
-  /** Next queue offset to be dispatched. */
+  /** The queue offset after the last dispatched message. */
   get maxOffset(): number {
     return this.files.end / unitSize;
   }
 
   /**
-   * Appends the unit of a message. Known ones are dropped, so that messages can be dispatched twice; a gap means that the
-   * message's queue offset lies behind the end: it is appended all the same, as RocketMQ does. A first message further on in
-   * the log is that of a topic which was deleted and made again: nothing before it is in the queue any more.
+   * Appends a message's unit. Duplicates are ignored, so dispatching is idempotent. A queue offset beyond the end is
+   * appended anyway, as in Apache RocketMQ. A later message with queue offset 0 means that the topic was deleted and
+   * recreated, and resets the queue.
    */
   put(queueOffset: number, physicalOffset: number, size: number, tagsCode: number): PutResult {
     const end = physicalOffset + size;
@@ -78,47 +81,54 @@ export class ConsumeQueue {
     return gap ? 'gap' : 'put';
   }
 
-  /** Up to `count` units from `queueOffset`, at least one when it exists, never across a segment; null without any. */
+  /**
+   * Reads up to `count` units from `queueOffset`, without crossing a segment boundary. Returns null if that offset has
+   * no unit.
+   */
   units(queueOffset: number, count: number): Units | null {
     const position = queueOffset * unitSize;
     return position >= this.files.end || position < this.files.start ? null : this.files.units(position, count);
   }
 
-  /** Tag hash of the unit at `at`, or due time in the schedule topic; null when it stands in a missing extension. */
+  /**
+   * Returns the unit's tag hash, or its due time in the schedule topic. Null if the value is in a missing extension
+   * file.
+   */
   tagsCodeAt(view: DataView, at: number): number | null {
     if (!isExtAddress(view, at + 12)) return readInt64(view, at + 12);
     return readExtTagsCode(this.#extDirectory, this.#openFiles, view, at + 12);
   }
 
-  /** Physical offset of one unit, -1 when there is none. */
+  /** Returns the commit log offset of the message at `queueOffset`, or -1. */
   physicalOffsetAt(queueOffset: number): number {
     const units = this.units(queueOffset, 1);
     return units === null ? -1 : readInt64(units.view, units.at);
   }
 
-  /** First queue offset behind the segment file that holds `queueOffset`. */
+  /** Returns the first queue offset of the segment after the one that contains `queueOffset`. */
   nextSegmentOffset(queueOffset: number): number {
     const position = queueOffset * unitSize;
     const { segmentSize } = this.files.segments;
     return (position - (position % segmentSize) + segmentSize) / unitSize;
   }
 
-  /** Recomputes minOffset: the first unit that points at or behind the commit log's minimum. */
+  /** Moves `minOffset` to the first unit that points at or after the start of the commit log. */
   correctMinOffset(minPhysicOffset: number): void {
     const isBefore = (view: DataView, at: number) => isFiller(view, at) || readInt64(view, at) < minPhysicOffset;
     this.minOffset = this.files.search(isBefore) / unitSize;
   }
 
   /**
-   * The commit log begins at `minPhysicOffset` now: files without a later message go, never the last one that is on the disk
-   * (`durableOffset`): a queue without files would begin at 0 again. Returns whether some went.
+   * Deletes the files whose messages all lie before `minPhysicOffset`, the new start of the commit log. The last
+   * durable file (per `durableOffset`) is kept, because a queue without files would restart at 0. Returns whether any
+   * were deleted.
    */
   forgetBefore(minPhysicOffset: number, durableOffset: number): boolean {
     this.correctMinOffset(minPhysicOffset);
     return this.files.dropBefore(this.minOffset * unitSize, (view, at) => endOf(view, at) <= durableOffset);
   }
 
-  /** Drops the units of messages that end behind `physicalOffset`. */
+  /** Removes the units of messages that end after `physicalOffset`. */
   truncateTo(physicalOffset: number): void {
     const isKept = (view: DataView, at: number) => endOf(view, at) <= physicalOffset;
     const end = this.files.search(isKept, this.minOffset * unitSize);
@@ -126,13 +136,16 @@ export class ConsumeQueue {
     this.nextOffset = this.maxOffset;
   }
 
-  /** Removes the files of this queue. */
+  /** Deletes this queue's files. */
   delete(): void {
     this.files.segments.delete();
     this.#openFiles.disk.remove(this.#extDirectory);
   }
 
-  /** Units before the first message, whose files may be there: a crash can have left fewer than it takes. */
+  /**
+   * Starts an empty queue at `queueOffset`, padding with fillers. Files may already exist, with too few fillers after a
+   * crash.
+   */
   #fillUpTo(queueOffset: number): void {
     const position = queueOffset * unitSize;
     const fillers = Buffer.alloc(position % this.files.segments.segmentSize);
@@ -141,7 +154,7 @@ export class ConsumeQueue {
     this.minOffset = queueOffset;
   }
 
-  /** `nextOffset` stays: messages that are not dispatched yet may have taken some. */
+  /** Empties the queue. `nextOffset` is kept, because undispatched messages may already have new offsets. */
   #beginAgain(): void {
     this.#cut(0);
     this.minOffset = 0;
@@ -152,7 +165,7 @@ export class ConsumeQueue {
     this.maxPhysicOffset = this.#endBefore(queueOffset);
   }
 
-  /** Where the last message before `queueOffset` ends; 0 without one. */
+  /** Returns the commit log offset at which the last message before `queueOffset` ends, or 0. */
   #endBefore(queueOffset: number): number {
     const units = queueOffset > this.minOffset ? this.units(queueOffset - 1, 1) : null;
     return units === null ? 0 : endOf(units.view, units.at);
@@ -163,7 +176,10 @@ function isFiller(view: DataView, at: number): boolean {
   return view.getInt32(at + 8) === fillerSize;
 }
 
-/** 0 for a filler, Infinity where a loss of power left no unit: both keep the search of `truncateTo` in order. */
+/**
+ * Returns the end of a unit's message: 0 for a filler and Infinity for a unit lost in a power failure, which keeps the
+ * binary search in `truncateTo` monotonic.
+ */
 function endOf(view: DataView, at: number): number {
   if (isFiller(view, at)) return 0;
   const size = view.getInt32(at + 8);

@@ -2,8 +2,8 @@ import { writeSync } from 'node:fs';
 import { openStore } from './open.ts';
 import { message, storeOptions } from './store.fixture.ts';
 
-// A process that the crash test kills: appends numbered 1 KiB messages as fast as it can and prints `n` once messages
-// 0 to n-1 are acknowledged. Arguments: store folder, first number, flushDiskType.
+// The child process that the crash test kills. It appends numbered 1 KiB messages as fast as it can, and prints `n`
+// once messages 0 to n-1 are acknowledged. Arguments: store directory, first number, flushDiskType.
 
 const [root, first, flushDiskType] = process.argv.slice(2) as [string, string, 'ASYNC_FLUSH' | 'SYNC_FLUSH'];
 const store = await openStore(

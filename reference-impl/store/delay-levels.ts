@@ -5,10 +5,13 @@ const unitMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_
 
 const delay = propertyPattern(PropertyName.DELAY);
 
-/** Topic whose queue n-1 holds the messages of delay level n. */
+/** The topic for delayed messages. Queue n-1 holds delay level n. */
 export const scheduleTopic = 'SCHEDULE_TOPIC_XXXX';
 
-/** Delays in ms; level n is at n - 1. Reads `messageDelayLevel`, such as `1s 5s 2h`; throws CONFIG_FILE_UNREADABLE. */
+/**
+ * Parses `messageDelayLevel`, such as `1s 5s 2h`, into delays in ms. Level n is at index n-1. Throws
+ * CONFIG_FILE_UNREADABLE.
+ */
 export function parseDelayLevels(text: string): readonly number[] {
   return text.split(/\s+/).map((level) => {
     const unit = unitMs[level.slice(-1)];
@@ -24,8 +27,8 @@ export function parseDelayLevels(text: string): readonly number[] {
 }
 
 /**
- * Due time of a message in the schedule topic, which stands in its queue unit instead of the tag hash; null when it has no
- * positive DELAY. A level above the highest counts as the highest.
+ * Returns the due time of a delayed message, which its queue unit stores in place of the tag hash. Returns null without
+ * a positive DELAY. A level above the highest is treated as the highest.
  */
 export function dueTimeOf(properties: string, storeTimestamp: number, levels: readonly number[]): number | null {
   const level = Number(propertyOf(properties, delay) ?? 0);

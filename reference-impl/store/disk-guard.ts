@@ -1,7 +1,10 @@
 import { SwitchlabError, errorText } from '../base/errors.ts';
 import type { Log } from '../base/log.ts';
 
-/** Runs what writes. The first failure is the last: from then on nothing is written, so nothing can be acknowledged. */
+/**
+ * Guards all writes of a store. After the first I/O error it blocks further writes, so nothing more can be
+ * acknowledged.
+ */
 export class DiskGuard {
   readonly #rootDir: string;
   readonly #log: Log;
@@ -16,7 +19,7 @@ export class DiskGuard {
     return this.#writeable;
   }
 
-  /** False when nothing may be written, or this write failed. */
+  /** Runs `write`. Returns false if it fails or the store is no longer writable. */
   run(write: () => void): boolean {
     if (!this.#writeable) return false;
     try {
@@ -28,7 +31,7 @@ export class DiskGuard {
     }
   }
 
-  /** Takes what a write threw; throws it again when it is no failure of the system but a bug of ours. */
+  /** Marks the store as failed. Rethrows anything that is not a system call error, because that is a bug. */
   fail(thrown: unknown): void {
     const wasWriteable = this.#writeable;
     this.#writeable = false;

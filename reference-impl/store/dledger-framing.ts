@@ -6,13 +6,13 @@ import type { Framing } from './framing.ts';
 const prefixBytes = 48;
 
 /**
- * Each record is the body of a DLedger entry (its header is described in dledger/entry-format.ts), so it begins 48 bytes
- * behind the entry; a segment ends with the two numbers of a plain log's mark in the other order.
+ * In a DLedger commit log, each record is the body of an entry (see dledger/entry-format.ts) and starts 48 bytes after
+ * it. The end-of-segment marker has the same two fields as in a plain log, in reverse order.
  */
 export class DLedgerFraming implements Framing {
   readonly prefixBytes = prefixBytes;
   readonly headBytes = prefixBytes;
-  /** Index and term of the entry that is written next. */
+  /** The index and term for the next entry to be written. */
   index = 0;
   term = 0;
 

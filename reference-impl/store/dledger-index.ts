@@ -8,12 +8,12 @@ const pendingMax = 4096;
 const readAheadUnits = 4096;
 
 /**
- * Where each entry of a DLedger commit log lies: the index files (dledger/entry-format.ts), with the newest places in
- * memory. Units are written in batches; a crash loses them, and recovery writes them again from the data.
+ * Maps the entry indexes of a DLedger commit log to positions, using the index files (see dledger/entry-format.ts) and
+ * a cache of recent entries. Units are written in batches, and recovery rebuilds any that a crash lost.
  */
 export class DLedgerIndex {
   readonly #bytes: SegmentedBytes;
-  /** The newest places, without gaps, written or not. */
+  /** Cache of the most recent entries, with consecutive indexes, including unwritten ones. */
   #recent: EntryPlace[] = [];
   #unwritten: EntryPlace[] = [];
   #ahead: { readonly from: number; readonly units: Buffer } = { from: 0, units: Buffer.alloc(0) };
@@ -22,7 +22,7 @@ export class DLedgerIndex {
     this.#bytes = bytes;
   }
 
-  /** Place of entry `index`, undefined when its unit is missing or names another one. */
+  /** Returns the location of entry `index`, or undefined if its unit is missing or has another index. */
   at(index: number): EntryPlace | undefined {
     const first = this.#recent[0];
     if (first !== undefined && index >= first.index) return this.#recent[index - first.index];
@@ -32,7 +32,7 @@ export class DLedgerIndex {
     return place?.index === index ? place : undefined;
   }
 
-  /** Notes the place of the entry behind the last one. */
+  /** Adds the location of the next entry. */
   push(place: EntryPlace): void {
     this.#remember(place);
     this.#willWrite(place);
@@ -48,7 +48,7 @@ export class DLedgerIndex {
     if (this.#unwritten.length === pendingMax) this.write();
   }
 
-  /** Like `push`, for recovery: a unit that is there already is not written again. */
+  /** Like `push`, but for recovery: skips the write if the unit is already correct. */
   confirm(place: EntryPlace): void {
     const known = this.#readAhead(place.index);
     const same = known?.index === place.index && known.pos === place.pos && known.size === place.size;
@@ -65,14 +65,14 @@ export class DLedgerIndex {
     return unit.length === indexUnitBytes ? decodeIndexUnit(unit) : null;
   }
 
-  /** Hands the units to the kernel: one write for each index segment touched. */
+  /** Writes the pending units, with one write per index segment. */
   write(): void {
     const places = this.#unwritten;
     this.#unwritten = [];
     for (let from = 0; from < places.length; ) from = this.#writeRun(places, from);
   }
 
-  /** Forgets the entries from `index` on. */
+  /** Removes the entries from `index` on. */
   cut(index: number): void {
     const keep = (places: readonly EntryPlace[]) => places.filter((place) => place.index < index);
     this.#recent = keep(this.#recent);
@@ -81,12 +81,12 @@ export class DLedgerIndex {
     else this.#bytes.cutDurably(index * indexUnitBytes);
   }
 
-  /** Entries before `index` are deleted. */
+  /** Deletes the index segments that hold only entries before `index`. */
   forgetBefore(index: number): void {
     while ((this.#bytes.all[1]?.startOffset ?? Infinity) <= index * indexUnitBytes) this.#bytes.deleteFirst();
   }
 
-  /** Writes consecutive units of one segment; returns the first that is not among them. */
+  /** Writes a run of consecutive units within one segment, and returns the array index after it. */
   #writeRun(places: readonly EntryPlace[], from: number): number {
     const position = places[from]!.index * indexUnitBytes;
     const room = (indexSegmentBytes - (position % indexSegmentBytes)) / indexUnitBytes;

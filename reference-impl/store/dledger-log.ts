@@ -18,28 +18,28 @@ import type { CommitLog } from './commit-log.ts';
 import type { DLedgerFraming } from './dledger-framing.ts';
 import { DLedgerIndex, indexSegmentBytes } from './dledger-index.ts';
 
-/** Segments before these were complete when the next one began. */
+/** Recovery scans at least this many trailing segments. Earlier ones were complete before the next one started. */
 const scannedSegments = 3;
 
-/** Who may append, and hears of what was appended: the driver of the Raft member. */
+/** The part of `RaftDriver` that admits new entries and is notified of them. */
 export interface Appender {
   next(count: number): { readonly index: number; readonly term: number } | AppendRefusal;
   append(entry: Entry): void;
 }
 
-/** What the log needs of the store that it is part of. */
+/** The operations that a `DLedgerLog` needs from its message store. */
 export interface LogOwner {
-  /** Hands everything placed to the kernel; resolves, when there is a promise, once it is as durable as configured. */
+  /** Writes all appended data. Returns a promise if the flush mode requires waiting for durability. */
   write(): Promise<void> | void;
-  /** Cuts log, queues and index behind log position `position`. */
+  /** Truncates the log, queues and key index at log position `position`. */
   truncateTo(position: number): void;
-  /** Drops everything; the log goes on at `position`. */
+  /** Discards the whole log and continues at `position`. */
   beginAt(position: number): void;
 }
 
 /**
- * A commit log as the log of a DLedger member: each record is the body of an entry. The leader's entries are placed by the
- * store, in the same memory that they are written from; a follower's come in with `persist`.
+ * Adapts a commit log to serve as a DLedger member's Raft log, with each record as the body of an entry. On the leader,
+ * the store appends entries directly to the log's buffers. On a follower they arrive through `persist`.
  */
 export class DLedgerLog implements DurableLog {
   readonly hardState: HardState;
@@ -51,12 +51,12 @@ export class DLedgerLog implements DurableLog {
   #beginIndex = 0;
   #endIndex = -1;
   #endTerm = -1;
-  /** The leader's entries that lie behind `endIndex` in the log and were not persisted by the Raft member yet. */
+  /** The leader's entries after `endIndex`, which are in the commit log but have not gone through `persist` yet. */
   #placed: Entry[] = [];
   #owner: LogOwner | null = null;
   #appender: Appender | null = null;
 
-  /** Throws STORE_CORRUPT. The log is usable after `recovered`. */
+  /** Throws STORE_CORRUPT. The log is usable only after `recovered` has been called. */
   constructor(disk: StoreDisk, log: CommitLog, framing: DLedgerFraming) {
     this.#disk = disk;
     this.#log = log;
@@ -86,7 +86,7 @@ export class DLedgerLog implements DurableLog {
     return { index, term: place.term, pos: place.pos, body };
   }
 
-  /** Log position behind entry `index`; the log's beginning for -1 and for what is not there any more. */
+  /** Returns the log position after entry `index`, or the start of the log if that entry does not exist. */
   endOf(index: number): number {
     const place = index < this.#beginIndex ? undefined : this.#index.at(index);
     return place === undefined ? this.#log.minOffset : place.pos + place.size;
@@ -100,7 +100,7 @@ export class DLedgerLog implements DurableLog {
     this.#appender = appender;
   }
 
-  /** Before the store places a record: gives it index and term, or says why this member appends nothing now. */
+  /** Prepares the index and term for the store's next append. Returns the reason if this member cannot append now. */
   next(count: number): AppendRefusal | null {
     const next = this.#appender?.next(count) ?? 'NOT_LEADER';
     if (typeof next === 'string') return next;
@@ -109,7 +109,7 @@ export class DLedgerLog implements DurableLog {
     return null;
   }
 
-  /** The store placed a record of `size` bytes at the end of the log, in the entry that `next` gave. */
+  /** Passes the record of `size` bytes that the store has just appended to Raft, as the entry prepared by `next`. */
   appended(size: number): void {
     const at = this.#log.maxOffset - size;
     const { index, term } = this.#framing;
@@ -138,7 +138,7 @@ export class DLedgerLog implements DurableLog {
     return this.#owner!.write();
   }
 
-  /** The log lost its first segment. */
+  /** Updates `beginIndex` after the first segment was deleted. */
   shortened(): void {
     this.#beginIndex = this.#firstIndex(this.#log.segments[0]!);
     this.#index.forgetBefore(this.#beginIndex);
@@ -151,7 +151,7 @@ export class DLedgerLog implements DurableLog {
     writeCheckpoint(this.#disk, this.#checkpoint);
   }
 
-  /** Closes nothing: the store closes with the broker, after its last member is gone. */
+  /** Does nothing, because the store outlives the Raft driver and closes the files with `closeFiles`. */
   close(): void {}
 
   closeFiles(): void {
@@ -159,7 +159,7 @@ export class DLedgerLog implements DurableLog {
     this.#disk.close();
   }
 
-  /** Where a recovery that would begin at log position `start` must begin, so that every entry behind is looked at. */
+  /** Moves the start of recovery back from `start` to a segment boundary from which all entries can be verified. */
   scanFrom(start: number): number {
     const { segments } = this.#log;
     let from = segments.findLastIndex((segment) => segment.startOffset <= start);
@@ -168,7 +168,10 @@ export class DLedgerLog implements DurableLog {
     return segments[from]?.startOffset ?? start;
   }
 
-  /** Recovery: whether the entry whose record is at `recordAt` of `view`, `offset` of the log, follows the one before. */
+  /**
+   * During recovery, accepts the entry if it follows the previous one. Its record is at `recordAt` in `view` and at
+   * `offset` in the log.
+   */
   follows(view: DataView, recordAt: number, offset: number): boolean {
     const place = entryPlaceAt(view, recordAt - entryHeaderBytes);
     if (place === null || place.pos !== offset - entryHeaderBytes) return false;
@@ -179,7 +182,7 @@ export class DLedgerLog implements DurableLog {
     return true;
   }
 
-  /** The log ends with the last entry that followed, and is cut there. Throws STORE_CORRUPT. */
+  /** Finishes recovery and truncates the index after the last accepted entry. Throws STORE_CORRUPT. */
   recovered(): void {
     const first = this.#log.segments[0];
     if (this.#endIndex >= 0 && first !== undefined) this.#beginIndex = this.#firstIndex(first);
@@ -190,7 +193,9 @@ export class DLedgerLog implements DurableLog {
     this.#index.write();
   }
 
-  /** Log position up to which the checkpoint calls everything committed, as far as the index knows its last entry. */
+  /**
+   * Returns the log position up to which the checkpoint marks entries as committed, or 0 if that entry is not indexed.
+   */
   committedPosition(): number {
     const place = this.#index.at(this.#checkpoint.committedIndex);
     return place === undefined ? 0 : place.pos + place.size;
@@ -202,7 +207,10 @@ export class DLedgerLog implements DurableLog {
     this.#endTerm = place.term;
   }
 
-  /** Places an entry of another leader, or one that was cut from memory. */
+  /**
+   * Appends an entry that is not in the commit log yet, such as one from another leader, replacing any conflicting
+   * tail.
+   */
   #place(entry: Entry): void {
     const lastIndex = this.#endIndex + this.#placed.length;
     if (entry.index <= lastIndex) this.#cutTo(entry.index - 1);

@@ -23,12 +23,12 @@ const timings = {
   requestTimeoutMs: 200,
 };
 
-/** Three members of a DLedger group in one process; the first one leads. */
+/** A three-member DLedger group in one process. */
 class Group {
   root = '';
   readonly #drivers = new Map<string, RaftDriver>();
   readonly stores = new Map<string, MessageStore>();
-  /** Members that nobody reaches. */
+  /** The members that are partitioned from the others. */
   readonly away = new Set<string>();
 
   folderOf(id: string): string {
@@ -84,12 +84,12 @@ class Group {
     this.stores.delete(id);
   }
 
-  /** What consumers would see of a member. */
+  /** Returns a member's state as consumers would see it. */
   seenOf(id: string) {
     const store = this.stores.get(id)!;
     const queue = (topic: string) => [store.minOffsetInQueue(topic, 0), store.maxOffsetInQueue(topic, 0)];
     const { minPhyOffset, confirmOffset } = store;
-    // Null for a member that takes no part any more.
+    // `leaderId` is null for a member that has failed.
     const { leaderId } = this.#drivers.get(id)!.status;
     return { leaderId, minPhyOffset, confirmOffset, A: queue('TopicA'), quiet: queue('Quiet') };
   }
@@ -106,7 +106,7 @@ class Group {
 
 async function group(t: TestContext): Promise<Group> {
   const members = new Group();
-  // Before their folders go.
+  // Registered first, so that the members stop before their directories are removed.
   t.after(async () => {
     for (const id of members.stores.keys()) await members.stop(id);
   });
@@ -115,7 +115,7 @@ async function group(t: TestContext): Promise<Group> {
   return members;
 }
 
-/** Deletes all but the last two segments, as retention does. */
+/** Deletes all but the last two segments, as retention would. */
 async function shorten(store: MessageStore): Promise<void> {
   await until(
     () => store.oldFiles.firstSegment() !== null,
@@ -139,7 +139,7 @@ async function fill(store: MessageStore, count: number): Promise<void> {
 }
 
 for (const how of variants(['out of reach', 'stopped'])) {
-  test(`a DLedger member that is ${how} while its leader deletes what it lacks begins anew there`, async (t) => {
+  test(`a DLedger member that is ${how} while retention deletes entries it lacks restarts from the leader's log`, async (t) => {
     const members = await group(t);
     const leaderId = await members.leader();
     const leader = members.stores.get(leaderId)!;
@@ -150,7 +150,7 @@ for (const how of variants(['out of reach', 'stopped'])) {
     if (how === 'stopped') await members.stop(lostId);
     else members.away.add(lostId);
     await fill(leader, 60);
-    // Both: the member that returns can bring about another leader.
+    // Shorten both logs, because the returning member may trigger an election that the other one wins.
     const others = peerIds.filter((id) => id !== lostId);
     await members.becomeEqual(others);
     for (const id of others) await shorten(members.stores.get(id)!);
@@ -160,7 +160,7 @@ for (const how of variants(['out of reach', 'stopped'])) {
     await members.becomeEqual(peerIds);
     const { A, quiet } = members.seenOf(lostId);
     assert.deepEqual([A[1], quiet], [70, [1, 1]]);
-    // And all of it is there after a restart.
+    // The new state must survive a restart.
     const before = members.seenOf(lostId);
     await members.stop(lostId);
     assert.ok(readdirSync(join(members.folderOf(lostId), 'data')).length < 4);

@@ -29,7 +29,7 @@ function open(root: string): Promise<MessageStore> {
   return openStore(storeOptions(root, { release: 'old', confirmOffsetLimitsDispatch: true, dledger }));
 }
 
-/** The golden store; the archive keeps only the used part of the index. */
+/** Unpacks the golden store and extends its index, of which the archive keeps only the used part. */
 function golden(t: TestContext): string {
   const root = goldenStore(t, 'old-4.9.7-dledger');
   truncateSync(join(root, 'dledger-n0/index', '0'.repeat(20)), 167772160);
@@ -44,7 +44,7 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-/** The member of a group of one: it leads, and commits what it stored. */
+/** Starts a single-member Raft group on the store and waits until it leads. */
 async function lead(store: MessageStore): Promise<RaftDriver> {
   const log = store.dledger!;
   const driver = new RaftDriver({
@@ -105,7 +105,7 @@ for (const [title, prepare] of [
   ],
   ['without the index of its entries', (root: string) => rmSync(join(root, 'dledger-n0/index'), { recursive: true })],
 ] as const) {
-  test(`the store of a real DLedger broker opens ${title}, and every message is found`, async (t) => {
+  test(`a store from Apache's DLedger broker opens ${title}, and every message is found`, async (t) => {
     const root = golden(t);
     prepare(root);
     const store = await open(root);
@@ -123,7 +123,7 @@ for (const [title, prepare] of [
   });
 }
 
-test('what is appended to it has the same form: entry, record, unit and the end of a segment', async (t) => {
+test("appended entries, records, index units and segment ends have Apache's DLedger format", async (t) => {
   const root = golden(t);
   const store = await open(root);
   const driver = await lead(store);
@@ -166,7 +166,7 @@ test('what is appended to it has the same form: entry, record, unit and the end 
   await again.close();
 });
 
-test('an entry cut short by a crash is cut off; what was whole before it stays', async (t) => {
+test('an entry torn by a crash is truncated, and earlier entries are kept', async (t) => {
   const root = temporaryFolder(t);
   const store = await open(root);
   const driver = await lead(store);
@@ -194,7 +194,7 @@ test('an entry cut short by a crash is cut off; what was whole before it stays',
   }
 });
 
-test('a plain store is not taken for a DLedger store', async (t) => {
+test('opening a plain store in DLedger mode fails with STORE_IS_PLAIN', async (t) => {
   const root = goldenStore(t, 'old-4.9.7');
   await assert.rejects(open(root), { code: 'STORE_IS_PLAIN' });
 });

@@ -12,7 +12,7 @@ import { logFolders } from './log-folders.ts';
 import { openStore } from './open.ts';
 import { copyOf, message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
 
-test('what a crashed process left to the kernel counts as flushed only after a flush', async (t) => {
+test('data that a crashed process left in the page cache counts as flushed only after a flush', async (t) => {
   const root = join(temporaryFolder(t), 'store');
   const first = await openStore(storeOptions(root, { flushDiskType: 'SYNC_FLUSH' }));
   placed(first.append(message()));
@@ -32,7 +32,7 @@ test('what a crashed process left to the kernel counts as flushed only after a f
   await store.close();
 });
 
-test('what is cut from the log is gone from the disk before anything is written in its place', async (t) => {
+test('a truncation is durable before anything new is written', async (t) => {
   const root = join(temporaryFolder(t), 'store');
   const held = new HeldDisk();
   const store = await openStore({ ...storeOptions(root), disk: held.disk });
@@ -43,13 +43,13 @@ test('what is cut from the log is gone from the disk before anything is written 
   store.truncateTo(first.endOffset);
   const log = join(root, 'commitlog');
   assert.deepEqual(held.done, [log, join(log, '0'.repeat(20))]);
-  // Nothing is left to be cut.
+  // A second truncation has nothing to sync.
   store.truncateTo(first.endOffset);
   assert.equal(held.done.length, 2);
   await store.close();
 });
 
-test('a flush from before the log began anew says nothing of what it has now', async (t) => {
+test('a flush that started before the log was reset does not count for the new data', async (t) => {
   const held = new HeldDisk();
   const segmentSize = 4096;
   const log = new CommitLog(held.disk, logFolders(temporaryFolder(t), ''), segmentSize);
@@ -70,7 +70,7 @@ test('a flush from before the log began anew says nothing of what it has now', a
   log.close();
 });
 
-test('a store is safe as far as its flush type promises', async (t) => {
+test('safeOffset is the written offset with ASYNC_FLUSH and the flushed offset with SYNC_FLUSH', async (t) => {
   for (const flushDiskType of ['ASYNC_FLUSH', 'SYNC_FLUSH'] as const) {
     const held = new HeldDisk();
     const options = storeOptions(join(temporaryFolder(t), 'store'), { flushDiskType });
@@ -86,7 +86,7 @@ test('a store is safe as far as its flush type promises', async (t) => {
   }
 });
 
-test('the log is flushed in time, also when somebody sets the clock back', async (t) => {
+test('the periodic flush still runs after the clock is set back', async (t) => {
   const held = new HeldClock(1_800_000_000_000);
   let aheadMs = 3_600_000;
   const clock: Clock = {
@@ -99,13 +99,13 @@ test('the log is flushed in time, also when somebody sets the clock back', async
   store.writeNow();
   aheadMs = 0;
   held.pass(20_000);
-  // Closing flushes, too: what was begun before ends by itself.
+  // Wait before closing, because `close` would flush too and hide the result.
   for (const deadline = Date.now() + 5_000; store.flushedOffset < endOffset; await pause(5))
     assert.ok(Date.now() < deadline, 'not flushed');
   await store.close();
 });
 
-test('a checkpoint vouches for queues whose names are durable', async (t) => {
+test('a checkpoint syncs the directories of new queues', async (t) => {
   const root = join(temporaryFolder(t), 'store');
   const held = new HeldDisk();
   const store = await openStore({ ...storeOptions(root), disk: held.disk });
@@ -117,7 +117,7 @@ test('a checkpoint vouches for queues whose names are durable', async (t) => {
   }
 });
 
-test('the names of many new queues do not become durable all at once', async (t) => {
+test('directory syncs for many new queues are spread over several event loop turns', async (t) => {
   let [inTurn, most] = [0, 0];
   const disk: Disk = {
     ...systemDisk,
@@ -133,7 +133,7 @@ test('the names of many new queues do not become durable all at once', async (t)
   assert.ok(most < 10, `${most} directories`);
 });
 
-test('a store that closes takes nothing behind its last checkpoint', async (t) => {
+test('a closing store accepts no writes after its final checkpoint has started', async (t) => {
   const root = join(temporaryFolder(t), 'store');
   const held = new HeldDisk();
   const options = { ...storeOptions(root, { confirmOffsetLimitsDispatch: true }), disk: held.disk };
@@ -146,7 +146,7 @@ test('a store that closes takes nothing behind its last checkpoint', async (t) =
   assert.equal(store.writeable, false);
   assert.equal(store.append(message()), 'SERVICE_NOT_AVAILABLE');
   assert.throws(() => store.appendRaw(end, Buffer.from('more')), { code: 'STORE_CLOSED' });
-  // Not dispatched any more, so the next start finds it undispatched in every queue.
+  // A closing store no longer dispatches, so the next start must dispatch these messages to every queue.
   store.setConfirmOffset(end);
   assert.equal(store.maxOffsetInQueue('TopicA', 0), 0);
   held.release();

@@ -26,7 +26,7 @@ async function openVanishing(t: TestContext, overrides: Partial<StoreOptions>): 
   return { root, store, errors };
 }
 
-/** Appends until the log has entered its next segment file, or refuses. */
+/** Appends until the log reaches its next segment or rejects a message. */
 function enterNextSegment(store: MessageStore): void {
   const segmentEnd = store.maxPhyOffset - (store.maxPhyOffset % store.segmentSize) + store.segmentSize;
   while (store.maxPhyOffset <= segmentEnd) {
@@ -35,7 +35,7 @@ function enterNextSegment(store: MessageStore): void {
   }
 }
 
-/** It stopped: nothing is acknowledged, and one line says which folder. */
+/** Asserts that the store rejects writes and has logged exactly one error that names its directory. */
 async function assertStopped({ root, store, errors }: Vanishing): Promise<void> {
   assert.equal(store.writeable, false);
   assert.equal(store.append(message()), 'SERVICE_NOT_AVAILABLE');
@@ -48,7 +48,7 @@ async function assertStopped({ root, store, errors }: Vanishing): Promise<void> 
 }
 
 for (const flushDiskType of ['ASYNC_FLUSH', 'SYNC_FLUSH'] as const) {
-  test(`${flushDiskType}: the folder vanishes behind a new segment file: its flush fails, and the store stops`, async (t) => {
+  test(`${flushDiskType}: the store stops if its directory is deleted before a new segment is flushed`, async (t) => {
     const vanishing = await openVanishing(t, { flushDiskType, flushIntervalCommitLog: 3_600_000 });
     const { root, store } = vanishing;
     const { endOffset } = placed(store.append(message()));
@@ -61,7 +61,7 @@ for (const flushDiskType of ['ASYNC_FLUSH', 'SYNC_FLUSH'] as const) {
     await assertStopped(vanishing);
   });
 
-  test(`${flushDiskType}: the folder vanishes: no further segment file, and the store stops`, async (t) => {
+  test(`${flushDiskType}: the store stops if its directory is deleted and no new segment can be created`, async (t) => {
     const vanishing = await openVanishing(t, { flushDiskType, flushIntervalCommitLog: 3_600_000 });
     const { root, store } = vanishing;
     placed(store.append(message()));
@@ -69,7 +69,7 @@ for (const flushDiskType of ['ASYNC_FLUSH', 'SYNC_FLUSH'] as const) {
     await store.flush();
     rmSync(root, { recursive: true });
     enterNextSegment(store);
-    // What the open file took is in it, with or without its name.
+    // Flushing the open segment still works, although the file is unlinked.
     await store.flush();
     await assertStopped(vanishing);
   });

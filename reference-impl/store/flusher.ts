@@ -4,14 +4,15 @@ import type { StoreOptions } from './types.ts';
 const pageSize = 4096;
 
 /**
- * Makes the commit log durable off the event loop: one fdatasync at a time; what is written meanwhile waits for the next.
+ * Flushes the commit log asynchronously, with one fdatasync at a time. Data written during a flush waits for the next
+ * one.
  */
 export class Flusher {
   readonly #log: CommitLog;
   readonly #onFlushed: () => void;
   readonly #onFailed: (thrown: unknown) => void;
   #flushedOffset: number;
-  /** End of what the running flush makes durable; -1 while none runs. */
+  /** The offset that the running flush will make durable, or -1 if none is running. */
   #target = -1;
   #again = false;
   #failed = false;
@@ -19,8 +20,8 @@ export class Flusher {
   readonly #waiting: { readonly offset: number; readonly resolve: () => void }[] = [];
 
   /**
-   * @param flushedOffset what is surely on disk
-   * @param onFailed the disk refused: nothing after flushedOffset is known to be durable
+   * @param flushedOffset the offset known to be durable
+   * @param onFailed called on a flush error, after which nothing beyond `flushedOffset` is known to be durable
    */
   constructor(
     log: CommitLog,
@@ -40,9 +41,9 @@ export class Flusher {
     return this.#flushedOffset;
   }
 
-  /** Flushes what is written now; after the running flush, if there is one. */
+  /** Starts a flush of the written data, or queues one if a flush is running. */
   start(): void {
-    // After a failed fdatasync a second one may succeed without the data: nothing is flushed ever again.
+    // After a failed fdatasync, a retry can succeed even though the data was lost. Never flush again.
     if (this.#failed) return;
     if (this.#target !== -1) {
       this.#again = true;
@@ -57,19 +58,19 @@ export class Flusher {
     );
   }
 
-  /** With SYNC_FLUSH every write is flushed at once: only what came before the setting is left. */
+  /** Runs the periodic flush. With SYNC_FLUSH this only picks up data written before that mode was enabled. */
   startIfDue(options: StoreOptions, nowMs: number): void {
     if (options.flushDiskType === 'SYNC_FLUSH') return this.start();
     const { flushCommitLogLeastPages: pagesMin, flushCommitLogThoroughInterval: intervalMs } = options;
     const dirtyPages = Math.floor((this.#log.writtenOffset - this.#flushedOffset) / pageSize);
-    // A clock that was set back says nothing of the time since.
+    // If the clock was set back, the elapsed time is unknown, so flush.
     const isRecent = nowMs >= this.#lastDueMs && nowMs - this.#lastDueMs < intervalMs;
     if (dirtyPages < pagesMin && isRecent) return;
     this.#lastDueMs = nowMs;
     this.start();
   }
 
-  /** Resolves when everything written at the call is durable, or the disk failed. */
+  /** Resolves when all data written before the call is durable, or the disk has failed. */
   flushed(): Promise<void> {
     const offset = this.#log.writtenOffset;
     if (this.#failed || offset <= this.#flushedOffset) return Promise.resolve();
@@ -79,14 +80,14 @@ export class Flusher {
     });
   }
 
-  /** The log was cut: nothing from `offset` on counts as flushed, whatever a running flush does. */
+  /** Handles a truncation: nothing from `offset` on counts as flushed, even if a running flush covers it. */
   truncateTo(offset: number): void {
     this.#flushedOffset = Math.min(this.#flushedOffset, offset);
     if (this.#target !== -1) this.#target = Math.min(this.#target, offset);
     this.#release();
   }
 
-  /** The log is empty and goes on at `offset`. */
+  /** Handles a reset of the log to an empty one that starts at `offset`. */
   beginAt(offset: number): void {
     this.truncateTo(offset);
     this.#flushedOffset = offset;
@@ -108,7 +109,7 @@ export class Flusher {
     for (const { resolve } of this.#waiting.splice(0)) resolve();
   }
 
-  /** Waits for bytes that were cut away are over too. */
+  /** Resolves the waiters whose data is flushed or was truncated. */
   #release(): void {
     const end = this.#log.writtenOffset;
     for (let i = this.#waiting.length - 1; i >= 0; i--) {

@@ -1,25 +1,25 @@
 import { blankMagic, blankSize, recordSizeAt } from '../message/record.ts';
 
 /**
- * How records lie in a commit log: back to back, or each inside an entry of a DLedger log. Positions and sizes of a frame
- * include what stands before its record; offsets that messages are found by are those of the records themselves.
+ * How records are framed in a commit log: bare, or each inside a DLedger entry. A frame's position and size include its
+ * prefix, while message offsets point at the record itself.
  */
 export interface Framing {
-  /** Bytes before each record. */
+  /** The number of bytes before each record. */
   readonly prefixBytes: number;
-  /** Bytes, from its start, that tell the size of a frame. */
+  /** The number of leading bytes needed to determine a frame's size. */
   readonly headBytes: number;
-  /** Size of the frame at `at`, or blankRecord, notARecord or incompleteRecord. */
+  /** Returns the size of the frame at `at`, or `blankRecord`, `notARecord` or `incompleteRecord`. */
   frameSizeAt(view: DataView, at: number, available: number): number;
-  /** Bytes that the frame at `at` takes, once `headBytes` of it are available. */
+  /** Reads the size field of the frame at `at` without validating it. `headBytes` bytes must be available. */
   frameBytesAt(view: DataView, at: number): number;
-  /** Writes what stands before the record of a frame of `size` bytes, at log position `position`. */
+  /** Writes the prefix for a frame of `size` bytes at log position `position`. */
   writePrefix(view: DataView, at: number, size: number, position: number): void;
-  /** Writes the mark that closes a segment of which `left` bytes are free. */
+  /** Writes the end-of-segment marker for a segment with `left` bytes remaining. */
   writeFiller(view: DataView, at: number, left: number): void;
 }
 
-/** Records back to back, as `message/record.ts` has them. */
+/** Bare consecutive records, in the format of `message/record.ts`. */
 export const plainFraming: Framing = {
   prefixBytes: 0,
   headBytes: blankSize,

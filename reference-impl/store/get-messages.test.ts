@@ -15,7 +15,7 @@ const limits = {
   maxTransferCountOnMessageInDisk: 8,
 };
 
-test('a pull reads the units that it takes and one more; the rest only where a filter passes over them', () => {
+test('a pull reads only one queue unit more than it needs, unless a filter skips messages', () => {
   const record = Buffer.alloc(10);
   const view = viewOf(Buffer.alloc(800 * unitSize));
   for (let i = 0; i < 800; i++) view.setInt32(i * unitSize + 8, record.length);

@@ -18,7 +18,7 @@ const stores = [
   { name: 'old-4.9.7-killed', expected: 'old-4.9.7', release: 'old', end: 37038 },
 ] as const;
 
-/** What a decoded record says, in the words of expected.json. */
+/** Decodes a record into the format of expected.json. */
 function describe(bytes: Buffer): Partial<ExpectedRecord> {
   const record = decodeRecord(bytes);
   return {
@@ -47,7 +47,7 @@ function pick(record: ExpectedRecord, like: Partial<ExpectedRecord>): Partial<Ex
 }
 
 for (const { name, expected, release, end } of stores) {
-  test(`${name}: every message is found by place, by queue and by key`, async (t) => {
+  test(`${name}: every message is found by commit log offset, by queue offset and by key`, async (t) => {
     const root = goldenStore(t, name);
     const store = await openStore(storeOptions(root, { release }));
     assert.ok(existsSync(join(root, 'abort')));
@@ -83,7 +83,7 @@ for (const { name, expected, release, end } of stores) {
   });
 }
 
-/** Every file with its bytes' hash. */
+/** Lists every file under `folder` with a hash of its content. */
 function fingerprint(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .sort()
@@ -95,14 +95,14 @@ function fingerprint(folder: string): string[] {
     });
 }
 
-test('a DLedger store is refused and left as it is', async (t) => {
+test('opening a DLedger store as a plain one fails and changes nothing', async (t) => {
   const root = goldenStore(t, 'old-4.9.7-dledger');
   const before = fingerprint(root);
   await assert.rejects(openStore(storeOptions(root)), { code: 'STORE_IS_DLEDGER' });
   assert.deepEqual(fingerprint(root), before);
 });
 
-test('old: a store with batch consume queues is refused and left as it is', async (t) => {
+test('old: opening a store with batch consume queues fails and changes nothing', async (t) => {
   const root = goldenStore(t, 'new-5.3.3');
   mkdirSync(join(root, 'batchconsumequeue/TopicC/0'), { recursive: true });
   const before = fingerprint(root);
@@ -110,7 +110,7 @@ test('old: a store with batch consume queues is refused and left as it is', asyn
   assert.deepEqual(fingerprint(root), before);
 });
 
-test('the records inside DLedger entries decode', (t) => {
+test('the records inside DLedger entries can be decoded', (t) => {
   const root = goldenStore(t, 'old-4.9.7-dledger');
   for (const record of expectedRecords('old-4.9.7-dledger')) {
     const segment = readFileSync(join(root, 'dledger-n0/data', record.file));
@@ -121,10 +121,10 @@ test('the records inside DLedger entries decode', (t) => {
 });
 
 for (const name of ['new-5.3.3', 'old-4.9.7'] as const) {
-  test(`${name}: queues, key index and checkpoint rebuilt from the log alone are those of RocketMQ`, async (t) => {
+  test(`${name}: queues, key index and checkpoint rebuilt from the log match Apache RocketMQ's`, async (t) => {
     const root = goldenStore(t, name);
     const original = goldenStore(t, name);
-    // The golden queues keep their tag hashes in the extension; ours are compared with what stands there.
+    // The golden queues store their tag hashes in the extension, so the comparison resolves them from there.
     for (const folder of ['consumequeue', 'index', 'consumequeue_ext']) rmSync(join(root, folder), { recursive: true });
     rmSync(join(root, 'checkpoint'));
     const release = name.startsWith('new') ? 'new' : 'old';
@@ -142,7 +142,7 @@ for (const name of ['new-5.3.3', 'old-4.9.7'] as const) {
     assert.deepEqual(readFileSync(join(root, 'index', rebuiltIndex!)), readFileSync(join(original, 'index', index!)));
     const checkpoint = readFileSync(join(original, 'checkpoint'));
     const rebuiltCheckpoint = readFileSync(join(root, 'checkpoint'));
-    // RocketMQ leaves physicMsgTimestamp behind and indexMsgTimestamp at 0 until a file is full: both only widen recovery.
+    // Ignore two timestamps that Apache RocketMQ updates lazily. Lower values only make recovery start earlier.
     checkpoint.copy(rebuiltCheckpoint, 0, 0, 8);
     checkpoint.copy(rebuiltCheckpoint, 16, 16, 24);
     assert.deepEqual(rebuiltCheckpoint, checkpoint);
@@ -155,7 +155,7 @@ function filesOf(folder: string): string[] {
     .sort();
 }
 
-/** A queue segment with the tag hashes in place of their addresses. */
+/** Reads a queue segment and replaces its extension addresses with the tag hashes. */
 function resolveExtension(root: string, path: string): Buffer {
   const queue = readFileSync(join(root, 'consumequeue', path));
   const extension = readFileSync(join(root, 'consumequeue_ext', path));
@@ -166,7 +166,7 @@ function resolveExtension(root: string, path: string): Buffer {
   return queue;
 }
 
-test('a filter sees the tag hash that stands in the extension', async (t) => {
+test('a filter receives the tag hash from the consume queue extension', async (t) => {
   const store = await openStore(storeOptions(goldenStore(t, 'new-5.3.3')));
   const seen: number[] = [];
   const filter = { matchesTagsCode: (tagsCode: number) => seen.push(tagsCode) > 0, matchesRecord: null };

@@ -11,16 +11,16 @@ import { createSparse, readFully, writeFully } from '../base/file-io.ts';
 
 const headerSize = 40;
 const entrySize = 20;
-/** Entries collected before they go to the file. */
+/** The number of entries buffered before they are written to the file. */
 const tailEntries = 3200;
-/** Entries read at once: those of a key that many messages have are close together. */
+/** The number of entries per read. Entries of a frequent key lie close together. */
 const pageEntries = 200;
 const slotPageSize = 4096;
 const secondsMax = 0x7fffffff;
 
 /**
- * One key index file. The last one is written: its slots are in memory, its entries leave in batches; slots and header
- * only with `write`, so that a header on disk never promises more than the file holds.
+ * One key index file. The active file keeps its slots in memory and writes entries in batches. Slots and header are
+ * written only by `write`, so the header on disk never counts entries that the file lacks.
  */
 export class IndexFile {
   readonly path: string;
@@ -29,14 +29,14 @@ export class IndexFile {
   readonly #file: DiskFile;
   readonly #header = Buffer.alloc(headerSize);
   readonly #headerView = viewOf(this.#header);
-  /** Slots as on disk; null while nobody writes to this file. */
+  /** The hash slots in their on-disk format. Null unless this file is being written. */
   #slots: DataView | null = null;
   #dirtyPages = new Uint8Array(0);
   readonly #tail = Buffer.alloc(tailEntries * entrySize);
   readonly #tailView = viewOf(this.#tail);
-  /** Number of the first entry in `#tail`. */
+  /** The number of the first entry in `#tail`. */
   #tailFirst = 1;
-  /** Entries that were read last, from number `first` on. */
+  /** Cache of the entries read last, starting at entry number `first`. */
   #page = { first: 1, view: viewOf(Buffer.alloc(0)) };
 
   private constructor(path: string, slots: number, entries: number, file: DiskFile) {
@@ -60,7 +60,7 @@ export class IndexFile {
     return new IndexFile(path, slots, entries, disk.open(path, 'r+'));
   }
 
-  /** @param previous the full file before this one, whose end is where this one begins */
+  /** @param previous the preceding, full file, whose end values become this file's start values */
   static create(disk: Disk, path: string, slots: number, entries: number, previous: IndexFile | undefined): IndexFile {
     const file = new IndexFile(path, slots, entries, createSparse(disk, path, IndexFile.size(slots, entries)));
     if (previous !== undefined) {
@@ -96,12 +96,12 @@ export class IndexFile {
     return this.indexCount >= this.#entryCount;
   }
 
-  /** True when an entry may lie between the two times, ms. */
+  /** Whether the file may have entries in the given time range, in ms. */
   overlaps(beginMs: number, endMs: number): boolean {
     return beginMs <= this.endTimestamp && endMs >= this.beginTimestamp;
   }
 
-  /** Adds an entry; the file must not be full. */
+  /** Adds an entry. The file must not be full. */
   put(keyHash: number, phyOffset: number, storeTimestamp: number): void {
     const slots = this.#slots ?? this.#loadSlots();
     const view = this.#headerView;
@@ -127,24 +127,30 @@ export class IndexFile {
     writeInt64(view, 8, storeTimestamp);
   }
 
-  /** Physical offsets with this hash whose time may be in range, newest first, until `visit` returns false; then false. */
+  /**
+   * Visits the commit log offsets with this hash that may be in the time range, newest first. Returns false if `visit`
+   * stopped the search.
+   */
   search(keyHash: number, beginMs: number, endMs: number, visit: (phyOffset: number) => boolean): boolean {
     let number = this.#validEntry(this.#slotValue(keyHash % this.#slotCount));
     while (number !== 0) {
       const { view, at } = this.#entry(number);
       const timestampMs = this.beginTimestamp + view.getInt32(at + 12) * 1000;
-      // The entry keeps whole seconds: its true time is up to a second later.
+      // Entries store whole seconds, so the real timestamp may be up to a second later.
       if (view.getInt32(at) === keyHash && timestampMs + 999 >= beginMs && timestampMs <= endMs) {
         if (!visit(readInt64(view, at + 4))) return false;
       }
       const previous = this.#validEntry(view.getInt32(at + 16));
-      // Entries only point back; anything else is damage, and would not end.
+      // Chains only point backwards. A forward link is corruption and could loop forever.
       number = previous < number ? previous : 0;
     }
     return true;
   }
 
-  /** Lets messages from `offset` on be indexed again, after the log was cut there; on disk too, or a crash forgets it. */
+  /**
+   * Allows messages from `offset` on to be indexed again after a log truncation. The header is written so that this
+   * survives a crash.
+   */
   forgetBehind(offset: number): void {
     if (this.endPhyOffset < offset) return;
     writeInt64(this.#headerView, 24, offset - 1);
@@ -152,7 +158,7 @@ export class IndexFile {
     else this.write();
   }
 
-  /** Hands everything to the kernel: entries, then slots, then the header that counts them. */
+  /** Writes pending changes without syncing: first entries, then slots, and last the header that counts them. */
   write(): void {
     if (this.#slots === null) return;
     this.#writeTail();
@@ -167,15 +173,15 @@ export class IndexFile {
     writeFully(this.#file, this.#header, 0, headerSize, 0);
   }
 
-  /** The header, for `rewind`; the entries that it counts are with the kernel when this returns. */
+  /** Writes the buffered entries and returns a copy of the header, for `rewind`. */
   snapshot(): Buffer {
     this.#writeTail();
     return Buffer.from(this.#header);
   }
 
   /**
-   * Goes on as it was when `header` was its snapshot, without messages from `endOffset` on: the slots follow from the entries,
-   * whatever was written since.
+   * Restores the state of a `snapshot`, dropping messages from `endOffset` on. The slots are rebuilt from the entries,
+   * so later writes do not matter.
    */
   rewind(header: Uint8Array, endOffset = Infinity): void {
     this.#header.set(header);
@@ -208,13 +214,16 @@ export class IndexFile {
     this.#tailFirst = end;
   }
 
-  /** After a crash: the header, slots and entries of messages from `offset` on may be there in part. Returns whether others are. */
+  /**
+   * After a crash, drops the possibly incomplete entries of messages from `offset` on. Returns whether any entries
+   * remain.
+   */
   truncateTo(offset: number): boolean {
     this.rewind(this.#header, offset);
     return this.indexCount > 1;
   }
 
-  /** Keeps nothing in memory for writing any more: the file is full. */
+  /** Writes a full file and releases its in-memory slots. */
   seal(): void {
     this.write();
     this.#slots = null;
@@ -240,7 +249,7 @@ export class IndexFile {
     return bytes.readInt32BE();
   }
 
-  /** 0 for a number that no entry has: a crash can leave slots that are ahead of the header. */
+  /** Returns 0 for an invalid entry number. A crash can leave slots that are ahead of the header. */
   #validEntry(number: number): number {
     return number > 0 && number < this.indexCount ? number : 0;
   }
@@ -252,7 +261,7 @@ export class IndexFile {
     return at >= 0 && at < view.byteLength ? { view, at } : this.#readPage(number);
   }
 
-  /** A search goes back: what it looks at next comes before. */
+  /** Reads the page that ends with entry `last`, because searches move backwards. */
   #readPage(last: number): { view: DataView; at: number } {
     const first = Math.max(1, last + 1 - pageEntries);
     const bytes = Buffer.alloc((last + 1 - first) * entrySize);

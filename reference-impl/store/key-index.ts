@@ -3,7 +3,7 @@ import type { Disk } from '../base/disk.ts';
 import type { Log } from '../base/log.ts';
 import { IndexFile } from './index-file.ts';
 
-/** Hash of an index key: the Java hash's absolute value; the one value without an absolute counts as 0. */
+/** Converts a Java hash code to an index hash: its absolute value, or 0 for `Integer.MIN_VALUE`. */
 export function indexKeyHash(javaHash: number): number {
   return javaHash === -2147483648 ? 0 : Math.abs(javaHash);
 }
@@ -15,20 +15,20 @@ export interface KeyIndexOptions {
   readonly maxIndexNum: number;
 }
 
-/** A moment in the growth of an index: its last file then, and the header that counts its entries. */
+/** A snapshot of the key index: the name and header of its last file. */
 export interface IndexMark {
   readonly name: string;
-  /** Hexadecimal. */
+  /** The header, hex-encoded. */
   readonly header: string;
 }
 
-/** The key index: `<root>/index/<creation time>`, files filled one after the other. */
+/** The key index: a sequence of files named <root>/index/<creation time>. */
 export class KeyIndex {
   readonly #disk: Disk;
   readonly #directory: string;
   readonly #options: KeyIndexOptions;
   readonly #files: IndexFile[] = [];
-  /** Files that were filled since the last `write`. */
+  /** Files that became full since the last `write`. */
   readonly #sealed: string[] = [];
   #hasNewNames = false;
 
@@ -44,12 +44,12 @@ export class KeyIndex {
     for (const name of this.#names()) {
       const path = join(this.#directory, name);
       const found = this.#disk.size(path);
-      // The leftover of a creation that a crash interrupted.
+      // An empty file is left over from a crash during its creation.
       if (found === 0) {
         this.#disk.remove(path);
         continue;
       }
-      // RocketMQ starts with it too, and finds nothing in it.
+      // Apache RocketMQ also starts with such a file and finds nothing in it.
       if (found !== size) {
         log.warn({ path, found, size }, 'not laid out for maxHashSlotNum and maxIndexNum: no key is looked for in it');
         continue;
@@ -58,7 +58,7 @@ export class KeyIndex {
     }
   }
 
-  /** After a crash: forgets messages from `offset` on, which are indexed again. */
+  /** After a crash, drops the entries of messages from `offset` on, so that they are indexed again. */
   truncateTo(offset: number): void {
     while (this.#files.length > 0 && !this.#files.at(-1)!.truncateTo(offset)) {
       const last = this.#files.pop()!;
@@ -67,12 +67,12 @@ export class KeyIndex {
     }
   }
 
-  /** Start of the last message indexed: it and those before it are known. -1 without any. */
+  /** Commit log offset of the last indexed message, or -1 if there is none. */
   get endPhyOffset(): number {
     return this.#files.at(-1)?.endPhyOffset ?? -1;
   }
 
-  /** Size of its files. */
+  /** The total size of the index files. */
   get fileBytes(): number {
     return this.#files.length * IndexFile.size(this.#options.maxHashSlotNum, this.#options.maxIndexNum);
   }
@@ -81,12 +81,12 @@ export class KeyIndex {
     return this.#files.at(-1)?.endTimestamp ?? 0;
   }
 
-  /** @param javaHash of `topic#key` */
+  /** @param javaHash the Java hash code of `topic#key` */
   put(javaHash: number, phyOffset: number, storeTimestamp: number): void {
     this.#writable(storeTimestamp).put(indexKeyHash(javaHash), phyOffset, storeTimestamp);
   }
 
-  /** Physical offsets that may match, newest file and newest entry first; ends when `visit` returns false. */
+  /** Visits the commit log offsets that may match, newest first, until `visit` returns false. */
   search(javaHash: number, beginMs: number, endMs: number, visit: (phyOffset: number) => boolean): void {
     const keyHash = indexKeyHash(javaHash);
     for (let i = this.#files.length - 1; i >= 0; i--) {
@@ -95,12 +95,14 @@ export class KeyIndex {
     }
   }
 
-  /** Lets messages from `offset` on be indexed again, after the log was cut there. */
+  /** Allows messages from `offset` on to be indexed again after a log truncation. */
   forgetBehind(offset: number): void {
     this.#files.at(-1)?.forgetBehind(offset);
   }
 
-  /** The commit log begins at `offset` now: files without a later message go, never the last one. */
+  /**
+   * Deletes the files whose messages all lie before `offset`, the new start of the commit log. The last file is kept.
+   */
   forgetBefore(offset: number): void {
     while (this.#files.length > 1 && this.#files[0]!.endPhyOffset < offset) {
       const [first] = this.#files;
@@ -110,7 +112,7 @@ export class KeyIndex {
     }
   }
 
-  /** Hands everything to the kernel; returns the files to be made durable. Throws what the system threw. */
+  /** Writes pending changes and returns the files that need a sync. Throws I/O errors. */
   write(): string[] {
     const last = this.#files.at(-1);
     if (last === undefined) return [];
@@ -118,20 +120,20 @@ export class KeyIndex {
     return [...this.#sealed.splice(0), last.path];
   }
 
-  /** Directories with names that a crash without power may take, up to the root. */
+  /** Returns the directories that need a sync because they have new entries. */
   takeUnsyncedDirectories(): string[] {
     if (!this.#hasNewNames) return [];
     this.#hasNewNames = false;
     return [this.#directory, dirname(this.#directory)];
   }
 
-  /** Where it is now, for `rewind`; null before the first entry. */
+  /** Takes a snapshot for `rewind`. Returns null if the index has no files. */
   snapshot(): IndexMark | null {
     const last = this.#files.at(-1);
     return last === undefined ? null : { name: basename(last.path), header: last.snapshot().toString('hex') };
   }
 
-  /** Opens the files as they were when `mark` was taken, and removes later ones. */
+  /** Restores the index to the snapshot `mark` and deletes newer files. */
   rewind(mark: IndexMark | null): void {
     for (const name of this.#names()) {
       if (mark === null || name > mark.name) this.#disk.remove(join(this.#directory, name));
@@ -172,7 +174,7 @@ export class KeyIndex {
     return file;
   }
 
-  /** Named by local time, but always behind the last file: names are the order. */
+  /** Returns a path named after the local time, adjusted to sort after the last file because names define the order. */
   #nextPath(nowMs: number): string {
     const stamp = stampOf(new Date(nowMs));
     const last = this.#files.at(-1)?.path;
@@ -181,7 +183,7 @@ export class KeyIndex {
   }
 }
 
-/** yyyyMMddHHmmssSSS in local time. */
+/** Formats a date as yyyyMMddHHmmssSSS in local time. */
 function stampOf(date: Date): string {
   const two = (value: number) => String(value).padStart(2, '0');
   return (

@@ -10,7 +10,7 @@ import type { MessageStore } from './types.ts';
 
 const open = (root: string) => openStore(storeOptions(root, { lightQueues: true }));
 
-/** Bodies that a light queue holds. */
+/** Returns the message bodies in a light queue. */
 function bodies(store: MessageStore, queue: string): string[] {
   return store.getMessages(queue, 0, 0, 32, null).records.map((record) => decodeRecord(record).body.toString());
 }
@@ -20,7 +20,7 @@ function put(store: MessageStore, body: string, properties: Readonly<Record<stri
   return placed(store.append({ ...message(), body: Buffer.from(body), properties: text, ...more }));
 }
 
-test('a message is in every light queue that it names, also after a restart and a cut', async (t) => {
+test('a message appears in every light queue that it names, including after a restart and a truncation', async (t) => {
   const root = temporaryFolder(t);
   let store = await open(root);
   put(store, 'm0', { INNER_MULTI_DISPATCH: '%LMQ%a,%LMQ%b', KEYS: 'k' });
@@ -60,7 +60,7 @@ test('a message is in every light queue that it names, also after a restart and 
   await store.close();
 });
 
-test('a light queue whose name is too long for a folder does not stop the store', async (t) => {
+test('a light queue name that is too long for a directory does not stop the store', async (t) => {
   const root = temporaryFolder(t);
   const store = await open(root);
   put(store, 'm0', { INNER_MULTI_DISPATCH: `%LMQ%a,%LMQ%${'a'.repeat(251)}` });
@@ -68,7 +68,7 @@ test('a light queue whose name is too long for a folder does not stop the store'
   assert.equal(existsSync(join(root, 'abort')), false);
 });
 
-test('a new master counts the places in light queues that no queue has yet', async (t) => {
+test('a new master accounts for undispatched messages when it assigns light queue offsets', async (t) => {
   const options = { lightQueues: true, confirmOffsetLimitsDispatch: true };
   const store = await openStore(storeOptions(temporaryFolder(t), options));
   for (const body of ['m0', 'm1']) put(store, body, { INNER_MULTI_DISPATCH: '%LMQ%a' });

@@ -1,6 +1,7 @@
-// Light message queues (`enableLmq` and `enableMultiDispatch`): a message is also in each of those that it names, in queue 0.
-//   INNER_MULTI_DISPATCH      names, which begin with %LMQ%: "%LMQ%a,%LMQ%b"
-//   INNER_MULTI_QUEUE_OFFSET  its places in them, in the same order: "7,0"; the broker writes them
+// Light message queues (`enableLmq` and `enableMultiDispatch`). A message is also dispatched to queue 0 of each light
+// queue that its properties name:
+//   INNER_MULTI_DISPATCH      the queue names, which start with %LMQ%: "%LMQ%a,%LMQ%b"
+//   INNER_MULTI_QUEUE_OFFSET  the message's offsets in those queues, set by the broker: "7,0"
 import type { Release } from '../base/release.ts';
 import { decodeProperties, encodeProperties, propertyOf, propertyPattern } from '../message/properties.ts';
 import { isInQueue, type MessageToStore } from '../message/types.ts';
@@ -13,14 +14,14 @@ const PLACES = 'INNER_MULTI_QUEUE_OFFSET';
 const names = propertyPattern(NAMES);
 const places = propertyPattern(PLACES);
 
-/** A message on its way into the log. */
+/** A message with its light queue offsets assigned, ready to append. */
 export interface LightMessage {
   readonly message: MessageToStore;
-  /** The light queues that it goes to. */
+  /** The names of the light queues that receive the message. */
   readonly queues: readonly string[];
 }
 
-/** One place of a message in a light queue. */
+/** A message's offset in one light queue. */
 export interface LightPlace {
   readonly queue: string;
   readonly offset: number;
@@ -30,7 +31,7 @@ export function isLightQueue(name: string): boolean {
   return name.startsWith(LMQ_PREFIX);
 }
 
-/** Gives the message its places, and leaves out names that are none of light queues. */
+/** Assigns the message's light queue offsets, and drops names that are not valid light queues. */
 export function withLightPlaces(message: MessageToStore, table: QueueTable, release: Release): LightMessage {
   const given =
     isAllowed(message.topic) && isInQueue(message.sysFlag) ? propertyOf(message.properties, names) : undefined;
@@ -42,7 +43,7 @@ export function withLightPlaces(message: MessageToStore, table: QueueTable, rele
   return { message: { ...message, properties: encodeProperties(properties, release) }, queues };
 }
 
-/** Nobody but the broker may say where a message lies. */
+/** Removes INNER_MULTI_QUEUE_OFFSET, which only the broker may set. */
 export function withoutPlaces(message: MessageToStore, release: Release): MessageToStore {
   if (!message.properties.includes(PLACES)) return message;
   const properties = decodeProperties(message.properties);
@@ -50,7 +51,7 @@ export function withoutPlaces(message: MessageToStore, release: Release): Messag
   return { ...message, properties: encodeProperties(properties, release) };
 }
 
-/** Where a record lies besides the queue of its topic. */
+/** Reads a record's light queue offsets from its properties. */
 export function lightPlaces(topic: string, properties: string): readonly LightPlace[] {
   if (!isAllowed(topic)) return [];
   const queues = propertyOf(properties, names)?.split(',') ?? [];
@@ -60,7 +61,7 @@ export function lightPlaces(topic: string, properties: string): readonly LightPl
   return all.filter(({ queue, offset }) => isLightQueue(queue) && Number.isSafeInteger(offset) && offset >= 0);
 }
 
-/** Messages that come back, or wait for their time, are in the queues of their own topic alone. */
+/** Retry, system and delay topics are not dispatched to light queues. */
 function isAllowed(topic: string): boolean {
   return !topic.startsWith('%RETRY%') && !topic.startsWith('rmq_sys_') && topic !== scheduleTopic;
 }

@@ -1,4 +1,7 @@
-/** Those who want to know of each change. One that causes another change has all of them told once more, not within its own turn. */
+/**
+ * A list of change listeners that is not re-entrant: if a listener causes another change, all listeners run again
+ * afterwards.
+ */
 export class Listeners {
   readonly #all: (() => void)[] = [];
   #telling = false;

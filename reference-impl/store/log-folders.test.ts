@@ -8,13 +8,13 @@ import { openStore } from './open.ts';
 import { message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
-test('a single folder alone counts; of several, those that are not read only get new segments', () => {
+test('read-only paths apply only with several commit log paths, and are excluded from the writable ones', () => {
   assert.deepEqual(logFolders('/a', '/b'), { all: ['/a'], writable: ['/a'] });
   assert.deepEqual(logFolders('/b, /a,/c', '/c,/d'), { all: ['/b', '/a', '/c', '/d'], writable: ['/a', '/b'] });
   assert.throws(() => logFolders('/a,/b', '/b,/a'), { code: 'STORE_READ_ONLY' });
 });
 
-test('segments lie in turn in several folders, and are found in read-only ones too', async (t) => {
+test('segments rotate over several directories and are also read from read-only ones', async (t) => {
   const root = temporaryFolder(t);
   const [a, b, old] = ['a', 'b', 'old'].map((name) => join(root, name)) as [string, string, string];
   const full = new Set<string>();
@@ -56,7 +56,7 @@ test('segments lie in turn in several folders, and are found in read-only ones t
   await fill(second);
   assert.deepEqual([names(a), names(b), names(old)], [[2, 4], [3, 5, 6, 7, 8, 9].slice(0, names(b).length), [0, 1]]);
   assert.ok(names(b).length > 3);
-  // The oldest go first, wherever they are.
+  // The oldest segment is deleted first, even from a read-only directory.
   second.oldFiles.deleteFirstSegment();
   assert.deepEqual(names(old), [1]);
 });

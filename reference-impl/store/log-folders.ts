@@ -1,15 +1,15 @@
 import { SwitchlabError } from '../base/errors.ts';
 
-/** Where the segments of one log lie: in one folder, or in several, which may be on disks of their own. */
+/** The directories that hold a log's segments, possibly on different disks. */
 export interface LogFolders {
   readonly all: readonly string[];
-  /** Those that get new segments. */
+  /** The directories in which new segments are created. */
   readonly writable: readonly string[];
 }
 
 /**
- * Folders of `storePathCommitLog`, separated by `,`. With several of them segments are read from those of
- * `readOnlyCommitLogStorePaths` too, which get no new ones (`MultiPathMappedFileQueue`). Throws STORE_READ_ONLY.
+ * Parses the comma-separated `storePathCommitLog`. With several paths, segments are also read from
+ * `readOnlyCommitLogStorePaths`, which get no new ones (`MultiPathMappedFileQueue`). Throws STORE_READ_ONLY.
  */
 export function logFolders(paths: string, readOnlyPaths: string): LogFolders {
   const own = split(paths);

@@ -7,7 +7,8 @@ import { openStore } from './open.ts';
 import { copyOf, message, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
-// The store against a list: whatever is appended, replicated, cut, closed or killed, log, queues and index tell the same.
+// Model-based test: after any appends, replication, truncations, restarts and crashes, the log, queues and index must
+// match a simple list.
 
 interface ModelRecord {
   readonly offset: number;
@@ -152,7 +153,7 @@ class Subject {
     this.records.push({ offset, endOffset, queueId, queueOffset, key: text.replace(/\.+$/, ''), body: text });
   }
 
-  /** Another store begins with the same log, goes on, and sends what is new, cut into pieces and at last incomplete. */
+  /** Replicates new records from a copy of the store, in several pieces that may end inside a record. */
   async #replicate(bytes: number, pieces: number): Promise<void> {
     await this.store.flush();
     const source = await openStore(storeOptions(copyOf(this.#t, this.#root)));
@@ -183,7 +184,7 @@ class Subject {
   }
 }
 
-test('random histories agree with the model', async (t) => {
+test('the store matches the model after random operations', async (t) => {
   await fc.assert(
     fc.asyncProperty(fc.array(operation, { maxLength: 40 }), async (operations) => {
       const subject = await new Subject(t).open();

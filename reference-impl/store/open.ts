@@ -22,8 +22,9 @@ import { recover, type StoreParts } from './recovery.ts';
 import type { MessageStore, StoreOptions } from './types.ts';
 
 /**
- * Opens the store, creating what is missing, and recovers it (`DefaultMessageStore.load`). Throws STORE_LOCKED when
- * another process has it open; STORE_IS_DLEDGER, STORE_IS_PLAIN, STORE_READ_ONLY, STORE_CORRUPT and NOT_BUILT without having changed anything.
+ * Opens or creates the store and recovers it (`DefaultMessageStore.load`). Throws STORE_LOCKED if another process has
+ * it open. Throws STORE_IS_DLEDGER, STORE_IS_PLAIN, STORE_READ_ONLY, STORE_CORRUPT or NOT_BUILT without changing
+ * anything.
  */
 export async function openStore(options: StoreOptions): Promise<MessageStore> {
   const { storePathRootDir: rootDir, disk = systemDisk, dledger } = options;
@@ -40,7 +41,7 @@ export async function openStore(options: StoreOptions): Promise<MessageStore> {
     const aborted = wasAborted(disk, rootDir);
     const framing = dledger === null ? plainFraming : new DLedgerFraming();
     const parts = load(options, disk, folders, framing);
-    // From here on this process changes files: recovery that is interrupted has to be done again.
+    // Recovery modifies files, so create the abort file first: an interrupted recovery must be repeated.
     createAbortFile(disk, rootDir, options.release);
     const dledgerLog =
       framing instanceof DLedgerFraming ? new DLedgerLog(folderDisk(dledger!.folder, disk), parts.log, framing) : null;
@@ -48,7 +49,7 @@ export async function openStore(options: StoreOptions): Promise<MessageStore> {
     const limit = options.confirmOffsetLimitsDispatch ? confirmed : Infinity;
     const { checkCRCOnRecover } = options;
     const flushedOffset = recover(parts, { aborted, checkCRCOnRecover, confirmOffset: limit, dledger: dledgerLog });
-    // What is in the queues was confirmed, whatever the checkpoint knows.
+    // Dispatched messages were confirmed, even if the checkpoint is older.
     const known = dledgerLog === null ? limit : Math.max(limit, parts.dispatcher.offset);
     const confirmOffset = Math.max(Math.min(known, parts.log.maxOffset), parts.log.minOffset);
     const clock = options.clock ?? systemClock;
@@ -80,7 +81,10 @@ function load(options: StoreOptions, disk: Disk, folders: LogFolders, framing: F
   return { log, queues, index, dispatcher, checkpoint };
 }
 
-/** Release 4.9 has none: their topics would look empty, and get queues of the other type, with which 5.x does not start. */
+/**
+ * Release 4.9 has no batch queues. Such topics would look empty and get ordinary queues, which stops 5.x from starting
+ * later.
+ */
 function refuseBatchQueues(disk: Disk, rootDir: string): void {
   const directory = join(rootDir, 'batchconsumequeue');
   const [topic] = disk.list(directory);
@@ -88,14 +92,14 @@ function refuseBatchQueues(disk: Disk, rootDir: string): void {
   throw new SwitchlabError('NOT_BUILT', `${join(directory, topic.name)}: release old reads no queues of type BatchCQ.`);
 }
 
-/** Opened as a plain store it would look empty, and lose its queues. */
+/** A DLedger store opened as a plain one would look empty and lose its queues. */
 function refuseDLedgerStore(disk: Disk, rootDir: string, directories: readonly string[], segmentSize: number): void {
   const dledger = disk.list(rootDir).find((entry) => entry.isDirectory && entry.name.startsWith('dledger-'));
   if (dledger === undefined || hasSegments(disk, directories, segmentSize)) return;
   throw new SwitchlabError('STORE_IS_DLEDGER', `${join(rootDir, dledger.name)} is a DLedger commit log.`);
 }
 
-/** RocketMQ closes the plain log and goes on with DLedger entries behind it; that is not built here. */
+/** Apache RocketMQ can continue a plain log with DLedger entries, but that is not implemented here. */
 function refusePlainStore(disk: Disk, rootDir: string, directories: readonly string[], segmentSize: number): void {
   if (!hasSegments(disk, directories, segmentSize)) return;
   throw new SwitchlabError('STORE_IS_PLAIN', `${rootDir} holds a commit log without DLedger.`);

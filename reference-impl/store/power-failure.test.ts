@@ -13,7 +13,7 @@ function open({ disk, clock }: Life, overrides: Partial<StoreOptions> = {}): Pro
   return openStore(storeOptions('/data/store', { disk, clock, endOfTurn, maxMessageSize: 2048, ...overrides }));
 }
 
-test('the first flushed message of a new store is there after a loss of power', async () => {
+test('the first flushed message of a new store survives a power failure', async () => {
   await throughPowerFailures(
     async (life) => {
       const store = await open(life);
@@ -25,7 +25,7 @@ test('the first flushed message of a new store is there after a loss of power', 
   );
 });
 
-test('messages that a checkpoint vouches for are found by their keys after a loss of power', async () => {
+test('checkpointed messages can be queried by key after a power failure', async () => {
   const keyed = message({ properties: 'KEYS\u0001k\u0002' });
   const sizes = { mappedFileSizeCommitLog: 4096, maxIndexNum: 20 };
   await throughPowerFailures(
@@ -42,7 +42,7 @@ test('messages that a checkpoint vouches for are found by their keys after a los
 });
 
 for (const type of ['SimpleCQ', 'BatchCQ'] as const) {
-  test(`${type}: queues that a killed process left to the kernel are there once a checkpoint vouches for them`, async () => {
+  test(`${type}: queues that a killed process left in the page cache are durable after the next checkpoint`, async () => {
     const small = { mappedFileSizeCommitLog: 4096, queueTypeOf: () => type };
     await throughPowerFailures(
       async (life) => {
@@ -51,7 +51,7 @@ for (const type of ['SimpleCQ', 'BatchCQ'] as const) {
         await store.close();
         const again = await open(life, small);
         placed(again.append(message()));
-        // Recovery begins behind what is older than the checkpoint says.
+        // Write enough later segments that recovery starts after the TopicA message.
         for (let i = 0; i < 8; i++) {
           placed(again.append(message({ topic: 'TopicB', body: Buffer.alloc(1500, 1) })));
           await new Promise<void>((resolve) => void life.clock.after(1500, resolve));
@@ -66,7 +66,7 @@ for (const type of ['SimpleCQ', 'BatchCQ'] as const) {
   });
 }
 
-test('a log that went on further behind has nothing before it on any disk', async () => {
+test('after a log is reset to a later offset, no older segment survives on any disk', async () => {
   const segmentSize = 4096;
   const folders = logFolders('/disk-a/commitlog,/disk-b/commitlog', '');
   await throughPowerFailures(
@@ -78,7 +78,7 @@ test('a log that went on further behind has nothing before it on any disk', asyn
       await log.sync(0, log.writtenOffset);
       log.beginAt(9 * segmentSize);
       log.beginSegment();
-      // The journal of one disk came.
+      // Only one of the two disks commits its journal before the power fails.
       disk.syncDirectory('/disk-b/commitlog');
     },
     ({ disk }) => assert.equal(new CommitLog(disk, folders, segmentSize).minOffset, 9 * segmentSize),

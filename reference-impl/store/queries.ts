@@ -6,19 +6,19 @@ import { indexKeyHash, type KeyIndex } from './key-index.ts';
 import type { AnyQueue } from './queue-table.ts';
 import type { TimeBoundary } from './types.ts';
 
-/** The whole record that starts at `offset`, or null. */
+/** Returns the record that starts at commit log offset `offset`, or null. */
 export function lookMessage(log: CommitLog, offset: number): Buffer | null {
   const head = log.written.read(offset, blankSize);
   if (head === null) return null;
   const size = recordSizeAt(viewOf(head), 0, Infinity);
   const record = size > 0 ? log.written.read(offset, size) : null;
-  // Only the start of a record names its own offset.
+  // A record stores its own offset, which rules out an offset that points into the middle of one.
   return record !== null && readInt64(viewOf(record), recordPosition.physicalOffset) === offset ? record : null;
 }
 
 /**
- * The newest `maxNum` records whose index hash matches `topic#key`, oldest first; the hash may be that of another key.
- * A record in whose KEYS the key stands twice is found twice, as in RocketMQ.
+ * Returns the newest `maxNum` records whose index hash matches `topic#key`, oldest first. Hash collisions are not
+ * filtered out. As in Apache RocketMQ, a record that lists the key twice is returned twice.
  */
 export function queryByKey(
   log: CommitLog,
@@ -32,7 +32,7 @@ export function queryByKey(
   const found: { phyOffset: number; record: Buffer }[] = [];
   if (maxNum <= 0) return [];
   const hash = javaHashCode(`${topic}#${key}`);
-  /** How often each record may still be found: it can be indexed again after the log was cut and written anew. */
+  /** How many more times each record may be returned. A truncation can leave stale duplicate entries for its offset. */
   const left = new Map<number, number>();
   index.search(hash, beginMs, endMs, (phyOffset) => {
     if (left.get(phyOffset) === 0) return true;
@@ -45,7 +45,7 @@ export function queryByKey(
   return found.sort((a, b) => a.phyOffset - b.phyOffset).map(({ record }) => record);
 }
 
-/** How many keys of the record have this hash in the index, at least 1. */
+/** Counts the record's keys that have this index hash. Returns at least 1. */
 function timesIndexed(bytes: Buffer, keyHash: number): number {
   const { topic, properties } = decodeRecord(bytes);
   const known = decodeProperties(properties);
@@ -54,16 +54,17 @@ function timesIndexed(bytes: Buffer, keyHash: number): number {
   return Math.max(1, matching.length);
 }
 
-/** storeTimestamp of the message at a queue offset, ms; -1 when there is none. */
+/** Returns the store timestamp of the message at `queueOffset` in ms, or -1 if there is none. */
 export function storeTimestampAt(log: CommitLog, queue: AnyQueue | undefined, queueOffset: number): number {
   const physicalOffset = queue === undefined ? -1 : queue.physicalOffsetAt(queueOffset);
   return physicalOffset < 0 ? -1 : log.written.storeTimestampAt(physicalOffset);
 }
 
 /**
- * LOWER: first queue offset with storeTimestamp >= `timestampMs`, the maximum when all are older. UPPER: last one with
- * storeTimestamp <= `timestampMs`, the minimum when all are newer. NEAREST (4.9): of the two around `timestampMs` the
- * nearer one, the earlier one of equals; the last when all are older. 0 for a queue without messages.
+ * Finds a queue offset by store timestamp. Returns 0 for an empty queue.
+ * LOWER: the first message at or after `timestampMs`, or the maximum offset if all are older.
+ * UPPER: the last message at or before `timestampMs`, or the minimum offset if all are newer.
+ * NEAREST (release 4.9): the message closest to `timestampMs`, the earlier one on a tie.
  */
 export function offsetByTime(
   log: CommitLog,

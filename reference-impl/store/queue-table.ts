@@ -10,42 +10,45 @@ import type { QueueType, StoreOptions } from './types.ts';
 
 export type AnyQueue = ConsumeQueue | BatchConsumeQueue;
 
-/** The queues of one topic, and what is computed once per topic. */
+/** The queues of one topic, with values that are precomputed per topic. */
 export interface TopicQueues {
   readonly topic: string;
-  /** UTF-8 of the name. */
+  /** The topic name in UTF-8. */
   readonly bytes: Buffer;
-  /** Java hash of `topic#`, where the hash of an index key goes on. */
+  /** Java hash of `topic#`, the starting value for hashing an index key. */
   readonly keyHashStart: number;
   readonly isSchedule: boolean;
-  /** False for a name that no folder has, or that would leave its directory. */
+  /** False if the name is not a valid directory name or would escape its parent directory. */
   readonly isStorable: boolean;
   readonly queues: Map<number, AnyQueue>;
-  /** Type of its queues; settled with the first one. */
+  /** The type of the topic's queues, fixed when the first one is created. */
   queueType: QueueType;
-  /** Records before this place in the log are of a topic of that name that was deleted. */
+  /** Records before this log offset belong to a deleted topic of the same name. */
   bornAt: number;
 }
 
 const foundMax = 64;
 const folderNameBytesMax = 255;
 
-/** What the options of a store say of its queues. */
+/** The store options that concern consume queues. */
 export type QueueOptions = Pick<StoreOptions, 'storePathRootDir' | 'mappedFileSizeConsumeQueue' | 'queueTypeOf'> &
   Partial<Pick<StoreOptions, 'mapperFileSizeBatchConsumeQueue'>>;
 
 const batchFileSize = 13_800_000;
 
-/** All consume queues: `<root>/consumequeue/<topic>/<queueId>/`, and `batchconsumequeue` for those of type BatchCQ. */
+/**
+ * All consume queues of a store, in <root>/consumequeue/<topic>/<queueId>/, or under batchconsumequeue for type
+ * BatchCQ.
+ */
 export class QueueTable {
   readonly #options: QueueOptions;
   readonly #files: OpenFiles;
   readonly #topics = new Map<string, TopicQueues>();
-  /** Queues with units in memory only. */
+  /** Queues with units that are not written to disk yet. */
   readonly #unwritten = new Set<AnyQueue>();
-  /** Topics found last, by length and last byte of their name. */
+  /** Cache for `topicOfBytes`, hashed by the length and last byte of the name. */
   readonly #found: (TopicQueues | null)[] = Array.from({ length: foundMax }, () => null);
-  /** Where the log ended when a topic was deleted: what is before is not of one that has its name later. */
+  /** The end of the log when each topic was deleted. Earlier records do not belong to a recreated topic. */
   readonly #deletedAt = new Map<string, number>();
 
   constructor(disk: Disk, options: QueueOptions) {
@@ -53,7 +56,7 @@ export class QueueTable {
     this.#options = options;
   }
 
-  /** Reads the queues from disk. */
+  /** Loads the queues from disk. */
   load(): void {
     for (const type of ['SimpleCQ', 'BatchCQ'] as const) {
       for (const topic of this.#subdirectories(this.#directoryOf(type))) this.#loadTopic(this.topic(topic), type);
@@ -68,7 +71,7 @@ export class QueueTable {
       if (/^\d{1,9}$/.test(queueId)) this.#open(entry, Number(queueId));
     }
     if (other.queues.length === 0) return;
-    // A crash interrupted `beginBatchQueues`. The files that reach further are whole.
+    // Both types exist, so a crash interrupted `beginBatchQueues`. Keep the queues that cover more of the log.
     const isWhole = endOf(entry.queues.values()) >= endOf(other.queues);
     const dropped = isWhole ? other.queues : [...entry.queues.values()];
     if (!isWhole) {
@@ -80,8 +83,8 @@ export class QueueTable {
   }
 
   /**
-   * Topics with ordinary queues that the topic table has with batch queues: a slave may get messages before it hears of
-   * their topic.
+   * Returns the topics that have ordinary queues but are configured as BatchCQ. This happens when a slave receives
+   * messages before the topic's configuration.
    */
   mistyped(): TopicQueues[] {
     const isMistyped = ({ topic, queueType, queues }: TopicQueues) =>
@@ -89,7 +92,10 @@ export class QueueTable {
     return [...this.#topics.values()].filter(isMistyped);
   }
 
-  /** Gives the topic new queues of type BatchCQ, which `fill` makes out of the old ones; those are deleted then. */
+  /**
+   * Replaces a topic's ordinary queues with batch queues. `fill` populates the new queues from the old ones, which are
+   * then deleted.
+   */
   beginBatchQueues(entry: TopicQueues, fill: (old: readonly ConsumeQueue[]) => void): void {
     const old = [...entry.queues.values()].filter((queue) => !queue.isBatch);
     entry.queues.clear();
@@ -118,7 +124,7 @@ export class QueueTable {
     return entry;
   }
 
-  /** The topic whose UTF-8 name is `bytes[from, to)`; mostly one that was asked for lately. */
+  /** Returns the topic whose UTF-8 name is `bytes[from, to)`, usually from a cache without decoding it. */
   topicOfBytes(bytes: Buffer, from: number, to: number): TopicQueues {
     const slot = to === from ? 0 : (31 * (to - from) + bytes[to - 1]!) % foundMax;
     const last = this.#found[slot]!;
@@ -129,8 +135,8 @@ export class QueueTable {
   }
 
   /**
-   * The queue, created when it does not exist.
-   * @param holdsInnerBatch the record that it is for tells its type, where no topic table does: a slave gets messages first
+   * Returns a queue, creating it if necessary.
+   * @param holdsInnerBatch decides the queue type if the topic is not configured yet, as can happen on a slave
    */
   queue(entry: TopicQueues, queueId: number, holdsInnerBatch = false): AnyQueue {
     const queue = entry.queues.get(queueId);
@@ -141,7 +147,7 @@ export class QueueTable {
     return this.#open(entry, queueId);
   }
 
-  /** The queue of a topic that has ordinary ones. */
+  /** Like `queue`, for a topic that must have ordinary queues. */
   simpleQueue(entry: TopicQueues, queueId: number): ConsumeQueue {
     const queue = this.queue(entry, queueId);
     assert(!queue.isBatch, `${entry.topic} has batch queues`);
@@ -156,12 +162,12 @@ export class QueueTable {
     for (const entry of this.#topics.values()) yield* entry.queues.values();
   }
 
-  /** Largest end of a message in any queue; 0 without messages. */
+  /** The log offset at which the newest message of any queue ends, or 0 if there is none. */
   get maxPhysicOffset(): number {
     return endOf(this.all());
   }
 
-  /** Size of their files. */
+  /** The total size of the queue files. */
   get fileBytes(): number {
     let bytes = 0;
     for (const queue of this.all()) bytes += queue.files.fileBytes;
@@ -172,7 +178,7 @@ export class QueueTable {
     this.#unwritten.add(queue);
   }
 
-  /** Hands all units in memory to the kernel. Throws what the system threw. */
+  /** Writes all buffered units without syncing. Throws I/O errors. */
   write(): void {
     for (const queue of this.#unwritten) queue.files.write();
     this.#unwritten.clear();
@@ -182,7 +188,9 @@ export class QueueTable {
     return [...this.all()].flatMap((queue) => queue.files.takeUnsyncedFiles());
   }
 
-  /** Directories with names that a crash without power may take, up to the root. */
+  /**
+   * Returns the directories that need a sync because they have new entries, along with their parents up to the root.
+   */
   takeUnsyncedDirectories(): string[] {
     const queues = this.#files.takeGrownDirectories();
     if (queues.length === 0) return [];
@@ -191,7 +199,7 @@ export class QueueTable {
     return [...new Set([...queues, ...topics, ...types, this.#options.storePathRootDir])];
   }
 
-  /** @param endOffset of the log */
+  /** Deletes a topic's queues. `endOffset` is the current end of the log. */
   delete(topic: string, endOffset: number): void {
     const entry = this.#topics.get(topic);
     if (entry === undefined) return;
@@ -201,7 +209,7 @@ export class QueueTable {
     this.#found.fill(null);
   }
 
-  /** Drops one queue, which begins at 0 with its next message. */
+  /** Deletes one queue. Its next message gets offset 0. */
   deleteQueue(queue: AnyQueue): void {
     const entry = this.#topics.get(queue.topic)!;
     this.#unwritten.delete(queue);
@@ -213,7 +221,7 @@ export class QueueTable {
     for (const topic of this.#topics.keys()) this.delete(topic, 0);
   }
 
-  /** The log was cut at `physicalOffset`: drops the units of messages that end behind it. */
+  /** Removes the units of messages that end after `physicalOffset`, where the log was truncated. */
   truncateTo(physicalOffset: number): void {
     for (const queue of this.all()) queue.truncateTo(physicalOffset);
     for (const entry of this.#topics.values()) entry.bornAt = Math.min(entry.bornAt, physicalOffset);

@@ -4,7 +4,7 @@ import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
 import { message, storeOptions, temporaryFolder } from './store.fixture.ts';
 
-test('readers of old messages get the right ones, and what they keep does not change when others read on', async (t) => {
+test('reads from disk return the right messages, and retained records are not overwritten by later reads', async (t) => {
   const sizes = { mappedFileSizeCommitLog: 5_000_000, mappedFileSizeConsumeQueue: 6000 };
   const options = storeOptions(temporaryFolder(t), sizes);
   const [queues, perQueue] = [3, 1000];
@@ -16,11 +16,11 @@ test('readers of old messages get the right ones, and what they keep does not ch
   }
   await written.close();
 
-  // A store that was opened anew has nothing in memory.
+  // Reopen the store so that all reads come from disk.
   const store = await openStore(options);
   t.after(() => store.close());
   const kept: { readonly record: Buffer; readonly body: Buffer }[] = [];
-  /** Each queue at its own pace, again and again. */
+  /** The next offset of each queue. The queues are read twice, at different speeds. */
   const next = [0, 0, 0];
   for (let turn = 0; next.some((offset) => offset < 2 * perQueue); turn++) {
     const queueId = turn % queues;

@@ -3,7 +3,7 @@ import type { LogWindow } from './arena.ts';
 
 const firstBytes = 32 * 1024;
 const mostBytes = 512 * 1024;
-/** For so many readers, each at a place of its own. */
+/** The number of cached windows, one per reader at a different position. */
 const windowsMost = 8;
 
 type Room = Pick<LogWindow, 'bytes' | 'view'>;
@@ -13,31 +13,35 @@ export function newRoom(size: number): Room {
   return { bytes, view: viewOf(bytes) };
 }
 
-/** `bytes` may be longer than what was read into it. */
+/** A cached window. `bytes` may be longer than the data read into it. */
 interface ReadWindow extends LogWindow {
-  /** Somebody may still hold views of these bytes: they must never change again. */
+  /** Whether a reader may hold views of this buffer. If so, it must never be overwritten. */
   lent: boolean;
 }
 
 /**
- * What was last read from the files of the log. Readers of several queues and groups pass the same records, and whoever goes on
- * gets a window of twice the size. The largest windows are used again, since new memory costs more than reading does.
+ * A read-ahead cache for the commit log files, shared by readers of different queues and groups. The window size
+ * doubles for a sequential reader. The largest buffers are reused, because allocating them costs more than reading into
+ * them.
  */
 export class ReadAhead {
-  /** The one that was used last stands last. */
+  /** The cached windows, most recently used last. */
   readonly #windows: ReadWindow[] = [];
-  /** Out of use, but records of the last reader may lie in them. */
+  /** Evicted windows that the previous reader's records may still point into. */
   readonly #left: ReadWindow[] = [];
   #spare: ReadWindow | null = null;
 
-  /** A reader begins: the one before has done with what it did not keep. */
+  /**
+   * Starts a new read. The previous reader no longer uses the records that it did not keep, so their buffer can be
+   * reused.
+   */
   begin(): void {
     if (this.#left.length === 0) return;
     this.#spare = this.#left.at(-1)!;
     this.#left.length = 0;
   }
 
-  /** @returns a window with the whole record, or null */
+  /** Returns a cached window that contains the whole record, or null. */
   holding(offset: number, size: number, isKept: boolean): LogWindow | null {
     const windows = this.#windows;
     for (let i = windows.length - 1; i >= 0; i--) {
@@ -50,7 +54,10 @@ export class ReadAhead {
     return null;
   }
 
-  /** What to read for a record that no window holds: `[from, to)` goes on where a window ended shortly before it. */
+  /**
+   * Returns the range to read for an uncached record. If a window ends shortly before the record, the range continues
+   * from there.
+   */
   next(offset: number, size: number): { readonly from: number; readonly to: number } {
     let [end, bytes] = [0, 0];
     for (const { startOffset, endOffset } of this.#windows) {
@@ -61,7 +68,7 @@ export class ReadAhead {
     return { from, to: Math.max(offset + size, from + (goesOn ? Math.min(2 * bytes, mostBytes) : firstBytes)) };
   }
 
-  /** Memory for `size` bytes of the log. */
+  /** Returns a buffer for `size` bytes, reusing the spare one if it fits. */
   room(size: number): Room {
     const spare = this.#spare;
     if (spare === null || size > mostBytes || size <= mostBytes / 2) return newRoom(size);
@@ -74,7 +81,7 @@ export class ReadAhead {
     this.#windows.push({ startOffset, endOffset, bytes, view, lent: isKept });
   }
 
-  /** The log is cut: what was read may change. */
+  /** Invalidates the cache after a log truncation. */
   clear(): void {
     this.#windows.length = 0;
   }

@@ -22,12 +22,12 @@ const pieces = [
   '\0',
 ];
 
-test('tags and keys are found in the bytes where they are found in the text, with the same hashes', () => {
+test('the byte scanner finds the same tags, keys and hashes as the string decoder', () => {
   const found = new RecordProperties();
   const texts = fc.array(fc.constantFrom(...pieces), { maxLength: 20 }).map((parts) => parts.join(''));
   fc.assert(
     fc.property(texts, (text) => {
-      // Other bytes stand around them in the log.
+      // Surround the properties with other bytes, as in the log.
       const bytes = Buffer.from(`TAGS\u0001x\u0002${text}\u0002TAGS\u0001y`);
       const start = 7;
       assert.equal(found.read(bytes, viewOf(bytes), start, start + text.length), true);
@@ -43,7 +43,7 @@ test('tags and keys are found in the bytes where they are found in the text, wit
   );
 });
 
-test('text beyond ASCII is left to those who read text', () => {
+test('the byte scanner declines non-ASCII properties', () => {
   const bytes = Buffer.from('TAGS\u0001é\u0002');
   assert.equal(new RecordProperties().read(bytes, viewOf(bytes), 0, bytes.length), false);
 });

@@ -3,22 +3,22 @@ import type { LogWindow } from './arena.ts';
 import type { CommitLog } from './commit-log.ts';
 import type { GetMessageResult, GetMessageStatus, MessageFilter } from './types.ts';
 
-// What reading a queue takes, whatever its type.
+// The host's total memory, used to estimate which messages are still in the page cache.
 
 export const machineBytes = totalmem();
 
-/** Without a hash to compare the consumer decides, as with every message that only shares a hash. */
+/** Applies the tag filter. A message with an unknown hash passes, because consumers filter by tag again anyway. */
 export function matchesTagsCode(filter: MessageFilter, tagsCode: number | null): boolean {
   return tagsCode === null || filter.matchesTagsCode(tagsCode);
 }
 
-/** Reads records of one scan, which mostly lie close together: from the arena, or through one window of the file. */
+/** Reads the records of one pull, which usually lie close together, from the arena or through a window of the file. */
 export class RecordReader {
   readonly #log: CommitLog;
   readonly #isKept: boolean;
   #window: LogWindow | null = null;
 
-  /** @param isKept records never change; else they may once the store is asked for something else */
+  /** @param isKept whether the records must stay valid; otherwise the next store call may overwrite them */
   constructor(log: CommitLog, isKept: boolean) {
     this.#log = log;
     this.#isKept = isKept;

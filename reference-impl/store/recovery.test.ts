@@ -14,7 +14,7 @@ function overwrite(path: string, position: number, bytes: Uint8Array): void {
   closeSync(fd);
 }
 
-test('after a crash the log ends before a damaged body, unless CRCs are not to be checked', async (t) => {
+test('crash recovery truncates the log at a corrupt body, unless checkCRCOnRecover is off', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   const results = Array.from({ length: 10 }, () => placed(store.append(message())));
@@ -34,7 +34,7 @@ test('after a crash the log ends before a damaged body, unless CRCs are not to b
 
 const sectorBytes = 512;
 const upToSector = (offset: number) => Math.ceil(offset / sectorBytes) * sectorBytes;
-/** What did not come to the disk of a record from `start` to `end`: from where to where. */
+/** The byte range that a power failure zeroes, for a record from `start` to `end`. */
 const lostPieces: Record<string, (start: number, end: number) => readonly [number, number]> = {
   'the place of a record': (start) => [start + 28, start + 36],
   'a sector of its properties': (start) => [start + 200, start + 712],
@@ -42,7 +42,7 @@ const lostPieces: Record<string, (start: number, end: number) => readonly [numbe
   'the sector in which it ends': (_, end) => [upToSector(end) - sectorBytes, end],
 };
 for (const [what, piece] of Object.entries(lostPieces)) {
-  test(`after a loss of power the log ends before ${what} that did not come to the disk`, async (t) => {
+  test(`recovery truncates the log at a record if a power failure lost ${what}`, async (t) => {
     const root = temporaryFolder(t);
     const store = await openStore(storeOptions(root));
     const properties = `LONG\u0001${'x'.repeat(1000)}\u0002`;
@@ -58,10 +58,10 @@ for (const [what, piece] of Object.entries(lostPieces)) {
   });
 }
 
-test('a property that begins with a zero byte costs no message, wherever it lies', async (t) => {
+test('properties that start with a zero byte at the end of a sector are not mistaken for a torn write', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
-  // The first byte of its properties is the last one of a sector.
+  // The body size puts the first byte of the properties at the end of a sector.
   placed(store.append(message({ body: Buffer.alloc(sectorBytes - 98, 'x'), properties: '\0k\u0001v\u0002' })));
   const { endOffset } = placed(store.append(message()));
   await store.close();
@@ -71,12 +71,12 @@ test('a property that begins with a zero byte costs no message, wherever it lies
   await again.close();
 });
 
-test('after a crash half a queue unit is put right from the log', async (t) => {
+test('crash recovery repairs a partially written queue unit from the log', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   for (let i = 0; i < 10; i++) store.append(message({ properties: 'TAGS\u0001TagA\u0002' }));
   await store.close();
-  // What a write cut short leaves: the last unit without its tag hash.
+  // Simulate a torn write: the last unit lacks its tag hash.
   overwrite(join(root, 'consumequeue/TopicA/0', '0'.repeat(20)), 9 * 20 + 12, Buffer.alloc(8));
   writeFileSync(join(root, 'abort'), '');
   const again = await openStore(storeOptions(root));
@@ -87,14 +87,14 @@ test('after a crash half a queue unit is put right from the log', async (t) => {
   await again.close();
 });
 
-test('a hole that a loss of power left in a queue is filled from the log', async (t) => {
+test('recovery fills a hole in a consume queue from the log', async (t) => {
   const root = temporaryFolder(t);
   const options = storeOptions(root, { mappedFileSizeConsumeQueue: 400 });
   const store = await openStore(options);
   for (let i = 0; i < 90; i++) placed(store.append(message()));
   await store.close();
   const expected = Array.from({ length: 90 }, (_, i) => i);
-  // Nothing vouches for the queue without a checkpoint; the newest segments came to the disk, the first one did not.
+  // Simulate a power failure before any checkpoint, in which only the first queue segment was lost.
   rmSync(join(root, 'checkpoint'));
   overwrite(join(root, 'consumequeue/TopicA/0', '0'.repeat(20)), 0, Buffer.alloc(400));
   writeFileSync(join(root, 'abort'), '');
@@ -108,14 +108,14 @@ test('a hole that a loss of power left in a queue is filled from the log', async
   await again.close();
 });
 
-test('recovery after a crash begins at the segment that the checkpoint vouches for', async (t) => {
+test('crash recovery starts at the segment that the checkpoint covers', async (t) => {
   const root = temporaryFolder(t);
   let nowMs = 1_000_000;
   const options = storeOptions(root, { clock: { ...systemClock, nowMs: () => nowMs } });
   const store = await openStore(options);
   for (let i = 0; i < 20; i++, nowMs += 1000) store.append(message({ body: Buffer.alloc(8000) }));
   await store.close();
-  // Damage before that segment is not looked at, damage behind it is.
+  // Corruption before that segment is not scanned, so it does not truncate the log.
   const killed = copyOf(t, root);
   writeFileSync(join(killed, 'abort'), '');
   overwrite(join(killed, 'commitlog', '0'.repeat(20)), 500, Buffer.from('?'));
@@ -125,7 +125,7 @@ test('recovery after a crash begins at the segment that the checkpoint vouches f
   await reopened.close();
 });
 
-test('a topic that was deleted and made again keeps what it got since, after a crash', async (t) => {
+test('after a crash, a deleted and recreated topic has only its new messages', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   for (let i = 0; i < 100; i++) placed(store.append(message()));
@@ -145,7 +145,7 @@ test('a topic that was deleted and made again keeps what it got since, after a c
   await again.close();
 });
 
-test('queues without a commit log are dropped', async (t) => {
+test('queues are dropped if the commit log is missing', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   store.append(message({ properties: 'KEYS\u0001k\u0002' }));
@@ -161,7 +161,7 @@ test('queues without a commit log are dropped', async (t) => {
   await emptied.close();
 });
 
-test('a cut that a crash stopped half way is finished at the next start', async (t) => {
+test('a truncation that a crash interrupted is completed at the next start', async (t) => {
   const root = temporaryFolder(t);
   const options = storeOptions(root, { mappedFileSizeCommitLog: 1 << 20 });
   const store = await openStore(options);
@@ -181,7 +181,7 @@ test('a cut that a crash stopped half way is finished at the next start', async 
   );
 });
 
-test('after a crash nothing is missing in the queues although the clock went back before', async (t) => {
+test('crash recovery loses no queue entries after the clock was set back', async (t) => {
   const root = temporaryFolder(t);
   let nowMs = 1_000_000;
   const clock = { ...systemClock, nowMs: () => nowMs };
@@ -202,7 +202,7 @@ test('after a crash nothing is missing in the queues although the clock went bac
   await again.close();
 });
 
-test('after a crash nothing is missing in the queues although the clock went back before anything was dispatched', async (t) => {
+test('crash recovery loses no queue entries if the clock was set back before the messages were dispatched', async (t) => {
   const root = temporaryFolder(t);
   let nowMs = 1_000_000;
   const options = { clock: { ...systemClock, nowMs: () => nowMs }, confirmOffsetLimitsDispatch: true };
@@ -223,7 +223,7 @@ test('after a crash nothing is missing in the queues although the clock went bac
   await again.close();
 });
 
-test('after a crash consumers find what they could see, although the checkpoint knew less', async (t) => {
+test('messages that were visible before a crash stay visible, even if the checkpoint is older', async (t) => {
   const root = temporaryFolder(t);
   const options = storeOptions(root, { confirmOffsetLimitsDispatch: true });
   const store = await openStore(options);
@@ -240,7 +240,7 @@ test('after a crash consumers find what they could see, although the checkpoint 
   await again.close();
 });
 
-test('after a crash messages are found by their keys although a new index file was begun shortly before', async (t) => {
+test('after a crash, messages are found by key even if a new index file had just been started', async (t) => {
   const root = temporaryFolder(t);
   let nowMs = 1_000_000;
   const options = { clock: { ...systemClock, nowMs: () => nowMs } };
@@ -257,7 +257,7 @@ test('after a crash messages are found by their keys although a new index file w
   await again.close();
 });
 
-test('a start that is interrupted while it recovers has to be done again', async (t) => {
+test('the abort file is created before recovery modifies any other file', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   placed(store.append(message()));

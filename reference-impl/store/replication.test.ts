@@ -10,10 +10,10 @@ import { openStore } from './open.ts';
 import { copyOf, freshStore, goldenStore, message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
-/** Bytes from one cut of a record to the next. */
+/** The step in bytes between the cut points that the tests try. */
 const cutStep = variants([8, 1]).at(-1)!;
 
-/** Everything that `master` has and `slave` lacks, in pieces of up to `bytesMax`, each cut again at random. */
+/** Copies the rest of the master's log to the slave, in random pieces of up to `bytesMax`. */
 function replicate(master: MessageStore, slave: MessageStore, bytesMax: number, random: Random): void {
   for (;;) {
     const data = master.readRaw(slave.maxPhyOffset, 1 + random.int(bytesMax));
@@ -23,7 +23,7 @@ function replicate(master: MessageStore, slave: MessageStore, bytesMax: number, 
   }
 }
 
-test('a slave fed with arbitrarily cut bytes has the log and the queues of its master', async (t) => {
+test("a slave that receives the log in arbitrary pieces ends up with the master's log and queues", async (t) => {
   for (let seed = 1; seed <= 5; seed++) {
     const random = seededRandom(seed);
     const master = await openStore(storeOptions(goldenStore(t, 'new-5.3.3')));
@@ -50,7 +50,7 @@ test('a slave fed with arbitrarily cut bytes has the log and the queues of its m
   }
 });
 
-test('a frame never crosses a segment, and the filler behind a BLANK mark is data', async (t) => {
+test('readRaw never crosses a segment boundary and includes the padding after a BLANK marker', async (t) => {
   const master = await openStore(storeOptions(goldenStore(t, 'new-5.3.3')));
   assert.equal(master.readRaw(29120, 100_000)!.length, 3648);
   assert.equal(master.readRaw(42542, 10), null);
@@ -58,7 +58,7 @@ test('a frame never crosses a segment, and the filler behind a BLANK mark is dat
   await master.close();
 });
 
-test('a record that arrived in part is not visible, survives nothing, and is cut before a promotion', async (t) => {
+test('a partially replicated record is invisible and is truncated before a promotion', async (t) => {
   const master = await freshStore(t);
   for (let i = 0; i < 3; i++) master.append(message({ properties: 'KEYS\u0001k\u0002' }));
   master.writeNow();
@@ -76,7 +76,7 @@ test('a record that arrived in part is not visible, survives nothing, and is cut
   }
 });
 
-test('a slave killed with a partial record at its end recovers to the record before, wherever the cut is', async (t) => {
+test('a slave killed with a partial last record recovers to the previous record, for any cut point', async (t) => {
   const master = await freshStore(t);
   for (let i = 0; i < 2; i++)
     master.append(message({ body: Buffer.from('x'), properties: 'KEYS\u0001key\u0002TAGS\u0001t\u0002' }));
@@ -96,7 +96,7 @@ test('a slave killed with a partial record at its end recovers to the record bef
   await slave.close();
 });
 
-test('with readUnCommitted consumers see what is written', async (t) => {
+test('with readUnCommitted, consumers see messages beyond the confirm offset', async (t) => {
   const options = storeOptions(temporaryFolder(t), { confirmOffsetLimitsDispatch: true, readUnCommitted: true });
   const store = await openStore(options);
   store.append(message());
@@ -105,7 +105,7 @@ test('with readUnCommitted consumers see what is written', async (t) => {
   await store.close();
 });
 
-test('confirmOffset limits what consumers see, not what is stored', async (t) => {
+test('confirmOffset limits what consumers see, but not what is stored', async (t) => {
   const root = temporaryFolder(t);
   const options = storeOptions(root, { confirmOffsetLimitsDispatch: true });
   const store = await openStore(options);
@@ -124,7 +124,7 @@ test('confirmOffset limits what consumers see, not what is stored', async (t) =>
     const again = await openStore(
       storeOptions(isCrash ? copyOf(t, root) : root, { confirmOffsetLimitsDispatch: true }),
     );
-    // A crash loses what the checkpoint did not know of the confirm offset; it never invents one.
+    // After a crash, the confirm offset falls back to the checkpointed value. It never moves ahead.
     assert.equal(again.confirmOffset, isCrash ? 0 : ends[1]);
     assert.equal(again.maxOffsetInQueue('TopicA', 0), isCrash ? 0 : 2);
     assert.equal(again.maxPhyOffset, store.maxPhyOffset);
@@ -136,7 +136,7 @@ test('confirmOffset limits what consumers see, not what is stored', async (t) =>
   }
 });
 
-test('a slave begins the queues of a topic again that its master deleted and made again', async (t) => {
+test('a slave resets the queues of a topic that its master deleted and recreated', async (t) => {
   const master = await freshStore(t);
   const slave = await freshStore(t);
   const copy = () => {
@@ -160,7 +160,7 @@ test('a slave begins the queues of a topic again that its master deleted and mad
   assert.equal(placed(slave.append(message())).queueOffset, 10);
 });
 
-test('a truncation takes messages out of log, queues and index, and progress goes back', async (t) => {
+test('truncation removes messages from the log, queues and index, and lowers the progress offsets', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   const results = Array.from({ length: 400 }, (_, i) => {
@@ -196,7 +196,7 @@ test('a truncation takes messages out of log, queues and index, and progress goe
   await store.close();
 });
 
-test('bytes that a reader holds do not change when the log is cut and written again', async (t) => {
+test('a record that a reader holds does not change when the log is truncated and rewritten', async (t) => {
   const store = await freshStore(t);
   const { physicalOffset } = placed(store.append(message({ body: Buffer.from('before') })));
   store.writeNow();
@@ -208,7 +208,7 @@ test('bytes that a reader holds do not change when the log is cut and written ag
   assert.equal(decodeRecord(store.lookMessage(0)!).body.toString(), 'behind');
 });
 
-test('an empty slave can start at a later segment; its queues begin where the messages say', async (t) => {
+test("an empty slave can start at a later segment, and its queues start at those messages' offsets", async (t) => {
   const root = goldenStore(t, 'new-5.3.3');
   const data = readFileSync(join(root, 'commitlog', '00000000000000032768')).subarray(0, 42542 - 32768);
   const slaveRoot = temporaryFolder(t);
@@ -230,7 +230,7 @@ test('an empty slave can start at a later segment; its queues begin where the me
   assert.equal(queue.subarray(100, 120).toString('hex'), '00000000000000007fffffff0000000000000000');
 });
 
-test('a slave killed while it wrote what stands for the messages before its first one starts the queue anew', async (t) => {
+test("a slave killed while writing a queue's filler units rebuilds the queue", async (t) => {
   const root = goldenStore(t, 'new-5.3.3');
   const data = readFileSync(join(root, 'commitlog', '00000000000000032768')).subarray(0, 42542 - 32768);
   const slaveRoot = temporaryFolder(t);
@@ -248,7 +248,7 @@ test('a slave killed while it wrote what stands for the messages before its firs
   await again.close();
 });
 
-test('files of a deleted queue go the newest first, so that no gap is left', async (t) => {
+test("a deleted queue's files are removed newest first, so that a crash leaves no gap", async (t) => {
   const root = temporaryFolder(t);
   const removed: string[] = [];
   const disk: Disk = {

@@ -2,15 +2,20 @@ import { blankRecord, blankSize, incompleteRecord, notARecord } from '../message
 import type { CommitLog } from './commit-log.ts';
 import type { Framing } from './framing.ts';
 
-/** Sees each record of a scan, with the place and offset of the record itself; false ends the scan before that record. */
+/**
+ * Called for each record of a scan, with the record's position in `bytes` and its log offset. Returning false stops the
+ * scan before it.
+ */
 export type RecordVisitor = (bytes: Buffer, view: DataView, at: number, size: number, offset: number) => boolean;
 
-/** Why a scan ended: at the limit, before a record that ends behind it, or before bytes that are no record. */
+/**
+ * Why a scan stopped: it reached the limit, the next record extends past the limit, or the next bytes are not a record.
+ */
 export type ScanEnd = 'limit' | 'incomplete' | 'not a record';
 
 /**
- * Visits every whole record from `from`, which must be the start of a frame, up to `limit`.
- * @returns where it ended, and why
+ * Visits every complete record from `from`, which must be the start of a frame, up to `limit`.
+ * @returns the offset at which the scan stopped, and why
  */
 export function scanRecords(
   log: CommitLog,

@@ -9,7 +9,7 @@ import { openStore } from './open.ts';
 import { freshStore, message, placed, replaceByFullDevice, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { AppendResult, MessageFilter, TimeBoundary } from './types.ts';
 
-test('a message is acknowledged after the write of its turn, not before', async (t) => {
+test('appended messages become written and visible only at the end of the event loop turn', async (t) => {
   const store = await freshStore(t);
   const progress = new Promise<void>((resolve) => store.onProgress(resolve));
   const first = placed(store.append(message()));
@@ -25,7 +25,7 @@ test('a message is acknowledged after the write of its turn, not before', async 
   assert.ok(store.lookMessage(second.physicalOffset));
 });
 
-test('flushedOffset follows: at once with SYNC_FLUSH, on demand with ASYNC_FLUSH', async (t) => {
+test('flushedOffset advances automatically with SYNC_FLUSH and on demand with ASYNC_FLUSH', async (t) => {
   for (const flushDiskType of ['SYNC_FLUSH', 'ASYNC_FLUSH'] as const) {
     const store = await freshStore(t, { flushDiskType });
     const { endOffset } = placed(store.append(message()));
@@ -40,7 +40,7 @@ test('flushedOffset follows: at once with SYNC_FLUSH, on demand with ASYNC_FLUSH
   }
 });
 
-test('a failed write stops the store: nothing more is acknowledged, written or accepted', {
+test('after a failed write, the store accepts and acknowledges nothing more', {
   skip: !existsSync('/dev/full'),
 }, async (t) => {
   const root = temporaryFolder(t);
@@ -62,7 +62,7 @@ test('a failed write stops the store: nothing more is acknowledged, written or a
   assert.ok(existsSync(join(root, 'abort')), 'the next start must not trust the disk');
 });
 
-test('a segment ends with a BLANK mark when a record and 8 bytes do not fit', async (t) => {
+test('a segment ends with a BLANK marker when the next record plus 8 bytes does not fit', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   const fixed = 91 + 'TopicA'.length;
@@ -83,7 +83,7 @@ test('a segment ends with a BLANK mark when a record and 8 bytes do not fit', as
   await reopened.close();
 });
 
-test('a batch lands in one segment, with consecutive offsets', async (t) => {
+test('a batch is stored in one segment with consecutive offsets', async (t) => {
   const store = await freshStore(t);
   for (let i = 0; i < 3; i++) store.append(message({ body: Buffer.alloc(8000) }));
   const results = store.appendBatch([1, 2, 3].map(() => message({ body: Buffer.alloc(4000) })));
@@ -100,7 +100,7 @@ test('a batch lands in one segment, with consecutive offsets', async (t) => {
   assert.equal(store.maxOffsetInQueue('TopicA', 0), 7);
 });
 
-test('refusals', async (t) => {
+test('oversized and invalid messages are rejected without changing the log', async (t) => {
   const store = await freshStore(t);
   assert.equal(store.append(message({ body: Buffer.alloc(8193) })), 'MESSAGE_ILLEGAL');
   assert.equal(store.append(message({ properties: 'x'.repeat(32768) })), 'PROPERTIES_SIZE_EXCEEDED');
@@ -110,14 +110,14 @@ test('refusals', async (t) => {
   assert.equal(store.append(message({ queueId: -1 })), 'MESSAGE_ILLEGAL');
   const tooMuch = Array.from({ length: 5 }, () => message({ body: Buffer.alloc(8000) }));
   assert.equal(store.appendBatch(tooMuch), 'MESSAGE_ILLEGAL');
-  // Recovery would take it for a write that was cut short.
+  // Recovery would mistake these properties for a torn write.
   assert.equal(store.append(message({ properties: `k\u0001${'\0'.repeat(512)}\u0002` })), 'MESSAGE_ILLEGAL');
   assert.equal(store.append(message({ properties: 'k\u0001v\0' })), 'MESSAGE_ILLEGAL');
   assert.equal(store.maxPhyOffset, 0);
   assert.equal(placed(store.append(message())).queueOffset, 0);
 });
 
-test('a batch whose records take more than a message may, and 64 KiB, is refused before it takes memory', async (t) => {
+test('a batch larger than maxMessageSize plus 64 KiB is rejected before it is encoded', async (t) => {
   const store = await freshStore(t, { mappedFileSizeCommitLog: 1 << 20 });
   const batch = (count: number) => Array.from({ length: count }, () => message({ properties: 'x'.repeat(1000) }));
   assert.ok(Array.isArray(store.appendBatch(batch(60))));
@@ -127,7 +127,7 @@ test('a batch whose records take more than a message may, and 64 KiB, is refused
   assert.equal(store.maxPhyOffset, end);
 });
 
-test('a long retry topic takes a V2 record in new and is refused in old', async (t) => {
+test('a long retry topic gets a V2 record in release 5 and is rejected in release 4.9', async (t) => {
   const topic = `%RETRY%${'G'.repeat(200)}`;
   const store = await freshStore(t);
   const { physicalOffset } = placed(store.append(message({ topic })));
@@ -140,7 +140,7 @@ test('a long retry topic takes a V2 record in new and is refused in old', async 
   assert.equal(old.append(message({ topic })), 'MESSAGE_ILLEGAL');
 });
 
-test('prepared and rollback records are in no queue', async (t) => {
+test('prepared and rollback records get no consume queue entry', async (t) => {
   const store = await freshStore(t);
   for (const sysFlag of [SysFlag.TRANSACTION_PREPARED, SysFlag.TRANSACTION_ROLLBACK]) {
     assert.equal(placed(store.append(message({ sysFlag, properties: 'KEYS\u0001k' }))).queueOffset, 0);
@@ -149,14 +149,14 @@ test('prepared and rollback records are in no queue', async (t) => {
   assert.equal(commit.queueOffset, 0);
   store.writeNow();
   assert.equal(store.maxOffsetInQueue('TopicA', 0), 1);
-  // The prepared one is indexed, the rollback one is not.
+  // The prepared record is in the key index, but the rollback record is not.
   assert.equal(store.queryByKey('TopicA', 'k', 10, 0, Infinity).length, 1);
 });
 
 const everything: MessageFilter = { matchesTagsCode: () => true, matchesRecord: null };
 const nothing: MessageFilter = { matchesTagsCode: () => false, matchesRecord: null };
 
-test('offsets outside a queue are told as RocketMQ does', async (t) => {
+test('offsets outside a queue get the same statuses as in Apache RocketMQ', async (t) => {
   const store = await freshStore(t);
   const statusAt = (queueId: number, offset: number) => {
     const { status, nextBeginOffset, minOffset, maxOffset } = store.getMessages('TopicA', queueId, offset, 32, null);
@@ -172,7 +172,7 @@ test('offsets outside a queue are told as RocketMQ does', async (t) => {
   assert.deepEqual(statusAt(0, 1), ['FOUND', 3, 0, 3]);
 });
 
-test('one answer holds what the settings allow, less where the log is not in memory', async (t) => {
+test('a pull respects the transfer limits, with separate limits for messages on disk', async (t) => {
   const limits = { maxTransferCountOnMessageInMemory: 100, maxTransferBytesOnMessageInMemory: 1000 };
   const store = await freshStore(t, limits);
   for (let i = 0; i < 100; i++) store.append(message({ body: Buffer.alloc(300) }));
@@ -185,7 +185,7 @@ test('one answer holds what the settings allow, less where the log is not in mem
   assert.equal(slow.getMessages('TopicA', 0, 0, 50, null).records.length, 3);
 });
 
-test('one answer holds at most 32 messages or 256 KiB, always the first, and examines 800 units', async (t) => {
+test('by default a pull returns at most 32 messages or 256 KiB, but at least one, and scans 800 units', async (t) => {
   const store = await freshStore(t, { mappedFileSizeCommitLog: 8388608, maxMessageSize: 400000 });
   for (let i = 0; i < 1000; i++) store.append(message({ properties: `TAGS\u0001T${i % 2}\u0002` }));
   for (let i = 0; i < 3; i++) store.append(message({ queueId: 1, body: Buffer.alloc(300000) }));
@@ -208,7 +208,7 @@ test('one answer holds at most 32 messages or 256 KiB, always the first, and exa
   );
 });
 
-test('offsets by time, both boundaries; earliest time; time of one message', async (t) => {
+test('offsets can be looked up by time with each boundary, and timestamps by offset', async (t) => {
   let nowMs = 0;
   const store = await freshStore(t, { clock: { ...systemClock, nowMs: () => nowMs } });
   assert.equal(store.offsetByTime('TopicA', 0, 5, 'LOWER'), 0);
@@ -225,7 +225,7 @@ test('offsets by time, both boundaries; earliest time; time of one message', asy
   assert.equal(store.storeTimestampAt('TopicA', 0, 4), -1);
 });
 
-test('keys: the newest, oldest first, across full index files, within a time range, after a restart', async (t) => {
+test('a key query returns the newest matches in order, across index files and after a restart', async (t) => {
   const root = temporaryFolder(t);
   let nowMs = 1_000_000;
   const options = storeOptions(root, { maxIndexNum: 10, clock: { ...systemClock, nowMs: () => nowMs } });
@@ -247,11 +247,11 @@ test('keys: the newest, oldest first, across full index files, within a time ran
     store = await openStore(options);
   }
   await store.close();
-  // 90 entries, 9 to a file.
+  // There are 90 entries, and 9 fit in each file.
   assert.equal(readdirSync(join(root, 'index')).length, 10);
 });
 
-test('a delayed message carries its due time where others carry their tag hash', async (t) => {
+test("a delayed message's queue unit holds its due time instead of a tag hash", async (t) => {
   const store = await freshStore(t, { clock: { ...systemClock, nowMs: () => 5000 } });
   const seen: number[] = [];
   store.onDispatch(({ tagsCode }) => seen.push(tagsCode));
@@ -263,7 +263,7 @@ test('a delayed message carries its due time where others carry their tag hash',
   assert.deepEqual(seen, [10_000, 5000 + 7_200_000, 2598919, 2598919]);
 });
 
-test('a deleted topic is gone, also from disk, and can start again', async (t) => {
+test("a deleted topic's queues are removed from disk, and it restarts at offset 0", async (t) => {
   const root = temporaryFolder(t);
   let store = await openStore(storeOptions(root));
   store.append(message());
@@ -280,7 +280,7 @@ test('a deleted topic is gone, also from disk, and can start again', async (t) =
   await store.close();
 });
 
-test('what a deleted topic had under way is not of the one that has its name later', async (t) => {
+test('undispatched messages of a deleted topic do not appear in a recreated one', async (t) => {
   const store = await freshStore(t);
   for (let i = 0; i < 5; i++) placed(store.append(message()));
   store.deleteTopic('TopicA');
@@ -292,7 +292,7 @@ test('what a deleted topic had under way is not of the one that has its name lat
   assert.equal(store.getMessages('TopicA', 0, 0, 32, null).records.length, 2);
 });
 
-test('files of the wrong length or name are refused by name', async (t) => {
+test('a segment with a wrong size or name fails with STORE_CORRUPT and its path', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   store.append(message());
@@ -305,7 +305,7 @@ test('files of the wrong length or name are refused by name', async (t) => {
   await assert.rejects(openStore(storeOptions(root)), { code: 'STORE_CORRUPT', message: /notes\.txt/ });
 });
 
-test('key index files from before maxIndexNum was changed keep no store from opening', async (t) => {
+test('a store opens even if its key index files were written with a different maxIndexNum', async (t) => {
   const root = temporaryFolder(t);
   const keyed = message({ properties: 'KEYS\u0001k\u0002' });
   const before = await openStore(storeOptions(root, { maxIndexNum: 500 }));
@@ -322,7 +322,7 @@ test('key index files from before maxIndexNum was changed keep no store from ope
   await store.close();
 });
 
-test('abort and lock files are those of each release', async (t) => {
+test('the abort and lock files match those of each release', async (t) => {
   for (const [release, abort, files] of [
     ['old', '', ['abort', 'checkpoint', 'commitlog', 'lock']],
     ['new', String(process.pid), ['abort', 'abort.bak', 'checkpoint', 'commitlog', 'lock']],
@@ -339,7 +339,7 @@ test('abort and lock files are those of each release', async (t) => {
   }
 });
 
-test('several commit log folders take turns', async (t) => {
+test('segments alternate between several commit log directories', async (t) => {
   const root = temporaryFolder(t);
   const folders = ['a', 'b'].map((name) => join(root, name));
   const options = storeOptions(root, { storePathCommitLog: folders.join(',') });

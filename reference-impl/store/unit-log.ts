@@ -1,35 +1,41 @@
 import { viewOf } from '../base/bytes.ts';
 import type { Segments } from '../base/segments.ts';
 
-/** What a start reads at a time. */
+/** The number of units per read when scanning at startup. */
 const walkUnits = 3200;
 const firstTailUnits = 50;
 
-/** Consecutive units of one size: the first is at `at`. Valid until units are added. */
+/** Consecutive units in `view`, starting at `at`. Valid until more units are added. */
 export interface Units {
   readonly view: DataView;
   readonly at: number;
   readonly count: number;
 }
 
-/** Tells a unit from zeros, and from what a crash left. */
+/** A predicate on the unit at `at`, for example whether it is valid rather than zeros or a torn write. */
 export type IsUnit = (view: DataView, at: number) => boolean;
 
-/** Bytes of what stands at `at`, 0 for nothing. At the end of a segment `view` may hold less than a unit. */
+/**
+ * Returns the size of the entry at `at`, or 0 if there is none. At the end of a segment, `view` may hold less than one
+ * unit.
+ */
 export type LengthAt = (view: DataView, at: number, position: number) => number;
 
 export interface UnitLogOptions {
   readonly segments: Segments;
   readonly unitBytes: number;
-  /** So many units stay in memory, for readers close to the end. */
+  /** The number of units kept in memory for readers near the end. */
   readonly tailUnits: number;
-  /** Units leave with `write` alone, however many there are; else also when the memory is full. */
+  /**
+   * If true, only `write` writes units and the buffer grows as needed. Otherwise a full buffer is written
+   * automatically.
+   */
   readonly waitsForWrite?: boolean;
 }
 
 /**
- * Units of one size in segments. The newest stay in memory and leave in batches. Positions are bytes, and count from the first
- * unit that there ever was.
+ * An append-only log of fixed-size units in segment files. The newest units are buffered in memory and written in
+ * batches. Positions are byte offsets from the first unit ever written.
  */
 export class UnitLog {
   readonly segments: Segments;
@@ -37,11 +43,11 @@ export class UnitLog {
   readonly #tailMax: number;
   readonly #waitsForWrite: boolean;
   #tail: Buffer;
-  /** The units in memory. */
+  /** A view of the buffered units. */
   view: DataView;
-  /** Position of the first byte of `view`; everything before is in the files. */
+  /** The position of the first byte of `view`. All earlier units are in the files. */
   tailStart = 0;
-  /** Where the next unit begins. */
+  /** The position of the next unit. */
   end = 0;
   #written = 0;
 
@@ -54,12 +60,12 @@ export class UnitLog {
     this.view = viewOf(this.#tail);
   }
 
-  /** Position of the first unit that is there; equals `end` without any. */
+  /** The position of the oldest retained unit, or `end` if there is none. */
   get start(): number {
     return this.segments.all[0]?.startOffset ?? this.tailStart;
   }
 
-  /** Size of its files. */
+  /** The total size of the segment files. */
   get fileBytes(): number {
     return this.segments.all.length * this.segments.segmentSize;
   }
@@ -68,7 +74,7 @@ export class UnitLog {
     return this.#written < this.end;
   }
 
-  /** Room in `view` for one more unit, which counts from now on: the caller fills it before anything else happens. */
+  /** Reserves the next unit and returns its offset in `view`. The caller must fill it before any other call. */
   add(length = this.#unitBytes): number {
     if (this.end - this.tailStart + length > this.#tail.length) this.#makeRoom();
     const at = this.end - this.tailStart;
@@ -76,7 +82,7 @@ export class UnitLog {
     return at;
   }
 
-  /** At most `countMax` units from `position` on, where one must be; never across a segment. */
+  /** Reads up to `countMax` units from `position`, which must exist, without crossing a segment boundary. */
   units(position: number, countMax: number): Units {
     if (position >= this.tailStart) {
       const count = Math.min(countMax, (this.end - position) / this.#unitBytes);
@@ -86,7 +92,7 @@ export class UnitLog {
     return { view: viewOf(bytes), at: 0, count: Math.floor(bytes.length / this.#unitBytes) };
   }
 
-  /** Position of the first unit from `from` on that `isBefore` does not hold for: it holds for a beginning of them. */
+  /** Binary search: returns the position of the first unit from `from` on for which `isBefore` is false. */
   search(isBefore: IsUnit, from = this.start): number {
     let low = 0;
     let high = (this.end - from) / this.#unitBytes;
@@ -99,20 +105,23 @@ export class UnitLog {
     return from + low * this.#unitBytes;
   }
 
-  /** Takes the units that the files hold from `from` on, where one begins, up to the first place without one. */
+  /** Scans the files from the unit at `from` and truncates them after the last valid unit. */
   recover(from: number, lengthAt: LengthAt): void {
     this.#goOnAt(this.walk(from, lengthAt));
     this.segments.cut(this.end);
   }
 
-  /** As `recover`, from the third segment from the end, as RocketMQ does: earlier ones are full. */
+  /**
+   * Like `recover`, starting at the third-last segment as Apache RocketMQ does. Earlier segments are assumed to be
+   * full.
+   */
   recoverEnd(isUnit: IsUnit): void {
     const { all } = this.segments;
     const first = all.at(-3) ?? all[0];
     if (first !== undefined) this.recover(first.startOffset, (view, at) => (isUnit(view, at) ? this.#unitBytes : 0));
   }
 
-  /** Shows what the files hold from `from` on, up to the first place without a unit; returns that. */
+  /** Calls `lengthAt` for each unit in the files from `from` on, and returns the position after the last valid one. */
   walk(from: number, lengthAt: LengthAt): number {
     let position = from;
     for (;;) {
@@ -128,19 +137,19 @@ export class UnitLog {
     }
   }
 
-  /** Hands the units in memory to the kernel. Throws what the system threw: they stay then, for another try. */
+  /** Writes the buffered units without syncing. On an I/O error it throws and keeps them for a retry. */
   write(): void {
     if (this.#written === this.end) return;
     this.segments.write(this.#written, this.#tail, this.#written - this.tailStart, this.end - this.tailStart);
     this.#written = this.end;
   }
 
-  /** Files written since the last call, for whoever makes them durable. */
+  /** Returns the files written since the last call, so that the caller can sync them. */
   takeUnsyncedFiles(): string[] {
     return this.segments.takeUnsynced().map(({ path }) => path);
   }
 
-  /** Forgets the units from `position` on, also on disk. */
+  /** Truncates the log at `position`, in memory and on disk. */
   cut(position: number): void {
     if (position < this.#written) this.segments.cut(position);
     this.tailStart = Math.min(this.tailStart, position);
@@ -148,14 +157,17 @@ export class UnitLog {
     this.#written = Math.min(this.#written, position);
   }
 
-  /** Drops everything; the next unit is at `position`. What stands before it in its segment is `before`. */
+  /** Discards all units and continues at `position`. `before` is the padding that precedes it in its segment. */
   beginAt(position: number, before: Uint8Array): void {
     this.segments.clear();
     this.segments.write(position - before.length, before);
     this.#goOnAt(position);
   }
 
-  /** Deletes files that end before `position`, if the next one begins with a durable unit; returns whether some went. */
+  /**
+   * Deletes the files that end at or before `position`, as long as the next file starts with a durable unit. Returns
+   * whether any were deleted.
+   */
   dropBefore(position: number, isDurable: IsUnit): boolean {
     for (let count = 0; ; count++) {
       const next = this.segments.all[1]?.startOffset ?? Infinity;
@@ -176,7 +188,7 @@ export class UnitLog {
     const used = this.end - this.tailStart;
     if (this.#tail.length >= this.#tailMax) {
       if (!this.#waitsForWrite) this.write();
-      // The newer half stays for readers.
+      // Keep the newer half in memory for readers.
       const gone = Math.ceil(used / this.#unitBytes / 2) * this.#unitBytes;
       if (this.tailStart + gone <= this.#written) {
         this.#tail.copyWithin(0, gone, used);

@@ -8,7 +8,7 @@ import { newRoom, ReadAhead } from './read-ahead.ts';
 
 const scanWindowSize = 1048576;
 
-/** What was handed to the kernel of a log, for readers: from memory where the newest bytes are, from the files before. */
+/** Read access to the written part of a commit log: recent bytes come from the arena, and older ones from the files. */
 export class WrittenLog {
   endOffset: number;
   readonly #segments: Segments;
@@ -23,13 +23,13 @@ export class WrittenLog {
     this.endOffset = endOffset;
   }
 
-  /** The log was cut and goes on at `offset`: bytes behind it will be others. */
+  /** Handles a truncation or reset of the log to `offset`, and invalidates cached data. */
   cut(offset: number): void {
     this.endOffset = offset;
     this.#readAhead.clear();
   }
 
-  /** The `size` written bytes at `offset`, as a view that never changes; null when they are not all there. */
+  /** Returns an immutable view of `size` written bytes at `offset`, or null if they are not all available. */
   read(offset: number, size: number): Buffer | null {
     if (offset < this.#startOffset || offset + size > this.endOffset) return null;
     const chunk = this.#arena.at(offset);
@@ -42,7 +42,10 @@ export class WrittenLog {
     return bytes.length === size ? bytes : null;
   }
 
-  /** At most `bytesMax` written bytes from `offset`, never across a segment, as a view that never changes; null when none. */
+  /**
+   * Returns an immutable view of up to `bytesMax` written bytes from `offset`, within one segment, or null if there are
+   * none.
+   */
   readRaw(offset: number, bytesMax: number): Buffer | null {
     if (offset < this.#startOffset || offset >= this.endOffset) return null;
     const end = Math.min(offset + bytesMax, this.#segmentAt(offset).endOffset, this.endOffset);
@@ -50,14 +53,14 @@ export class WrittenLog {
     return this.read(offset, Math.min(end, chunkEnd) - offset);
   }
 
-  /** A reader of records begins: see `windowForRead`. */
+  /** Starts a new read, which allows the buffers of unkept windows to be reused. See `windowForRead`. */
   beginRead(): void {
     this.#readAhead.begin();
   }
 
   /**
-   * The bytes around the record at `offset` for a reader that goes on with nearby ones.
-   * @param isKept they never change; else they may from the next `beginRead` or `append` on
+   * Returns a window that contains the record at `offset`, for a reader that continues with nearby records.
+   * @param isKept whether the window must stay valid; otherwise the next `beginRead` or `append` may overwrite it
    */
   windowForRead(offset: number, size: number, isKept: boolean): LogWindow | null {
     if (offset < this.#startOffset || offset + size > this.endOffset) return null;
@@ -69,7 +72,7 @@ export class WrittenLog {
     return chunk;
   }
 
-  /** Bytes from `offset` for a scan that keeps no views: at least `sizeMin` where the segment holds so many. */
+  /** Returns a temporary window from `offset` for a scan, with at least `sizeMin` bytes if the segment has them. */
   windowForScan(offset: number, sizeMin: number): LogWindow | null {
     if (offset < this.#startOffset || offset >= this.endOffset) return null;
     const chunk = this.#arena.at(offset);
@@ -77,7 +80,7 @@ export class WrittenLog {
     return this.#diskWindow(offset, offset + Math.max(sizeMin, scanWindowSize));
   }
 
-  /** storeTimestamp of the record at `offset`, -1 when there is none. */
+  /** Returns the store timestamp of the record at `offset`, or -1 if there is none. */
   storeTimestampAt(offset: number): number {
     const size = Math.min(76, this.endOffset - offset);
     if (offset < this.#startOffset || size < 76) return -1;
@@ -108,7 +111,7 @@ export class WrittenLog {
     return window;
   }
 
-  /** Written bytes of one segment from `from` on, at most until `to`. */
+  /** Reads the written bytes from `from` up to `to`, stopping at the end of the segment. */
   #diskWindow(from: number, to: number, room = newRoom): LogWindow | null {
     const segment = this.#segmentAt(from);
     const size = Math.min(to, segment.endOffset, this.endOffset) - from;

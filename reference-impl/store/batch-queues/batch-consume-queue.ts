@@ -8,13 +8,13 @@ import { UnitLog, type Units } from '../unit-log.ts';
 // Batch consume queue unit, 46 bytes, big-endian:
 //    0 physicalOffset i64 | 8 size i32 | 12 tagsCode i64 | 20 storeTimestamp i64 | 28 msgBaseOffset i64 | 36 batchNum i16
 //   38 compactedOffset i32 = -1 | 42 reserved i32 = 0
-// One unit for each record: those of inner batches stand for `batchNum` queue offsets from `msgBaseOffset` on.
+// There is one unit per record. The unit of an inner batch covers `batchNum` queue offsets from `msgBaseOffset` on.
 
 export const batchUnitSize = 46;
 const tailUnits = 400;
 const readUnitsMax = 64;
 
-/** What a unit says of one record. */
+/** A decoded batch consume queue unit, which describes one record. */
 export interface BatchUnit {
   readonly physicalOffset: number;
   readonly size: number;
@@ -24,22 +24,22 @@ export interface BatchUnit {
   readonly batchNum: number;
 }
 
-/** The index of one queue of a topic with `queue.type=BatchCQ` (`BatchConsumeQueue`). */
+/** The consume queue of a topic with `queue.type=BatchCQ` (Java's `BatchConsumeQueue`). */
 export class BatchConsumeQueue {
   readonly isBatch = true;
   readonly topic: string;
   readonly queueId: number;
   readonly files: UnitLog;
-  /** End, in the commit log, of the last message indexed. */
+  /** The commit log offset at which the last indexed message ends. */
   maxPhysicOffset = 0;
-  /** Queue offset of the first message that the commit log still holds; -1 in a queue that never had one. */
+  /** Queue offset of the oldest message that is still in the commit log, or -1 if the queue has never had one. */
   minOffset = -1;
-  /** Next queue offset to be dispatched. */
+  /** The queue offset after the last dispatched message. */
   maxOffset = 0;
-  /** Queue offset that the next appended message takes: ahead of `maxOffset` while messages are undispatched. */
+  /** The queue offset for the next appended message. It is ahead of `maxOffset` while messages await dispatch. */
   nextOffset = 0;
 
-  /** Takes the units that the files hold, as far as they are whole. */
+  /** Loads the queue from its files, up to the last complete unit. */
   constructor(rootDir: string, topic: string, queueId: number, fileSize: number, files: OpenFiles) {
     this.topic = topic;
     this.queueId = queueId;
@@ -52,7 +52,10 @@ export class BatchConsumeQueue {
     this.nextOffset = this.maxOffset;
   }
 
-  /** Appends the unit of a record; known ones are dropped. A first message further on in the log: the topic was made again. */
+  /**
+   * Appends a record's unit, ignoring duplicates. A later record with queue offset 0 means that the topic was
+   * recreated, and resets the queue.
+   */
   put(unit: BatchUnit): PutResult {
     const { physicalOffset, size, msgBaseOffset, batchNum } = unit;
     if (physicalOffset + size <= this.maxPhysicOffset) return 'known';
@@ -76,25 +79,25 @@ export class BatchConsumeQueue {
     return again ? 'again' : 'put';
   }
 
-  /** Some units, the first of which holds the message at `queueOffset`, or comes behind it; null without any. */
+  /** Reads units starting at the one that contains or follows `queueOffset`. Returns null if there are none. */
   units(queueOffset: number): Units | null {
     return this.#from(this.files.search((view, at) => baseOf(view, at) + view.getInt16(at + 36) <= queueOffset));
   }
 
-  /** The unit that holds the message at `queueOffset`; null when there is none. */
+  /** Returns the unit that contains `queueOffset`, or null. */
   unitAt(queueOffset: number): BatchUnit | null {
     const units = this.units(queueOffset);
     return units === null || baseOf(units.view, units.at) > queueOffset ? null : readUnit(units.view, units.at);
   }
 
-  /** Physical offset of the record that holds the message, -1 when there is none. */
+  /** Returns the commit log offset of the record that contains `queueOffset`, or -1. */
   physicalOffsetAt(queueOffset: number): number {
     return this.unitAt(queueOffset)?.physicalOffset ?? -1;
   }
 
   /**
-   * Base offset of the first record stored at or after `timestampMs` (LOWER), or of the last one stored by then (UPPER). The
-   * last record stands for every later time; -1 for a queue without messages.
+   * Returns the base offset of the first record stored at or after `timestampMs` (LOWER), or of the last one stored up
+   * to then (UPPER). Later times map to the last record. Returns -1 for an empty queue.
    */
   offsetByTime(timestampMs: number, boundary: 'LOWER' | 'UPPER'): number {
     const { start, end } = this.files;
@@ -109,21 +112,24 @@ export class BatchConsumeQueue {
     return Math.max(baseOf(view, at), this.minOffset);
   }
 
-  /** Recomputes minOffset: the first record at or behind the commit log's minimum. */
+  /** Moves `minOffset` to the first record at or after the start of the commit log. */
   correctMinOffset(minPhysicOffset: number): void {
     this.#beginAt(this.#firstFrom(minPhysicOffset));
   }
 
-  /** The commit log begins at `minPhysicOffset` now: files without a later record go. Returns whether some did. */
+  /**
+   * Deletes the files whose records all lie before `minPhysicOffset`, the new start of the commit log. Returns whether
+   * any were deleted.
+   */
   forgetBefore(minPhysicOffset: number, durableOffset: number): boolean {
     const first = this.#firstFrom(minPhysicOffset);
     this.#beginAt(first);
     return this.files.dropBefore(first, (view, at) => endOf(view, at) <= durableOffset);
   }
 
-  /** Drops the units of records that end behind `physicalOffset`. */
+  /** Removes the units of records that end after `physicalOffset`. */
   truncateTo(physicalOffset: number): void {
-    // A loss of power can leave zeros where a unit was.
+    // A power failure can leave zeros in place of a unit.
     const kept = this.files.search((view, at) => isUnit(view, at) && endOf(view, at) <= physicalOffset);
     if (kept < this.files.end) {
       this.files.cut(kept);
@@ -136,7 +142,7 @@ export class BatchConsumeQueue {
     this.files.segments.delete();
   }
 
-  /** Position of the first unit of a record at or behind that place. */
+  /** Returns the file position of the first unit whose record is at or after `physicalOffset`. */
   #firstFrom(physicalOffset: number): number {
     return this.files.search((view, at) => readInt64(view, at) < physicalOffset);
   }

@@ -16,13 +16,13 @@ function open(root: string, more: Partial<StoreOptions> = {}): Promise<MessageSt
   return openStore(storeOptions(root, { queueTypeOf, ...more }));
 }
 
-/** Contents of the files of one queue, by name. */
+/** Reads the files of one batch queue as hex, by file name. */
 function filesOf(root: string, topic = 'BT', queueId = 0): Record<string, string> {
   const folder = join(root, 'batchconsumequeue', topic, String(queueId));
   return Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'hex')]));
 }
 
-/** Queue offsets and counts of what a pull gets. */
+/** Pulls once and returns the status, the next offset and the base offsets of the records. */
 function read(
   store: MessageStore,
   offset: number,
@@ -33,7 +33,7 @@ function read(
   return [status, nextBeginOffset, records.map((record) => decodeRecord(record).queueOffset)];
 }
 
-/** Sizes of inner batches; 0: a message that was sent alone. */
+/** Sizes of the inner batches to append. 0 stands for a single message. */
 const mixed = [3, 0, 2, 1, 0, 4, 5, 1, 0, 0, 7, 2, 2, 1];
 
 function fill(store: MessageStore, counts: readonly number[], topic = 'BT'): void {
@@ -44,7 +44,7 @@ function fill(store: MessageStore, counts: readonly number[], topic = 'BT'): voi
   store.writeNow();
 }
 
-/** Pulls to the end of the queue; fails unless every offset comes once and in order. */
+/** Pulls the whole queue and asserts that every offset appears once and in order. */
 function assertWhole(store: MessageStore, topic = 'BT'): void {
   let offset = Math.max(0, store.minOffsetInQueue(topic, 0));
   while (offset < store.maxOffsetInQueue(topic, 0)) {
@@ -59,7 +59,7 @@ function assertWhole(store: MessageStore, topic = 'BT'): void {
   }
 }
 
-test('a store with batch queues that 5.3.3 wrote is read as 5.3.3 reads it', async (t) => {
+test('batch queues written by 5.3.3 give the same read results as in 5.3.3', async (t) => {
   const store = await open(goldenStore(t, 'batch-5.3.3'));
   t.after(() => store.close());
   assert.deepEqual([store.minOffsetInQueue('BT', 0), store.maxOffsetInQueue('BT', 0)], [0, 32]);
@@ -78,7 +78,7 @@ test('a store with batch queues that 5.3.3 wrote is read as 5.3.3 reads it', asy
   assertWhole(store);
 });
 
-test('out of the log come the queue files that 5.3.3 wrote, byte by byte', async (t) => {
+test('batch queue files rebuilt from the commit log are byte-identical to those of 5.3.3', async (t) => {
   const root = goldenStore(t, 'batch-5.3.3');
   const written = filesOf(root);
   rmSync(join(root, 'batchconsumequeue'), { recursive: true });
@@ -103,7 +103,7 @@ test('inner batches and single messages share a queue, before and after a restar
   await store.close();
 });
 
-test('a cut takes whole batches, and their offsets are given again', async (t) => {
+test('truncation removes whole batches, and their queue offsets are reused', async (t) => {
   const store = await open(temporaryFolder(t));
   t.after(() => store.close());
   fill(store, mixed);
@@ -116,7 +116,7 @@ test('a cut takes whole batches, and their offsets are given again', async (t) =
   assertWhole(store);
 });
 
-test('a slave that does not know the topic yet has the same queue in the end', async (t) => {
+test("a slave that learns a topic's queue type late ends up with the same queue files as its master", async (t) => {
   const [masterRoot, slaveRoot] = [temporaryFolder(t), temporaryFolder(t)];
   const master = await open(masterRoot);
   fill(master, [0, ...mixed]);
@@ -132,7 +132,7 @@ test('a slave that does not know the topic yet has the same queue in the end', a
   assert.ok(!existsSync(join(slaveRoot, 'consumequeue/BT')), 'with both, RocketMQ would not start');
 });
 
-test('an inner batch is refused for a topic with ordinary queues, and when it has more messages than a unit counts', async (t) => {
+test('an inner batch is rejected for an ordinary topic or if it has more than 32767 messages', async (t) => {
   const store = await open(temporaryFolder(t));
   t.after(() => store.close());
   assert.equal(store.append(innerBatch(message(), 2)), 'MESSAGE_ILLEGAL');

@@ -3,7 +3,10 @@ import { empty, machineBytes, matchesTagsCode, RecordReader } from '../record-re
 import type { GetMessageResult, GetMessageStatus, MessageFilter, TransferLimits } from '../types.ts';
 import { type BatchConsumeQueue, batchUnitSize, readUnit } from './batch-consume-queue.ts';
 
-/** Records from the one that holds `offset` on: whole inner batches, the first whatever its size. */
+/**
+ * Reads records starting at the one that contains `offset`. Inner batches are never split, and the first is returned
+ * even if it exceeds the limits.
+ */
 export function getBatchMessages(
   log: CommitLog,
   queue: BatchConsumeQueue,

@@ -1,26 +1,26 @@
 import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
 import { type MessageToStore, SysFlag } from '../../message/types.ts';
 
-// An inner batch is one record: its body holds the messages as a producer packed them, its properties say how many
-// (INNER_NUM) and the queue offset of the first (INNER_BASE). Clients unpack it.
+// An inner batch is a single record whose body holds several messages as the producer packed them. Its properties give
+// their number (INNER_NUM) and the queue offset of the first (INNER_BASE). Clients unpack it.
 
 const innerNumProperty = propertyPattern(PropertyName.INNER_NUM);
 
-/** A unit of a batch queue counts in 16 bits. */
+/** A batch queue unit stores the message count as an i16. */
 export const innerNumMax = 32767;
 
 export function isInnerBatch(sysFlag: number): boolean {
   return (sysFlag & SysFlag.INNER_BATCH) !== 0;
 }
 
-/** How many queue offsets a record takes. */
+/** Returns the number of queue offsets that a record occupies. */
 export function innerNumOf(sysFlag: number, properties: string): number {
   if (!isInnerBatch(sysFlag)) return 1;
   const count = Number(propertyOf(properties, innerNumProperty));
   return Number.isInteger(count) && count > 0 ? count : 1;
 }
 
-/** The record that `count` messages in one body become; the store completes it with their place. */
+/** Marks a message as an inner batch of `count` messages. The store adds INNER_BASE when it appends it. */
 export function innerBatch(message: MessageToStore, count: number): MessageToStore {
   const sysFlag = message.sysFlag | SysFlag.INNER_BATCH | SysFlag.NEED_UNWRAP;
   return { ...message, sysFlag, properties: withProperty(message.properties, PropertyName.INNER_NUM, count) };

@@ -9,7 +9,7 @@ import { copyOf, message, placed, storeOptions, temporaryFolder } from '../store
 import type { MessageStore } from '../types.ts';
 import { innerBatch } from './inner-batch.ts';
 
-/** A record as it must be found: its place, its first queue offset, and how many it takes. */
+/** The expected commit log offset, first queue offset and message count of a record. */
 interface Expected {
   readonly physicalOffset: number;
   readonly base: number;
@@ -38,7 +38,7 @@ function assertSame(store: MessageStore, expected: readonly Expected[], seed: nu
 }
 
 for (const seed of variants([...Array.from({ length: 10 }).keys()])) {
-  test(`seed ${seed}: a batch queue holds what was appended, through cuts, restarts and crashes`, async (t) => {
+  test(`seed ${seed}: a batch queue matches the model through random appends, truncations, restarts and crashes`, async (t) => {
     const random = seededRandom(seed);
     const open = (root: string) => openStore(storeOptions(root, { queueTypeOf: () => 'BatchCQ' }));
     let root = temporaryFolder(t);

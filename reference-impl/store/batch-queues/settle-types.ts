@@ -2,7 +2,7 @@ import { viewOf } from '../../base/bytes.ts';
 import { lookMessage } from '../queries.ts';
 import type { StoreParts } from '../recovery.ts';
 
-/** Makes batch queues out of ordinary ones, from the records that these lead to, where the topic table asks for it. */
+/** Rebuilds ordinary consume queues as batch queues, for topics whose configuration turns out to be BatchCQ. */
 export function settleQueueTypes({ log, queues, dispatcher }: StoreParts): void {
   for (const topic of queues.mistyped()) {
     queues.beginBatchQueues(topic, (old) => {

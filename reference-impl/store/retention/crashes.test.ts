@@ -20,7 +20,7 @@ interface Stored {
 
 const schedules = variants([2, 100]).at(-1)!;
 
-/** A store whose process dies, with or without the power, wherever retention is at that moment. */
+/** A store that crashes or loses power at random points, including during retention. */
 class Mortal {
   readonly #random: Random;
   readonly #time: VirtualTime;
@@ -69,7 +69,7 @@ class Mortal {
       const key = `k${++this.#keys}`;
       const properties = `KEYS\u0001${key}\u0002`;
       const result = placed(this.#store.append(message({ topic, queueId, body, properties })));
-      // It died meanwhile: nobody heard of this one.
+      // The process died during the append, so this message was never acknowledged.
       if (!this.#process.alive) return;
       this.#stored.push({ topic, queueId, key, ...result });
     }
@@ -102,7 +102,7 @@ class Mortal {
     this.crashes++;
   }
 
-  /** Everything that was sure and not deleted is there, in its queue, by its place and by its key. */
+  /** Reopens the store and checks that every safe, undeleted message is found by queue offset and by key. */
   async #reopen(): Promise<void> {
     await this.open();
     const store = this.#store;
@@ -119,12 +119,12 @@ class Mortal {
       );
       assert.ok(store.minOffsetInQueue(topic, queueId) <= queueOffset);
     }
-    // What was on its way can be there too, or not: the next messages go behind it.
+    // Unacknowledged messages may or may not have survived, and new ones are appended after them.
     this.#stored = kept;
   }
 }
 
-test(`${schedules} schedules of crashes between deletions lose nothing that was not deleted`, async () => {
+test(`crashes during retention lose no undeleted message in ${schedules} schedules`, async () => {
   const counts = { deleted: 0, crashes: 0 };
   for (let seed = 1; seed <= schedules; seed++) {
     const mortal = new Mortal(seededRandom(seed));

@@ -13,7 +13,7 @@ export function oldFiles(
   rootDir: string,
   checkpointer: Pick<Checkpointer, 'durableOffset' | 'start'>,
 ): OldFiles {
-  /** The log has none of its messages, and none is on its way. */
+  /** Whether all of a queue's messages have been deleted from the log and none awaits dispatch. */
   const isEmpty = ({ maxPhysicOffset, nextOffset, maxOffset }: AnyQueue) =>
     maxPhysicOffset > 0 && maxPhysicOffset <= log.minOffset && nextOffset === maxOffset;
   return {
@@ -31,9 +31,10 @@ export function oldFiles(
     },
     firstSegment() {
       const [first, second] = log.segments;
-      // The last record stays: what comes next is told by it.
+      // Keep the segment with the last record, because the log continues from it.
       if (first === undefined || second === undefined || log.writtenOffset <= second.startOffset) return null;
-      // Queues that lost the units of deleted messages would give later ones other offsets.
+      // Wait for a checkpoint. If a crash lost the units of deleted messages, later messages would get different queue
+      // offsets.
       if (first.endOffset > checkpointer.durableOffset) {
         checkpointer.start();
         return null;

@@ -16,19 +16,19 @@ import {
 } from './rules.ts';
 
 const firstPassMs = 60_000;
-/** The same in intervals, for those who set a shorter one. */
+/** The first pass runs after this many intervals, if that is sooner than `firstPassMs`. */
 const firstPass = 6;
-/** Old looks at the log's disk between passes too, and from its start on. */
+/** Release 4.9 also checks disk usage between passes, starting shortly after startup. */
 const lookMs = 10_000;
 const firstLookMs = 1000;
-/** Until what can go is on the disk as a whole, or others made room. */
+/** Retry delay on a nearly full disk, while waiting for a checkpoint or for space to be freed. */
 const nearlyFullMs = 1000;
-/** Passes that a tool's request makes due. */
+/** The number of passes that an admin tool's request forces. */
 const askedPasses = 20;
-/** Queues that follow the log before the event loop goes on. */
+/** The number of queues to clean up before yielding to the event loop. */
 const queuesAtOnce = 32;
 
-/** Keys of MessageStoreConfig; intervals in ms. */
+/** The retention settings, named as in `MessageStoreConfig`. Intervals are in ms. */
 export interface RetentionConfig extends RetentionLimits {
   readonly cleanResourceInterval: number;
   readonly deleteFileBatchMax: number;
@@ -44,26 +44,26 @@ export interface RetentionOptions {
     MessageStore,
     'oldFiles' | 'diskFull' | 'minPhyOffset' | 'dledger' | 'onProgress' | 'writtenOffset' | 'segmentSize'
   >;
-  /** Settings as they are now. */
+  /** Returns the current settings. */
   readonly config: () => RetentionConfig;
-  /** Where the log begins that replicas in sync have not copied yet; Infinity without any. */
+  /** Returns the lowest log offset that an in-sync replica still needs, or Infinity. */
   readonly neededFrom: () => number;
 }
 
 /**
- * Deletes old messages, a segment of the commit log at a time, and has the store refuse messages while its disk is full.
- * Queues and index follow the log.
+ * Deletes old commit log segments one at a time, followed by the queue and index files that refer to them. Makes the
+ * store reject messages while the disk is full.
  */
 export class RetentionService {
   readonly #options: RetentionOptions;
   #timers: Timer[] = [];
-  /** The next step of the pass that runs. */
+  /** The timer for the next step of the current pass. */
   #next: Timer | null = null;
   #isRunning = false;
   #askedPasses = 0;
   #isLogDiskFull = false;
   #isQueuesDiskFull = false;
-  /** End of the segment that is being written; Infinity while the service does not run. */
+  /** The end of the current segment, or Infinity while the service is stopped. */
   #segmentEnd = Infinity;
 
   constructor(options: RetentionOptions) {
@@ -95,12 +95,15 @@ export class RetentionService {
     this.#next?.cancel();
   }
 
-  /** The next passes delete at any hour what is old enough. */
+  /** Makes the next passes delete expired segments regardless of `deleteWhen`. */
   ask(): void {
     this.#askedPasses = askedPasses;
   }
 
-  /** Fast producers fill a small disk between two passes, and a write that fails is the last. So each new segment is looked at. */
+  /**
+   * Checks the disk at each new segment. Fast producers can fill a small disk between passes, and a failed write stops
+   * the store.
+   */
   #grown(): void {
     if (this.#options.store.writtenOffset < this.#segmentEnd) return;
     this.#segmentEnd = this.#endOfSegment();
@@ -124,7 +127,7 @@ export class RetentionService {
     this.#deleteSegments(pass, config().deleteFileBatchMax, false);
   }
 
-  /** One segment, and the next one after a while: a file system takes long to delete large files. */
+  /** Deletes one segment and schedules the next after a pause, because deleting large files is slow. */
   #deleteSegments(pass: Pass, left: number, isShorter: boolean): void {
     const { store, log, clock, neededFrom } = this.#options;
     const config = () => this.#limits();
@@ -139,7 +142,7 @@ export class RetentionService {
     this.#next = clock.after(config().deleteCommitLogFilesInterval, () => this.#deleteSegments(pass, left - 1, true));
   }
 
-  /** A DLedger log keeps its files an hour longer. */
+  /** Returns the settings. With DLedger, files are kept one hour longer. */
   #limits(): RetentionConfig {
     const limits = this.#options.config();
     const isDLedger = this.#options.store.dledger !== null;
@@ -162,14 +165,14 @@ export class RetentionService {
     this.#next = clock.after(waitMs, () => this.#follow(queues));
   }
 
-  /** Nobody can send to a full disk: there the next pass does not wait for its time. */
+  /** Ends a pass. If the disk is still nearly full, the next pass starts early so that sends can resume. */
   #end(pauseMs: number): void {
     this.#isRunning = false;
     if (!this.#look().some(({ isNearlyFull }) => isNearlyFull)) return;
     this.#next = this.#options.clock.after(pauseMs, () => this.#pass());
   }
 
-  /** A file that cannot be deleted now is tried again by a later pass. */
+  /** Runs `work` and logs any error. A later pass retries the deletion. */
   #tried(work: () => boolean): boolean {
     try {
       return work();
@@ -179,7 +182,7 @@ export class RetentionService {
     }
   }
 
-  /** Looks how full the disks are, and has the store take messages or not. */
+  /** Measures disk usage and updates the store's `diskFull` flag. */
   #look(): readonly DiskState[] {
     const { release, store, config, log } = this.#options;
     const limits = config();

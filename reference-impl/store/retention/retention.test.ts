@@ -28,7 +28,7 @@ const defaults: RetentionConfig = {
   deleteConsumeQueueFilesInterval: 100,
 };
 
-/** A store on a disk whose fill level the test gives, with its retention. */
+/** A store with its retention service, on a disk whose usage the test controls. */
 class Retained {
   readonly clock = new HeldClock(startMs);
   readonly root: string;
@@ -64,7 +64,7 @@ class Retained {
     await this.store.close();
   }
 
-  /** One message to TopicB, then `count` of 4000 bytes to TopicA: seven or eight in each segment. */
+  /** Appends one message to TopicB and `count` messages of 4000 bytes to TopicA, about eight per segment. */
   async fill(count: number): Promise<void> {
     placed(this.store.append(message({ topic: 'TopicB', properties: 'KEYS\u0001first\u0002' })));
     for (let i = 0; i < count; i++) {
@@ -72,7 +72,7 @@ class Retained {
     }
     await this.store.flush();
     for (const name of this.segments) utimesSync(join(this.root, 'commitlog', name), startMs / 1000, startMs / 1000);
-    // Only what the next checkpoint vouches for can go.
+    // A segment can be deleted only after a checkpoint covers it.
     assert.equal(this.store.oldFiles.firstSegment(), null);
     this.clock.pass(60_000);
     await until(
@@ -89,7 +89,7 @@ class Retained {
     return readdirSync(join(this.root, ...folder)).length;
   }
 
-  /** Lets a pass begin and end. */
+  /** Advances the clock through one complete retention pass. */
   pass(): void {
     this.clock.pass(60_000);
     for (let step = 0; step < 100; step++) this.clock.pass(100);
@@ -102,7 +102,7 @@ async function retained(t: TestContext, ...how: Parameters<Retained['open']>): P
   return opened;
 }
 
-test('with defaults nothing goes before 72 hours and four in the morning; then all but the last segment', async (t) => {
+test('by default, all but the last segment are deleted at 04:00 once they are 72 hours old', async (t) => {
   const lab = await retained(t);
   await lab.fill(60);
   assert.equal(lab.segments.length, 9);
@@ -116,7 +116,7 @@ test('with defaults nothing goes before 72 hours and four in the morning; then a
   assert.deepEqual(lab.segments, [String(8 * 32768).padStart(20, '0')]);
 });
 
-test('queues, index and readers follow the log, also after a restart', async (t) => {
+test('queues, key index and reads reflect deleted segments, including after a restart', async (t) => {
   const lab = await retained(t);
   await lab.fill(60);
   const end = lab.store.maxPhyOffset;
@@ -146,7 +146,7 @@ test('queues, index and readers follow the log, also after a restart', async (t)
   assert.equal(placed(lab.store.append(message({ topic: 'TopicB' }))).queueOffset, 1);
 });
 
-test('batch queues follow the log', async (t) => {
+test('batch queue files are deleted along with the log', async (t) => {
   const lab = await retained(t, 'new', () => 'BatchCQ');
   await lab.fill(60);
   lab.config = { ...defaults, fileReservedTime: 0 };
@@ -158,7 +158,7 @@ test('batch queues follow the log', async (t) => {
   assert.equal(lab.files('batchconsumequeue', 'TopicA', '0'), 1);
 });
 
-test('a pass deletes deleteFileBatchMax segments, one after the other, and keeps what a replica needs', async (t) => {
+test('a pass deletes at most deleteFileBatchMax segments, one at a time, and keeps those a replica needs', async (t) => {
   const lab = await retained(t);
   await lab.fill(60);
   lab.config = { ...defaults, fileReservedTime: 0, deleteFileBatchMax: 2 };
@@ -178,14 +178,14 @@ test('a pass deletes deleteFileBatchMax segments, one after the other, and keeps
 });
 
 for (const release of ['old', 'new'] as const) {
-  test(`${release}: a full disk refuses messages, deletes at once, and takes messages again without a restart`, async (t) => {
+  test(`${release}: a full disk rejects messages and forces deletion, and sends resume without a restart`, async (t) => {
     const lab = await retained(t, release);
     await lab.fill(60);
     lab.usedPercent = 91;
     lab.clock.pass(10_000);
     assert.equal(lab.store.append(message()), 'SERVICE_NOT_AVAILABLE');
     assert.equal(lab.store.appendBatch([message()]), 'SERVICE_NOT_AVAILABLE');
-    // Replication goes on.
+    // Replication can still write.
     assert.equal(lab.store.writeable, true);
     lab.pass();
     assert.equal(lab.segments.length, 1);
@@ -198,7 +198,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-test('a disk that fills up between two passes is noticed with the next segment', async (t) => {
+test('a disk that fills up between passes is detected at the next segment', async (t) => {
   const lab = await retained(t);
   await lab.fill(60);
   lab.usedPercent = 91;
@@ -207,17 +207,17 @@ test('a disk that fills up between two passes is noticed with the next segment',
   while (appended() && count++ < 20) lab.store.writeNow();
   assert.ok(count < 10, `${count} messages were taken`);
   assert.ok(lab.store.minPhyOffset > 0);
-  // Nor does it wait for the next pass to take messages again.
+  // Sends also resume without waiting for the next regular pass.
   for (let step = 0; step < 20; step++) lab.clock.pass(100);
   lab.usedPercent = 80;
   lab.clock.pass(1000);
   assert.ok(appended());
 });
 
-test('a store on a shared disk keeps to its part', async (t) => {
+test('a store on a shared disk stays within its share', async (t) => {
   const lab = await retained(t);
   await lab.fill(60);
-  // Nine segments of 32 KiB, and about as much of queues and index.
+  // The store has nine segments of 32 KiB, plus its queue and index files.
   lab.config = { ...defaults, replicasPerDiskPartition: 4 };
   lab.totalBytes = 4 * 20 * 32_768;
   lab.pass();

@@ -13,14 +13,14 @@ const limits: RetentionLimits = {
   replicasPerDiskPartition: 1,
   logicalDiskSpaceCleanForciblyThreshold: 0.8,
 };
-/** Local time, as deleteWhen means it. */
+/** A timestamp in local time, which `deleteWhen` refers to. */
 const at = (hour: number) => new Date(2026, 4, 10, hour, 30).getTime();
 
 function pass(nowMs: number, usedPercent: number, neededFrom = Infinity): Pass {
   return { nowMs, disks: [diskState('new', usedPercent, false, limits)], neededFrom };
 }
 
-test('a disk refuses messages above the warning ratio, and new takes them again only at the forced one', () => {
+test('a disk is full above the warning ratio, and in release 5 stays full until it drops to the forced ratio', () => {
   const isFull = (release: 'old' | 'new', used: number, wasFull: boolean, more = {}) =>
     diskState(release, used, wasFull, { ...limits, ...more }).isFull;
   assert.deepEqual(
@@ -35,14 +35,14 @@ test('a disk refuses messages above the warning ratio, and new takes them again 
     [90, 91].map((used) => isFull('old', used, true)),
     [false, true],
   );
-  // Bounds of new: 35 to 90. Old has no key.
+  // Release 5 clamps the ratio to 35-90. Release 4.9 has no such setting.
   assert.equal(isFull('new', 91, false, { diskSpaceWarningLevelRatio: 95 }), true);
   assert.equal(isFull('new', 35, false, { diskSpaceWarningLevelRatio: 1 }), false);
   assert.equal(isFull('new', 36, false, { diskSpaceWarningLevelRatio: 1 }), true);
   assert.equal(isFull('old', 36, false, { diskSpaceWarningLevelRatio: 1 }), false);
 });
 
-test('a pass deletes in the hours of deleteWhen, on a tight disk, or when a tool asks', () => {
+test('a pass is due in the hours of deleteWhen, when disk usage is high, or on request', () => {
   assert.deepEqual(
     [3, 4, 5, 16].map((hour) => isDue('new', pass(at(hour), 10), limits, false)),
     [false, true, false, true],
@@ -52,19 +52,19 @@ test('a pass deletes in the hours of deleteWhen, on a tight disk, or when a tool
     [false, true],
   );
   assert.equal(isDue('new', pass(at(3), 10), limits, true), true);
-  // Old cleans at once only above diskMaxUsedSpaceRatio.
+  // Release 4.9 forces deletion only if usage is also above `diskMaxUsedSpaceRatio`.
   const lax = { ...limits, diskMaxUsedSpaceRatio: 95 };
   const nearlyFull = (release: 'old' | 'new') => ({ ...pass(at(3), 0), disks: [diskState(release, 88, false, lax)] });
   assert.equal(isDue('new', nearlyFull('new'), lax, false), true);
   assert.equal(isDue('old', nearlyFull('old'), lax, false), false);
-  // Its bounds are 10 and 95.
+  // `diskMaxUsedSpaceRatio` is clamped to 10-95.
   const tightAt = (diskMaxUsedSpaceRatio: number, used: number) =>
     diskState('old', used, false, { ...limits, diskMaxUsedSpaceRatio }).isTight;
   assert.deepEqual([tightAt(98, 95), tightAt(98, 96), tightAt(1, 10), tightAt(1, 11)], [false, true, false, true]);
   assert.deepEqual(hoursOf('04:00; 5 ;x;'), [5]);
 });
 
-test('a segment goes when it is old enough, or whatever its age when the disk is nearly full', () => {
+test('a segment is deleted when it has expired, or at any age when the disk is nearly full', () => {
   const nowMs = at(4);
   const aged = (hours: number) => ({ endOffset: 1000, modifiedMs: nowMs - hours * hourMs });
   assert.deepEqual(
@@ -76,7 +76,7 @@ test('a segment goes when it is old enough, or whatever its age when the disk is
   assert.equal(mayGo(aged(0), pass(nowMs, 10), { ...limits, fileReservedTime: 0 }), true);
 });
 
-test('what a replica has still to copy stays until the disk is nearly full', () => {
+test('a segment that a replica still needs is kept until the disk is nearly full', () => {
   const nowMs = at(4);
   const old = { endOffset: 1000, modifiedMs: 0 };
   assert.deepEqual(
@@ -86,7 +86,7 @@ test('what a replica has still to copy stays until the disk is nearly full', () 
   assert.equal(mayGo(old, pass(nowMs, 86, 0), limits), true);
 });
 
-test('of stores that share a disk each counts its own part, and still the disk as a whole', () => {
+test('stores that share a disk are limited by their own share and by total disk usage', () => {
   const nowMs = at(3);
   const shared = (usedPercent: number, shareOfPart: number): Pass => {
     const disks = sharedDiskStates([diskState('new', usedPercent, false, limits)], shareOfPart, limits);
@@ -94,7 +94,7 @@ test('of stores that share a disk each counts its own part, and still the disk a
   };
   const isDueAt = (usedPercent: number, share: number) => isDue('new', shared(usedPercent, share), limits, false);
   const young = { endOffset: 1000, modifiedMs: nowMs };
-  // The disk is tight by what the others have.
+  // At 80 %, the disk usage comes from other stores, so only this store's share counts.
   assert.deepEqual([isDueAt(80, 0.75), isDueAt(80, 0.76), isDueAt(86, 0.1)], [false, true, true]);
   assert.deepEqual(
     [0.8, 0.81].map((share) => mayGo(young, shared(80, share), limits)),

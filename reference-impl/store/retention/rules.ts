@@ -1,45 +1,46 @@
-// When old messages go, and when a broker takes no new ones. Pure: files, time and how full the disks are come in.
+// Pure rules for when old messages are deleted and when a broker rejects new ones. Callers pass in files, time and disk
+// usage.
 import type { Release } from '../../base/release.ts';
 import type { OldSegment } from './types.ts';
 
-/** Keys of MessageStoreConfig; percent, hours and segments. */
+/** The retention limits, named as in `MessageStoreConfig`. Ratios are in percent and `fileReservedTime` is in hours. */
 export interface RetentionLimits {
   readonly deleteWhen: string;
   readonly fileReservedTime: number;
   readonly diskMaxUsedSpaceRatio: number;
-  /** Old has no keys for these two, and takes the same defaults. */
+  /** Release 4.9 has no settings for this ratio and the next, and always uses their defaults. */
   readonly diskSpaceCleanForciblyRatio: number;
   readonly diskSpaceWarningLevelRatio: number;
   readonly cleanFileForciblyEnable: boolean;
-  /** Stores on one disk; above 1 each counts by its own size. */
+  /** The number of stores that share the disk. Above 1, each store is limited to its own share. */
   readonly replicasPerDiskPartition: number;
-  /** Share of its part of the disk, from which segments go whatever their age. */
+  /** The fraction of its disk share above which a store deletes segments regardless of age. */
   readonly logicalDiskSpaceCleanForciblyThreshold: number;
 }
 
-/** What follows from how full one disk is. */
+/** The retention thresholds that one disk has exceeded. */
 export interface DiskState {
-  /** Expired segments go at any hour. */
+  /** Expired segments are deleted at any hour. */
   readonly isTight: boolean;
-  /** Segments go whatever their age, and whatever replicas lack. */
+  /** Segments are deleted regardless of their age and of lagging replicas. */
   readonly isNearlyFull: boolean;
-  /** No messages are taken. */
+  /** New messages are rejected. */
   readonly isFull: boolean;
 }
 
-/** What holds for one segment of the commit log. */
+/** The inputs for the decisions of one retention pass. */
 export interface Pass {
   readonly nowMs: number;
   readonly disks: readonly DiskState[];
-  /** What a replica in sync still has to copy begins here; Infinity without any. */
+  /** The lowest log offset that an in-sync replica still needs, or Infinity. */
   readonly neededFrom: number;
 }
 
 const hourMs = 3_600_000;
 
 /**
- * @param usedPercent of the disk, rounded up
- * @param wasFull new takes messages again only at the ratio from which it cleans at once
+ * @param usedPercent the disk usage, rounded up
+ * @param wasFull the previous `isFull`; in release 5 a disk stays full until usage drops to the forced-deletion ratio
  */
 export function diskState(release: Release, usedPercent: number, wasFull: boolean, limits: RetentionLimits): DiskState {
   const forced = forcedPercent(release, limits);
@@ -55,12 +56,15 @@ function tightPercent({ diskMaxUsedSpaceRatio }: RetentionLimits): number {
   return clamp(diskMaxUsedSpaceRatio, 10, 95);
 }
 
-/** From here on segments go whatever their age. */
+/** Returns the disk usage above which segments are deleted regardless of age. */
 export function forcedPercent(release: Release, limits: RetentionLimits): number {
   return release === 'old' ? 85 : clamp(limits.diskSpaceCleanForciblyRatio, 30, 85);
 }
 
-/** Of stores that share a disk, each counts what it takes of its own part; the disk as a whole still tells when it is nearly full. */
+/**
+ * Returns the states for a store on a shared disk. Its own share decides `isTight`, while either the share or the whole
+ * disk can be nearly full.
+ */
 export function sharedDiskStates(
   disks: readonly DiskState[],
   shareOfPart: number,
@@ -75,8 +79,8 @@ export function sharedDiskStates(
 }
 
 /**
- * Whether a pass deletes anything at this time. Old cleans at once only where the disk is tight as well.
- * @param isAsked a tool asked for it
+ * Whether a pass should delete anything now. In release 4.9, a nearly full disk counts only if it is also tight.
+ * @param isAsked whether an admin tool requested the deletion
  */
 export function isDue(release: Release, { nowMs, disks }: Pass, limits: RetentionLimits, isAsked: boolean): boolean {
   const hour = new Date(nowMs).getHours();
@@ -84,7 +88,7 @@ export function isDue(release: Release, { nowMs, disks }: Pass, limits: Retentio
   return isAsked || isHour || disks.some(({ isTight, isNearlyFull }) => isTight || (release === 'new' && isNearlyFull));
 }
 
-/** Whether the first segment of several goes. Where it stays, all later ones do. */
+/** Whether the oldest segment may be deleted. If not, all later segments are kept too. */
 export function mayGo(segment: OldSegment, { nowMs, disks, neededFrom }: Pass, limits: RetentionLimits): boolean {
   const isNearlyFull = disks.some((disk) => disk.isNearlyFull);
   if (segment.endOffset > neededFrom && !isNearlyFull) return false;
@@ -92,7 +96,7 @@ export function mayGo(segment: OldSegment, { nowMs, disks, neededFrom }: Pass, l
   return isExpired || (isNearlyFull && limits.cleanFileForciblyEnable);
 }
 
-/** `04;16`. What is no hour is left out. */
+/** Parses `deleteWhen`, such as `04;16`, skipping items that are not numbers. */
 export function hoursOf(deleteWhen: string): number[] {
   const words = deleteWhen.split(';').map((word) => word.trim());
   return words.filter((word) => /^\d+$/.test(word)).map(Number);

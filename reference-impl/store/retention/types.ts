@@ -1,23 +1,30 @@
 export interface OldSegment {
   readonly endOffset: number;
-  /** ms since the epoch */
+  /** Milliseconds since the epoch. */
   readonly modifiedMs: number;
 }
 
-/** What of a store can be deleted while it is open. Methods throw what the system threw; the store goes on all the same. */
+/** The operations that retention performs on an open store. They throw I/O errors, which do not stop the store. */
 export interface OldFiles {
-  /** How full the disks are, in percent: that of the commit log, the emptiest of several, and that of the queues. */
+  /**
+   * Returns the usage in percent of the commit log's disk (the emptiest, if there are several) and of the queues' disk.
+   */
   usedPercent(): { readonly log: number; readonly queues: number };
-  /** New segments go into folders whose disks are less full, where there are some. */
+  /** Stops creating segments in directories whose disk usage exceeds `usedPercent`, as long as others remain. */
   passOver(usedPercent: number): void;
-  /** What the files of this store take of the disk of the log, when `replicas` stores share it: 1 is a full part. */
+  /** Returns the store's size as a fraction of its share of a disk that `replicas` stores use. 1 is a full share. */
   shareOfPart(replicas: number): number;
-  /** The first segment of the log, if it can go: it is not the last, and what queues and index say of it is on the disk.
-   * Where only that is missing, it is on its way there. */
+  /**
+   * Returns the oldest segment if it can be deleted: it is not the last one, and a checkpoint covers it. Starts a
+   * checkpoint if that is all that is missing.
+   */
   firstSegment(): OldSegment | null;
   deleteFirstSegment(): void;
-  /** Has index and queues follow the log; each step is one queue, and yields whether it lost a file. */
+  /**
+   * Deletes the index and queue files of deleted segments. Each step handles one queue and yields whether it deleted a
+   * file.
+   */
   follow(): Iterator<boolean>;
-  /** Drops queues of which the log has no message any more, where `mayGo` agrees; returns how many. */
+  /** Deletes the queues that have no messages left in the log and that `mayGo` allows. Returns their number. */
   deleteEmptyQueues(mayGo: (topic: string, queueId: number) => boolean): number;
 }
