@@ -8,13 +8,13 @@ import { readPemFiles, stampOf } from './pem-files.ts';
 import type { TlsSettings } from './settings.ts';
 import { createCertificate } from './x509.ts';
 
-/** What a server shows to the next client: the same object until something changes. */
+/** Returns the server's current certificate and key. The same object is returned until they change. */
 export type ServerCertificate = () => SecureContextOptions;
 
-/** How long the files are not looked at again, as in RocketMQ. */
+/** Minimum interval between checks for changed files, as in Apache RocketMQ. */
 const lookMs = 500;
 
-/** A certificate of the server's own making, made when somebody first asks for it. */
+/** Returns a provider of a self-signed certificate, which is generated on first use. */
 export function ownCertificate(): ServerCertificate {
   let made: SecureContextOptions | null = null;
   return () => {
@@ -25,8 +25,8 @@ export function ownCertificate(): ServerCertificate {
 }
 
 /**
- * The files of the settings, as they were when they last fitted together. While they never did, it throws TLS_ILLEGAL; so does this
- * call for files with which no client could be served.
+ * Returns a provider of the last valid certificate and key from the configured files. The provider throws TLS_ILLEGAL
+ * if the files have never been valid. This function throws it too if no client could be served.
  */
 export function certificateFiles(settings: TlsSettings, log: Log, clock: Clock = systemClock): ServerCertificate {
   const { mode, server: files } = settings;

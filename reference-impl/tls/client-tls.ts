@@ -6,8 +6,8 @@ import { readPemFiles } from './pem-files.ts';
 import type { TlsSettings } from './settings.ts';
 
 /**
- * TLS of a client: the files are read for each connection, so that a renewed certificate counts at once. The name in a server's
- * certificate is not compared with its address. Source: `NettyRemotingClient` and `TlsHelper`, 4.9.7 and 5.3.3.
+ * Creates client-side TLS. The files are read for each connection, so a renewed certificate takes effect immediately.
+ * The server's host name is not verified. Source: `NettyRemotingClient` and `TlsHelper` in 4.9.7 and 5.3.3.
  */
 export function clientTls({ testMode, client }: TlsSettings): ClientTls {
   const options = (): ConnectionOptions =>

@@ -1,4 +1,4 @@
-/** Loaded on first use: it takes a tenth of a server's start, and most servers never see a TLS connection. */
+/** Loads `node:tls` on first use. Loading takes a tenth of a server's startup time, and most servers never use TLS. */
 export function nodeTls() {
   return process.getBuiltinModule('node:tls');
 }

@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import type { SecureContextOptions } from 'node:tls';
 import type { TlsFiles } from './settings.ts';
 
-/** The options of a context from the files of one side, read now. Throws when one cannot be read. */
+/** Reads the PEM files of a client or server into secure context options. Throws if a file cannot be read. */
 export function readPemFiles({ keyPath, keyPassword, certPath, trustCertPath }: TlsFiles): SecureContextOptions {
   return {
     ...(keyPath === '' ? {} : { key: readFileSync(keyPath) }),
@@ -12,7 +12,7 @@ export function readPemFiles({ keyPath, keyPassword, certPath, trustCertPath }: 
   };
 }
 
-/** Changes when one of the files does. */
+/** Returns a fingerprint of the files' metadata, which changes when any of them does. */
 export function stampOf({ keyPath, certPath, trustCertPath }: TlsFiles): string {
   const stamps = [keyPath, certPath, trustCertPath].map((path) => {
     const stat = statSync(path, { throwIfNoEntry: false });

@@ -10,11 +10,13 @@ export interface TlsRole {
   readonly release: Release;
   readonly log: Log;
   readonly isBroker: boolean;
-  /** The key of that name in the role's own file. */
+  /** The `useTLS` setting from the role's properties file. */
   readonly useTLS: boolean;
 }
 
-/** How a server process speaks TLS, by what it was started with. Throws CONFIG_FILE_UNREADABLE and TLS_ILLEGAL. */
+/**
+ * Builds a server process's TLS setup from its Java system properties. Throws CONFIG_FILE_UNREADABLE or TLS_ILLEGAL.
+ */
 export function processTls(properties: JavaProperties, { release, log, isBroker, useTLS }: TlsRole): ProcessTls {
   const settings = readTlsSettings(properties, release);
   const asks = useTLS || asksByTls(settings, isBroker);

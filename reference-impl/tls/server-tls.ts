@@ -9,20 +9,21 @@ import type { TlsSettings } from './settings.ts';
 const handshakeMs = 10_000;
 
 /**
- * TLS of a server, null where it is disabled. Files that changed count for the next connection; open ones keep theirs.
- * Throws TLS_ILLEGAL when nobody could be served. Source: `NettyRemotingServer`, `TlsHelper` and `FileWatchService`, 4.9.7 and 5.3.3.
+ * Creates server-side TLS, or returns null if it is disabled. Changed certificate files apply to new connections only.
+ * Throws TLS_ILLEGAL if no client could be served. Source: `NettyRemotingServer`, `TlsHelper` and `FileWatchService` in
+ * 4.9.7 and 5.3.3.
  */
 export function serverTls(settings: TlsSettings, log: Log): ServerTls | null {
   const { mode, testMode, server: files } = settings;
   if (mode === 'disabled') return null;
   const certificate = testMode ? ownCertificate() : certificateFiles(settings, log);
-  // A client may show a certificate in test mode, too: then it must be one that the system trusts.
+  // In test mode a client certificate is optional, but one that is presented must be trusted by the system.
   const needs = testMode ? 'optional' : files.needClientAuth;
   const checks = testMode || files.authClient;
   let used: SecureContextOptions | null = null;
   const waiting = new Map<string, (secured: TLSSocket) => void>();
   let started: Server | undefined;
-  // It never listens: it is given sockets of which the first byte is known.
+  // This TLS server never listens. It is handed the sockets whose first byte starts a handshake.
   const start = (): Server => {
     const server = nodeTls().createServer({
       requestCert: needs !== 'none',

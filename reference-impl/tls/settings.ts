@@ -5,39 +5,39 @@ import { readProperties } from '../config/properties.ts';
 
 export type TlsMode = 'disabled' | 'permissive' | 'enforcing';
 
-/** Files of one side, in PEM. An empty path: none. */
+/** The PEM files of a client or server. An empty path means none. */
 export interface TlsFiles {
   readonly keyPath: string;
   readonly keyPassword: string;
   readonly certPath: string;
-  /** Whose certificates count; empty: those that the system trusts. */
+  /** The trusted CA certificates. If empty, the system's are used. */
   readonly trustCertPath: string;
 }
 
-/** TLS of one process, by RocketMQ's names without `tls.`. */
+/** The TLS settings of a process, named like Apache RocketMQ's `tls.*` properties. */
 export interface TlsSettings {
   readonly release: Release;
   readonly mode: TlsMode;
-  /** A certificate of its own making; none of the files counts, and every server is trusted. */
+  /** In test mode a server uses a self-signed certificate, the files are ignored, and clients trust any server. */
   readonly testMode: boolean;
   readonly server: TlsFiles & {
     readonly needClientAuth: 'none' | 'optional' | 'require';
     readonly authClient: boolean;
   };
   readonly client: TlsFiles & { readonly authServer: boolean };
-  /** `tls.enable`, null when nobody said. */
+  /** The value of `tls.enable`, or null if it is unset. */
   readonly enable: boolean | null;
 }
 
 const modes: readonly TlsMode[] = ['disabled', 'permissive', 'enforcing'];
 const defaultFile = '/etc/rocketmq/tls.properties';
 
-/** Not in the file: only the process itself can say these. */
+/** These keys are accepted only as system properties, not from the file. */
 const ofProcess = new Set(['tls.server.mode', 'tls.enable', 'tls.config.file']);
 
 /**
- * Reads what Java processes are given as properties, and the file that `tls.config.file` names; the file wins.
- * Throws CONFIG_FILE_UNREADABLE. Source: `TlsSystemConfig`, `TlsHelper` and `TlsMode`, 4.9.7 and 5.3.3.
+ * Reads the settings from Java system properties and from the file in `tls.config.file`, which takes precedence. Throws
+ * CONFIG_FILE_UNREADABLE. Source: `TlsSystemConfig`, `TlsHelper` and `TlsMode` in 4.9.7 and 5.3.3.
  */
 export function readTlsSettings(properties: JavaProperties, release: Release): TlsSettings {
   const file = properties.get('tls.config.file') ?? defaultFile;
@@ -66,7 +66,10 @@ export function readTlsSettings(properties: JavaProperties, release: Release): T
   };
 }
 
-/** Whether a process speaks TLS to others. Of the old release only the broker goes by its own mode. */
+/**
+ * Whether a process uses TLS for outgoing connections. In release 4.9, only a broker derives this from its own server
+ * mode.
+ */
 export function asksByTls({ release, enable, mode }: TlsSettings, isBroker: boolean): boolean {
   return enable ?? (mode === 'enforcing' && (isBroker || release === 'new'));
 }

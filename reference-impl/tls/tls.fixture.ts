@@ -12,7 +12,10 @@ import { serverTls } from './server-tls.ts';
 import { readTlsSettings, type TlsSettings } from './settings.ts';
 import { createCertificate } from './x509.ts';
 
-/** A folder with the certificates of an authority, of a server and a client that it vouches for, and of a stranger. */
+/**
+ * Creates a directory with a CA, a server and a client certificate signed by it, and an unrelated self-signed
+ * certificate.
+ */
 export function certificateFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'tls-'));
   const authority = createCertificate('Test CA');
@@ -25,12 +28,12 @@ export function certificateFolder(): string {
   return folder;
 }
 
-/** Settings from `tls.` properties alone, whatever this machine has. */
+/** Builds settings from the given properties only, ignoring any TLS configuration file on the host. */
 export function tlsSettings(properties: Readonly<Record<string, string>>, release: Release = 'new'): TlsSettings {
   return readTlsSettings(new Map(Object.entries({ 'tls.config.file': '/none', ...properties })), release);
 }
 
-/** The address of a server that answers request 1. */
+/** Starts a server that responds to request code 1, and returns its address. */
 export async function listen(t: TestContext, settings: TlsSettings): Promise<string> {
   const basis = { release: settings.release, log: silentLog, bindAddress: '127.0.0.1', port: 0 };
   const server = createRemotingServer({ ...basis, tls: serverTls(settings, silentLog) });
@@ -40,7 +43,7 @@ export async function listen(t: TestContext, settings: TlsSettings): Promise<str
   return `127.0.0.1:${server.port}`;
 }
 
-/** What a client hears. */
+/** Sends one request and reports whether it got a response or the connection failed. */
 export async function ask(address: string, tls: ClientTls | null): Promise<'answer' | 'closed'> {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, tls });
   try {

@@ -27,7 +27,7 @@ const own = {
 };
 const required = { ...own, 'tls.server.need.client.auth': 'require' };
 
-/** The settings of the recordings, by their names there. */
+/** The server settings, keyed by their names in the recordings. */
 const settings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'no setting': {},
   disabled: { 'tls.server.mode': 'disabled' },
@@ -49,7 +49,7 @@ const settings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'key file missing': { ...own, 'tls.server.keyPath': at('none.key') },
 };
 
-/** A client that looks at the certificate as `options` say. */
+/** Creates a TLS client with the given connection options. By default it does not verify the server. */
 function clientWith(options: ConnectionOptions): ClientTls {
   return {
     async secure(socket) {
@@ -82,7 +82,7 @@ for (const [version, release] of [
   for (const { setting, ...recorded } of JSON.parse(readFileSync(file, 'utf8')) as Recording[]) {
     const properties = settings[setting!];
     if (properties === undefined) continue;
-    test(`${setting}: serves whom ${version} serves`, async (t) => {
+    test(`${setting}: the server accepts the same clients as ${version}`, async (t) => {
       const address = await listen(t, tlsSettings(properties, release));
       for (const [client, outcome] of Object.entries(recorded)) {
         const expected = outcome.startsWith('answer') ? 'answer' : 'closed';
@@ -92,7 +92,7 @@ for (const [version, release] of [
   }
 }
 
-test('settings with which nobody could be served are refused at the start', () => {
+test('settings with which no client could connect are rejected at startup', () => {
   const start = (properties: Record<string, string>, release?: 'old') =>
     serverTls(tlsSettings({ ...own, ...properties }, release), silentLog);
   assert.throws(() => start({ 'tls.server.keyPath': '' }), /tls\.server\.keyPath is missing/);
@@ -103,7 +103,7 @@ test('settings with which nobody could be served are refused at the start', () =
   assert.throws(() => start({ 'tls.server.keyPath': at('pkcs1.key') }, 'old'), /PKCS#1/);
 });
 
-test('a renewed certificate counts for the next client, a damaged one does not', () => {
+test('a renewed certificate is used for new connections, and a corrupt one is ignored', () => {
   const clock = new HeldClock(0);
   const files = { 'tls.server.keyPath': at('renewed.key'), 'tls.server.certPath': at('renewed.pem') };
   const copy = (name: string) => {
@@ -124,7 +124,7 @@ test('a renewed certificate counts for the next client, a damaged one does not',
   assert.equal(shown(), String(read('server.pem')));
 });
 
-test('a client asks by TLS, shows its certificate and checks the one of the server', async (t) => {
+test("a TLS client presents its certificate and verifies the server's", async (t) => {
   const mine = { 'tls.client.keyPath': at('client.key'), 'tls.client.certPath': at('client.pem') };
   const checks = { 'tls.client.authServer': 'true', 'tls.client.trustCertPath': at('authority.pem') };
   const client = (properties: Record<string, string>) =>
@@ -137,7 +137,7 @@ test('a client asks by TLS, shows its certificate and checks the one of the serv
   assert.equal(await ask(address, client({ ...mine, 'tls.client.keyPath': at('none.key') })), 'closed');
 });
 
-test('a broker speaks TLS where it is told to, or serves nothing else', () => {
+test('a process connects with TLS if tls.enable is set or its server mode is enforcing', () => {
   const asks = (properties: Record<string, string>, release: Release, isBroker: boolean) =>
     asksByTls(tlsSettings(properties, release), isBroker);
   const enforcing = { 'tls.server.mode': 'enforcing' };
@@ -149,7 +149,7 @@ test('a broker speaks TLS where it is told to, or serves nothing else', () => {
   );
 });
 
-test('the file of tls.config.file wins over the options of the process, but cannot say the mode', () => {
+test('tls.config.file overrides system properties, except for the server mode', () => {
   const file = at('tls.properties');
   writeFileSync(file, 'tls.server.mode=disabled\ntls.test.mode.enable=false\ntls.server.keyPath=/of/the/file\n');
   const options = javaProperties({

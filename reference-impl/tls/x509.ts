@@ -1,6 +1,6 @@
 import { generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto';
 
-/** A certificate and its key, both as PEM. */
+/** A certificate and its private key. */
 export interface Certificate {
   readonly name: string;
   readonly key: KeyObject;
@@ -12,8 +12,8 @@ const dayMs = 86_400_000;
 const validDays = 3650;
 
 /**
- * Makes a certificate (X.509 v3, ECDSA with P-256), signed by `authority` or by itself. One that is signed by itself may sign
- * others.
+ * Creates an X.509 v3 certificate (ECDSA with P-256), signed by `authority` or self-signed. A self-signed certificate
+ * can act as a CA.
  */
 export function createCertificate(name: string, authority: Certificate | null = null): Certificate {
   const { privateKey: key, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
@@ -39,7 +39,7 @@ export function createCertificate(name: string, authority: Certificate | null = 
   };
 }
 
-// DER: a tag, the length, the content.
+// Encodes a DER element: tag, length and content.
 
 function tagged(tag: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
@@ -57,12 +57,12 @@ function integer(bytes: Buffer): Buffer {
   return tagged(0x02, bytes);
 }
 
-/** A bit string of whole bytes. */
+/** Encodes a DER BIT STRING with no unused bits. */
 function bits(bytes: Buffer): Buffer {
   return tagged(0x03, Buffer.from([0]), bytes);
 }
 
-/** `361219080000Z`, which stands for years up to 2049. */
+/** Encodes a DER UTCTime such as `361219080000Z`, which can represent years up to 2049. */
 function time(atMs: number): Buffer {
   const text = new Date(atMs)
     .toISOString()
@@ -79,10 +79,10 @@ function commonName(name: string): Buffer {
   return sequence(tagged(0x31, sequence(identifier('550403'), tagged(0x0c, Buffer.from(name)))));
 }
 
-/** 1.2.840.10045.4.3.2 */
+/** The algorithm identifier with OID 1.2.840.10045.4.3.2. */
 const ecdsaWithSha256 = sequence(identifier('2a8648ce3d040302'));
 
-/** basicConstraints, critical: CA = true */
+/** The critical basicConstraints extension with CA = true. */
 const mayBeAuthority = sequence(
   identifier('551d13'),
   tagged(0x01, Buffer.from([0xff])),
