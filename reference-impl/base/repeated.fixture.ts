@@ -3,10 +3,10 @@ const isAll = process.env.SWITCHLAB_TESTS === 'all';
 
 export const onlyInTestAll = 'only in npm run test:all';
 
-/** The variants of one test to run: all of them, or the first `few` in `npm test`. */
+/** Returns all variants of a test in `npm run test:all`, and otherwise only the first `few`. */
 export function variants<T>(all: readonly T[], few = 1): readonly T[] {
   return isAll ? all : all.slice(0, few);
 }
 
-/** Options of a test that proves again what a shorter one proves. */
+/** Test options that skip a redundant test outside `npm run test:all`. */
 export const repeated = isAll ? {} : { skip: onlyInTestAll };
