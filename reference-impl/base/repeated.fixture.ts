@@ -1,4 +1,4 @@
-// `npm test` leaves out tests that only repeat another with more variants. The other test commands set this variable.
+// `npm test` leaves out slow tests of what another test in their file already exercises. The other test commands set this variable.
 const isAll = process.env.SWITCHLAB_TESTS === 'all';
 
 export const onlyInTestAll = 'only in npm run test:all';

@@ -11,6 +11,7 @@ import { groupsOf, type ServerStatus } from '../lab/local-cluster/status.ts';
 import { until } from '../base/waiting/until.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { clusterDocument } from './cluster-document.ts';
+import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
 
 interface Status {
   readonly servers: readonly ServerStatus[];
@@ -82,7 +83,7 @@ interface Document extends Status {
   readonly cluster: LocalCluster;
 }
 
-test('named clusters run concurrently, and their servers can be killed, frozen and restarted', async (t) => {
+test('named clusters run concurrently, and their servers can be killed, frozen and restarted', repeated, async (t) => {
   const { cluster, state } = await user(t);
   const ups = await Promise.all(['one', 'one', 'two'].map((name) => cluster('up', '--json', '--name', name)));
   const refused = ups.filter(({ exitCode }) => exitCode !== 0);
@@ -118,7 +119,7 @@ test('named clusters run concurrently, and their servers can be killed, frozen a
   assert.deepEqual(readdirSync(path.join(state, 'clusters')), []);
 });
 
-test('a failed start keeps its logs', async (t) => {
+test('a failed start keeps its logs', repeated, async (t) => {
   const { cluster, state } = await user(t);
   const topology = path.join(path.dirname(state), 'broken.yaml');
   const broker = '{ group: a, release: new, roles: elected, replicas: 1, config: { enableDLegerCommitLog: true } }';
@@ -129,7 +130,7 @@ test('a failed start keeps its logs', async (t) => {
   assert.match(readFileSync(path.join(state, 'failed-starts/x/a-0.log'), 'utf8'), /DLe/);
 });
 
-test('an interrupted start leaves no processes or state behind', async (t) => {
+test('an interrupted start leaves no processes or state behind', repeated, async (t) => {
   const { cluster, state } = await user(t);
   const starting = cluster('up', 'production');
   const poll = () => readLocalCluster()?.processes ?? [];
@@ -141,22 +142,26 @@ test('an interrupted start leaves no processes or state behind', async (t) => {
   assert.deepEqual(readdirSync(state), []);
 });
 
-test('a cluster whose start was killed is reported as unhealthy, and the next start replaces it', async (t) => {
-  const { cluster } = await user(t);
-  const starting = cluster('up', '--name', 'x');
-  const poll = () => readLocalCluster('x')?.processes ?? [];
-  const some = await until('some process was started', poll, ({ length }) => length > 0, { deadlineMs: 15_000 });
-  starting.kill('SIGKILL');
-  await starting;
-  const status = await cluster('status', '--name', 'x');
-  assert.match(status.stdout, /^This cluster did not finish starting\./);
-  for (const broker of ['broker-a-0', 'broker-a-1']) assert.ok(status.stdout.includes(broker), status.stdout);
-  assert.equal(status.exitCode, 1);
-  const again = await cluster('up', '--name', 'x', '--json');
-  assert.equal(again.exitCode, 0, again.stderr);
-  assert.equal((JSON.parse(again.stdout) as { unfinishedStart: unknown }).unfinishedStart, null);
-  assert.deepEqual(some.filter(isAlive), []);
-});
+test(
+  'a cluster whose start was killed is reported as unhealthy, and the next start replaces it',
+  repeated,
+  async (t) => {
+    const { cluster } = await user(t);
+    const starting = cluster('up', '--name', 'x');
+    const poll = () => readLocalCluster('x')?.processes ?? [];
+    const some = await until('some process was started', poll, ({ length }) => length > 0, { deadlineMs: 15_000 });
+    starting.kill('SIGKILL');
+    await starting;
+    const status = await cluster('status', '--name', 'x');
+    assert.match(status.stdout, /^This cluster did not finish starting\./);
+    for (const broker of ['broker-a-0', 'broker-a-1']) assert.ok(status.stdout.includes(broker), status.stdout);
+    assert.equal(status.exitCode, 1);
+    const again = await cluster('up', '--name', 'x', '--json');
+    assert.equal(again.exitCode, 0, again.stderr);
+    assert.equal((JSON.parse(again.stdout) as { unfinishedStart: unknown }).unfinishedStart, null);
+    assert.deepEqual(some.filter(isAlive), []);
+  },
+);
 
 test('up explains an unknown topology or a missing --guest, and exits with 3', async (t) => {
   const { cluster, state } = await user(t);

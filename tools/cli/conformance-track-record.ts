@@ -26,16 +26,14 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
   // Repetitions of one run share a result folder, so they run sequentially.
   const queue = [...Map.groupBy(left, ({ issue, release }) => `${issue.id}@${release}`).values()];
   const runRepetitions = async (same: readonly PlannedRun[]) => {
-      for (const [repetition, planned] of same.entries()) {
-        const run = await runProof(planned, options.seed + repetition, stop);
-        recordRun(planned.issue.id, run);
-        const isExpected = isAsExpected(planned, run);
-        if (!isExpected) unexpected++;
-        const reason = run.reason === undefined ? '' : `\n  ${run.reason}`;
-        console.log(
-          `${planned.issue.id} on ${run.release}: ${run.outcome}${isExpected ? '' : ' (UNEXPECTED)'}${reason}`,
-        );
-      }
+    for (const [repetition, planned] of same.entries()) {
+      const run = await runProof(planned, options.seed + repetition, stop);
+      recordRun(planned.issue.id, run);
+      const isExpected = isAsExpected(planned, run);
+      if (!isExpected) unexpected++;
+      const reason = run.reason === undefined ? '' : `\n  ${run.reason}`;
+      console.log(`${planned.issue.id} on ${run.release}: ${run.outcome}${isExpected ? '' : ' (UNEXPECTED)'}${reason}`);
+    }
   };
   try {
     await pMap(queue, runRepetitions, { concurrency: options.parallel ?? runsAtATime });

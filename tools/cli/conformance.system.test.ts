@@ -8,6 +8,7 @@ import { holdRunFolder } from '../suite/conformance/finish.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import type { RunReport } from '../suite/report/types.ts';
+import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
 
 /** Runs `conformance` against the reference server, with one scenario made of `steps`. */
 const conformance = (t: TestContext, name: string, ...steps: readonly string[]) =>
@@ -37,36 +38,44 @@ test('a misspelt step makes the run exit with 3 before any server starts', async
   assert.equal(existsSync(path.join(projectRoot, 'test-results', name, 'scenarios')), false);
 });
 
-test('a step with an unmet precondition is reported as an error in the feature, not in the target', async (t) => {
-  const name = `test-mistake-${process.pid}`;
-  const { exitCode, stdout } = await conformance(t, name, 'When the master is killed');
-  assert.equal(exitCode, 3, stdout);
-  const file = path.join(projectRoot, 'test-results', name, 'report.json');
-  const { scenarios } = JSON.parse(readFileSync(file, 'utf8')) as RunReport;
-  assert.deepEqual(
-    scenarios.map(({ verdict, failure }) => [verdict, failure]),
-    [['inconclusive', 'The feature is wrong: This step needs a running group, but no earlier step starts one.']],
-  );
-});
+test(
+  'a step with an unmet precondition is reported as an error in the feature, not in the target',
+  repeated,
+  async (t) => {
+    const name = `test-mistake-${process.pid}`;
+    const { exitCode, stdout } = await conformance(t, name, 'When the master is killed');
+    assert.equal(exitCode, 3, stdout);
+    const file = path.join(projectRoot, 'test-results', name, 'report.json');
+    const { scenarios } = JSON.parse(readFileSync(file, 'utf8')) as RunReport;
+    assert.deepEqual(
+      scenarios.map(({ verdict, failure }) => [verdict, failure]),
+      [['inconclusive', 'The feature is wrong: This step needs a running group, but no earlier step starts one.']],
+    );
+  },
+);
 
-test('an interrupted run reports the finished scenarios, and prints the command to run the rest', async (t) => {
-  const name = `test-rest-${process.pid}`;
-  // Each of these scenarios finishes immediately, without starting a server.
-  const rows = Array.from({ length: 1_000 }, (_, i) => `| ${i} |`);
-  const steps = ['When the master is killed', 'Examples:', '| n |', ...rows];
-  const { exitCode, stdout, stderr } = await conformanceUntil(t, name, steps, 'own.feature:7');
-  assert.equal(exitCode, 143, stderr);
-  const folder = path.join(projectRoot, 'test-results', name);
-  const { scenarios, left = 0 } = JSON.parse(readFileSync(path.join(folder, 'report.json'), 'utf8')) as RunReport;
-  assert.ok(scenarios.length > 0 && left > 0, `${scenarios.length} ended, ${left} left`);
-  assert.equal(scenarios.length + left, rows.length);
-  for (const file of ['report.html', 'junit.xml']) assert.ok(existsSync(path.join(folder, file)), file);
-  assert.match(stdout, new RegExp(`^Interrupted after ${scenarios.length} of 1,000 scenarios\\. `, 'm'));
-  assert.match(
-    stderr,
-    /all started processes have been stopped\. To run the rest:\n.* conformance .*own\.feature(:\d+)+$/,
-  );
-});
+test(
+  'an interrupted run reports the finished scenarios, and prints the command to run the rest',
+  repeated,
+  async (t) => {
+    const name = `test-rest-${process.pid}`;
+    // Each of these scenarios finishes immediately, without starting a server.
+    const rows = Array.from({ length: 1_000 }, (_, i) => `| ${i} |`);
+    const steps = ['When the master is killed', 'Examples:', '| n |', ...rows];
+    const { exitCode, stdout, stderr } = await conformanceUntil(t, name, steps, 'own.feature:7');
+    assert.equal(exitCode, 143, stderr);
+    const folder = path.join(projectRoot, 'test-results', name);
+    const { scenarios, left = 0 } = JSON.parse(readFileSync(path.join(folder, 'report.json'), 'utf8')) as RunReport;
+    assert.ok(scenarios.length > 0 && left > 0, `${scenarios.length} ended, ${left} left`);
+    assert.equal(scenarios.length + left, rows.length);
+    for (const file of ['report.html', 'junit.xml']) assert.ok(existsSync(path.join(folder, file)), file);
+    assert.match(stdout, new RegExp(`^Interrupted after ${scenarios.length} of 1,000 scenarios\\. `, 'm'));
+    assert.match(
+      stderr,
+      /all started processes have been stopped\. To run the rest:\n.* conformance .*own\.feature(:\d+)+$/,
+    );
+  },
+);
 
 test("a run whose name is in use fails, and leaves the other run's folder untouched", async (t) => {
   const name = `test-held-${process.pid}`;

@@ -2,15 +2,10 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
 import { contents, newConf, temporaryFolder, unpack } from '../operate/convert/convert.fixture.ts';
-import { projectRoot } from '../base/paths/project-root.ts';
+import { runInProcess } from './in-process.fixture.ts';
 
-async function convert(folder: string, ...args: string[]) {
-  const script = path.join(projectRoot, 'tools/cli/convert.ts');
-  const env = { INIT_CWD: folder };
-  return execa(process.execPath, ['--disable-warning=ExperimentalWarning', script, ...args], { env, reject: false });
-}
+const convert = (folder: string, ...args: string[]) => runInProcess('convert.ts', args, folder);
 
 test('members on separate machines exchange summary lines and convert to identical stores', async (t) => {
   const folder = temporaryFolder(t);

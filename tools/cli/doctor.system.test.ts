@@ -1,20 +1,10 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
-import { projectRoot } from '../base/paths/project-root.ts';
+import { runInProcess } from './in-process.fixture.ts';
 
 const samples = 'tools/operate/doctor/rules';
 
-async function doctor(...args: string[]) {
-  const script = path.join(projectRoot, 'tools/cli/doctor.ts');
-  const env = { INIT_CWD: projectRoot };
-  return execa(process.execPath, ['--disable-warning=ExperimentalWarning', script, ...args], {
-    cwd: projectRoot,
-    env,
-    reject: false,
-  });
-}
+const doctor = (...args: string[]) => runInProcess('doctor.ts', args);
 
 test('doctor exits with 0 on a sound configuration, and lists its assumptions and what it did not check', async () => {
   const { exitCode, stdout } = await doctor('configs/samples/production', '--strict');
@@ -46,13 +36,13 @@ test('warnings fail the check only with --strict', async () => {
 
 test('the json, sarif and github formats produce complete output', async () => {
   const sample = `${samples}/D04-controller-addr/bad`;
-  const [json, sarif, github] = await Promise.all(
-    ['json', 'sarif', 'github'].map((format) => doctor(sample, '--format', format)),
-  );
-  assert.equal((JSON.parse(json!.stdout) as { findings: unknown[] }).findings.length, 2);
-  assert.equal((JSON.parse(sarif!.stdout) as { version: string }).version, '2.1.0');
+  const json = await doctor(sample, '--format', 'json');
+  const sarif = await doctor(sample, '--format', 'sarif');
+  const github = await doctor(sample, '--format', 'github');
+  assert.equal((JSON.parse(json.stdout) as { findings: unknown[] }).findings.length, 2);
+  assert.equal((JSON.parse(sarif.stdout) as { version: string }).version, '2.1.0');
   assert.match(
-    github!.stdout,
+    github.stdout,
     /^::error file=tools\/operate\/doctor\/rules\/D04-controller-addr\/bad\/broker-a-0\.conf,line=8,title=D4 /,
   );
 });

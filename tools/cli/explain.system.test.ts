@@ -3,17 +3,14 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { projectRoot } from '../base/paths/project-root.ts';
+import { runInProcess } from './in-process.fixture.ts';
 
-const run = (...args: string[]) =>
-  execa(process.execPath, ['--disable-warning=ExperimentalWarning', 'tools/cli/explain.ts', ...args], {
-    cwd: projectRoot,
-    reject: false,
-  });
+const run = (...args: string[]) => runInProcess('explain.ts', args);
 const logs = path.join('golden/logs/5.5.0');
 
 test('explain prints causes and the timeline as text or JSON, with the known issues of the given release', async () => {
   const of = (version: string) => run(logs, '--version', version);
-  const [text, json, own, other] = await Promise.all([run(logs), run(logs, '--json'), of('5.5.0'), of('5.3.3')]);
+  const [text, json, own, other] = [await run(logs), await run(logs, '--json'), await of('5.5.0'), await of('5.3.3')];
   assert.match(text.stdout, /^broker-a had 2 failovers, /m);
   assert.match(text.stdout, /^Likely cause: Slaves never copy consumer offsets/);
   assert.doesNotMatch(other.stdout, /Slaves never copy consumer offsets/);
@@ -40,11 +37,17 @@ test('explain reads lines from a pipe', async () => {
   assert.match(stdout, /^Likely cause: Another broker holds the lock[^]*stdin:1 /);
 });
 
+test('explain without arguments or piped input asks for logs, and exits with 3', async () => {
+  const options = { cwd: projectRoot, reject: false };
+  const { exitCode, stderr } = await execa(process.execPath, ['tools/cli/explain.ts'], options);
+  assert.equal(exitCode, 3);
+  assert.match(stderr, /^Specify logs or folders, or - /m);
+});
+
 test('explain reports missing or invalid input and exits with 3', async () => {
   const wrong: [args: string[], said: RegExp][] = [
     [['no-such-folder'], /no-such-folder: no such file or folder\./],
     [['golden/config'], /^There is no log in .*golden\/config\. /],
-    [[], /^Specify logs or folders, or - /],
     [[logs, '--version', 'new'], /^--version takes a release such as 5\.3\.3, not "new"\./],
   ];
   for (const [args, said] of wrong) {

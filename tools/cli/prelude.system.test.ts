@@ -8,6 +8,7 @@ import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { until } from '../base/waiting/until.ts';
+import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
 
 const deadline = { deadlineMs: 30_000 };
 
@@ -94,28 +95,32 @@ test('a failed installation reports its cause', async (t) => {
   assert.match(withoutNpm.stderr, /npm could not be started \(.*ENOENT\)/);
 });
 
-test('when two commands start concurrently, one installs and the other reports that it is waiting', async (t) => {
-  const root = await project(t);
-  const npm = await heldNpm(root);
-  const first = start(root, npm.env);
-  await npm.isStarted();
-  const second = start(root, npm.env, 'doctor');
-  let said = '';
-  second.stderr.on('data', (text) => (said += text));
-  const line = `Process ${first.pid} is installing packages in this checkout: waiting for it …\n`;
-  await until(
-    'the second waits',
-    () => said,
-    (text) => text === line,
-    deadline,
-  );
-  npm.begin();
-  for (const { stdout, stderr } of await Promise.all([first, second])) assert.equal(stdout, 'hello', stderr);
-  assert.equal(npm.pids().length, 1);
-});
+test(
+  'when two commands start concurrently, one installs and the other reports that it is waiting',
+  repeated,
+  async (t) => {
+    const root = await project(t);
+    const npm = await heldNpm(root);
+    const first = start(root, npm.env);
+    await npm.isStarted();
+    const second = start(root, npm.env, 'doctor');
+    let said = '';
+    second.stderr.on('data', (text) => (said += text));
+    const line = `Process ${first.pid} is installing packages in this checkout: waiting for it …\n`;
+    await until(
+      'the second waits',
+      () => said,
+      (text) => text === line,
+      deadline,
+    );
+    npm.begin();
+    for (const { stdout, stderr } of await Promise.all([first, second])) assert.equal(stdout, 'hello', stderr);
+    assert.equal(npm.pids().length, 1);
+  },
+);
 
 for (const signal of ['SIGTERM', 'SIGKILL'] as const)
-  test(`an installation killed by ${signal} does not block the next command`, async (t) => {
+  test(`an installation killed by ${signal} does not block the next command`, repeated, async (t) => {
     const root = await project(t);
     const npm = await heldNpm(root);
     const first = start(root, npm.env);
@@ -139,7 +144,7 @@ for (const signal of ['SIGTERM', 'SIGKILL'] as const)
     assert.doesNotMatch(stderr, /waiting/);
   });
 
-test('packages with missing files in node_modules are reinstalled', async (t) => {
+test('packages with missing files in node_modules are reinstalled', repeated, async (t) => {
   const root = await project(t);
   await start(root);
   const damages = ['words', 'words/package.json', 'words/index.js', 'node/bin/node', '.package-lock.json'];
@@ -152,7 +157,7 @@ test('packages with missing files in node_modules are reinstalled', async (t) =>
   assert.equal((await start(root)).stderr, '');
 });
 
-test('help and dry runs install only what they need', async (t) => {
+test('help and dry runs install only what they need', repeated, async (t) => {
   const root = await project(t);
   const lines = [
     'conformance --help',
@@ -176,7 +181,7 @@ test('help and dry runs install only what they need', async (t) => {
   assert.ok(existsSync(path.join(root, 'node_modules/node')));
 });
 
-test('an installation does not replace intact packages, which running commands may be using', async (t) => {
+test('an installation does not replace intact packages, which running commands may be using', repeated, async (t) => {
   const root = await project(t);
   const birth = (name: string) => statSync(path.join(root, 'node_modules', name)).birthtimeMs;
   await start(root, {}, 'list');

@@ -111,19 +111,23 @@ test('a rehearsal starts nothing if a non-DLedger broker has a DLedger store', a
   });
 });
 
-test('a cluster that fails to start is reported with the tail of its log, and without a stack trace', async (t) => {
-  await using folder = await temporaryFolder();
-  const cluster: UsersCluster = { plan: 'rolling-restart', files: elected, stores: {} };
-  await writeCluster(folder.path, cluster);
-  appendFileSync(path.join(folder.path, 'broker-a-1.conf'), 'messageDelayLevel = 1s 5min\n');
-  const { run, name } = rehearse(t, folder.path, cluster, { more: ['--from', 'reference:new'] });
-  const { exitCode, all } = await run;
-  assert.equal(exitCode, 2, all);
-  assert.match(all, /^The cluster did not start .* Not responding: .*broker-a-1/m);
-  assert.match(all, /^Last lines of .*broker-a-1\.log:\n(?: {4}.*\n)* {4}.*messageDelayLevel/m);
-  assert.match(all, new RegExp(`^All logs, .*test-results/${name}/$`, 'm'));
-  assert.doesNotMatch(all, /^ +at /m);
-});
+test(
+  'a cluster that fails to start is reported with the tail of its log, and without a stack trace',
+  repeated,
+  async (t) => {
+    await using folder = await temporaryFolder();
+    const cluster: UsersCluster = { plan: 'rolling-restart', files: elected, stores: {} };
+    await writeCluster(folder.path, cluster);
+    appendFileSync(path.join(folder.path, 'broker-a-1.conf'), 'messageDelayLevel = 1s 5min\n');
+    const { run, name } = rehearse(t, folder.path, cluster, { more: ['--from', 'reference:new'] });
+    const { exitCode, all } = await run;
+    assert.equal(exitCode, 2, all);
+    assert.match(all, /^The cluster did not start .* Not responding: .*broker-a-1/m);
+    assert.match(all, /^Last lines of .*broker-a-1\.log:\n(?: {4}.*\n)* {4}.*messageDelayLevel/m);
+    assert.match(all, new RegExp(`^All logs, .*test-results/${name}/$`, 'm'));
+    assert.doesNotMatch(all, /^ +at /m);
+  },
+);
 
 test("--dry-run --json prints the plan's steps", async (t) => {
   const says = [/^\[1\/12\] /m, /^runbook: /m];

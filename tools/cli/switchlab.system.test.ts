@@ -3,10 +3,11 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
-import { commands, renderExamples } from './commands.ts';
+import { commands, renderExamples, type SwitchlabCommand } from './commands.ts';
 import { helpColumns } from './program.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
+import { runInProcess } from './in-process.fixture.ts';
 
 const switchlab = (...args: string[]) =>
   execa(process.execPath, ['--disable-warning=ExperimentalWarning', 'tools/cli/switchlab.ts', ...args], {
@@ -26,18 +27,21 @@ test('the npm scripts that run switchlab.ts match its commands one to one', () =
   for (const { script } of commands) assert.ok(existsSync(path.resolve(import.meta.dirname, script)), script);
 });
 
+const tooWide = (help: string) => help.split('\n').filter((line) => line.length > helpColumns);
+/** The servers and the simulation end their process themselves. */
+const needsProcess = ({ script }: SwitchlabCommand) => script.includes('reference-impl');
+
 test('the help of every command has examples and fits a terminal', async () => {
-  const helps = await Promise.all(commands.map(({ name }) => switchlab(name, '--help')));
-  for (const [i, { exitCode, stdout }] of helps.entries()) {
-    const command = commands[i]!;
+  for (const command of commands) {
+    const examples = renderExamples(command);
+    assert.match(examples, new RegExp(`\nExamples:\n  npm run ${command.name}\\b`));
+    const isDispatched = needsProcess(command) || command.name === 'list';
+    const { exitCode, stdout } = await (isDispatched
+      ? switchlab(command.name, '--help')
+      : runInProcess(command.script, ['--help']));
     assert.equal(exitCode, 0, command.name);
-    assert.match(stdout, new RegExp(`\nExamples:\n  npm run ${command.name}\\b`), command.name);
-    assert.ok(stdout.endsWith(renderExamples(command)), command.name);
-    if (!command.mute)
-      assert.deepEqual(
-        stdout.split('\n').filter((line) => line.length > helpColumns),
-        [],
-      );
+    if (isDispatched) assert.ok(stdout.endsWith(examples), command.name);
+    if (!command.mute) assert.deepEqual(tooWide(`${stdout}${examples}`), []);
   }
 });
 
@@ -75,7 +79,8 @@ const mistyped: readonly (readonly [line: string, said: RegExp])[] = [
 
 for (const [line, said] of mistyped)
   test(`"${line}" is rejected with a hint before anything starts`, async () => {
-    const { exitCode, stderr } = await switchlab(...line.split(' '));
+    const [name, ...args] = line.split(' ');
+    const { exitCode, stderr } = await runInProcess(`${name}.ts`, args);
     assert.equal(exitCode, 3, stderr);
     assert.match(stderr, said);
     assert.doesNotMatch(stderr, /ENOENT|^\s+at /m);

@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { shardOf } from './arguments.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
+import { runInProcess } from './in-process.fixture.ts';
 
 interface Step {
   readonly uses?: string;
@@ -61,7 +62,7 @@ test('workflows and actions run only npm scripts that exist', () => {
 
 test('workflows and actions pass only options that the commands support', async () => {
   const help = async (script: string, ...args: string[]) =>
-    (await execa(process.execPath, [`tools/cli/${script}.ts`, ...args, '--help'], { cwd: projectRoot })).stdout;
+    (await runInProcess(`${script}.ts`, [...args, '--help'])).stdout;
   const known = `${await help('conformance')} ${await help('matrix')} ${await help('report', 'merge')}`;
   const own = steps.filter(({ run }) => !run?.startsWith('gh '));
   const used = own.flatMap(({ run }) => run?.match(/--[a-z][\w-]*/g) ?? []);

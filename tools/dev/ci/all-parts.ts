@@ -44,6 +44,8 @@ const compatibility = scenarioPart({
   name: 'compatibility',
   title: "the compatibility table on Switchlab's own server",
   items: ['features/compatibility'],
+  // `scenarios` runs them with their endings.
+  options: ['--no-endings'],
   clusters: 2,
 });
 
@@ -52,7 +54,7 @@ const apacheScenario = scenarioPart({
   title: 'one scenario on Apache RocketMQ 5.3.3',
   needs: java,
   items: ['features/compatibility'],
-  options: ['--tags', '@CTL-CMP-07', '--target', 'apache:5.3.3,reference:old'],
+  options: ['--tags', '@CTL-CMP-07', '--target', 'apache:5.3.3,reference:old', '--no-endings'],
   clusters: 3,
 });
 

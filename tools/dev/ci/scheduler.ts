@@ -64,19 +64,16 @@ async function runWithinBudget(
   budget: number,
   run: (queued: QueuedJob) => Promise<void>,
 ): Promise<void> {
-  const running = new Set<Promise<void>>();
-  let free = budget;
+  const running = new Map<Promise<void>, number>();
+  const free = () => [...running.values()].reduce((left, share) => left - share, budget);
   for (const queued of queue) {
     const share = Math.min(queued.job.clusters, budget);
-    while (free < share) await Promise.race(running);
-    free -= share;
-    const finished = run(queued).finally(() => {
-      free += share;
-      running.delete(finished);
-    });
-    running.add(finished);
+    const fits = () => share <= free();
+    while (!fits()) await Promise.race(running.keys());
+    const finished: Promise<void> = run(queued).finally(() => running.delete(finished));
+    running.set(finished, share);
   }
-  await Promise.all(running);
+  await Promise.all(running.keys());
 }
 
 function notStarted({ title, items }: Job): FinishedJob {

@@ -1,9 +1,8 @@
 // matrix/track-record/<id of a known issue>.json: the runs of its scenario on real releases, oldest first.
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { version } from '../../base/input/settings-file.ts';
-import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 const recordedRun = z.strictObject({
@@ -14,6 +13,7 @@ const recordedRun = z.strictObject({
   /** Why the scenario did not pass. */
   reason: z.string().optional(),
 });
+const recordedRunList = z.array(recordedRun);
 
 export type RecordedRun = z.output<typeof recordedRun>;
 
@@ -21,7 +21,7 @@ const trackRecordFolder = path.join(projectRoot, 'matrix/track-record');
 
 export function recordedRuns(id: string, folder = trackRecordFolder): RecordedRun[] {
   const file = path.join(folder, `${id}.json`);
-  return existsSync(file) ? readYaml(file, z.array(recordedRun)) : [];
+  return existsSync(file) ? recordedRunList.parse(JSON.parse(readFileSync(file, 'utf8'))) : [];
 }
 
 export function recordRun(id: string, run: RecordedRun, folder = trackRecordFolder): void {

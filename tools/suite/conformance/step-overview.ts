@@ -15,7 +15,9 @@ export function renderOverview(steps: readonly ListedStep[], places: Places): st
   const stepLines = [...new Set([...topics, ...steps.map(({ topic }) => topic)])].flatMap((topic) =>
     section(
       topic,
-      (byTopic.get(topic) ?? []).flatMap(({ keyword, text }) => expanded(text, places).map((one) => `${keyword} ${one}`)),
+      (byTopic.get(topic) ?? []).flatMap(({ keyword, text }) =>
+        expanded(text, places).map((one) => `${keyword} ${one}`),
+      ),
     ),
   );
   const isExplained = (name: string) =>
@@ -36,7 +38,9 @@ function expanded(text: string, places: Places): string[] {
     const values = places.get(name) ?? [];
     if (values.length === 2 && values.includes('')) return `(${values.join('')})`;
     const inline = values.join('/');
-    return name !== 'int' && (values.length === 1 || inline.length <= inlineLengthMax) && inline !== '' ? inline : place;
+    return name !== 'int' && (values.length === 1 || inline.length <= inlineLengthMax) && inline !== ''
+      ? inline
+      : place;
   });
   return [shorter];
 }

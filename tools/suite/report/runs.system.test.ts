@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { execa } from 'execa';
 import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { compareRuns, renderComparison } from './compare.ts';
@@ -11,6 +10,7 @@ import { joinEvidence, mergeReports } from './merge.ts';
 import { durationsOf, scenariosOfShard } from './shards.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 import { readOtherReports, readReport, writeReports } from './outputs/write.ts';
+import { runInProcess } from '../../cli/in-process.fixture.ts';
 
 let folder: Folder;
 let results: ScenarioResult[];
@@ -127,7 +127,7 @@ test('a comparison lists the changes between two runs, and flags regressions', (
 });
 
 test('the report command exits with 0 if runs match, 1 on a regression, and 3 on invalid input', async () => {
-  const cli = (...args: string[]) => execa(process.execPath, ['tools/cli/report.ts', ...args], { reject: false });
+  const cli = (...args: string[]) => runInProcess('report.ts', args);
   const place = (name: string, report: RunReport) => {
     const run = path.join(folder.path, name);
     mkdirSync(run);
@@ -147,11 +147,12 @@ test('the report command exits with 0 if runs match, 1 on a regression, and 3 on
 });
 
 test("report compare accepts a run's name instead of its path", async () => {
+  mkdirSync('test-results', { recursive: true });
   const run = mkdtempSync('test-results/named-');
   // An unsupported schema version keeps concurrent tests from treating this folder as a run.
   writeFileSync(path.join(run, 'report.json'), JSON.stringify({ schema: 1, scenarios: [] }));
   const name = path.basename(run);
-  const { stderr } = await execa(process.execPath, ['tools/cli/report.ts', 'compare', name, name], { reject: false });
+  const { stderr } = await runInProcess('report.ts', ['compare', name, name]);
   rmSync(run, { recursive: true });
   assert.match(stderr, /schema 1/);
 });

@@ -7,7 +7,6 @@ import { execa } from 'execa';
 import { until } from '../base/waiting/until.ts';
 import { processesThatName } from './live-processes.fixture.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
-import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
 
 function conformance(t: TestContext, name: string) {
   const args = [
@@ -34,7 +33,7 @@ async function serversOf(name: string): Promise<void> {
   await until('NameServer, controller and brokers run', poll, (count) => count >= 4, { deadlineMs: 60_000 });
 }
 
-test('an interrupted run stops all its processes and removes its temporary folders', repeated, async (t) => {
+test('an interrupted run stops all its processes and removes its temporary folders', async (t) => {
   const name = `test-abort-${process.pid}`;
   const run = conformance(t, name);
   await serversOf(name);

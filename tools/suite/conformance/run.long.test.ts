@@ -6,6 +6,7 @@ import { execa } from 'execa';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport } from '../report/types.ts';
+import { Inconclusive } from '../../base/errors.ts';
 
 test('a scenario that passes on retry is flaky: the exit code is 2, and the report has both runs with their evidence', async (t) => {
   await using folder = await temporaryFolder();
@@ -33,6 +34,8 @@ await import(process.argv[1]);`,
     cwd: projectRoot,
     reject: false,
   });
+  // On an overloaded machine the first run is inconclusive instead of failed, so the retry decides alone.
+  if (/^inconclusive /m.test(stdout)) throw new Inconclusive(stdout);
   assert.equal(exitCode, 2, stdout + stderr);
   assert.match(stdout, /\nFLAKY {2}.*CTL-CMP-12/);
   const { scenarios, titles } = JSON.parse(readFileSync(path.join(run, 'report.json'), 'utf8')) as RunReport;

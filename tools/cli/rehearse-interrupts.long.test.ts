@@ -6,7 +6,6 @@ import { temporaryFolder } from '../lab/machine/folders.ts';
 import { until } from '../base/waiting/until.ts';
 import { processesThatName } from './live-processes.fixture.ts';
 import { rehearse, stateOf, type UsersCluster, writeCluster } from './rehearse.fixture.ts';
-import { variants } from '../../reference-impl/base/repeated.fixture.ts';
 
 const small: UsersCluster = {
   plan: 'nameservers-one-by-one',
@@ -77,7 +76,7 @@ const few: Interruption[] = [
   { signal: 'SIGKILL', at: 'copying the store' },
   { signal: 'SIGKILL', at: '[3/' },
 ];
-for (const interruption of variants(few))
+for (const interruption of few)
   test(`${interruption.signal} at "${interruption.at.trim()}"${interruption.toScript ? ', to the start script,' : ''} leaves no process running and the user's files unchanged`, (t) =>
     interrupt(t, small, interruption));
 
