@@ -7,7 +7,7 @@ import { afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 When('as soon as {event}', async function (this: SwitchlabWorld, event: string) {
-  await comes(this.trial, event, this.formerStepMs);
+  await comes(this.trial, event, this.previousStepMs);
 });
 
 When(

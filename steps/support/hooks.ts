@@ -36,8 +36,8 @@ setDefinitionFunctionWrapper(
       try {
         return await step.apply(this, parameters);
       } catch (thrown) {
-        if (this.passesOver(thrown)) return undefined;
-        const failure = this.explained(thrown);
+        if (this.skipsFailedStep(thrown)) return undefined;
+        const failure = this.explainFailure(thrown);
         // Attach the structured details, because Cucumber keeps only the class and message of an error.
         this.attach(JSON.stringify(failureDetails(failure)), failureMediaType);
         throw failure;

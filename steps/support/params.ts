@@ -19,11 +19,11 @@ import { groups } from './groups.ts';
 const former = formerValues();
 
 /** The values of each parameter type, as shown in the list of steps. Excludes the phrases of earlier versions. */
-export const placeValues = new Map<string, readonly string[]>();
+export const parameterExamples = new Map<string, readonly string[]>();
 
 /** Defines a parameter type that matches the keys of `words`, and the phrases that earlier versions used for them. */
 function defineWords(name: string, words: Readonly<Record<string, unknown>>, shown = Object.keys(words)): void {
-  placeValues.set(name, shown);
+  parameterExamples.set(name, shown);
   const formerly = Object.keys(former).filter((text) => !(text in words) && Object.hasOwn(words, former[text]!));
   // Match longer phrases first, because a shorter one may be a prefix of a longer one.
   const texts = [...Object.keys(words), ...formerly].sort((a, b) => b.length - a.length);
@@ -48,7 +48,7 @@ defineParameterType({
   regexp: new RegExp([...whoWords, ...counted].sort((a, b) => b.length - a.length).join('|')),
   transformer: (text: string) => text,
 });
-placeValues.set('who', listedWords);
+parameterExamples.set('who', listedWords);
 defineWords('place', places);
 
 const wordsOf = (names: readonly FaultName[]) => Object.fromEntries(names.map((name) => [faults[name].what, name]));
@@ -111,12 +111,12 @@ defineWords('pendingEnd', asWritten(pendingEnds));
 /** Maps each phrase to a release range. */
 defineWords('releases', { 'up to 5.1.0': '<=5.1.0', 'from 5.1.1 on': '>=5.1.1' });
 
-placeValues.set('int', ['1500']);
-placeValues.set('setting', ['enableElectUncleanMaster=true']);
-placeValues.set('outcome', ['are acknowledged', 'end with FLUSH_SLAVE_TIMEOUT']);
-placeValues.set('period', ['', ' for 1500 ms']);
-placeValues.set('release', ['', ' on Apache 5.1.0']);
-placeValues.set('site', ['1 NameServer, 1 controller, 2 groups of 2 replicas']);
+parameterExamples.set('int', ['1500']);
+parameterExamples.set('setting', ['enableElectUncleanMaster=true']);
+parameterExamples.set('outcome', ['are acknowledged', 'end with FLUSH_SLAVE_TIMEOUT']);
+parameterExamples.set('period', ['', ' for 1500 ms']);
+parameterExamples.set('release', ['', ' on Apache 5.1.0']);
+parameterExamples.set('site', ['1 NameServer, 1 controller, 2 groups of 2 replicas']);
 
 /** One `key=value` line of a configuration file. */
 export type Setting = Readonly<Record<string, string>>;
