@@ -4,10 +4,10 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
 import type { Timed } from '../run/timeline.ts';
-import { idsGivenTwice } from './broker-ids.ts';
-import { endedInSync, flappingMaster, flappingSet } from './elected-sets.ts';
-import { KeptLogs } from './kept-logs.ts';
-import { type Change, valuesOf } from './operator-changes.ts';
+import { reusedBrokerIds } from './broker-ids.ts';
+import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from './elected-sets.ts';
+import { DiscardedLogDetector } from './kept-logs.ts';
+import { type MetadataChange, allowedValues } from './operator-changes.ts';
 import { routeGaps } from './route-gaps.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changed-entries.ts';
@@ -52,45 +52,45 @@ test('a broker id held by two brokers is a violation, unless the controllers los
     recorded(2, first, { [first]: 1, 'broker-a-2': 2 }),
   ];
   const brokers = [first, second, 'broker-a-2'];
-  assert.equal(idsGivenTwice(history, brokers, group, 0).length, 1);
-  assert.equal(idsGivenTwice(history, brokers, group, 2).length, 0);
-  assert.equal(idsGivenTwice(history, [first, second], group, 0).length, 0);
+  assert.equal(reusedBrokerIds(history, brokers, group, 0).length, 1);
+  assert.equal(reusedBrokerIds(history, brokers, group, 2).length, 0);
+  assert.equal(reusedBrokerIds(history, [first, second], group, 0).length, 0);
   const asMasters = [recorded(1, first, { [first]: 0, [second]: 2 }), recorded(2, second, { [first]: 1, [second]: 0 })];
-  assert.equal(idsGivenTwice(asMasters, brokers, group, 0).length, 0);
+  assert.equal(reusedBrokerIds(asMasters, brokers, group, 0).length, 0);
 });
 
 test("an operator's change is required on brokers that had it when it was acknowledged, and later on all", () => {
-  const change = (value: number, answeredMs: number, ...knownTo: string[]): Change => {
+  const change = (value: number, answeredMs: number, ...knownTo: string[]): MetadataChange => {
     return { entry: 'topic', value: String(value), master: first, answeredMs, knownTo };
   };
   const changes = [change(2, 10, first, second), change(5, 20, first)];
   const taken = [listed(0, first, second), killed(30, first), recorded(40, second)];
-  assert.deepEqual(valuesOf(changes, second, taken, group, 50), ['2', '5']);
-  assert.deepEqual(valuesOf(changes, first, taken.slice(0, 1), group, 50), ['5']);
-  assert.equal(valuesOf([change(5, 20, first)], second, taken, group, 50), null);
-  const offset: Change = { ...change(4, 20, first, second), entry: 'offset' };
+  assert.deepEqual(allowedValues(changes, second, taken, group, 50), ['2', '5']);
+  assert.deepEqual(allowedValues(changes, first, taken.slice(0, 1), group, 50), ['5']);
+  assert.equal(allowedValues([change(5, 20, first)], second, taken, group, 50), null);
+  const offset: MetadataChange = { ...change(4, 20, first, second), entry: 'offset' };
   const told = [listed(0, first, second), listed(25, first, second), killed(30, first), recorded(40, second)];
-  assert.deepEqual(valuesOf([offset], second, told, group, 50), ['4']);
-  assert.equal(valuesOf([offset], first, told, group, 50), null);
+  assert.deepEqual(allowedValues([offset], second, told, group, 50), ['4']);
+  assert.equal(allowedValues([offset], first, told, group, 50), null);
   const started = [first, second].map(
     (process): Timed => ({ kind: 'process' as const, atMs: 0, process, what: 'started' }),
   );
   const late = [...started, listed(0, first, second), killed(80_000, first), recorded(81_000, second)];
-  assert.deepEqual(valuesOf(changes, second, late, group, 82_000), ['5']);
+  assert.deepEqual(allowedValues(changes, second, late, group, 82_000), ['5']);
   const later = [...started, listed(0, first, second), recorded(80_000, second)];
-  assert.deepEqual(valuesOf(changes, second, later, group, 82_000), ['5']);
+  assert.deepEqual(allowedValues(changes, second, later, group, 82_000), ['5']);
   const thereAndBack = [...started, listed(0, first, second), recorded(30, second), recorded(40, first)];
-  assert.equal(valuesOf([change(5, 20, first)], first, thereAndBack, group, 120_000), null);
+  assert.equal(allowedValues([change(5, 20, first)], first, thereAndBack, group, 120_000), null);
 });
 
 test('a killed broker may lose a consumer offset only until its next flush', () => {
-  const offset: Change = { entry: 'offset', value: '4', master: first, answeredMs: 20_000, knownTo: [first] };
+  const offset: MetadataChange = { entry: 'offset', value: '4', master: first, answeredMs: 20_000, knownTo: [first] };
   const started: Timed[] = [
     { kind: 'process' as const, atMs: 0, process: first, what: 'started' },
     listed(1_000, first),
   ];
-  const required = (change: Change, ...events: Timed[]) =>
-    valuesOf([change], first, [...started, ...events], group, 40_000, 5_000);
+  const required = (change: MetadataChange, ...events: Timed[]) =>
+    allowedValues([change], first, [...started, ...events], group, 40_000, 5_000);
   assert.equal(required(offset, killed(24_000, first)), null);
   assert.deepEqual(required(offset, killed(27_000, first)), ['4']);
   // The first flush comes 10 s after the start.
@@ -111,8 +111,8 @@ test('a commit log counts as discarded when its first file is recreated under th
   const file = path.join(owner.commitLog, '0'.repeat(20));
   mkdirSync(owner.commitLog);
   writeFileSync(file, 'a');
-  const logs = new KeptLogs();
-  logs.look([owner]);
+  const logs = new DiscardedLogDetector();
+  logs.record([owner]);
   writeFileSync(file, 'ab');
   assert.deepEqual(logs.replaced([owner]), []);
   writeFileSync(`${file}-new`, 'ab');
@@ -127,13 +127,13 @@ test('a commit log whose first file is being deleted is recorded at the next pol
   await using scratch = await temporaryFolder();
   const file = path.join(scratch.path, '0'.repeat(20));
   const owner = { name: first, commitLog: scratch.path };
-  const logs = new KeptLogs();
+  const logs = new DiscardedLogDetector();
   // A dangling symlink is listed in the folder but cannot be opened, like a file that was just deleted.
   symlinkSync('gone', file);
-  logs.look([owner]);
+  logs.record([owner]);
   rmSync(file);
   writeFileSync(file, 'a');
-  logs.look([owner]);
+  logs.record([owner]);
   assert.deepEqual(logs.replaced([owner]), []);
 });
 
@@ -152,13 +152,13 @@ test('an exited broker in the SyncStateSet after an election, and a flapping Syn
   };
   const ended: Timed = { kind: 'process' as const, atMs: 5, process: first, what: 'ended, SIGKILL', isExit: true };
   const before = set(0, 1, 2, first, second);
-  assert.equal(endedInSync([before, ended, set(6, 2, 3, first, second)], group).length, 1);
-  assert.equal(endedInSync([before, ended, set(6, 2, 3, second)], group).length, 0);
+  assert.equal(deadBrokersInSyncStateSet([before, ended, set(6, 2, 3, first, second)], group).length, 1);
+  assert.equal(deadBrokersInSyncStateSet([before, ended, set(6, 2, 3, second)], group).length, 0);
   // The broker joined after the election, and exited just before the controller was polled.
-  assert.equal(endedInSync([before, ended, set(6, 2, 4, first, second)], group).length, 0);
-  assert.equal(endedInSync([before, ended, set(9_000, 2, 4, first, second)], group).length, 1);
-  assert.equal(flappingSet([set(0, 1, 3), set(600, 1, 104)], group).length, 1);
-  assert.equal(flappingSet([set(0, 1, 3), set(9_000, 1, 104), set(9_100, 2, 300)], group).length, 0);
+  assert.equal(deadBrokersInSyncStateSet([before, ended, set(6, 2, 4, first, second)], group).length, 0);
+  assert.equal(deadBrokersInSyncStateSet([before, ended, set(9_000, 2, 4, first, second)], group).length, 1);
+  assert.equal(flappingSyncStateSet([set(0, 1, 3), set(600, 1, 104)], group).length, 1);
+  assert.equal(flappingSyncStateSet([set(0, 1, 3), set(9_000, 1, 104), set(9_100, 2, 300)], group).length, 0);
 });
 
 test('frequent elections count as flapping unless faults or operator requests explain them', () => {

@@ -13,32 +13,32 @@ import { until } from '../../base/waiting/until.ts';
 import { assertNone, causedBy } from '../run/violations.ts';
 import { type AssignedEnding, type Ending, endings } from '../settings/endings.ts';
 import type { Trial } from '../trial/trial.ts';
-import { afterwards } from './afterwards.ts';
-import { idsGivenTwice } from './broker-ids.ts';
-import { KeptLogs, type LogOwner } from './kept-logs.ts';
+import { inAuditPhase } from './afterwards.ts';
+import { reusedBrokerIds } from './broker-ids.ts';
+import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
 import { KnownFindings } from './known-findings.ts';
 import { auditNotes } from './notes.ts';
 import { flushedByMs } from './offset-flush.ts';
-import { OwnMessages } from './own-messages.ts';
+import { ScenarioMessages } from './own-messages.ts';
 import { OperatorChanges } from './operator-changes.ts';
-import { endedInSync, flappingMaster, flappingSet } from './elected-sets.ts';
-import { unfoundIds } from './found-by-id.ts';
+import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from './elected-sets.ts';
+import { checkLookupById } from './found-by-id.ts';
 import { unfoundKeys } from '../assertions/found-by-key.ts';
-import { unfoundTimes } from './found-by-time.ts';
-import { givenByFormerFilter } from './changed-filter.ts';
+import { checkLookupByTime } from './found-by-time.ts';
+import { checkChangedFilter } from './changed-filter.ts';
 import { ChangedSettings } from './changed-settings.ts';
 import { uncopiedChanges } from './copied-changes.ts';
 import { canCheck, targetsOf } from './declared-capabilities.ts';
-import { answersWithheld } from './late-reader.ts';
+import { checkSlowReader } from './late-reader.ts';
 import { divergentControllers } from '../assertions/raft-logs.ts';
 import { lostReplies } from './replies.ts';
 import { loseRestartedMaster, restartAll } from './restart.ts';
-import { assertedGaps } from './route-gaps.ts';
-import { withheldBySlaves } from './slave-ends.ts';
+import { routeGapViolations } from './route-gaps.ts';
+import { checkSlaveQueueEnds } from './slave-ends.ts';
 import { EndingLosses } from './steady-writes.ts';
-import { hasSuccessor, replaceTwice } from './succession.ts';
+import { hasSuccessor, failOverTwice } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
-import { sleptOn } from './woken-consumers.ts';
+import { checkLongPollWakeup } from './woken-consumers.ts';
 
 /** An Apache RocketMQ slave briefly lacks entries of a metadata table while it copies the table. */
 const copyingMs = 1_000;
@@ -53,7 +53,7 @@ export class Audit {
   readonly #trial: Trial;
   readonly #changes: OperatorChanges;
   readonly #known: KnownFindings;
-  readonly #logs = new KeptLogs();
+  readonly #logs = new DiscardedLogDetector();
   /** The texts of violations that have already been thrown. */
   readonly #reported = new Set<string>();
 
@@ -78,7 +78,7 @@ export class Audit {
   }
 
   async begin(): Promise<void> {
-    this.#logs.look(this.#logOwners);
+    this.#logs.record(this.#logOwners);
     await this.#changes.begin();
   }
 
@@ -93,22 +93,22 @@ export class Audit {
       if (hasTraffic) this.#skips(assigned, 'no master is running');
       return this.#assertNone(lasting);
     }
-    const { unmade } = this.#changes;
+    const { failureReason: unmade } = this.#changes;
     if (unmade !== null) this.#leavesOut(`an operator could not change topics and groups: ${unmade}`);
     const { operator, group } = this.#trial;
     const { address } = await this.#trial.listedMaster();
     const now = await Promise.all([
       this.#forgotten(),
       wrongRoutes(this.#trial),
-      sleptOn(operator, group, address),
+      checkLongPollWakeup(operator, group, address),
       ...(canCheck(this.#trial, controllers, 'dledger-index-files') ? [divergentControllers(this.#trial)] : []),
       ...((await this.#hasTopic(address))
         ? [
             unfoundKeys(this.#trial),
-            unfoundIds(this.#trial),
-            withheldBySlaves(this.#trial),
-            unfoundTimes(this.#trial, address),
-            givenByFormerFilter(this.#trial, address),
+            checkLookupById(this.#trial),
+            checkSlaveQueueEnds(this.#trial),
+            checkLookupByTime(this.#trial, address),
+            checkChangedFilter(this.#trial, address),
           ]
         : []),
     ]);
@@ -122,7 +122,7 @@ export class Audit {
    * violation or missing messages, because after a failed step anything else may be its consequence.
    */
   async checkSafety(): Promise<void> {
-    const found = this.#trial.hasTraffic ? await this.#trial.with(OwnMessages).stored() : { violations: [] };
+    const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
     if (found === null) this.#leavesOut(auditNotes.unreadMessages);
     const ofEndings = this.#trial.with(EndingLosses).violations;
     const all = [...(found?.violations ?? []), ...ofEndings, ...this.#inHistory, ...this.#stolenQueues];
@@ -138,7 +138,7 @@ export class Audit {
   async #assertMessagesKept(others: readonly Violation[] = [], after?: Ending): Promise<void> {
     const { address } = await this.#trial.listedMaster();
     if (await this.#hasTopic(address)) {
-      const { violations, overload } = await this.#trial.with(OwnMessages).served();
+      const { violations, overload } = await this.#trial.with(ScenarioMessages).served();
       this.#assertNone([...violations, ...others], after, overload);
     } else this.#assertNone(others, after);
   }
@@ -149,20 +149,20 @@ export class Audit {
     // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not come back.
     if (this.#trial.epochsSinceMs > 0) return this.#skips(assigned, 'the controllers lost all of their data');
     if (this.#isRemoved) return this.#skips(assigned, 'a replica was removed from the group');
-    await afterwards('all servers are running again', async () => {
+    await inAuditPhase('all servers are running again', async () => {
       await this.#heal();
       await this.#assertMessagesKept();
       if (assigned.length === 0) return;
       await this.#changes.restore();
       this.#assertNone(await this.#forgotten());
       const found = await Promise.all([
-        answersWithheld(this.#trial),
+        checkSlowReader(this.#trial),
         lostReplies(this.#trial),
         uncopiedChanges(this.#trial, this.#changes, this.#known),
       ]);
       this.#assertNone(found.flat());
       if (this.#trial.isElected) await haveCaughtUp(this.#trial);
-      this.#trial.with(OwnMessages).noteReplicated();
+      this.#trial.with(ScenarioMessages).noteReplicated();
     });
     for (const one of assigned) await this.#endBy(one);
   }
@@ -172,15 +172,15 @@ export class Audit {
     if (isReplaced) this.#skips([assigned], 'no replica can take over');
     const ending = isReplaced ? 'killed' : assigned.ending;
     this.#trial.observe('ending', ending, `after the last step ${endings[ending]}`);
-    await afterwards(endings[ending], async () => {
+    await inAuditPhase(endings[ending], async () => {
       const found =
         ending === 'succession'
-          ? await replaceTwice(this.#trial)
+          ? await failOverTwice(this.#trial)
           : await this.#restart(ending, assigned.awaitsOffsetFlush);
       await this.#assertMessagesKept([...this.#inHistory, ...found, ...(await this.#forgotten())], ending);
     });
     if (ending === 'succession') return;
-    await afterwards('the master is lost after a restart of all servers', async () => {
+    await inAuditPhase('the master is lost after a restart of all servers', async () => {
       const found = await loseRestartedMaster(this.#trial);
       await this.#assertMessagesKept([...this.#inHistory, ...found], ending);
     });
@@ -264,7 +264,7 @@ export class Audit {
    * If the history already contains a violation, returns that violation as the cause of the step's error. Otherwise
    * returns the error unchanged.
    */
-  explained(thrown: unknown): unknown {
+  explainFailure(thrown: unknown): unknown {
     if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
     try {
       const earlier = this.#inHistory;
@@ -281,9 +281,9 @@ export class Audit {
    * one scenario arranges.
    */
   async #forgotten(): Promise<Violation[]> {
-    let found = await this.#changes.forgotten();
+    let found = await this.#changes.lostChanges();
     if (found.length === 0 || (await refusedCopy(this.#trial)) !== null) return [];
-    const look = async () => (found = await this.#changes.forgotten());
+    const look = async () => (found = await this.#changes.lostChanges());
     const isNone = (forgotten: readonly Violation[]) => this.#known.unexplained(forgotten).length === 0;
     // A timeout is not an error here: the caller reports whatever is still missing.
     await until('metadata tables are complete', look, isNone, { deadlineMs: copyingMs }).catch(ignoreUnlessLabDefect);
@@ -297,11 +297,11 @@ export class Audit {
     const names = replicas.map(({ name }) => name);
     return [
       ...(isElected ? brokenEpochs(this.#trial) : []),
-      ...endedInSync(history, group),
-      ...flappingSet(history, group),
+      ...deadBrokersInSyncStateSet(history, group),
+      ...flappingSyncStateSet(history, group),
       ...flappingMaster(history, group),
-      ...idsGivenTwice(history, names, group, epochsSinceMs),
-      ...assertedGaps(history, Date.now()),
+      ...reusedBrokerIds(history, names, group, epochsSinceMs),
+      ...routeGapViolations(history, Date.now()),
     ];
   }
 

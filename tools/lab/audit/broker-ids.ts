@@ -7,7 +7,7 @@ import type { RecordEvent, Timed } from '../run/timeline.ts';
  * id.
  * @param sinceMs earlier records are ignored, because controllers that lost all their data assign ids afresh
  */
-export function idsGivenTwice(
+export function reusedBrokerIds(
   history: readonly Timed[],
   brokers: readonly string[],
   group: string,

@@ -33,7 +33,7 @@ const topicEntry = (topicName: string): Entry => ({
   },
 });
 
-export const entries = {
+export const metadataEntries = {
   topic: topicEntry(changedTopic),
   typedTopic: topicEntry(typedTopic),
   group: {
@@ -63,10 +63,10 @@ export const entries = {
   },
 } satisfies Record<string, Entry>;
 
-export type EntryName = keyof typeof entries;
+export type EntryName = keyof typeof metadataEntries;
 
 /** One admin request that changes a metadata entry. */
-export interface Act {
+export interface OperatorAction {
   readonly entry: EntryName;
   readonly make: (operator: Operator, address: string, namesrvs: readonly string[]) => Promise<void>;
   /** Computes the entry's new value from its previous value. If absent, the new value is read from the master. */
@@ -75,32 +75,32 @@ export interface Act {
   readonly needsRelease5?: true;
 }
 
-const topic = (queues: number, attributes?: string, topicName = changedTopic): Act['make'] => {
+const topic = (queues: number, attributes?: string, topicName = changedTopic): OperatorAction['make'] => {
   const config = { topicName, readQueueNums: queues, writeQueueNums: queues, perm: 6, order: true };
   return (operator, address) => operator.createTopic(address, { ...config, attributes });
 };
-const group = (retryMaxTimes: number): Act['make'] => {
+const group = (retryMaxTimes: number): OperatorAction['make'] => {
   const own = { groupName: changedGroup, retryMaxTimes, retryQueueNums: 2, consumeBroadcastEnable: false };
   return (operator, address) => operator.createSubscriptionGroup(address, { ...groupDefaults, ...own });
 };
 const offset =
-  (value: number, consumerGroup = changedGroup): Act['make'] =>
+  (value: number, consumerGroup = changedGroup): OperatorAction['make'] =>
   (operator, address) =>
     operator.commitOffset(address, { topic: changedTopic, consumerGroup, queueId: 0, offset: value });
 
 /** Made just before all servers stop: a broker must persist it during a clean shutdown. */
-export const lastAct: Act = { entry: 'offset', make: offset(3), expected: () => '3' };
+export const changeBeforeRestart: OperatorAction = { entry: 'offset', make: offset(3), expected: () => '3' };
 
 const withFiveQueues = (before: string) => before.replace('writeQueueNums=2', 'writeQueueNums=5');
 
 /** A topic keeps its message type when a later change does not mention it. */
-export const messageTypeScript: readonly Act[] = [
+export const messageTypeScript: readonly OperatorAction[] = [
   { entry: 'typedTopic', make: topic(2, '+message.type=FIFO', typedTopic), needsRelease5: true },
   { entry: 'typedTopic', make: topic(5, undefined, typedTopic), expected: withFiveQueues, needsRelease5: true },
 ];
 
 /** Creates entries and then changes them. The offset is rewound twice, because slaves may copy a forward move late. */
-export const script: readonly Act[] = [
+export const operatorScript: readonly OperatorAction[] = [
   { entry: 'topic', make: topic(2) },
   { entry: 'group', make: group(3) },
   {

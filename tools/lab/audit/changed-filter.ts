@@ -11,7 +11,7 @@ const consumerGroup = 'CG_changed_filter';
 const timeoutMs = 5_000;
 
 /** Checks that a consumer that restarts with a new SQL filter gets no messages that the new filter excludes. */
-export async function givenByFormerFilter(trial: Trial, address: string): Promise<Violation[]> {
+export async function checkChangedFilter(trial: Trial, address: string): Promise<Violation[]> {
   const { cluster, traffic, replicas } = trial;
   if (!replicas.every((one) => isOn(cluster.configOf(one).enablePropertyFilter))) return [];
   const given = [];

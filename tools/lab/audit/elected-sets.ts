@@ -8,7 +8,7 @@ const heardMs = 5_000;
  * Finds elections that left an exited broker in the SyncStateSet. The next election could choose that broker and lose
  * the messages written since.
  */
-export function endedInSync(history: readonly Timed[], group: string): Violation[] {
+export function deadBrokersInSyncStateSet(history: readonly Timed[], group: string): Violation[] {
   const ended = new Map<string, number>();
   const found: object[] = [];
   let last = null as RecordEvent | null;
@@ -41,7 +41,7 @@ const flappingMs = 3_000;
  * Detects a replica that repeatedly joins and leaves the SyncStateSet. If the master fails meanwhile, there may be no
  * successor.
  */
-export function flappingSet(history: readonly Timed[], group: string): Violation[] {
+export function flappingSyncStateSet(history: readonly Timed[], group: string): Violation[] {
   const records = history.filter(
     (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group,
   );

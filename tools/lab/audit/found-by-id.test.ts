@@ -6,7 +6,7 @@ import { brokerLab } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { contentsOf } from '../check/contents.ts';
 import { drainBroker } from '../traffic/drain.ts';
-import { misplaced } from './found-by-id.ts';
+import { checkPhysicalOffsets } from './found-by-id.ts';
 
 test('messages on both sides of a commit log file boundary are found at their reported offsets', async () => {
   const mappedFileSizeCommitLog = 64 * 1024;
@@ -20,8 +20,8 @@ test('messages on both sides of a commit log file boundary are found at their re
     await operator.send(address, 'PG', { topic, brokerName, queueId: 0 }, contentsOf(`7-new-${i}`, 10_000));
   const given = await drainBroker(operator, { topic, brokerName, address, consumer: 'c' });
   assert.ok(given.at(-1)!.physicalOffset > 3 * mappedFileSizeCommitLog);
-  assert.deepEqual(await misplaced(operator, given, mappedFileSizeCommitLog), []);
+  assert.deepEqual(await checkPhysicalOffsets(operator, given, mappedFileSizeCommitLog), []);
   const messageAt = (at: string) => operator.messageAt(at, given.at(-1)!.physicalOffset);
-  const [found] = await misplaced({ ...operator, messageAt }, given, mappedFileSizeCommitLog);
+  const [found] = await checkPhysicalOffsets({ ...operator, messageAt }, given, mappedFileSizeCommitLog);
   assert.match(found!.text, /^5 messages are not found by their ids/);
 });

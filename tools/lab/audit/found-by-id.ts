@@ -14,20 +14,20 @@ const lookedAtMost = 6;
  * Checks that the master finds messages next to commit log file boundaries by their physical offset, which is part of
  * the message id.
  */
-export async function unfoundIds(trial: Trial): Promise<Violation[]> {
+export async function checkLookupById(trial: Trial): Promise<Violation[]> {
   const { cluster, operator, traffic } = trial;
   const { name, address } = await trial.listedMaster();
   const master = cluster.server(name);
   // A release 4 broker with ACLs refuses newer clients, because they sign a different string.
   if (master.target.release === 'old') return [];
   const given = traffic.ledger.deliveries.filter((row) => row.address === address);
-  return await misplaced(operator, given, Number(cluster.configOf(master).mappedFileSizeCommitLog));
+  return await checkPhysicalOffsets(operator, given, Number(cluster.configOf(master).mappedFileSizeCommitLog));
 }
 
 /**
  * Reports the delivered messages next to a file boundary that are not at the physical offset that the master reports.
  */
-export async function misplaced(
+export async function checkPhysicalOffsets(
   operator: Operator,
   given: readonly Delivery[],
   fileBytes: number,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Trial } from '../trial/trial.ts';
-import { unfoundTimes } from './found-by-time.ts';
+import { checkLookupByTime } from './found-by-time.ts';
 
 /** A scenario whose broker answers a lookup by store time with an offset beyond the message. */
 function scenarioAfter(fault: string): Trial {
@@ -14,7 +14,7 @@ function scenarioAfter(fault: string): Trial {
 }
 
 test('a lookup by store time that skips a message is a violation, unless a clock has jumped', async () => {
-  const idsAfter = async (fault: string) => (await unfoundTimes(scenarioAfter(fault), 'a:1')).map(({ id }) => id);
+  const idsAfter = async (fault: string) => (await checkLookupByTime(scenarioAfter(fault), 'a:1')).map(({ id }) => id);
   assert.deepEqual(await idsAfter('killed'), ['time-lookup']);
   assert.deepEqual(await idsAfter('clock-jump'), []);
 });

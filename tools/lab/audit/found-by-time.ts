@@ -11,7 +11,7 @@ const lookedAtMost = 3;
  * Checks that searching a queue for a message's store time does not skip the message, as a reset of consumer offsets
  * would.
  */
-export async function unfoundTimes({ operator, traffic, cluster }: Trial, address: string): Promise<Violation[]> {
+export async function checkLookupByTime({ operator, traffic, cluster }: Trial, address: string): Promise<Violation[]> {
   // The lookup is a binary search, which needs ascending store times.
   if (hadClockJump(cluster.observer.history)) return [];
   const given = traffic.ledger.deliveries.filter((row) => row.address === address).slice(-lookedAtMost);

@@ -18,11 +18,11 @@ interface FirstFile {
  * Remembers the first file of each broker's commit log. A slave that discards its log and copies it again ends up with
  * the same messages, so only the identity of the files reveals it.
  */
-export class KeptLogs {
+export class DiscardedLogDetector {
   readonly #first = new Map<string, FirstFile>();
 
   /** Records the first file of each log that has not been recorded yet. */
-  look(owners: readonly LogOwner[]): void {
+  record(owners: readonly LogOwner[]): void {
     for (const { name, commitLog } of owners) {
       const first = firstFileOf(commitLog);
       if (first !== null && !this.#first.has(name)) this.#first.set(name, first);

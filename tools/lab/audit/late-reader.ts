@@ -17,7 +17,7 @@ const questions = 24;
 const lateMs = 200;
 
 /** Requests many large responses from the master, pauses reading, and checks that all of them arrive afterwards. */
-export async function answersWithheld(trial: Trial): Promise<Violation[]> {
+export async function checkSlowReader(trial: Trial): Promise<Violation[]> {
   const { operator, group, cluster } = trial;
   // The raw requests below are unsigned, so ACLs would reject them.
   if (cluster.plan.account !== null) return [];

@@ -3,7 +3,7 @@ import { staleRoutes } from '../assertions/stale-routes.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import { changedTopic, deletedTopic, entries } from './changed-entries.ts';
+import { changedTopic, deletedTopic, metadataEntries } from './changed-entries.ts';
 
 /** Reports routes that differ from the master's topic configuration or contain stale entries. */
 export async function wrongRoutes(trial: Trial): Promise<Violation[]> {
@@ -20,7 +20,7 @@ async function deletedTopics({ cluster, operator, group, running }: Trial): Prom
     one.kind === 'route' && one.group === group ? [one.master] : [],
   );
   if (new Set(masters.slice(masters.findIndex((name) => name !== null))).size > 1) return [];
-  const states = running.map((server) => entries.deletedTopic.read(operator, cluster.addressOf(server)));
+  const states = running.map((server) => metadataEntries.deletedTopic.read(operator, cluster.addressOf(server)));
   const isDeleted = (await Promise.allSettled(states)).every(
     (one) => one.status === 'fulfilled' && one.value === 'none',
   );

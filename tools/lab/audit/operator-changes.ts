@@ -3,7 +3,14 @@ import { calmTimes } from '../assertions/calm-times.ts';
 import type { Observer } from '../cluster/observer.ts';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import type { RecordEvent, Timed } from '../run/timeline.ts';
-import { type Act, entries, type EntryName, lastAct, messageTypeScript, script } from './changed-entries.ts';
+import {
+  type OperatorAction,
+  metadataEntries,
+  type EntryName,
+  changeBeforeRestart,
+  messageTypeScript,
+  operatorScript,
+} from './changed-entries.ts';
 import { flushedByMs } from './offset-flush.ts';
 
 /**
@@ -13,7 +20,7 @@ import { flushedByMs } from './offset-flush.ts';
 const copiedMs = 75_000;
 
 /** A metadata change that a master acknowledged. */
-export interface Change {
+export interface MetadataChange {
   readonly entry: EntryName;
   /** The entry's value after the change. */
   readonly value: string;
@@ -39,7 +46,7 @@ export interface ChangedGroup {
 /** Makes metadata changes on a group's master, as an operator would, and checks that later masters keep them. */
 export class OperatorChanges {
   readonly #group: ChangedGroup;
-  #changes: Change[] = [];
+  #changes: MetadataChange[] = [];
   #making: Promise<void> | null = null;
   #unmade: string | null = null;
 
@@ -53,7 +60,7 @@ export class OperatorChanges {
 
   /** Makes the changes, once. A change whose request fails because of a fault is not required of any broker. */
   async begin(): Promise<void> {
-    const acts = this.#group.postponesMessageTypes ? script : [...messageTypeScript, ...script];
+    const acts = this.#group.postponesMessageTypes ? operatorScript : [...messageTypeScript, ...operatorScript];
     this.#making ??= this.#make(acts).catch((thrown: unknown) => void (this.#unmade = errorText(thrown)));
     await this.#making;
   }
@@ -108,25 +115,26 @@ export class OperatorChanges {
    * consumer group refuses it.
    */
   async beginRestart(): Promise<void> {
-    if (this.#changes.length > 0 && this.#unmade === null) await this.#make([lastAct]).catch(() => undefined);
+    if (this.#changes.length > 0 && this.#unmade === null)
+      await this.#make([changeBeforeRestart]).catch(() => undefined);
   }
 
   /** Why some changes could not be made, or null if all were made. */
-  get unmade(): string | null {
+  get failureReason(): string | null {
     return this.#unmade;
   }
 
   /** Returns the changes that running brokers should have but do not. */
-  async forgotten(): Promise<Violation[]> {
+  async lostChanges(): Promise<Violation[]> {
     await this.#making;
     const { observer, group, offsetFlushMs } = this.#group;
     if (this.#changes.length === 0) return [];
     const master = await observer.master(group).catch(() => null);
     const found: Violation[] = [];
-    for (const [name, entry] of Object.entries(entries)) {
+    for (const [name, entry] of Object.entries(metadataEntries)) {
       const made = this.#changes.filter((change) => change.entry === name);
       for (const broker of this.#running) {
-        const allowed = valuesOf(made, broker.name, observer.history, group, Date.now(), offsetFlushMs);
+        const allowed = allowedValues(made, broker.name, observer.history, group, Date.now(), offsetFlushMs);
         if (allowed === null) continue;
         const value = await entry.read(observer.operator, broker.address);
         if (allowed.includes(value)) continue;
@@ -144,12 +152,12 @@ export class OperatorChanges {
   }
 
   /** The last change of each entry. */
-  get #latest(): Change[] {
+  get #latest(): MetadataChange[] {
     return [...new Map(this.#changes.map((change) => [change.entry, change])).values()];
   }
 
   #read(entry: EntryName, address: string): Promise<string> {
-    return entries[entry].read(this.#group.observer.operator, address);
+    return metadataEntries[entry].read(this.#group.observer.operator, address);
   }
 
   /** The running members of the SyncStateSet, which are the only brokers that a master waits for. */
@@ -159,7 +167,7 @@ export class OperatorChanges {
     return membersOf(observer.history, group).filter((name) => running.includes(name));
   }
 
-  async #make(acts: readonly Act[]): Promise<void> {
+  async #make(acts: readonly OperatorAction[]): Promise<void> {
     const { observer, group, waitsForSlavesMs, hasRelease4 } = this.#group;
     const { operator } = observer;
     const namesrvs = observer.running('namesrv').map((namesrv) => namesrv.address);
@@ -187,10 +195,10 @@ function mismatch(
   broker: string,
   role: 'master' | 'new master' | 'slave',
   value: string,
-  made: readonly Change[],
+  made: readonly MetadataChange[],
 ): Violation {
   const last = made.at(-1)!;
-  const text = `${broker}, the ${role}, has ${value} for ${entries[last.entry].what}, but an operator had set it to ${last.value}`;
+  const text = `${broker}, the ${role}, has ${value} for ${metadataEntries[last.entry].what}, but an operator had set it to ${last.value}`;
   return { check: 'operator-changes', fields: { role, entry: last.entry, seen: value }, text, rows: made };
 }
 
@@ -198,8 +206,8 @@ function mismatch(
  * Returns the values that a broker may have for an entry: that of the last change it must have, and those of later
  * changes. Returns null if no change is required, for example because an intervening master may have lacked it.
  */
-export function valuesOf(
-  changes: readonly Change[],
+export function allowedValues(
+  changes: readonly MetadataChange[],
   broker: string,
   history: readonly Timed[],
   group: string,

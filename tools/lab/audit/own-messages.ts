@@ -11,12 +11,12 @@ import type { Attempt, Delivery } from '../check/ledger.ts';
 import { noAcknowledgedLoss } from '../check/messages.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
-import { mayBeginApart } from './stored-queues.ts';
+import { logStartsMayDiffer } from './stored-queues.ts';
 
 type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 
 /** Checks that the messages acknowledged during the scenario still exist, as far as the settings guarantee it. */
-export class OwnMessages {
+export class ScenarioMessages {
   readonly #trial: Trial;
   readonly #check: LedgerCheck;
   /** Every protected message was found at this time. A later failover does not excuse their loss. */
@@ -31,7 +31,7 @@ export class OwnMessages {
   async served(): Promise<Found> {
     await this.#trial.traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
-    if (mayBeginApart(this.#trial)) return (await this.stored()) ?? { violations: [] };
+    if (logStartsMayDiffer(this.#trial)) return (await this.stored()) ?? { violations: [] };
     const ledger = this.#unsettled();
     return await this.#check.evaluate(ledger, await readUntilComplete(this.#trial, ledger));
   }
@@ -69,7 +69,7 @@ export class OwnMessages {
     const { replicas, cluster } = this.#trial;
     const started = replicas.filter(({ name }) => cluster.process(name).state !== 'ready to start');
     const logs = started.map((server) => storedKeys(this.#trial, server));
-    if (logs.includes(null) || mayBeginApart(this.#trial)) return null;
+    if (logs.includes(null) || logStartsMayDiffer(this.#trial)) return null;
     const isStored = ({ key }: Attempt | Delivery) => logs.some((keys) => keys!.has(key));
     const ledger = { ...without(this.#unsettled(), isStored), deliveries: [] };
     const lost = missingMessages(ledger) as Attempt[];
@@ -89,7 +89,7 @@ export class OwnMessages {
 
   /** Leaves out the messages that the settings let the master delete, or never copy. */
   async #retained(master: PlannedServer): Promise<Evidence> {
-    if (!mayBeginApart(this.#trial)) return this.#unsettled();
+    if (!logStartsMayDiffer(this.#trial)) return this.#unsettled();
     const { minOffset } = await logEnds(this.#trial, master);
     return without(this.#unsettled(), (row) => physicalOffsetOf(row) < minOffset);
   }

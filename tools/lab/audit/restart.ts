@@ -8,10 +8,10 @@ import { startWaves } from '../cluster/cluster.ts';
 import type { FaultName } from '../faults/faults.ts';
 import type { Trial } from '../trial/trial.ts';
 import { SteadyWrites } from './steady-writes.ts';
-import { mayBeginApart, queuesOfMaster, shortenedQueues } from './stored-queues.ts';
+import { logStartsMayDiffer, queuesOfMaster, shortenedQueues } from './stored-queues.ts';
 import { loseMaster } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
-import { WaitingMessages } from './waiting-messages.ts';
+import { ScheduledMessages } from './waiting-messages.ts';
 
 /** Time for the broker's timer service, which polls every 100 ms, to pick up new messages. */
 const takenMs = 200;
@@ -29,7 +29,7 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
   const servers = cluster.plan.processes
     .map(({ servers: [first] }) => first!)
     .filter(({ name }) => cluster.process(name).state === 'running');
-  const waiting = new WaitingMessages(trial);
+  const waiting = new ScheduledMessages(trial);
   using writes = new SteadyWrites(trial);
   await waiting.send();
   if (fault === 'killed') {
@@ -48,7 +48,7 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
   const lost = await writes.lost();
   await compareLogs(trial);
   const now = await queuesOfMaster(trial);
-  return [...lost, ...(await waiting.wrong()), ...shortenedQueues(before, now, 'after a restart of all servers')];
+  return [...lost, ...(await waiting.violations()), ...shortenedQueues(before, now, 'after a restart of all servers')];
 }
 
 /**
@@ -64,7 +64,7 @@ export async function loseRestartedMaster(trial: Trial): Promise<Violation[]> {
 }
 
 async function compareLogs(trial: Trial): Promise<void> {
-  if (trial.isElected && trial.running.length > 1 && !mayBeginApart(trial) && (await sizeOf(trial)) < comparedMost)
+  if (trial.isElected && trial.running.length > 1 && !logStartsMayDiffer(trial) && (await sizeOf(trial)) < comparedMost)
     await becomeEqual(trial, trial.replicas, hasMessages);
 }
 

@@ -60,7 +60,7 @@ export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[]
 }
 
 /** Reports the route gaps that are long enough for clients to notice. */
-export function assertedGaps(history: readonly Timed[], nowMs: number): Violation[] {
+export function routeGapViolations(history: readonly Timed[], nowMs: number): Violation[] {
   const long = routeGaps(history, changingMs).filter(
     ({ fromMs, untilMs }) => Math.min(untilMs, nowMs) - fromMs > noticedMs,
   );

@@ -12,7 +12,7 @@ async function endsOn({ operator }: Trial, address: string): Promise<ReadonlyMap
 }
 
 /** Checks that every in-sync slave eventually serves each queue up to the master's current max offset. */
-export async function withheldBySlaves(trial: Trial): Promise<Violation[]> {
+export async function checkSlaveQueueEnds(trial: Trial): Promise<Violation[]> {
   const { cluster, controllers, group, isElected, traffic } = trial;
   // Without a majority of controllers, the SyncStateSet cannot be queried.
   if (!isElected || cluster.running('controller').length * 2 <= controllers.length) return [];

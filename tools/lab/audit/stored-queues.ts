@@ -8,13 +8,13 @@ interface Span {
 }
 
 /** Keyed by `topic/queueId`. */
-export type Queues = ReadonlyMap<string, Span>;
+export type QueueSpans = ReadonlyMap<string, Span>;
 
 /**
  * Whether the replicas' logs may start at different offsets, because each deletes old files independently or copies
  * only the last file.
  */
-export function mayBeginApart({ cluster, replicas }: Trial): boolean {
+export function logStartsMayDiffer({ cluster, replicas }: Trial): boolean {
   return replicas.some((server) => {
     const { fileReservedTime, syncFromLastFile } = cluster.configOf(server);
     return String(fileReservedTime) === '0' || String(syncFromLastFile) === 'true';
@@ -25,11 +25,11 @@ export function mayBeginApart({ cluster, replicas }: Trial): boolean {
  * Returns every queue of the master, including system queues. Returns none if the replicas' logs may start at different
  * offsets.
  */
-export async function queuesOfMaster(trial: Trial): Promise<Queues> {
+export async function queuesOfMaster(trial: Trial): Promise<QueueSpans> {
   const { operator } = trial;
   const { address } = await trial.listedMaster();
   const queues = new Map<string, Span>();
-  if (mayBeginApart(trial)) return queues;
+  if (logStartsMayDiffer(trial)) return queues;
   for (const topic of Object.keys(await operator.topicConfigs(address)))
     for (const { queue, minOffset, maxOffset } of await operator.topicStats(address, topic))
       queues.set(`${topic}/${queue.queueId}`, { begin: minOffset, end: maxOffset });
@@ -37,7 +37,7 @@ export async function queuesOfMaster(trial: Trial): Promise<Queues> {
 }
 
 /** Reports queues that have lost messages at either end. */
-export function shortenedQueues(before: Queues, now: Queues, since: string): Violation[] {
+export function shortenedQueues(before: QueueSpans, now: QueueSpans, since: string): Violation[] {
   const shorter = [...before].flatMap(([queue, had]) => {
     const has = now.get(queue) ?? { begin: 0, end: 0 };
     return has.end < had.end || has.begin > had.begin ? [{ queue, before: had, now: has }] : [];

@@ -9,13 +9,13 @@ import type { FaultName } from '../faults/faults.ts';
 import { until } from '../../base/waiting/until.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
-import { afterwards } from './afterwards.ts';
+import { inAuditPhase } from './afterwards.ts';
 import { changedTopic } from './changed-entries.ts';
 import { unfoundKeys } from '../assertions/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
-import { WaitingMessages } from './waiting-messages.ts';
+import { ScheduledMessages } from './waiting-messages.ts';
 
 const sends = 5;
 /**
@@ -35,9 +35,9 @@ export async function hasSuccessor({ cluster, group, controllers }: Trial): Prom
  * truncates its log. Then the new master is killed. Replication must resume after each failover. Returns the violations
  * found.
  */
-export async function replaceTwice(trial: Trial): Promise<Violation[]> {
+export async function failOverTwice(trial: Trial): Promise<Violation[]> {
   const found: Violation[] = [];
-  const waiting = new WaitingMessages(trial);
+  const waiting = new ScheduledMessages(trial);
   await waiting.send();
   using writes = new SteadyWrites(trial);
   for (const fault of [canBeCutOff(trial) ? 'disconnected' : 'killed', 'killed'] as const) {
@@ -54,8 +54,8 @@ export async function replaceTwice(trial: Trial): Promise<Violation[]> {
   found.push(...(await writes.lost()));
   await haveCaughtUp(trial);
   if (trial.cluster.faults.hasHitControllers)
-    await afterwards('all controllers are killed and restart', () => restartControllers(trial));
-  return [...found, ...(await waiting.wrong())];
+    await inAuditPhase('all controllers are killed and restart', () => restartControllers(trial));
+  return [...found, ...(await waiting.violations())];
 }
 
 /** Takes the master down once and brings it back. Another replica takes over if one can. */

@@ -16,7 +16,7 @@ const dueMs = [1_000, 2_000, 3_000];
 const readMost = 32;
 
 /** Timer and delayed messages that are sent to one master and must be delivered by a later one. */
-export class WaitingMessages {
+export class ScheduledMessages {
   readonly #trial: Trial;
   readonly #acknowledged: string[] = [];
   /** The queue's max offset before the first send. */
@@ -54,7 +54,7 @@ export class WaitingMessages {
    * Waits for delivery. Returns a violation for messages that are delivered twice, or are still missing at the
    * deadline.
    */
-  async wrong(): Promise<Violation[]> {
+  async violations(): Promise<Violation[]> {
     if (this.#acknowledged.length === 0) return [];
     let delivered: string[] = [];
     const missing = () => this.#acknowledged.filter((text) => !delivered.includes(text));

@@ -17,7 +17,7 @@ const lookMs = 100;
 const tries = 3;
 
 /** Checks that the master wakes a long-polling consumer as soon as a new message is readable. */
-export async function sleptOn(operator: Operator, group: string, address: string): Promise<Violation[]> {
+export async function checkLongPollWakeup(operator: Operator, group: string, address: string): Promise<Violation[]> {
   const stats = await operator.topicStats(address, changedTopic).catch(() => []);
   const queue = stats.find((one) => one.queue.queueId === queueId);
   if (queue === undefined) return [];

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type Violation, violationsOf } from '../check/ledger.ts';
-import { KeptLogs, type LogOwner } from '../audit/kept-logs.ts';
+import { DiscardedLogDetector, type LogOwner } from '../audit/kept-logs.ts';
 import { KnownFindings } from '../audit/known-findings.ts';
 import { OperatorChanges } from '../audit/operator-changes.ts';
 import type { Action } from './action.ts';
@@ -18,7 +18,7 @@ export class UpgradeAudit {
   readonly #plan: UpgradePlan;
   readonly #changes: readonly OperatorChanges[];
   readonly #known: KnownFindings;
-  readonly #logs = new KeptLogs();
+  readonly #logs = new DiscardedLogDetector();
   readonly #found = new Map<string, Violation>();
 
   constructor(site: Site, plan: UpgradePlan) {
@@ -41,7 +41,7 @@ export class UpgradeAudit {
 
   /** Call this when every group has messages, before the first step. */
   async begin(): Promise<void> {
-    this.#logs.look(this.#logOwners);
+    this.#logs.record(this.#logOwners);
     await Promise.all(this.#changes.map((changes) => changes.begin()));
   }
 
@@ -50,7 +50,7 @@ export class UpgradeAudit {
     // A plan that replaces stores specifies its own guarantees.
     if (this.#plan.stages.some(({ steps }) => steps.some((step) => exchangesStore(step.do)))) return;
     const serving = this.#changes.filter(({ group }) => this.#site.replicas(group).some(isRunning));
-    const forgotten = await Promise.all(serving.map((changes) => changes.forgotten()));
+    const forgotten = await Promise.all(serving.map((changes) => changes.lostChanges()));
     const all = [...forgotten.flat(), ...this.#logs.replaced(this.#logOwners), ...(await this.#emptiedLogs())];
     for (const violation of this.#known.sift(all)) this.#found.set(violation.text, violation);
   }

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { ConditionFailure, failureDetails } from '../../base/errors.ts';
 import { briefly } from '../../base/waiting/failed-wait.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
-import { afterwards } from '../../lab/audit/afterwards.ts';
+import { inAuditPhase } from '../../lab/audit/afterwards.ts';
 import { contentsKept } from '../../lab/check/contents.ts';
 import { type Delivery, type Violation, violation } from '../../lab/check/ledger.ts';
 import { nothingInvented } from '../../lab/check/messages.ts';
@@ -56,7 +56,7 @@ test("an issue must explain every violation, and some issues apply only before t
   const [lone, unconfirmed] = ['lone-master-acknowledges', 'lone-master-gives-out-unconfirmed'];
   assert.deepEqual(issuesFor(await violated('given-out-stays', 'one-value-per-place')), [lone, unconfirmed]);
   assert.deepEqual(issuesFor(await violated('given-out-stays', 'exactly-once')), []);
-  const inPhase = afterwards('all servers restart', () => violate([violation('given-out-stays', '', [])]));
+  const inPhase = inAuditPhase('all servers restart', () => violate([violation('given-out-stays', '', [])]));
   assert.deepEqual(issuesFor(await thrownBy(() => inPhase)), [lone]);
 });
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Attempt, occurrencesOf, type Violation, violationsOf } from '../../lab/check/ledger.ts';
-import { afterwards } from '../../lab/audit/afterwards.ts';
+import { inAuditPhase } from '../../lab/audit/afterwards.ts';
 import { ConditionFailure, failureDetails, NotYet, ProcessExit } from '../../base/errors.ts';
 import { briefly, failureOf, neverTrue, noLongerTrue } from '../../base/waiting/failed-wait.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -157,7 +157,7 @@ test("a run's summary names the most severe failure and the action that led to i
 
 test("a failure in the final audit names the audit's phase", async () => {
   const inAudit = async (act: () => Promise<unknown>, broken?: readonly Violation[]) =>
-    reasonOf(inStep('Hook', failing('', await failureOf(afterwards('all servers restart', act)), broken)));
+    reasonOf(inStep('Hook', failing('', await failureOf(inAuditPhase('all servers restart', act)), broken)));
   assert.equal(
     await inAudit(() =>
       until(
