@@ -3,7 +3,7 @@ import type { Release } from '../../../reference-impl/base/release.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import type { Delivery, Violation } from '../check/ledger.ts';
 import { checkHistory } from '../check/checker.ts';
-import { Rounds } from '../check/rounds.ts';
+import { EvidenceRounds } from '../check/rounds.ts';
 import { Cluster, type ClusterOptions } from '../cluster/cluster.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
@@ -76,7 +76,7 @@ export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrill
   await using pending = await PendingDrill.start({ client, operator, from, release, seed, evidenceFolder });
   const random = seededRandom(seed);
   const reader = new TailReader(operator, address);
-  const rounds = new Rounds();
+  const rounds = new EvidenceRounds();
   let judged = 0;
   for (let moment = 1; moment <= moments; moment++) {
     const enough = producer.acknowledged + acknowledgedBetween.least + random.int(acknowledgedBetween.random);

@@ -1,7 +1,7 @@
 import { addressBook } from '../../../reference-impl/base/address.ts';
 import { RefusedError } from '../../../reference-impl/client/refused.ts';
-import type { Attempt } from '../check/ledger.ts';
-import { endAlike, proofAnswers, sentSince } from '../check/sends.ts';
+import type { SendAttempt } from '../check/ledger.ts';
+import { allEndWith, conclusiveStreak, sentSince } from '../check/sends.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
@@ -38,7 +38,7 @@ export class PinnedProducer implements AsyncDisposable {
     };
     const producer = await traffic.beside({ name, client, rate: 50 });
     this.#producer = producer;
-    const enough = (acknowledged: number) => acknowledged >= proofAnswers;
+    const enough = (acknowledged: number) => acknowledged >= conclusiveStreak;
     const look = () => producer.acknowledged;
     await until(
       'the old master acknowledges sends from the producer pinned to it',
@@ -54,7 +54,7 @@ export class PinnedProducer implements AsyncDisposable {
    */
   async getsNothingConfirmed(sinceMs: number): Promise<void> {
     const answered = () => this.#since(sinceMs).filter(({ outcome }) => outcome !== 'SEND_OK');
-    const enough = (rows: readonly Attempt[]) => rows.length >= proofAnswers;
+    const enough = (rows: readonly SendAttempt[]) => rows.length >= conclusiveStreak;
     const deadline = { ...this.#trial.within('switch'), id: 'old-master-withholds-acknowledgement' };
     const rows = await until('it responds without an acknowledgement', answered, enough, deadline);
     this.nothingIsAcknowledged(sinceMs);
@@ -75,8 +75,8 @@ export class PinnedProducer implements AsyncDisposable {
 
   /** Asserts that the replica eventually refuses every send. */
   async isRefused(sinceMs: number): Promise<void> {
-    const look = () => this.#since(sinceMs).slice(-proofAnswers);
-    const all = (rows: readonly Attempt[]) => endAlike(rows, 'refused');
+    const look = () => this.#since(sinceMs).slice(-conclusiveStreak);
+    const all = (rows: readonly SendAttempt[]) => allEndWith(rows, 'refused');
     const [row] = await until('the old master refuses sends', look, all, this.#trial.within('switch'));
     this.nothingIsAcknowledged(sinceMs);
     this.#trial.observe('refused', row!.code ?? 0, `the old master refuses sends with ${row!.code}: ${row!.remark}`);
@@ -100,7 +100,7 @@ export class PinnedProducer implements AsyncDisposable {
     this.#producer = null;
   }
 
-  #since(sinceMs: number): Attempt[] {
+  #since(sinceMs: number): SendAttempt[] {
     return sentSince(this.#trial.traffic.ledger.attempts, sinceMs).filter(({ producer }) => producer === name);
   }
 }

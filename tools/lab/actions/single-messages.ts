@@ -4,8 +4,8 @@ import { createProducer, type Producer } from '../../../reference-impl/client/pr
 import { brokerAddress } from '../../../reference-impl/client/queues.ts';
 import { PropertyName } from '../../../reference-impl/message/properties.ts';
 import { contentsOf, keyOf } from '../check/contents.ts';
-import { popKept, type PopStep, unconsumed } from '../check/pop.ts';
-import { timersKept, type TimerStep, wantedTimers } from '../check/timers.ts';
+import { checkPop, type PopStep, unacknowledgedPopKeys } from '../check/pop.ts';
+import { checkTimers, type TimerStep, wantedTimers } from '../check/timers.ts';
 import { everySlaveHas } from '../assertions/consumer-offsets.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { ConditionFailure } from '../../base/errors.ts';
@@ -27,7 +27,7 @@ export async function startDelayed(options: PendingOptions): Promise<PendingTraf
   const steps: readonly TimerStep[] = [{ what: 'sent', key, dueMs, atMs: Date.now(), outcome: 'SEND_OK' }];
   return {
     waiting: (log) => wantedTimers(steps).filter((wanted) => !log.some((row) => row.key === wanted)),
-    violations: (log) => timersKept(steps, log),
+    violations: (log) => checkTimers(steps, log),
     stopSending: () => Promise.resolve(),
     [Symbol.asyncDispose]: () => producer.close(),
   };
@@ -91,8 +91,8 @@ export async function startForgetful(options: PendingOptions, trial: Trial): Pro
   await until('a POP consumer receives another message', has('given', forgotten), Boolean, trial.within('switch'));
   const ending = resources.move();
   return {
-    waiting: () => unconsumed(steps),
-    violations: () => popKept(steps),
+    waiting: () => unacknowledgedPopKeys(steps),
+    violations: () => checkPop(steps),
     stopSending: () => Promise.resolve(),
     [Symbol.asyncDispose]: () => ending.disposeAsync(),
   };

@@ -1,4 +1,4 @@
-import { type LossWindow, replicationLagMs, tailBefore, whileAway } from '../check/checker.ts';
+import { type LossWindow, replicationLagMs, tailLossWindow, uncleanElectionWindow } from '../check/checker.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -36,7 +36,7 @@ export async function areLostAtTheTailOnly(trial: Trial): Promise<void> {
   const { doneMs } = trial.faults.lostMaster;
   if (trial.traffic.firstAcknowledgedMs > doneMs - replicationLagMs)
     throw new Inconclusive('No message was acknowledged early enough before the kill to be safe.');
-  await countLost(trial, tailBefore(doneMs));
+  await countLost(trial, tailLossWindow(doneMs));
 }
 
 /**
@@ -45,7 +45,7 @@ export async function areLostAtTheTailOnly(trial: Trial): Promise<void> {
  */
 export async function areLostWhileAway(trial: Trial): Promise<void> {
   const { hitSlave, lostMaster } = trial.faults;
-  const lost = await countLost(trial, whileAway((hitSlave ?? lostMaster).atMs, lostMaster.doneMs));
+  const lost = await countLost(trial, uncleanElectionWindow((hitSlave ?? lostMaster).atMs, lostMaster.doneMs));
   if (lost === 0)
     throw new ConditionFailure(
       'Some messages should have been lost, but none was: the elected replica had all of them.',

@@ -1,5 +1,5 @@
-import type { Attempt, OutcomeKind } from '../check/ledger.ts';
-import { endAlike, proofAnswers, sentSince } from '../check/sends.ts';
+import type { SendAttempt, OutcomeKind } from '../check/ledger.ts';
+import { allEndWith, conclusiveStreak, sentSince } from '../check/sends.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { jitterMs, slowFlushMs } from '../faults/faults.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../base/errors.ts';
@@ -15,21 +15,21 @@ import { inSync } from './sync-state-set.ts';
 const roundingMs = 5;
 
 /** The attempts sent after `sinceMs`, by default after the last broker fault, in the order of their responses. */
-function since({ traffic, faults }: Trial, sinceMs = faults.lastMs): Attempt[] {
+function since({ traffic, faults }: Trial, sinceMs = faults.lastMs): SendAttempt[] {
   return sentSince(traffic.ledger.attempts, sinceMs);
 }
 
 /** Describes how the last sends ended, for a wait whose own value does not show that. */
 function lastSends(trial: Trial, sinceMs?: number): () => string {
-  return () => describeSends(since(trial, sinceMs).slice(-proofAnswers));
+  return () => describeSends(since(trial, sinceMs).slice(-conclusiveStreak));
 }
 
-const describeSend = (row: Attempt | null) => describeSends(row === null ? [] : [row]);
+const describeSend = (row: SendAttempt | null) => describeSends(row === null ? [] : [row]);
 
-/** Waits until `proofAnswers` consecutive sends have this outcome, and returns them. */
-export async function become(trial: Trial, outcome: OutcomeKind): Promise<readonly Attempt[]> {
-  const poll = () => since(trial).slice(-proofAnswers);
-  const all = (rows: readonly Attempt[]) => endAlike(rows, outcome);
+/** Waits until `conclusiveStreak` consecutive sends have this outcome, and returns them. */
+export async function become(trial: Trial, outcome: OutcomeKind): Promise<readonly SendAttempt[]> {
+  const poll = () => since(trial).slice(-conclusiveStreak);
+  const all = (rows: readonly SendAttempt[]) => allEndWith(rows, outcome);
   return await until(
     `sends end with ${outcome}`,
     poll,
@@ -140,7 +140,7 @@ export async function doNotWaitFor(trial: Trial, server: PlannedServer): Promise
   const { atMs } = trial.faults.of(server);
   const acknowledged = () => since(trial, atMs).filter(({ outcome }) => outcome === 'SEND_OK').length;
   const deadlineMs = Math.max(1, atMs + removalMs(trial)[0] - Date.now());
-  const enough = (count: number) => count >= proofAnswers;
+  const enough = (count: number) => count >= conclusiveStreak;
   await until(
     `sends are acknowledged without ${server.name}`,
     acknowledged,
@@ -152,7 +152,7 @@ export async function doNotWaitFor(trial: Trial, server: PlannedServer): Promise
 
 /** Asserts that, with a slow disk on this broker, no send is acknowledged sooner than one flush takes. */
 export async function comeAfterAFlush(trial: Trial, server: PlannedServer): Promise<void> {
-  const enough = (times: readonly number[]) => times.length >= proofAnswers;
+  const enough = (times: readonly number[]) => times.length >= conclusiveStreak;
   const times = await until(
     'sends are acknowledged',
     () => answerTimes(trial, server),
@@ -170,7 +170,7 @@ export async function comeAfterAFlush(trial: Trial, server: PlannedServer): Prom
 export async function comeUnevenly(trial: Trial, server: PlannedServer): Promise<void> {
   const spread = (times: readonly number[]) => Math.max(...times) - Math.min(...times);
   // Keep polling, because the first latencies may be similar by chance.
-  const uneven = (times: readonly number[]) => times.length >= proofAnswers && spread(times) >= jitterMs.least;
+  const uneven = (times: readonly number[]) => times.length >= conclusiveStreak && spread(times) >= jitterMs.least;
   const times = await until(
     `send latency varies while packets between ${server.name} and its slaves are delayed`,
     () => answerTimes(trial, server),
@@ -200,7 +200,7 @@ function answerTimes(trial: Trial, server: PlannedServer): number[] {
 export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): Promise<void> {
   const { atMs } = trial.faults.of(server);
   const stored = () => since(trial, atMs).filter(({ outcome }) => outcome === 'FLUSH_SLAVE_TIMEOUT');
-  const enough = (rows: readonly Attempt[]) => rows.length >= proofAnswers;
+  const enough = (rows: readonly SendAttempt[]) => rows.length >= conclusiveStreak;
   const deadline = { ...trial.within('switch'), id: 'sends-wait-for-member' };
   await until(`sends wait for ${server.name}`, stored, enough, deadline, lastSends(trial, atMs));
   const keys = new Set(since(trial, atMs).map(({ key }) => key));

@@ -1,10 +1,10 @@
-import type { CalmTime } from '../check/progress.ts';
+import type { FaultFreePeriod } from '../check/progress.ts';
 import { starvation } from '../../base/waiting/starvation.ts';
 import { isOfProcess, type Timed } from '../run/timeline.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** The periods in which all started brokers of a trial's group were running, listed and connected to each other. */
-export function calmTimesOf({ cluster, group }: Trial): CalmTime[] {
+export function calmTimesOf({ cluster, group }: Trial): FaultFreePeriod[] {
   const times = calmTimes(cluster.observer.history, new Set(cluster.replicas(group).map(({ name }) => name)));
   return times.map(({ fromMs, untilMs }) => ({ fromMs, untilMs, stretch: starvation.stretchIn(fromMs, untilMs) }));
 }
@@ -13,9 +13,9 @@ export function calmTimesOf({ cluster, group }: Trial): CalmTime[] {
  * Computes the fault-free periods from a timeline. Any fault of these brokers, or of a link between two of them, ends a
  * period.
  */
-export function calmTimes(timeline: readonly Timed[], brokers: ReadonlySet<string>): CalmTime[] {
+export function calmTimes(timeline: readonly Timed[], brokers: ReadonlySet<string>): FaultFreePeriod[] {
   const broken = new Set<string>();
-  const times: CalmTime[] = [];
+  const times: FaultFreePeriod[] = [];
   let fromMs: number | null = null;
   for (const event of timeline) {
     const faults = faultsOf(event, brokers).filter(({ what, ends }) => !ends || broken.has(what));

@@ -2,14 +2,14 @@
 import { existsSync } from 'node:fs';
 import { NotYet } from '../../base/errors.ts';
 import { isOn } from '../../base/input/settings-file.ts';
-import type { Attempt, Delivery } from '../check/ledger.ts';
+import type { SendAttempt, Delivery } from '../check/ledger.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../traffic/commit-log.ts';
 import type { Trial } from '../trial/trial.ts';
 import { masterTerms } from './master-terms.ts';
 import { logFolder } from './replica-logs.ts';
 
-type Placed = Pick<Attempt | Delivery, 'key' | 'queueId' | 'queueOffset'>;
+type Placed = Pick<SendAttempt | Delivery, 'key' | 'queueId' | 'queueOffset'>;
 
 /**
  * The keys of the missing messages that waiting cannot bring back: their queue was read beyond their offset, or the commit log lacks

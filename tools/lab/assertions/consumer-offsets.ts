@@ -1,5 +1,5 @@
 import type { OffsetTable } from '../../../reference-impl/client/offset-calls.ts';
-import { progressCopyMs } from '../check/progress.ts';
+import { offsetCopyMs } from '../check/progress.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
 import { listText } from '../../base/text/list.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -13,7 +13,7 @@ export async function everySlaveHas(
 ): Promise<void> {
   const slaves = await trial.slaves();
   const poll = () => Promise.all(slaves.map((slave) => trial.operator.consumerOffsets(addressOf(slave))));
-  const deadlineMs = progressCopyMs() + trial.within('switch').deadlineMs;
+  const deadlineMs = offsetCopyMs() + trial.within('switch').deadlineMs;
   const describe = (tables: readonly OffsetTable[]) =>
     `the offsets of ${listText(slaves.filter((_, i) => !accept(tables[i]!)).map(({ name }) => name))} did not have it`;
   const deadline = { deadlineMs, id: 'slaves-have-offsets' };

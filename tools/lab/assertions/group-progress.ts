@@ -1,5 +1,5 @@
 import { groupBy, queueName } from '../check/ledger.ts';
-import { progressCopyMs, progressKept, provesProgress } from '../check/progress.ts';
+import { offsetCopyMs, checkConsumerOffsets, hasRequiredOffsets } from '../check/progress.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertNone } from '../run/violations.ts';
@@ -15,8 +15,8 @@ const commitSlackMs = 2_000;
 export async function isCopied(trial: Trial): Promise<void> {
   const { traffic, options } = trial;
   const first = () => traffic.ledger.progress.find(({ what }) => what === 'committed')?.atMs ?? Infinity;
-  const enough = (ageMs: number) => ageMs > progressCopyMs(calmTimesOf(trial).at(-1)?.stretch) + commitSlackMs;
-  const deadlineMs = progressCopyMs() + commitSlackMs + options.profile.deadlines.switch;
+  const enough = (ageMs: number) => ageMs > offsetCopyMs(calmTimesOf(trial).at(-1)?.stretch) + commitSlackMs;
+  const deadlineMs = offsetCopyMs() + commitSlackMs + options.profile.deadlines.switch;
   await until(
     'a consumer group has committed for long enough',
     () => Date.now() - first(),
@@ -42,9 +42,9 @@ export async function isKept(trial: Trial): Promise<void> {
   );
   const { progress } = traffic.ledger;
   const calm = calmTimesOf(trial);
-  const violations = progressKept(progress, calm);
+  const violations = checkConsumerOffsets(progress, calm);
   const text = violations[0]?.text ?? 'consumer groups resume at their committed offsets';
   observe('progress', violations.length === 0, text);
   assertNone(violations, options.evidenceFolder);
-  if (!provesProgress(progress, calm)) throw new Inconclusive('No slave had time to copy the committed offsets.');
+  if (!hasRequiredOffsets(progress, calm)) throw new Inconclusive('No slave had time to copy the committed offsets.');
 }

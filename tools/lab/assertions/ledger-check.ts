@@ -1,4 +1,4 @@
-import { checkHistory, type CheckResult, type Evidence, type LossWindow } from '../check/checker.ts';
+import { checkHistory, type CheckResult, type MessageEvidence, type LossWindow } from '../check/checker.ts';
 import type { Violation } from '../check/ledger.ts';
 import type { Inconclusive } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -46,7 +46,7 @@ export class LedgerCheck {
   }
 
   /** Runs the checker, and marks the violations that unusual timing could have caused. */
-  async evaluate(ledger: Evidence, reading: Reading): Promise<LedgerResult> {
+  async evaluate(ledger: MessageEvidence, reading: Reading): Promise<LedgerResult> {
     const { cluster, traffic } = this.#trial;
     const evidence = { ...ledger, readable: reading.readable };
     const { lost, violations } = checkHistory(evidence);
@@ -74,7 +74,10 @@ export class LedgerCheck {
    * The violations that remain if replication may take arbitrarily long, and every message that could still become
    * readable does.
    */
-  async #certainViolations(evidence: Evidence, { master, gone, readable }: Reading): Promise<readonly Violation[]> {
+  async #certainViolations(
+    evidence: MessageEvidence,
+    { master, gone, readable }: Reading,
+  ): Promise<readonly Violation[]> {
     const found = new Set(readable.map(({ key }) => key));
     const isDecided = ({ key }: { readonly key: string }) => found.has(key) || gone.has(key);
     const { violations } = checkHistory({

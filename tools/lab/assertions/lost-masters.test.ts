@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Attempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../check/ledger.ts';
 import type { InjectedFault } from '../cluster/fault-list.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { lostMasters } from './lost-masters.ts';
@@ -12,7 +12,7 @@ const fault = (name: InjectedFault['name'], atMs: number): InjectedFault => ({
   atMs,
   doneMs: atMs + 10,
 });
-const acknowledged = (sentMs: number) => ({ outcome: 'SEND_OK', sentMs, answeredMs: sentMs + 5 }) as Attempt;
+const acknowledged = (sentMs: number) => ({ outcome: 'SEND_OK', sentMs, answeredMs: sentMs + 5 }) as SendAttempt;
 
 test('each master failure is charged with the time to the next acknowledgement and the messages lost with it', () => {
   const hits = [fault('killed', 1_000), fault('slow-disk', 3_000), fault('paused', 5_000), fault('killed', 9_000)];

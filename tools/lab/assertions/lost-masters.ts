@@ -1,4 +1,4 @@
-import type { Attempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../check/ledger.ts';
 import { sentSince } from '../check/sends.ts';
 import type { InjectedFault } from '../cluster/fault-list.ts';
 import { faults } from '../faults/faults.ts';
@@ -20,7 +20,10 @@ export const masterObservations = { away: 'without a master', lost: 'lost with a
 export const noSuccessor = 'no successor';
 
 /** Records the downtime and data loss of each master failure in a trial. */
-export function reportLostMasters({ faults: list, cluster, traffic, observe }: Trial, lost: readonly Attempt[]): void {
+export function reportLostMasters(
+  { faults: list, cluster, traffic, observe }: Trial,
+  lost: readonly SendAttempt[],
+): void {
   const { history } = cluster.observer;
   for (const { fault, awayMs, lost: count } of lostMasters(list.ofMasters, traffic.ledger.attempts, lost, history)) {
     const what = `${fault.server.name} ${faults[fault.name].what} as master`;
@@ -40,8 +43,8 @@ export function reportLostMasters({ faults: list, cluster, traffic, observe }: T
  */
 export function lostMasters(
   hits: readonly InjectedFault[],
-  attempts: readonly Attempt[],
-  lost: readonly Attempt[],
+  attempts: readonly SendAttempt[],
+  lost: readonly SendAttempt[],
   history: readonly Timed[],
 ): LostMaster[] {
   const losses = hits.filter(({ name }) => isOfProcess({ fault: name }));

@@ -1,9 +1,9 @@
 import { groupBy } from '../check/ledger.ts';
-import type { Attempt, MasterObservation, Violation } from '../check/ledger.ts';
+import type { SendAttempt, MasterObservation, Violation } from '../check/ledger.ts';
 import { masterEpochMonotone, oneMasterPerEpoch } from '../check/replicas.ts';
 import { hostText } from '../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
-import { proofAnswers } from '../check/sends.ts';
+import { conclusiveStreak } from '../check/sends.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { faults } from '../faults/faults.ts';
@@ -62,7 +62,8 @@ export async function anotherTakesOver(trial: Trial): Promise<number> {
       first,
       (row) => row !== null,
       trial.within('switch'),
-      () => `no replica other than ${server.name} acknowledged a send: ${describeSends(attempts.slice(-proofAnswers))}`,
+      () =>
+        `no replica other than ${server.name} acknowledged a send: ${describeSends(attempts.slice(-conclusiveStreak))}`,
     );
     const sendMs = stored!.answeredMs - atMs;
     const text = `NameServers listed another master ${routeMs} ms after the master ${faults[name].what}, and it acknowledged the first send after ${sendMs} ms`;
@@ -75,7 +76,7 @@ export async function anotherTakesOver(trial: Trial): Promise<number> {
 }
 
 /** Whether a broker other than `server` acknowledged the attempt. */
-export function isStoredElsewhere(attempt: Attempt, server: PlannedServer): boolean {
+export function isStoredElsewhere(attempt: SendAttempt, server: PlannedServer): boolean {
   const address = storedAt(attempt);
   return address !== null && address !== server.ports[0].listens;
 }
@@ -84,7 +85,7 @@ export function isStoredElsewhere(attempt: Attempt, server: PlannedServer): bool
  * The listening address of the broker that acknowledged an attempt, or null if it is unacknowledged or has no offset
  * message id.
  */
-export function storedAt({ outcome, offsetMsgId }: Attempt): string | null {
+export function storedAt({ outcome, offsetMsgId }: SendAttempt): string | null {
   const id = outcome === 'SEND_OK' && offsetMsgId !== null ? parseOffsetMsgId(offsetMsgId) : null;
   return id === null ? null : hostText(id.storeHost);
 }
@@ -92,7 +93,7 @@ export function storedAt({ outcome, offsetMsgId }: Attempt): string | null {
 /** Asserts that no NameServer lists another master, and no send is acknowledged, during the profile's quiet period. */
 export async function nobodyTakesOver(trial: Trial): Promise<void> {
   const { server, doneMs } = trial.faults.lostMaster;
-  const isAcknowledged = ({ sentMs, outcome }: Attempt) => sentMs > doneMs && outcome === 'SEND_OK';
+  const isAcknowledged = ({ sentMs, outcome }: SendAttempt) => sentMs > doneMs && outcome === 'SEND_OK';
   const poll = async () => ({
     masters: (await trial.listings()).map(({ master }) => master),
     acknowledged: trial.traffic.ledger.attempts.find(isAcknowledged) ?? null,

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { honestRun } from '../check/honest-run.fixture.ts';
+import { correctRun } from '../check/honest-run.fixture.ts';
 import type { ReplicaLog } from '../check/ledger.ts';
 import { beginOf, caughtUpLogs } from './member-logs.ts';
 
 test('caughtUpLogs waits until each replica has the acknowledged messages or has left the set', async () => {
-  const { log } = honestRun(1, 30);
+  const { log } = correctRun(1, 30);
   const keys = new Set(log.map(({ key }) => key));
   const replica = (brokerId: number, held: ReadonlySet<string>): ReplicaLog => {
     return { brokerName: 'broker-a', brokerId, address: `a:${brokerId}`, startOffset: 0, keys: held };
@@ -19,7 +19,7 @@ test('caughtUpLogs waits until each replica has the acknowledged messages or has
 });
 
 test("logs are read from the offset of the run's first message", () => {
-  const { log } = honestRun(2, 30);
+  const { log } = correctRun(2, 30);
   assert.equal(beginOf(log), 0);
   assert.equal(beginOf(log.filter(({ physicalOffset }) => physicalOffset >= 500)), 500);
 });

@@ -1,7 +1,7 @@
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
-import { confirmed, type Evidence, type LossWindow, missingMessages } from '../check/checker.ts';
+import { acknowledgedOf, type MessageEvidence, type LossWindow, missingMessages } from '../check/checker.ts';
 import type { Delivery } from '../check/ledger.ts';
 import { ConditionFailure, Inconclusive, NotYet } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -27,7 +27,7 @@ export interface Reading extends MasterRead {
 }
 
 /** The evidence from the ledger alone, without querying any server. Call it after the traffic has stopped. */
-export function ledgerEvidence(trial: Trial, mayLose: readonly LossWindow[]): Evidence {
+export function ledgerEvidence(trial: Trial, mayLose: readonly LossWindow[]): MessageEvidence {
   const { cluster, isElected, replicas, traffic } = trial;
   const { attempts } = traffic.ledger;
   const givesOutSafely = isElected && replicas.every((one) => isOn(cluster.configOf(one).allAckInSyncStateSet));
@@ -38,9 +38,9 @@ export function ledgerEvidence(trial: Trial, mayLose: readonly LossWindow[]): Ev
 /** Adds the logs of in-sync replicas, consumers with filters, and the offsets of consumer groups. */
 export async function fullEvidence(
   trial: Trial,
-  ledger: Evidence,
+  ledger: MessageEvidence,
   { address, readable }: MasterRead,
-): Promise<Evidence> {
+): Promise<MessageEvidence> {
   const { traffic, operator, group } = trial;
   return {
     ...ledger,
@@ -49,7 +49,7 @@ export async function fullEvidence(
     calm: calmTimesOf(trial),
     filtered: traffic.filtered,
     filteredNow: await traffic.filteredBy({ operator, brokerName: group, brokerId: MASTER_ID, address }),
-    replicas: await memberLogs(trial, confirmed(ledger.attempts, readable)),
+    replicas: await memberLogs(trial, acknowledgedOf(ledger.attempts, readable)),
   };
 }
 
@@ -57,7 +57,7 @@ export async function fullEvidence(
  * Reads the master until it returns every protected message, a loss is certain, or the deadline has passed. Throws if the master could
  * never be read.
  */
-export async function readUntilComplete(trial: Trial, ledger: Evidence): Promise<Reading> {
+export async function readUntilComplete(trial: Trial, ledger: MessageEvidence): Promise<Reading> {
   const seen: { last: Reading | null } = { last: null };
   // A master serves only what is confirmed, so the last messages may become readable a moment later.
   const countPending = async () => {

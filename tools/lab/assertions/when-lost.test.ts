@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Attempt, Violation } from '../check/ledger.ts';
+import type { SendAttempt, Violation } from '../check/ledger.ts';
 import type { Timed } from '../run/timeline.ts';
 import { withLossContext, withOrigins } from './when-lost.ts';
 
 const attempt = (answeredMs: number, port = 1) => {
   const offsetMsgId = `7F000001${port.toString(16).padStart(8, '0')}${'0'.repeat(16)}`;
-  return { key: `k${answeredMs}`, outcome: 'SEND_OK', brokerName: 'broker-a', answeredMs, offsetMsgId } as Attempt;
+  return { key: `k${answeredMs}`, outcome: 'SEND_OK', brokerName: 'broker-a', answeredMs, offsetMsgId } as SendAttempt;
 };
 const brokerAt = (address: string) => `broker-a-${Number(address.split(':')[1]) - 1}`;
 const record = (atMs: number, master: string, ...inSync: string[]): Timed => {

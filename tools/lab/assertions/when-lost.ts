@@ -1,11 +1,11 @@
 import type { Origin } from '../../base/failure.ts';
-import { type Evidence, storedBy } from '../check/checker.ts';
-import type { Attempt, Violation } from '../check/ledger.ts';
+import { type MessageEvidence, storedBy } from '../check/checker.ts';
+import type { SendAttempt, Violation } from '../check/ledger.ts';
 import { type FaultName, faults } from '../faults/faults.ts';
 import type { RecordEvent, Timed } from '../run/timeline.ts';
 import { masterTerms } from './master-terms.ts';
 
-type Sends = Pick<Evidence, 'attempts' | 'brokerAt'>;
+type Sends = Pick<MessageEvidence, 'attempts' | 'brokerAt'>;
 
 /** Adds to each violation which brokers stored its messages, and when. A known issue's log line must match those. */
 export function withOrigins(violations: readonly Violation[], sends: Sends, history: readonly Timed[]): Violation[] {
@@ -16,7 +16,7 @@ export function withOrigins(violations: readonly Violation[], sends: Sends, hist
   });
 }
 
-function originsOf(attempts: readonly Attempt[], sends: Sends, history: readonly Timed[]): Origin[] {
+function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: readonly Timed[]): Origin[] {
   const terms = masterTerms(history, attempts[0]!.brokerName);
   // A send without a response does not say who stored it, or when.
   const answered = attempts.filter((attempt) => storedBy(attempt, sends) !== undefined);

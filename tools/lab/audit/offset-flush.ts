@@ -1,4 +1,4 @@
-import type { CalmTime } from '../check/progress.ts';
+import type { FaultFreePeriod } from '../check/progress.ts';
 
 /** A broker first writes the consumer offsets this long after its start, whatever `flushConsumerOffsetInterval` says. */
 const firstFlushMs = 10_000;
@@ -9,7 +9,7 @@ const slackMs = 1_000;
  * When the brokers must have written a consumer offset to disk: after a whole flush interval without a fault. `Infinity` if there is no
  * such interval.
  */
-export function flushedByMs(calm: readonly CalmTime[], changedMs: number, intervalMs: number): number {
+export function flushedByMs(calm: readonly FaultFreePeriod[], changedMs: number, intervalMs: number): number {
   for (const { fromMs, untilMs } of calm) {
     const dueMs = Math.max(fromMs + firstFlushMs, Math.max(fromMs, changedMs) + intervalMs) + slackMs;
     if (dueMs <= untilMs) return dueMs;

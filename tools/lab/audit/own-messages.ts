@@ -6,8 +6,8 @@ import { logEnds } from '../assertions/log-files.ts';
 import { unprotectedTimes, unprotectedUnderAnyTiming } from '../assertions/loss-windows.ts';
 import { ledgerEvidence, readMaster, readUntilComplete } from '../assertions/message-evidence.ts';
 import { withLossContext, withOrigins } from '../assertions/when-lost.ts';
-import { type Evidence, missingMessages } from '../check/checker.ts';
-import type { Attempt, Delivery } from '../check/ledger.ts';
+import { type MessageEvidence, missingMessages } from '../check/checker.ts';
+import type { SendAttempt, Delivery } from '../check/ledger.ts';
 import { noAcknowledgedLoss } from '../check/messages.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -51,7 +51,7 @@ export class ScenarioMessages {
     if (this.#check.isUpToDate) return { violations: [] };
     const read = await readMaster(this.#trial).catch(ignoreUnlessLabDefect);
     if (read === null) return this.#inAnyLog();
-    const missingIn = (ledger: Evidence) => missingMessages({ ...ledger, readable: read.readable });
+    const missingIn = (ledger: MessageEvidence) => missingMessages({ ...ledger, readable: read.readable });
     const missing = missingIn(this.#unsettled());
     const gone = await certainlyMissing(this.#trial, read, missing);
     const inLog = missing.length === gone.size ? null : storedKeys(this.#trial, cluster.server(read.master));
@@ -70,9 +70,9 @@ export class ScenarioMessages {
     const started = replicas.filter(({ name }) => cluster.process(name).state !== 'ready to start');
     const logs = started.map((server) => storedKeys(this.#trial, server));
     if (logs.includes(null) || logStartsMayDiffer(this.#trial)) return null;
-    const isStored = ({ key }: Attempt | Delivery) => logs.some((keys) => keys!.has(key));
+    const isStored = ({ key }: SendAttempt | Delivery) => logs.some((keys) => keys!.has(key));
     const ledger = { ...without(this.#unsettled(), isStored), deliveries: [] };
-    const lost = missingMessages(ledger) as Attempt[];
+    const lost = missingMessages(ledger) as SendAttempt[];
     const isCertain = missingMessages({ ...ledger, mayLose: unprotectedUnderAnyTiming(this.#trial) }).length > 0;
     const violations = noAcknowledgedLoss(lost, []).map((one) =>
       isCertain ? one : Object.assign(one, { dependsOnTiming: true as const }),
@@ -82,13 +82,13 @@ export class ScenarioMessages {
     return { violations: withLossContext(withOrigins(violations, ledger, history), ledger, history) };
   }
 
-  #unsettled(): Evidence {
+  #unsettled(): MessageEvidence {
     const windows = unprotectedTimes(this.#trial).filter(({ untilMs }) => untilMs < this.#verifiedMs);
     return without(ledgerEvidence(this.#trial, windows), ({ key }) => this.#check.settled.has(key));
   }
 
   /** Leaves out the messages that the settings let the master delete, or never copy. */
-  async #retained(master: PlannedServer): Promise<Evidence> {
+  async #retained(master: PlannedServer): Promise<MessageEvidence> {
     if (!logStartsMayDiffer(this.#trial)) return this.#unsettled();
     const { minOffset } = await logEnds(this.#trial, master);
     return without(this.#unsettled(), (row) => physicalOffsetOf(row) < minOffset);
@@ -96,7 +96,7 @@ export class ScenarioMessages {
 }
 
 /** Returns the evidence with the exempt messages made optional: they may or may not be readable. */
-function without(evidence: Evidence, isExempt: (row: Attempt | Delivery) => boolean): Evidence {
+function without(evidence: MessageEvidence, isExempt: (row: SendAttempt | Delivery) => boolean): MessageEvidence {
   return {
     ...evidence,
     attempts: evidence.attempts.map((one) =>
@@ -106,7 +106,7 @@ function without(evidence: Evidence, isExempt: (row: Attempt | Delivery) => bool
   };
 }
 
-function physicalOffsetOf(row: Attempt | Delivery): number {
+function physicalOffsetOf(row: SendAttempt | Delivery): number {
   return 'physicalOffset' in row
     ? row.physicalOffset
     : (parseOffsetMsgId(row.offsetMsgId ?? '')?.physicalOffset ?? Infinity);

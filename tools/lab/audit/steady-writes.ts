@@ -1,5 +1,5 @@
 import { mayBeLost, storedBy } from '../check/checker.ts';
-import type { Attempt, Violation } from '../check/ledger.ts';
+import type { SendAttempt, Violation } from '../check/ledger.ts';
 import { isCurrentMaster } from '../assertions/certain-loss.ts';
 import { unprotectedTimes, unprotectedUnderAnyTiming } from '../assertions/loss-windows.ts';
 import { brokerNames } from '../assertions/message-evidence.ts';
@@ -26,7 +26,7 @@ export class EndingLosses {
 export class SteadyWrites implements Disposable {
   readonly #trial: Trial;
   /** The key of a message is also its body. */
-  readonly #acknowledged: Attempt[] = [];
+  readonly #acknowledged: SendAttempt[] = [];
   readonly #sending: Steady;
   #count = 0;
   #master: string | null = null;
@@ -44,7 +44,7 @@ export class SteadyWrites implements Disposable {
     const mayLose = unprotectedTimes(trial);
     const promised = this.#acknowledged.filter((attempt) => !mayBeLost(attempt, { mayLose, brokerAt }));
     if (promised.length === 0) return [];
-    const seen: { lost: Attempt[]; gone: Attempt[] } = { lost: [], gone: [] };
+    const seen: { lost: SendAttempt[]; gone: SendAttempt[] } = { lost: [], gone: [] };
     const countPending = async () => {
       const { name, address } = await trial.listedMaster();
       const stored = await this.#storedBodies(address, promised);
@@ -105,7 +105,7 @@ export class SteadyWrites implements Disposable {
     this.#acknowledged.push({ producer: 'ending', key: body, attemptNo: 1, ...target, sentMs, ...answer });
   }
 
-  async #storedBodies(address: string, writes: readonly Attempt[]): Promise<Map<number, string>> {
+  async #storedBodies(address: string, writes: readonly SendAttempt[]): Promise<Map<number, string>> {
     const { operator } = this.#trial;
     const fromOffset = Math.min(...writes.map(({ queueOffset }) => queueOffset!));
     const toOffset = await operator.maxOffset(address, changedTopic, queueId);

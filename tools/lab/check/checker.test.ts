@@ -1,15 +1,21 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { honestRun } from './honest-run.fixture.ts';
-import { atAnyTime, checkHistory, type LossWindow, tailBefore, whileAway } from './checker.ts';
-import type { Attempt, Delivery } from './ledger.ts';
+import { correctRun } from './honest-run.fixture.ts';
+import {
+  unboundedLossWindow,
+  checkHistory,
+  type LossWindow,
+  tailLossWindow,
+  uncleanElectionWindow,
+} from './checker.ts';
+import type { SendAttempt, Delivery } from './ledger.ts';
 
 const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max: 100 }) });
 
 /** The evidence of a correct run, in which the master and one in-sync slave hold the same messages. */
 function run(seed: number, messages: number) {
-  const { attempts, log } = honestRun(seed, messages);
+  const { attempts, log } = correctRun(seed, messages);
   const keys = new Set(log.map(({ key }) => key));
   const slave = { brokerName: 'broker-a', brokerId: 2, address: '127.0.0.1:20911', startOffset: 0, keys };
   const rest = { mayLose: [] as LossWindow[], givesOutSafely: true, filtered: [], progress: [], calm: [] };
@@ -17,14 +23,15 @@ function run(seed: number, messages: number) {
 }
 
 const checks = (found: readonly { check: string }[]) => found.map(({ check }) => check);
-const without = (rows: readonly Delivery[], { key }: Attempt) => rows.filter((row) => row.key !== key);
-const lastAcknowledged = (attempts: readonly Attempt[]) => attempts.findLast(({ outcome }) => outcome === 'SEND_OK')!;
+const without = (rows: readonly Delivery[], { key }: SendAttempt) => rows.filter((row) => row.key !== key);
+const lastAcknowledged = (attempts: readonly SendAttempt[]) =>
+  attempts.findLast(({ outcome }) => outcome === 'SEND_OK')!;
 
 test('a correct run has no violations, with or without loss windows', () => {
   fc.assert(
     fc.property(runs, fc.boolean(), ({ seed, messages }, lenient) => {
       const evidence = run(seed, messages);
-      assert.deepEqual(checkHistory({ ...evidence, mayLose: lenient ? [atAnyTime] : [] }), {
+      assert.deepEqual(checkHistory({ ...evidence, mayLose: lenient ? [unboundedLossWindow] : [] }), {
         lost: [],
         violations: [],
       });
@@ -58,14 +65,14 @@ test('a lost message is always counted, and is a violation only outside its loss
   };
   const ms = last.answeredMs;
   assert.deepEqual(lostAt(null), ['no-acknowledged-loss']);
-  assert.deepEqual(lostAt(tailBefore(ms)), []);
-  assert.deepEqual(lostAt(tailBefore(ms + 1_999)), []);
-  assert.deepEqual(lostAt(tailBefore(ms + 2_000)), ['no-acknowledged-loss']);
+  assert.deepEqual(lostAt(tailLossWindow(ms)), []);
+  assert.deepEqual(lostAt(tailLossWindow(ms + 1_999)), []);
+  assert.deepEqual(lostAt(tailLossWindow(ms + 2_000)), ['no-acknowledged-loss']);
   // The response was in transit when the master failed.
-  assert.deepEqual(lostAt(tailBefore(last.sentMs)), []);
-  assert.deepEqual(lostAt(tailBefore(last.sentMs - 1)), ['no-acknowledged-loss']);
-  assert.deepEqual(lostAt(whileAway(ms - 100, ms + 5_000)), []);
-  assert.deepEqual(lostAt(whileAway(ms + 500, ms + 5_000)), ['no-acknowledged-loss']);
+  assert.deepEqual(lostAt(tailLossWindow(last.sentMs)), []);
+  assert.deepEqual(lostAt(tailLossWindow(last.sentMs - 1)), ['no-acknowledged-loss']);
+  assert.deepEqual(lostAt(uncleanElectionWindow(ms - 100, ms + 5_000)), []);
+  assert.deepEqual(lostAt(uncleanElectionWindow(ms + 500, ms + 5_000)), ['no-acknowledged-loss']);
 });
 
 test('the offset of a message lost within a loss window may be reused', () => {
@@ -75,7 +82,7 @@ test('the offset of a message lost within a loss window may be reused', () => {
   const place = evidence.readable.find(({ key, queueOffset }) => key === last.key && queueOffset === last.queueOffset)!;
   const readable = [...without(evidence.readable, last), { ...place, key: successor.key }];
   const switched = { ...evidence, attempts: [...evidence.attempts, successor], readable, replicas: [] };
-  assert.deepEqual(checks(checkHistory({ ...switched, mayLose: [tailBefore(last.answeredMs)] }).violations), []);
+  assert.deepEqual(checks(checkHistory({ ...switched, mayLose: [tailLossWindow(last.answeredMs)] }).violations), []);
 });
 
 test('the offset of a delivered but unacknowledged message may be reused only within a loss window', () => {
@@ -91,7 +98,7 @@ test('the offset of a delivered but unacknowledged message may be reused only wi
   const attempts = [...evidence.attempts, successor];
   const switched = { ...evidence, attempts, readable, replicas: [], givesOutSafely: false };
   assert.deepEqual(checks(checkHistory(switched).violations), ['one-value-per-place']);
-  assert.deepEqual(checkHistory({ ...switched, mayLose: [tailBefore(given.readMs)] }).violations, []);
+  assert.deepEqual(checkHistory({ ...switched, mayLose: [tailLossWindow(given.readMs)] }).violations, []);
 });
 
 test('a delivered message that disappears is a violation, unless the settings allow its loss', () => {
@@ -109,6 +116,6 @@ test('a delivered message that disappears is a violation, unless the settings al
   const slave = { ...given, isFromSlave: true as const };
   const [told] = checkHistory({ ...switched, deliveries: [slave] }).violations;
   assert.match(told!.text, /^slave 127\.0\.0\.1:10911 of broker-a delivered /);
-  assert.deepEqual(checkHistory({ ...switched, mayLose: [tailBefore(given.readMs)] }).violations, []);
+  assert.deepEqual(checkHistory({ ...switched, mayLose: [tailLossWindow(given.readMs)] }).violations, []);
   assert.deepEqual(checkHistory({ ...switched, givesOutSafely: false }).violations, []);
 });

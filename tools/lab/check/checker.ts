@@ -1,24 +1,24 @@
 import { hostText } from '../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
 import { contentsKept } from './contents.ts';
-import { type Filtered, filteredRight } from './filtered.ts';
-import { givenOutStays } from './given-out.ts';
-import type { Attempt, Delivery, Progress, ReplicaLog, Violation } from './ledger.ts';
+import { type FilteredDeliveries, checkFilter } from './filtered.ts';
+import { deliveredMessagesKept } from './given-out.ts';
+import type { SendAttempt, Delivery, ConsumerProgress, ReplicaLog, Violation } from './ledger.ts';
 import {
   exactlyOnce,
   noAcknowledgedLoss,
   nothingInvented,
-  oneValuePerPlace,
+  oneMessagePerOffset,
   orderWithinQueue,
-  recovered,
+  storedWithoutResponse,
 } from './messages.ts';
-import { type CalmTime, progressKept } from './progress.ts';
+import { type FaultFreePeriod, checkConsumerOffsets } from './progress.ts';
 import { acknowledgedInEverySyncReplica } from './replicas.ts';
 import type { Tally } from './tally.ts';
 
 /** Everything recorded about the messages of a run. */
-export interface Evidence {
-  readonly attempts: readonly Attempt[];
+export interface MessageEvidence {
+  readonly attempts: readonly SendAttempt[];
   /** The messages that consumers received during the run. */
   readonly deliveries: readonly Delivery[];
   /**
@@ -28,9 +28,9 @@ export interface Evidence {
   /** Every message that the masters serve at the time of the check. */
   readonly readable: readonly Delivery[];
   /** What consumers with a filter received during the run. */
-  readonly filtered: readonly Filtered[];
+  readonly filtered: readonly FilteredDeliveries[];
   /** What consumers with a filter receive if they start at the time of the check. */
-  readonly filteredNow?: readonly Filtered[];
+  readonly filteredNow?: readonly FilteredDeliveries[];
   /** The logs of the in-sync replicas, read after they have had time to catch up. */
   readonly replicas: readonly ReplicaLog[];
   /** The periods in which acknowledged messages may be lost. Empty if none may be. */
@@ -38,9 +38,9 @@ export interface Evidence {
   /** Names the broker at an address. Needed for windows that cover only one broker. */
   readonly brokerAt?: (address: string) => string | undefined;
   /** The offsets that consumer groups committed and found. */
-  readonly progress: readonly Progress[];
+  readonly progress: readonly ConsumerProgress[];
   /** The fault-free periods, in which slaves could copy consumer offsets from their master. */
-  readonly calm: readonly CalmTime[];
+  readonly calm: readonly FaultFreePeriod[];
 }
 
 /** A period whose acknowledged messages the group's settings allow to be lost. */
@@ -53,7 +53,7 @@ export interface LossWindow {
 
 export interface CheckResult {
   /** Acknowledged messages that are not readable, including those whose loss is allowed. */
-  readonly lost: readonly Attempt[];
+  readonly lost: readonly SendAttempt[];
   /** Excludes losses that a loss window allows. */
   readonly violations: readonly Violation[];
 }
@@ -69,25 +69,25 @@ const arrivalMs = 1_000;
  * The loss window for the default settings: the master acknowledges before replicating, so the tail of its log may be
  * lost with it.
  */
-export function tailBefore(masterLostMs: number): LossWindow {
+export function tailLossWindow(masterLostMs: number): LossWindow {
   return { afterMs: masterLostMs - replicationLagMs, untilMs: masterLostMs };
 }
 
 /**
  * The loss window for an unclean election: everything that the old master accepted while the new one was out of sync.
  */
-export function whileAway(awayMs: number, masterLostMs: number): LossWindow {
+export function uncleanElectionWindow(awayMs: number, masterLostMs: number): LossWindow {
   return { afterMs: awayMs - noticeMs, untilMs: masterLostMs };
 }
 
 /** Allows any loss, for runs that demonstrate and count data loss. */
-export const atAnyTime: LossWindow = { afterMs: -Infinity, untilMs: Infinity };
+export const unboundedLossWindow: LossWindow = { afterMs: -Infinity, untilMs: Infinity };
 
 /**
  * Checks all message invariants of a run, by comparing acknowledged messages with what masters, consumers and replicas
  * have.
  */
-export function checkHistory(evidence: Evidence): CheckResult {
+export function checkHistory(evidence: MessageEvidence): CheckResult {
   const { attempts, deliveries, readable, replicas, mayLose, progress, calm, givesOutSafely, filtered } = evidence;
   const { filteredNow = [] } = evidence;
   const lost = unreadable(attempts, readable);
@@ -96,7 +96,7 @@ export function checkHistory(evidence: Evidence): CheckResult {
   const read = [...deliveries, ...readable, ...replicas.flatMap(({ given = [] }) => given)];
   const forbidden = lost.filter((attempt) => !mayBeLost(attempt, evidence));
   const mayGo = ({ key, readMs }: Delivery) => lostKeys.has(key) || wasReadUnprotected(readMs, mayLose);
-  const early = givesOutSafely ? givenOutStays(deliveries, readable, mayGo) : [];
+  const early = givesOutSafely ? deliveredMessagesKept(deliveries, readable, mayGo) : [];
   // A truncated message's offset is reused, and a consumer that had passed it misses the new message.
   const staysInPlace = givesOutSafely && mayLose.length === 0 && early.length === 0 && lost.length === 0;
   const violations = [
@@ -105,19 +105,22 @@ export function checkHistory(evidence: Evidence): CheckResult {
     ...exactlyOnce(kept, readable),
     ...nothingInvented(attempts, readable),
     // The offset of a lost message is reused, and consumers may have received both messages.
-    ...oneValuePerPlace(kept, lost.length === 0 ? [...deliveries.filter((one) => !mayGo(one)), ...readable] : readable),
+    ...oneMessagePerOffset(
+      kept,
+      lost.length === 0 ? [...deliveries.filter((one) => !mayGo(one)), ...readable] : readable,
+    ),
     ...orderWithinQueue(kept),
     ...contentsKept(attempts, read),
-    ...filtered.flatMap((one) => filteredRight(one, staysInPlace ? readable : null)),
-    ...filteredNow.flatMap((one) => filteredRight(one, readable)),
-    ...acknowledgedInEverySyncReplica(confirmed(attempts, readable), replicas),
-    ...progressKept(progress, calm),
+    ...filtered.flatMap((one) => checkFilter(one, staysInPlace ? readable : null)),
+    ...filteredNow.flatMap((one) => checkFilter(one, readable)),
+    ...acknowledgedInEverySyncReplica(acknowledgedOf(attempts, readable), replicas),
+    ...checkConsumerOffsets(progress, calm),
   ];
   return { lost, violations };
 }
 
 /** Returns the acknowledged or delivered messages that must be readable but are not. */
-export function missingMessages(evidence: Evidence): (Attempt | Delivery)[] {
+export function missingMessages(evidence: MessageEvidence): (SendAttempt | Delivery)[] {
   const { attempts, deliveries, readable, mayLose, givesOutSafely } = evidence;
   const lost = unreadable(attempts, readable);
   const known = new Set([...readable, ...lost].map(({ key }) => key));
@@ -128,7 +131,7 @@ export function missingMessages(evidence: Evidence): (Attempt | Delivery)[] {
 }
 
 /** Whether a loss window covers an acknowledged message. */
-export function mayBeLost(attempt: Attempt, evidence: Pick<Evidence, 'mayLose' | 'brokerAt'>): boolean {
+export function mayBeLost(attempt: SendAttempt, evidence: Pick<MessageEvidence, 'mayLose' | 'brokerAt'>): boolean {
   const { sentMs, answeredMs } = attempt;
   // A failed master cannot have acknowledged a message that was sent after the failure.
   return evidence.mayLose.some(
@@ -139,7 +142,10 @@ export function mayBeLost(attempt: Attempt, evidence: Pick<Evidence, 'mayLose' |
 }
 
 /** The broker that stored a message, according to the offset message id in its response. */
-export function storedBy({ offsetMsgId }: Attempt, { brokerAt }: Pick<Evidence, 'brokerAt'>): string | undefined {
+export function storedBy(
+  { offsetMsgId }: SendAttempt,
+  { brokerAt }: Pick<MessageEvidence, 'brokerAt'>,
+): string | undefined {
   const id = parseOffsetMsgId(offsetMsgId ?? '');
   return id === null ? undefined : brokerAt?.(hostText(id.storeHost));
 }
@@ -149,23 +155,23 @@ function wasReadUnprotected(readMs: number, mayLose: readonly LossWindow[]): boo
 }
 
 /** The acknowledged attempts whose messages are not in `readable`. */
-function unreadable(attempts: readonly Attempt[], readable: readonly Delivery[]): Attempt[] {
+function unreadable(attempts: readonly SendAttempt[], readable: readonly Delivery[]): SendAttempt[] {
   const keys = new Set(readable.map(({ key }) => key));
   return attempts.filter(({ outcome, key }) => outcome === 'SEND_OK' && !keys.has(key));
 }
 
 /** The messages in `readable` that were acknowledged. */
-export function confirmed(attempts: readonly Attempt[], readable: readonly Delivery[]): Delivery[] {
+export function acknowledgedOf(attempts: readonly SendAttempt[], readable: readonly Delivery[]): Delivery[] {
   const keys = new Set(attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key));
   return readable.filter(({ key }) => keys.has(key));
 }
 
 /** Summarizes the outcomes of the sends in one line. */
-export function sendsText(attempts: readonly Attempt[], tally: Tally, readable: readonly Delivery[]): string {
+export function sendsText(attempts: readonly SendAttempt[], tally: Tally, readable: readonly Delivery[]): string {
   const [acknowledged, refused, unknown] = (['SEND_OK', 'refused', 'unknown'] as const).map((end) => tally.count(end));
   const half = attempts.length - acknowledged! - refused! - unknown!;
   const stored = half === 0 ? '' : ` ${half} stored but not flushed or replicated in time,`;
-  const late = recovered(attempts, readable).length;
+  const late = storedWithoutResponse(attempts, readable).length;
   return `${attempts.length} sends: ${acknowledged} acknowledged,${stored} ${refused} refused, ${unknown} without a response (${late} of them stored)`;
 }
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { tagOf } from './contents.ts';
 import { tagFilter } from './filters.ts';
-import { type Filtered, filteredRight } from './filtered.ts';
+import { type FilteredDeliveries, checkFilter } from './filtered.ts';
 import { type Delivery, queueName } from './ledger.ts';
 
 const log = Array.from({ length: 60 }, (_, queueOffset): Delivery => {
@@ -10,14 +10,14 @@ const log = Array.from({ length: 60 }, (_, queueOffset): Delivery => {
   return { consumer: 'c', key: `7-new-${queueOffset}`, address: '127.0.0.1:1', readMs: 0, ...place };
 });
 const tagged = log.filter(({ key }) => tagOf(key) === 'TagA');
-const readUpTo = (end: number, rows: readonly Delivery[]): Filtered => ({
+const readUpTo = (end: number, rows: readonly Delivery[]): FilteredDeliveries => ({
   filter: tagFilter,
   sentBack: [],
   rows,
   ends: new Map([[queueName(log[0]!), end]]),
 });
-const found = (filtered: Filtered, readable: readonly Delivery[] | null = log) =>
-  filteredRight(filtered, readable).map(({ check, text }) => `${check}: ${text.split(':')[0]}`);
+const found = (filtered: FilteredDeliveries, readable: readonly Delivery[] | null = log) =>
+  checkFilter(filtered, readable).map(({ check, text }) => `${check}: ${text.split(':')[0]}`);
 
 test('a consumer that filters by tag must get every matching message up to its offset, and may get duplicates', () => {
   assert.ok(tagged.length > 10);

@@ -2,7 +2,7 @@ import type { Filter } from './filters.ts';
 import { type Delivery, queueName, type Violation, violationsOf } from './ledger.ts';
 
 /** What a consumer with a filter received. It reads each queue in order. */
-export interface Filtered {
+export interface FilteredDeliveries {
   readonly filter: Filter;
   /** In order of arrival. */
   readonly rows: readonly Delivery[];
@@ -17,8 +17,8 @@ export interface Filtered {
  * @param readable every message that the masters serve at the end; null if messages may have been lost and their
  * offsets reused
  */
-export function filteredRight(
-  { filter, rows, ends, sentBack }: Filtered,
+export function checkFilter(
+  { filter, rows, ends, sentBack }: FilteredDeliveries,
   readable: readonly Delivery[] | null,
 ): Violation[] {
   const others = rows.filter(({ key }) => !filter.wants(key));

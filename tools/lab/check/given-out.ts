@@ -7,7 +7,7 @@ import { type Delivery, groupBy, type Violation, violation } from './ledger.ts';
  * @param readable every message that the masters serve at the end
  * @param mayGo selects messages whose loss is allowed, or is reported by another check
  */
-export function givenOutStays(
+export function deliveredMessagesKept(
   given: readonly Delivery[],
   readable: readonly Delivery[],
   mayGo: (row: Delivery) => boolean,

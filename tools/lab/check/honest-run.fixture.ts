@@ -1,12 +1,12 @@
 import { type Random, seededRandom } from '../../../reference-impl/base/random.ts';
-import type { Attempt, Delivery, OutcomeKind } from './ledger.ts';
+import type { SendAttempt, Delivery, OutcomeKind } from './ledger.ts';
 
 const outcomes: readonly OutcomeKind[] = ['SEND_OK', 'SEND_OK', 'SEND_OK', 'FLUSH_SLAVE_TIMEOUT', 'refused', 'unknown'];
 
 /** Generates from a seed the ledger that a correct broker would produce, as input for tests of the checkers. */
-export function honestRun(seed: number, messages: number): { attempts: Attempt[]; log: Delivery[] } {
+export function correctRun(seed: number, messages: number): { attempts: SendAttempt[]; log: Delivery[] } {
   const random = seededRandom(seed);
-  const attempts: Attempt[] = [];
+  const attempts: SendAttempt[] = [];
   const log: Delivery[] = [];
   const nextOffset = new Map<number, number>();
   let clockMs = 1000;
@@ -32,11 +32,11 @@ export function honestRun(seed: number, messages: number): { attempts: Attempt[]
 }
 
 function attemptOf(
-  attempt: Pick<Attempt, 'producer' | 'key' | 'attemptNo' | 'queueId' | 'sentMs'>,
+  attempt: Pick<SendAttempt, 'producer' | 'key' | 'attemptNo' | 'queueId' | 'sentMs'>,
   outcome: OutcomeKind,
   queueOffset: number,
   answeredMs: number,
-): Attempt {
+): SendAttempt {
   const stored = outcome !== 'refused' && outcome !== 'unknown';
   return {
     ...attempt,

@@ -22,7 +22,7 @@ export type OutcomeKind =
   | 'unknown';
 
 /** One attempt to send one message. Each retry is a separate row with the same key. */
-export interface Attempt {
+export interface SendAttempt {
   readonly producer: string;
   /** Unique per message: `<run>-<producer>-<n>`. */
   readonly key: string;
@@ -75,7 +75,7 @@ export interface Delivery extends Alteration {
 }
 
 /** A consumer group's offset in one queue, as one broker stores it. */
-export interface Progress {
+export interface ConsumerProgress {
   /** `found`: the offset that a broker had when the group first queried it. */
   readonly what: 'found' | 'committed';
   readonly consumerGroup: string;

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { honestRun } from './honest-run.fixture.ts';
-import type { Attempt, Delivery } from './ledger.ts';
+import { correctRun } from './honest-run.fixture.ts';
+import type { SendAttempt, Delivery } from './ledger.ts';
 import {
   exactlyOnce,
   noAcknowledgedLoss,
   nothingInvented,
-  oneValuePerPlace,
+  oneMessagePerOffset,
   orderWithinQueue,
-  recovered,
+  storedWithoutResponse,
 } from './messages.ts';
 
 const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max: 200 }) });
@@ -19,12 +19,12 @@ const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max
  * returns.
  */
 function sees(
-  check: (attempts: Attempt[], log: Delivery[]) => { text: string }[],
-  breakIt: (attempts: Attempt[], log: Delivery[]) => string,
+  check: (attempts: SendAttempt[], log: Delivery[]) => { text: string }[],
+  breakIt: (attempts: SendAttempt[], log: Delivery[]) => string,
 ): void {
   fc.assert(
     fc.property(runs, ({ seed, messages }) => {
-      const { attempts, log } = honestRun(seed, messages);
+      const { attempts, log } = correctRun(seed, messages);
       assert.deepEqual(check(attempts, log), []);
       const named = breakIt(attempts, log);
       const found = check(attempts, log);
@@ -34,7 +34,7 @@ function sees(
   );
 }
 
-const firstAcknowledged = (attempts: Attempt[]) => attempts.find((row) => row.outcome === 'SEND_OK')!;
+const firstAcknowledged = (attempts: SendAttempt[]) => attempts.find((row) => row.outcome === 'SEND_OK')!;
 
 test('a lost acknowledged message is reported', () => {
   sees(noAcknowledgedLoss, (attempts, log) => {
@@ -72,7 +72,7 @@ test('an acknowledged message stored at a different offset than acknowledged is 
 });
 
 test('the same offset read from two replicas is not a duplicate', () => {
-  const { attempts, log } = honestRun(1, 50);
+  const { attempts, log } = correctRun(1, 50);
   const slave = log.map((row) => Object.assign({}, row, { address: '127.0.0.1:20911' }));
   assert.deepEqual(exactlyOnce(attempts, [...log, ...slave]), []);
 });
@@ -85,7 +85,7 @@ test('a message that no producer sent is reported', () => {
 });
 
 test('a queue offset that returns two different messages is reported', () => {
-  sees(oneValuePerPlace, (attempts, log) => {
+  sees(oneMessagePerOffset, (attempts, log) => {
     const acknowledged = firstAcknowledged(attempts);
     const at = log.findIndex((row) => row.key === acknowledged.key && row.queueOffset === acknowledged.queueOffset);
     log.push({ ...log[at]!, key: 'run-p9-0' });
@@ -103,7 +103,7 @@ test("a producer's later send stored at a smaller offset is reported", () => {
 });
 
 test('out-of-order messages of several producers are reported as one violation', () => {
-  const base = { ...honestRun(3, 1).attempts[0]!, outcome: 'SEND_OK' as const };
+  const base = { ...correctRun(3, 1).attempts[0]!, outcome: 'SEND_OK' as const };
   const rows = ['old', 'new'].flatMap((producer) => [
     { ...base, producer, key: `${producer}-first`, queueOffset: 9, sentMs: 10, answeredMs: 15 },
     { ...base, producer, key: `${producer}-second`, queueOffset: 8, sentMs: 20, answeredMs: 25 },
@@ -114,7 +114,7 @@ test('out-of-order messages of several producers are reported as one violation',
 });
 
 test('concurrent sends may be stored in any order', () => {
-  const { attempts } = honestRun(3, 1);
+  const { attempts } = correctRun(3, 1);
   const base = { ...attempts[0]!, outcome: 'SEND_OK' as const, sentMs: 10, answeredMs: 20 };
   assert.deepEqual(
     orderWithinQueue([
@@ -126,7 +126,7 @@ test('concurrent sends may be stored in any order', () => {
 });
 
 test('a message stored without an acknowledgement is exempt from the order check', () => {
-  const { attempts } = honestRun(3, 1);
+  const { attempts } = correctRun(3, 1);
   const base = { ...attempts[0]!, sentMs: 10, answeredMs: 20 };
   assert.deepEqual(
     orderWithinQueue([
@@ -140,10 +140,10 @@ test('a message stored without an acknowledgement is exempt from the order check
 test('a send without a response counts as recovered if its message is in the log', () => {
   fc.assert(
     fc.property(runs, ({ seed, messages }) => {
-      const { attempts, log } = honestRun(seed, messages);
+      const { attempts, log } = correctRun(seed, messages);
       const stored = new Set(log.map((row) => row.key));
       const expected = attempts.filter((row) => row.outcome === 'unknown' && stored.has(row.key));
-      assert.deepEqual(recovered(attempts, log), expected);
+      assert.deepEqual(storedWithoutResponse(attempts, log), expected);
     }),
   );
 });

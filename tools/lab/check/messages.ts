@@ -1,5 +1,5 @@
 import {
-  type Attempt,
+  type SendAttempt,
   type Delivery,
   groupBy,
   queueName,
@@ -12,7 +12,7 @@ import {
  * Checks that every message acknowledged with `SEND_OK` is readable.
  * @param log every message of the topic, read after the run from every broker group that accepted sends
  */
-export function noAcknowledgedLoss(attempts: readonly Attempt[], log: readonly Delivery[]): Violation[] {
+export function noAcknowledgedLoss(attempts: readonly SendAttempt[], log: readonly Delivery[]): Violation[] {
   const readable = new Set(log.map((row) => row.key));
   const lost = attempts.filter((attempt) => attempt.outcome === 'SEND_OK' && !readable.has(attempt.key));
   return violationsOf('no-acknowledged-loss', lost, 'acknowledged messages are not readable', {
@@ -24,7 +24,7 @@ export function noAcknowledgedLoss(attempts: readonly Attempt[], log: readonly D
  * Checks that a message is stored at most once per attempt that was not refused, and at the offset that each `SEND_OK`
  * reported. An attempt without a response allows one more copy but requires none.
  */
-export function exactlyOnce(attempts: readonly Attempt[], log: readonly Delivery[]): Violation[] {
+export function exactlyOnce(attempts: readonly SendAttempt[], log: readonly Delivery[]): Violation[] {
   const placesByKey = groupBy(uniquePlaces(log), (row) => row.key);
   const misplaced: object[] = [];
   const excess: object[] = [];
@@ -46,7 +46,7 @@ export function exactlyOnce(attempts: readonly Attempt[], log: readonly Delivery
 }
 
 /** No message appears in the log that no producer of the run sent. */
-export function nothingInvented(attempts: readonly Attempt[], log: readonly Delivery[]): Violation[] {
+export function nothingInvented(attempts: readonly SendAttempt[], log: readonly Delivery[]): Violation[] {
   const sent = new Set(attempts.map((attempt) => attempt.key));
   const strange = log.filter((row) => !sent.has(row.key));
   return violationsOf('nothing-invented', strange, 'messages were never sent', {
@@ -58,8 +58,8 @@ export function nothingInvented(attempts: readonly Attempt[], log: readonly Deli
  * Checks that each queue offset always holds the same message: the acknowledgement and every later read agree. Use it
  * only where no acknowledged message may be lost, since a lost and overwritten message violates it too.
  */
-export function oneValuePerPlace(attempts: readonly Attempt[], deliveries: readonly Delivery[]): Violation[] {
-  const seen = new Map<string, Attempt | Delivery>();
+export function oneMessagePerOffset(attempts: readonly SendAttempt[], deliveries: readonly Delivery[]): Violation[] {
+  const seen = new Map<string, SendAttempt | Delivery>();
   const conflicts: { place: string; firstKey: string; laterKey: string }[] = [];
   const acknowledged = attempts.filter((attempt) => attempt.outcome === 'SEND_OK');
   for (const row of [...acknowledged, ...deliveries]) {
@@ -77,14 +77,14 @@ export function oneValuePerPlace(attempts: readonly Attempt[], deliveries: reado
  * Checks that, within a queue, a message sent after the same producer's earlier send was acknowledged has a larger
  * offset. Concurrent sends have no order, because a broker handles a connection's requests concurrently.
  */
-export function orderWithinQueue(attempts: readonly Attempt[]): Violation[] {
+export function orderWithinQueue(attempts: readonly SendAttempt[]): Violation[] {
   // A stored but unacknowledged message may be truncated in a failover, and its offset reused.
   const acknowledged = attempts.filter(({ outcome, queueOffset }) => outcome === 'SEND_OK' && queueOffset !== null);
-  const found: Attempt[][] = [];
+  const found: SendAttempt[][] = [];
   for (const rows of groupBy(acknowledged, (row) => `${row.producer} in ${queueName(row)}`).values()) {
     const byOffset = rows.sort((a, b) => a.queueOffset! - b.queueOffset!);
     // Scan backwards: the earliest response among larger offsets must not precede the send at this offset.
-    let earliest: Attempt | undefined;
+    let earliest: SendAttempt | undefined;
     for (const row of byOffset.reverse()) {
       if (earliest !== undefined && earliest.answeredMs < row.sentMs) {
         found.push([earliest, row]);
@@ -102,12 +102,12 @@ export function orderWithinQueue(attempts: readonly Attempt[]): Violation[] {
 }
 
 /** Attempts without a response whose message was stored. They are counted, but are never a violation. */
-export function recovered(attempts: readonly Attempt[], log: readonly Delivery[]): Attempt[] {
+export function storedWithoutResponse(attempts: readonly SendAttempt[], log: readonly Delivery[]): SendAttempt[] {
   const readable = new Set(log.map((row) => row.key));
   return attempts.filter((attempt) => attempt.outcome === 'unknown' && readable.has(attempt.key));
 }
 
-function placeName(row: Attempt | Delivery): string {
+function placeName(row: SendAttempt | Delivery): string {
   return `${queueName(row)}@${row.queueOffset}`;
 }
 

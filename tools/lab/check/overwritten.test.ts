@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Attempt, Delivery } from './ledger.ts';
+import type { SendAttempt, Delivery } from './ledger.ts';
 import { overwrittenKeys } from './overwritten.ts';
 
 const place = { brokerName: 'broker-a', queueId: 0, queueOffset: 5 };
-const sent = (more: Partial<Attempt> = {}) =>
-  ({ ...place, key: 'a', outcome: 'SEND_OK', answeredMs: 100, ...more }) as Attempt;
+const sent = (more: Partial<SendAttempt> = {}) =>
+  ({ ...place, key: 'a', outcome: 'SEND_OK', answeredMs: 100, ...more }) as SendAttempt;
 const read = (more: Partial<Delivery> = {}) => ({ ...place, key: 'b', readMs: 200, ...more }) as Delivery;
 
 test('a message is overwritten when its offset later returns another one', () => {

@@ -1,14 +1,14 @@
-import type { Attempt, Delivery } from './ledger.ts';
+import type { SendAttempt, Delivery } from './ledger.ts';
 
-type Place = Pick<Attempt, 'brokerName' | 'queueId' | 'queueOffset'>;
+type Place = Pick<SendAttempt, 'brokerName' | 'queueId' | 'queueOffset'>;
 
 const placeOf = ({ brokerName, queueId, queueOffset }: Place) => `${brokerName} ${queueId} ${queueOffset}`;
 
 /** Keys of acknowledged messages whose queue offset has since returned another message. Waiting for these is pointless. */
-export function overwrittenKeys(attempts: readonly Attempt[], deliveries: readonly Delivery[]): Set<string> {
+export function overwrittenKeys(attempts: readonly SendAttempt[], deliveries: readonly Delivery[]): Set<string> {
   const latest = new Map(deliveries.map((delivery) => [placeOf(delivery), delivery]));
   const acknowledged = new Map(attempts.filter(({ outcome }) => outcome === 'SEND_OK').map((one) => [one.key, one]));
-  const isOverwritten = (attempt: Attempt) => {
+  const isOverwritten = (attempt: SendAttempt) => {
     const found = latest.get(placeOf(attempt));
     return found !== undefined && found.key !== attempt.key && found.readMs > attempt.answeredMs;
   };

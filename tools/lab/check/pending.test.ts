@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Violation } from './ledger.ts';
-import { popKept, type PopStep, unconsumed } from './pop.ts';
-import { retriesKept, type RetryStep, unfinished } from './retries.ts';
-import { type TimedDelivery, timersKept, type TimerStep, wantedTimers } from './timers.ts';
-import { type Decision, openTransactions, transactionsKept, type TransactionStep } from './transactions.ts';
+import { checkPop, type PopStep, unacknowledgedPopKeys } from './pop.ts';
+import { checkRetries, type RetryStep, unconsumedRetryKeys } from './retries.ts';
+import { type TimedDelivery, checkTimers, type TimerStep, wantedTimers } from './timers.ts';
+import { type TransactionDecision, openTransactions, checkTransactions, type TransactionStep } from './transactions.ts';
 
 const checks = (found: readonly Violation[]) => found.map(({ check }) => check);
 
@@ -15,7 +15,7 @@ function stored(key: string, queueOffset: number, storedMs = 0): TimedDelivery {
 }
 
 test('a committed transaction must be delivered exactly once, and a rolled-back one never', () => {
-  const half = (key: string, decision: Decision, outcome: TransactionStep['outcome'] = 'SEND_OK') =>
+  const half = (key: string, decision: TransactionDecision, outcome: TransactionStep['outcome'] = 'SEND_OK') =>
     ({ what: 'sent', key, decision, outcome, atMs: 1 }) as const;
   const steps: TransactionStep[] = [
     half('yes', 'COMMIT_MESSAGE'),
@@ -25,14 +25,14 @@ test('a committed transaction must be delivered exactly once, and a rolled-back 
   ];
   assert.deepEqual(openTransactions(steps, []), ['yes', 'no']);
   assert.deepEqual(openTransactions(steps, [stored('yes', 0)]), ['no']);
-  assert.deepEqual(transactionsKept(steps, [stored('yes', 0)]), []);
-  assert.deepEqual(transactionsKept(steps, [stored('yes', 0), stored('perhaps', 1)]), []);
-  assert.deepEqual(checks(transactionsKept(steps, [])), ['committed-delivered']);
-  assert.deepEqual(checks(transactionsKept(steps, [stored('yes', 0), stored('no', 1)])), ['rolled-back-never']);
+  assert.deepEqual(checkTransactions(steps, [stored('yes', 0)]), []);
+  assert.deepEqual(checkTransactions(steps, [stored('yes', 0), stored('perhaps', 1)]), []);
+  assert.deepEqual(checks(checkTransactions(steps, [])), ['committed-delivered']);
+  assert.deepEqual(checks(checkTransactions(steps, [stored('yes', 0), stored('no', 1)])), ['rolled-back-never']);
   const twice = [stored('yes', 0), stored('perhaps', 1), stored('perhaps', 2)];
-  assert.match(transactionsKept(steps, twice)[0]!.text, /^1 committed messages .*"perhaps"/);
+  assert.match(checkTransactions(steps, twice)[0]!.text, /^1 committed messages .*"perhaps"/);
   const inQueue = (queueId: number) =>
-    transactionsKept([{ ...half('yes', 'COMMIT_MESSAGE'), queueId }], [stored('yes', 0)]);
+    checkTransactions([{ ...half('yes', 'COMMIT_MESSAGE'), queueId }], [stored('yes', 0)]);
   assert.deepEqual([checks(inQueue(0)), checks(inQueue(1))], [[], ['chosen-queue']]);
 });
 
@@ -47,12 +47,12 @@ test('a timer message must be delivered once, not early, and never after a recal
   ];
   assert.deepEqual(wantedTimers(steps), ['a']);
   const onTime = stored('a', 0, 1000);
-  assert.deepEqual(timersKept(steps, [onTime]), []);
-  assert.deepEqual(timersKept(steps, [onTime, stored('x', 1, 1500)]), []);
-  assert.deepEqual(checks(timersKept(steps, [])), ['timer-delivered']);
-  assert.deepEqual(checks(timersKept(steps, [onTime, stored('a', 1, 1001)])), ['timer-once']);
-  assert.deepEqual(checks(timersKept(steps, [stored('a', 0, 999)])), ['timer-not-early']);
-  assert.deepEqual(checks(timersKept(steps, [onTime, stored('recalled', 1, 1000)])), ['recalled-never']);
+  assert.deepEqual(checkTimers(steps, [onTime]), []);
+  assert.deepEqual(checkTimers(steps, [onTime, stored('x', 1, 1500)]), []);
+  assert.deepEqual(checks(checkTimers(steps, [])), ['timer-delivered']);
+  assert.deepEqual(checks(checkTimers(steps, [onTime, stored('a', 1, 1001)])), ['timer-once']);
+  assert.deepEqual(checks(checkTimers(steps, [stored('a', 0, 999)])), ['timer-not-early']);
+  assert.deepEqual(checks(checkTimers(steps, [onTime, stored('recalled', 1, 1000)])), ['recalled-never']);
 });
 
 test('a POP message may be redelivered only after its invisible time, and only if it was not acknowledged', () => {
@@ -60,18 +60,18 @@ test('a POP message may be redelivered only after its invisible time, and only i
   const given = (atMs: number, untilMs: number): PopStep => ({ what: 'given', key: 'k', atMs, untilMs });
   const acknowledged = (atMs: number, untilMs: number): PopStep => ({ what: 'acknowledged', key: 'k', atMs, untilMs });
   const hidden: PopStep = { what: 'hidden', key: 'k', atMs: 50, untilMs: 200 };
-  assert.deepEqual(checks(popKept([sent])), ['pop-delivered']);
-  assert.deepEqual(unconsumed([sent, given(10, 100)]), ['k']);
-  assert.deepEqual(unconsumed([sent, given(10, 100), acknowledged(20, 100)]), []);
-  assert.deepEqual(popKept([sent, given(10, 100), given(100, 200), acknowledged(150, 200)]), []);
-  assert.deepEqual(checks(popKept([sent, given(10, 100), given(99, 200)])), ['pop-invisible']);
-  assert.deepEqual(checks(popKept([sent, given(10, 100), hidden, given(199, 300)])), ['pop-invisible']);
-  assert.deepEqual(popKept([sent, given(10, 100), hidden, given(200, 300)]), []);
-  assert.deepEqual(checks(popKept([sent, given(10, 100), acknowledged(20, 100), given(300, 400)])), [
+  assert.deepEqual(checks(checkPop([sent])), ['pop-delivered']);
+  assert.deepEqual(unacknowledgedPopKeys([sent, given(10, 100)]), ['k']);
+  assert.deepEqual(unacknowledgedPopKeys([sent, given(10, 100), acknowledged(20, 100)]), []);
+  assert.deepEqual(checkPop([sent, given(10, 100), given(100, 200), acknowledged(150, 200)]), []);
+  assert.deepEqual(checks(checkPop([sent, given(10, 100), given(99, 200)])), ['pop-invisible']);
+  assert.deepEqual(checks(checkPop([sent, given(10, 100), hidden, given(199, 300)])), ['pop-invisible']);
+  assert.deepEqual(checkPop([sent, given(10, 100), hidden, given(200, 300)]), []);
+  assert.deepEqual(checks(checkPop([sent, given(10, 100), acknowledged(20, 100), given(300, 400)])), [
     'pop-acknowledged',
   ]);
   // The acknowledgement came after the invisible time, so the broker may redeliver the message.
-  assert.deepEqual(popKept([sent, given(10, 100), acknowledged(120, 100), given(130, 200)]), []);
+  assert.deepEqual(checkPop([sent, given(10, 100), acknowledged(120, 100), given(130, 200)]), []);
 });
 
 test('a failed message must be retried after its delay, under its original topic', () => {
@@ -85,11 +85,11 @@ test('a failed message must be retried after its delay, under its original topic
   });
   const failed = (times: number, atMs: number): RetryStep => ({ what: 'failed', key: 'k', times, atMs, delayMs: 1000 });
   const first = [sent, given(0, 10), failed(1, 20)];
-  assert.deepEqual(unfinished(first), ['k']);
-  assert.deepEqual(unfinished([...first, given(1, 1020), { what: 'consumed', key: 'k', atMs: 1020 }]), []);
+  assert.deepEqual(unconsumedRetryKeys(first), ['k']);
+  assert.deepEqual(unconsumedRetryKeys([...first, given(1, 1020), { what: 'consumed', key: 'k', atMs: 1020 }]), []);
   // A duplicate delivery is timed from the earlier failure, which has the same retry count.
   const twice = [...first, given(1, 1020), failed(2, 1030), given(1, 1040), given(2, 2030)];
-  assert.deepEqual(retriesKept(twice, 'T'), []);
-  assert.deepEqual(checks(retriesKept([...first, given(1, 1019)], 'T')), ['retry-pause']);
-  assert.deepEqual(checks(retriesKept([...first, given(1, 1020, '%RETRY%CG')], 'T')), ['retry-topic']);
+  assert.deepEqual(checkRetries(twice, 'T'), []);
+  assert.deepEqual(checks(checkRetries([...first, given(1, 1019)], 'T')), ['retry-pause']);
+  assert.deepEqual(checks(checkRetries([...first, given(1, 1020, '%RETRY%CG')], 'T')), ['retry-topic']);
 });

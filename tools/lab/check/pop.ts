@@ -24,7 +24,7 @@ export interface PopStep extends Alteration {
  * timely ack.
  * @param steps in the order in which the client saw them
  */
-export function popKept(steps: readonly PopStep[]): Violation[] {
+export function checkPop(steps: readonly PopStep[]): Violation[] {
   const lost: object[] = [];
   const early: object[] = [];
   const again: object[] = [];
@@ -56,7 +56,7 @@ export function popKept(steps: readonly PopStep[]): Violation[] {
 }
 
 /** The keys of successfully sent messages that the consumer group has not acknowledged yet. */
-export function unconsumed(steps: readonly PopStep[]): string[] {
+export function unacknowledgedPopKeys(steps: readonly PopStep[]): string[] {
   const done = new Set(steps.filter(({ what }) => what === 'acknowledged').map(({ key }) => key));
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !done.has(key)).map(({ key }) => key);
 }

@@ -1,7 +1,7 @@
-import { groupBy, type Progress, queueName, type Violation, occurrencesOf } from './ledger.ts';
+import { groupBy, type ConsumerProgress, queueName, type Violation, occurrencesOf } from './ledger.ts';
 
 /** A period in which all replicas were running and connected. Unix time in ms. */
-export interface CalmTime {
+export interface FaultFreePeriod {
   readonly fromMs: number;
   readonly untilMs: number;
   /** The factor by which machine load slowed things down in this period. Absent means 1. */
@@ -17,23 +17,23 @@ const copyingMs = 2_000;
  * How long slaves may take to copy consumer offsets. A new master must have the offsets committed this long before the
  * failover.
  */
-export function progressCopyMs(stretch = 1): number {
+export function offsetCopyMs(stretch = 1): number {
   return pauseMs + copyingMs * stretch;
 }
 
 /**
- * Checks that a new master's consumer offsets are no lower than those committed `progressCopyMs` before the end of the
+ * Checks that a new master's consumer offsets are no lower than those committed `offsetCopyMs` before the end of the
  * old master's last fault-free period.
  * @param rows in the order in which they were recorded
  */
-export function progressKept(rows: readonly Progress[], calm: readonly CalmTime[]): Violation[] {
+export function checkConsumerOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): Violation[] {
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
   const behind = [...queues.values()].flatMap((queue) => furtherBack(queue, calm));
   return occurrencesOf('group-progress', behind, "a new master moved a consumer group's offset backwards");
 }
 
 /** For one consumer group and queue, finds new masters whose offset is lower than required. */
-function furtherBack(rows: readonly Progress[], calm: readonly CalmTime[]): object[] {
+function furtherBack(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): object[] {
   return masterships(rows).flatMap(({ before, found }) => {
     const due = progressDue(before, calm);
     if (due === null || (found.offset ?? 0) >= due) return [];
@@ -42,8 +42,8 @@ function furtherBack(rows: readonly Progress[], calm: readonly CalmTime[]): obje
   });
 }
 
-/** Whether any new master was required to have an offset. If not, `progressKept` passes without checking anything. */
-export function provesProgress(rows: readonly Progress[], calm: readonly CalmTime[]): boolean {
+/** Whether any new master was required to have an offset. If not, `checkConsumerOffsets` passes without checking anything. */
+export function hasRequiredOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): boolean {
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
   return [...queues.values()].some((queue) => masterships(queue).some(({ before }) => progressDue(before, calm)));
 }
@@ -52,18 +52,20 @@ export function provesProgress(rows: readonly Progress[], calm: readonly CalmTim
  * For each change of the broker that serves a queue: the rows of the previous broker, and the offset found on the new
  * one.
  */
-function masterships(rows: readonly Progress[]): { readonly before: readonly Progress[]; readonly found: Progress }[] {
+function masterships(
+  rows: readonly ConsumerProgress[],
+): { readonly before: readonly ConsumerProgress[]; readonly found: ConsumerProgress }[] {
   const starts = rows.flatMap(({ what }, i) => (what === 'found' ? [i] : []));
   return starts.slice(1).map((start, i) => ({ before: rows.slice(starts[i], start), found: rows[start]! }));
 }
 
 /** The offset that every slave must have copied, given one master's rows. Null if there was no time to copy any. */
-function progressDue(rows: readonly Progress[], calm: readonly CalmTime[]): number | null {
+function progressDue(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): number | null {
   const [fromMs, lastMs] = [rows[0]!.atMs, rows.at(-1)!.atMs];
   const within = calm.map((time) => ({
     fromMs: Math.max(time.fromMs, fromMs),
     untilMs: Math.min(time.untilMs, lastMs),
-    copyMs: progressCopyMs(time.stretch),
+    copyMs: offsetCopyMs(time.stretch),
   }));
   const last = within.findLast((time) => time.untilMs - time.fromMs >= time.copyMs);
   if (last === undefined) return null;

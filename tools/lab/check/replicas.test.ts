@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { honestRun } from './honest-run.fixture.ts';
+import { correctRun } from './honest-run.fixture.ts';
 import type { ReplicaLog } from './ledger.ts';
 import {
   acknowledgedInEverySyncReplica,
@@ -14,7 +14,7 @@ import {
 const texts = (found: { text: string }[]) => found.map((violation) => violation.text).join('\n');
 
 test("every replica's log must contain the acknowledged messages from its start offset on", () => {
-  const { log } = honestRun(7, 60);
+  const { log } = correctRun(7, 60);
   const keys = new Set(log.map((row) => row.key));
   const replica = (brokerId: number, held: ReadonlySet<string>, startOffset = 0): ReplicaLog => ({
     brokerName: 'broker-a',

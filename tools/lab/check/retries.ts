@@ -22,7 +22,7 @@ export interface RetryStep extends Alteration {
  * Duplicates are allowed.
  * @param steps in the order in which the consumer saw them
  */
-export function retriesKept(steps: readonly RetryStep[], topic: string): Violation[] {
+export function checkRetries(steps: readonly RetryStep[], topic: string): Violation[] {
   const given = steps.filter(({ what }) => what === 'given');
   const early = [...groupBy(steps, ({ key }) => key).values()].flatMap(tooEarly);
   const renamed = given.filter((row) => row.topic !== topic);
@@ -34,7 +34,7 @@ export function retriesKept(steps: readonly RetryStep[], topic: string): Violati
 }
 
 /** The keys of acknowledged sends that no consumer has processed yet. */
-export function unfinished(steps: readonly RetryStep[]): string[] {
+export function unconsumedRetryKeys(steps: readonly RetryStep[]): string[] {
   const done = new Set(steps.filter(({ what }) => what === 'consumed').map(({ key }) => key));
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !done.has(key)).map(({ key }) => key);
 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { popKept, type PopStep } from './pop.ts';
+import { checkPop, type PopStep } from './pop.ts';
 import { withoutRevocable } from './revoked.ts';
 
-const checksOf = (steps: readonly PopStep[]) => popKept(steps).map(({ check }) => check);
+const checksOf = (steps: readonly PopStep[]) => checkPop(steps).map(({ check }) => check);
 
 test('only responses that a failover may undo are exempt from the checks', () => {
   const steps: PopStep[] = [

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { honestRun } from './honest-run.fixture.ts';
+import { correctRun } from './honest-run.fixture.ts';
 import { checkHistory } from './checker.ts';
-import type { Attempt, Delivery } from './ledger.ts';
-import { Rounds } from './rounds.ts';
+import type { SendAttempt, Delivery } from './ledger.ts';
+import { EvidenceRounds } from './rounds.ts';
 
 /** Checks a run in rounds. Some messages are read one round before their send completes. */
-function inRounds(attempts: readonly Attempt[], log: readonly Delivery[], size: number): string[] {
-  const rounds = new Rounds();
+function inRounds(attempts: readonly SendAttempt[], log: readonly Delivery[], size: number): string[] {
+  const rounds = new EvidenceRounds();
   const roundOf = new Map(attempts.map(({ key }, i) => [key, Math.floor(i / size)]));
   const found: string[] = [];
   for (let n = 0; n * size < attempts.length; n++) {
@@ -24,7 +24,7 @@ const runs = fc.record({ seed: fc.integer(), size: fc.integer({ min: 5, max: 50 
 
 /** A correct run with one attempt per message, as in a failover drill. */
 function singles(seed: number) {
-  const { attempts, log } = honestRun(seed, 150);
+  const { attempts, log } = correctRun(seed, 150);
   const last = new Map(attempts.map((row) => [row.key, row]));
   const kept = attempts.filter((row) => last.get(row.key) === row && row.attemptNo === 1);
   const keys = new Set(kept.map(({ key }) => key));
@@ -48,7 +48,7 @@ test('a loss is reported in its own round, and a late duplicate in the round in 
       const lacking = log.filter((row) => row.key !== key);
       assert.deepEqual(new Set(inRounds(attempts, lacking, size)), new Set(['no-acknowledged-loss']));
 
-      const rounds = new Rounds();
+      const rounds = new EvidenceRounds();
       rounds.next(attempts, log);
       rounds.next([], []);
       const again = { ...log.find((row) => row.key === key)!, queueOffset: 100_000 };

@@ -1,21 +1,21 @@
-import type { Evidence } from './checker.ts';
-import type { Attempt, Delivery } from './ledger.ts';
+import type { MessageEvidence } from './checker.ts';
+import type { SendAttempt, Delivery } from './ledger.ts';
 
 /**
  * Splits a long run into rounds, so that the check after each fault need not scan the whole history. A round contains
  * the new rows, all older rows of the same messages, and the previous round's attempts, which the order check needs.
  */
-export class Rounds {
-  readonly #attempts = new Map<string, Attempt[]>();
+export class EvidenceRounds {
+  readonly #attempts = new Map<string, SendAttempt[]>();
   readonly #readable = new Map<string, Delivery[]>();
-  #last: readonly Attempt[] = [];
+  #last: readonly SendAttempt[] = [];
 
   /**
    * @param attempts the attempts that completed since the last round
    * @param readable the messages read since then; one whose attempt is still in flight is checked in that attempt's
    * round
    */
-  next(attempts: readonly Attempt[], readable: readonly Delivery[]): Evidence {
+  next(attempts: readonly SendAttempt[], readable: readonly Delivery[]): MessageEvidence {
     for (const row of attempts) add(this.#attempts, row);
     for (const row of readable) add(this.#readable, row);
     const keys = new Set([...this.#last, ...attempts, ...readable].map(({ key }) => key));

@@ -1,16 +1,16 @@
-import type { Attempt, OutcomeKind } from './ledger.ts';
+import type { SendAttempt, OutcomeKind } from './ledger.ts';
 
 /** The number of consecutive sends with the same outcome that establishes it as the current outcome. */
-export const proofAnswers = 20;
+export const conclusiveStreak = 20;
 /** A send made within this time after a fault may still get the response it would have got before. */
 const graceMs = 200;
 
 /** The attempts sent after a fault took effect, in the order of their responses. */
-export function sentSince(attempts: readonly Attempt[], faultMs: number): Attempt[] {
+export function sentSince(attempts: readonly SendAttempt[], faultMs: number): SendAttempt[] {
   return attempts.filter(({ sentMs }) => sentMs > faultMs + graceMs);
 }
 
-/** Whether there are `proofAnswers` rows and all have this outcome. Pass the last rows of a ledger. */
-export function endAlike(rows: readonly Attempt[], outcome: OutcomeKind): boolean {
-  return rows.length === proofAnswers && rows.every((row) => row.outcome === outcome);
+/** Whether there are `conclusiveStreak` rows and all have this outcome. Pass the last rows of a ledger. */
+export function allEndWith(rows: readonly SendAttempt[], outcome: OutcomeKind): boolean {
+  return rows.length === conclusiveStreak && rows.every((row) => row.outcome === outcome);
 }

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { honestRun } from './honest-run.fixture.ts';
+import { correctRun } from './honest-run.fixture.ts';
 import { Tally } from './tally.ts';
 
 test('a tally matches a scan of all rows, whether acknowledgements or deliveries arrive first', () => {
   const runs = fc.record({ seed: fc.integer(), read: fc.nat(100), deliveredFirst: fc.boolean() });
   fc.assert(
     fc.property(runs, ({ seed, read, deliveredFirst }) => {
-      const { attempts, log } = honestRun(seed, 60);
+      const { attempts, log } = correctRun(seed, 60);
       const deliveries = log.slice(0, read);
       const tally = new Tally();
       if (deliveredFirst) for (const row of deliveries) tally.delivered(row);

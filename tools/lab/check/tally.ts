@@ -1,4 +1,4 @@
-import type { Attempt, Delivery, OutcomeKind } from './ledger.ts';
+import type { SendAttempt, Delivery, OutcomeKind } from './ledger.ts';
 
 /** Running totals of a ledger, updated as rows arrive, so that frequent polls need not scan all rows. */
 export class Tally {
@@ -7,7 +7,7 @@ export class Tally {
   readonly #undelivered = new Set<string>();
   #firstAcknowledgedMs = Infinity;
 
-  attempted({ key, brokerName, outcome, answeredMs }: Attempt): void {
+  attempted({ key, brokerName, outcome, answeredMs }: SendAttempt): void {
     for (const name of [outcome, `${outcome} ${brokerName}`]) this.#outcomes.set(name, this.#of(name) + 1);
     if (outcome !== 'SEND_OK') return;
     this.#firstAcknowledgedMs = Math.min(this.#firstAcknowledgedMs, answeredMs);

@@ -29,7 +29,7 @@ export interface TimedDelivery extends Delivery {
  * @param steps in any order
  * @param log every message of the topic, read after the last one was due
  */
-export function timersKept(steps: readonly TimerStep[], log: readonly TimedDelivery[]): Violation[] {
+export function checkTimers(steps: readonly TimerStep[], log: readonly TimedDelivery[]): Violation[] {
   const orders = recalls(steps);
   const places = groupBy(log, ({ key }) => key);
   const found = steps.flatMap(({ what, key, dueMs, outcome }) => {

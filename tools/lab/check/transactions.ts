@@ -2,7 +2,7 @@ import { inChosenQueue } from './chosen-queue.ts';
 import { contentsKept } from './contents.ts';
 import { type Delivery, groupBy, type OutcomeKind, queueName, type Violation, violationsOf } from './ledger.ts';
 
-export type Decision = 'COMMIT_MESSAGE' | 'ROLLBACK_MESSAGE';
+export type TransactionDecision = 'COMMIT_MESSAGE' | 'ROLLBACK_MESSAGE';
 
 /** An event in the life of a transaction. */
 export interface TransactionStep {
@@ -12,7 +12,7 @@ export interface TransactionStep {
    */
   readonly what: 'sent' | 'ended' | 'asked';
   readonly key: string;
-  readonly decision: Decision;
+  readonly decision: TransactionDecision;
   readonly atMs: number;
   /** The broker that answered. */
   readonly address?: string | null;
@@ -30,7 +30,7 @@ export interface TransactionStep {
  * @param steps in any order
  * @param log every message of the topic, read after the last transaction ended
  */
-export function transactionsKept(steps: readonly TransactionStep[], log: readonly Delivery[]): Violation[] {
+export function checkTransactions(steps: readonly TransactionStep[], log: readonly Delivery[]): Violation[] {
   const places = groupBy(log, ({ key }) => key);
   const found = steps.flatMap(({ what, key, decision, outcome }) => {
     if (what !== 'sent') return [];

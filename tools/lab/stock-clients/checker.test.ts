@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Attempt, Delivery } from '../check/ledger.ts';
+import type { SendAttempt, Delivery } from '../check/ledger.ts';
 import { type ClientRun, checkClientRun, repeats } from './checker.ts';
 
-function sent(n: number, outcome: Attempt['outcome'] = 'SEND_OK'): Attempt {
+function sent(n: number, outcome: SendAttempt['outcome'] = 'SEND_OK'): SendAttempt {
   const stored = outcome === 'SEND_OK';
   return {
     producer: 'p',

@@ -1,15 +1,15 @@
-import { type Attempt, type Delivery, groupBy, type Violation, countedViolation } from '../check/ledger.ts';
+import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../check/ledger.ts';
 import {
   exactlyOnce,
   noAcknowledgedLoss,
   nothingInvented,
-  oneValuePerPlace,
+  oneMessagePerOffset,
   orderWithinQueue,
 } from '../check/messages.ts';
 
 /** The sends of a stock producer and the deliveries of a stock consumer on one topic, and the topic's final content. */
 export interface ClientRun {
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly SendAttempt[];
   readonly deliveries: readonly Delivery[];
   /** Every message that the master returns after the run. */
   readonly log: readonly Delivery[];
@@ -30,7 +30,7 @@ export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRu
     ...noAcknowledgedLoss(attempts, deliveries),
     ...noAcknowledgedLoss(attempts, log),
     ...nothingInvented(attempts, [...deliveries, ...log]),
-    ...oneValuePerPlace(attempts, [...deliveries, ...log]),
+    ...oneMessagePerOffset(attempts, [...deliveries, ...log]),
     ...orderWithinQueue(attempts),
     ...exactlyOnce(undisturbed ? attempts : attempts.flatMap(withHiddenTries), log),
     ...(undisturbed ? disturbances(attempts, deliveries) : []),
@@ -43,12 +43,12 @@ export function repeats(deliveries: readonly Delivery[]): number {
 }
 
 /** Adds the client's internal retries, each of which may have stored the message without a response. */
-function withHiddenTries(attempt: Attempt): Attempt[] {
-  const hidden: Attempt = { ...attempt, outcome: 'unknown', queueOffset: null, offsetMsgId: null };
+function withHiddenTries(attempt: SendAttempt): SendAttempt[] {
+  const hidden: SendAttempt = { ...attempt, outcome: 'unknown', queueOffset: null, offsetMsgId: null };
   return [...Array.from({ length: triesPerCall - 1 }, () => hidden), attempt];
 }
 
-function disturbances(attempts: readonly Attempt[], deliveries: readonly Delivery[]): Violation[] {
+function disturbances(attempts: readonly SendAttempt[], deliveries: readonly Delivery[]): Violation[] {
   const failed = attempts.filter(({ outcome }) => outcome !== 'SEND_OK');
   const again = [...groupBy(deliveries, ({ key }) => key).values()].flatMap((rows) => rows.slice(1));
   return [

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { Attempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../check/ledger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { createLedger, type Ledger } from '../traffic/ledger-files.ts';
 import { ConditionFailure } from '../../base/errors.ts';
@@ -56,7 +56,7 @@ export class ClientPair implements AsyncDisposable {
   }
 
   /** Runs only the producer, until its first send succeeds or fails. Throws like `produced`. */
-  async firstSend(): Promise<Attempt> {
+  async firstSend(): Promise<SendAttempt> {
     await this.#startProducer(await this.#common());
     const look = () => {
       this.#assertWell();

@@ -1,14 +1,14 @@
-import type { Attempt, Delivery } from '../check/ledger.ts';
+import type { SendAttempt, Delivery } from '../check/ledger.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 
 /** The ledger of a client that ran through the loss of a master. */
 export interface OutlivedMaster {
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly SendAttempt[];
   readonly deliveries: readonly Delivery[];
   /** When the fault began, in ms since the epoch. */
   readonly lostAtMs: number;
   /** Whether a broker other than the lost one acknowledged the attempt. */
-  readonly isStoredElsewhere: (attempt: Attempt) => boolean;
+  readonly isStoredElsewhere: (attempt: SendAttempt) => boolean;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Attempt, Delivery, OutcomeKind } from '../check/ledger.ts';
+import type { SendAttempt, Delivery, OutcomeKind } from '../check/ledger.ts';
 
 // Parses the output of java/StockProducer.java and java/StockConsumer.java. Columns are separated by tabs, and an empty
 // column has no value.
@@ -7,7 +7,7 @@ const attemptColumns = 11;
 const deliveryColumns = 7;
 
 /** Parses the producer's line for one send call. Throws on a malformed line. */
-export function attemptOf(line: string, topic: string): Attempt {
+export function attemptOf(line: string, topic: string): SendAttempt {
   const columns = split(line, attemptColumns);
   const [key, attemptNo, brokerName, queueId, sentMs, answeredMs, outcome, code, queueOffset, offsetMsgId, remark] =
     columns as [string, ...string[]];

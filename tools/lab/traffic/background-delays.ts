@@ -2,7 +2,7 @@ import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { PropertyName } from '../../../reference-impl/message/properties.ts';
 import { contentsOf } from '../check/contents.ts';
-import { timersKept, type TimerStep, undeliveredTimers } from '../check/timers.ts';
+import { checkTimers, type TimerStep, undeliveredTimers } from '../check/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -33,6 +33,6 @@ export function startBackgroundDelays(options: PendingOptions): BackgroundDelays
     ...begin(producer, send),
     steps,
     waiting: (log) => undeliveredTimers(promised(), log),
-    violations: (log) => timersKept(promised(), log),
+    violations: (log) => checkTimers(promised(), log),
   };
 }

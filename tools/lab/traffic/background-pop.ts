@@ -3,7 +3,7 @@ import type { PoppedMessage } from '../../../reference-impl/client/pop-calls.ts'
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import { brokerAddress, type MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { alterationOf, contentsOf, keyOf } from '../check/contents.ts';
-import { popKept, type PopStep, unconsumed } from '../check/pop.ts';
+import { checkPop, type PopStep, unacknowledgedPopKeys } from '../check/pop.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -88,8 +88,8 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
   return {
     ...begin(producer, send),
     steps,
-    waiting: () => unconsumed(promised()),
-    violations: () => popKept(promised()),
+    waiting: () => unacknowledgedPopKeys(promised()),
+    violations: () => checkPop(promised()),
   };
 }
 

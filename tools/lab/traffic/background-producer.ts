@@ -5,7 +5,7 @@ import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
 import { contentsOf } from '../check/contents.ts';
-import type { Attempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../check/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
 
 export interface BackgroundProducerOptions {
@@ -53,7 +53,7 @@ interface Pending {
 /** The messages of one send request. */
 interface Shipment {
   readonly pending: readonly Pending[];
-  readonly sentAs?: Attempt['sentAs'];
+  readonly sentAs?: SendAttempt['sentAs'];
 }
 
 const largeBytes = 100 * 1024;

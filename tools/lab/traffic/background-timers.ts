@@ -5,7 +5,7 @@ import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
 import { contentsOf } from '../check/contents.ts';
-import { timersKept, type TimerStep, undeliveredTimers } from '../check/timers.ts';
+import { checkTimers, type TimerStep, undeliveredTimers } from '../check/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -62,7 +62,7 @@ export function startBackgroundTimers(options: PendingOptions, longestMs = delay
     ...begin(producer, send),
     steps,
     waiting: (log) => undeliveredTimers(promised(), log),
-    violations: (log) => timersKept(promised(), log),
+    violations: (log) => checkTimers(promised(), log),
     get areRecallable() {
       return areRecallable;
     },

@@ -1,9 +1,9 @@
 // Describes the messages that a failed wait observed, as the clause after "Expected that …, but".
-import { type Attempt, groupBy } from '../check/ledger.ts';
+import { type SendAttempt, groupBy } from '../check/ledger.ts';
 import { listText } from '../../base/text/list.ts';
 
 /** For example, `the last 20 sends were refused with code 2 (in-sync replicas not enough)`. */
-export function describeSends(rows: readonly Attempt[]): string {
+export function describeSends(rows: readonly SendAttempt[]): string {
   if (rows.length === 0) return 'no send was answered';
   const groups = [...groupBy(rows, ({ outcome, code }) => `${outcome} ${code}`).values()];
   if (groups.length === 1) return `${rows.length === 1 ? 'a send' : `the last ${rows.length} sends`} ${endOf(rows)}`;
@@ -20,7 +20,7 @@ export function describeKeys(verb: string): (keys: readonly string[]) => string 
 
 const remarkLengthMax = 120;
 
-function endOf(rows: readonly Attempt[]): string {
+function endOf(rows: readonly SendAttempt[]): string {
   const { outcome, code, remark } = rows.at(-1)!;
   const why = remark ? ` (${remark.slice(0, remarkLengthMax)})` : '';
   if (outcome === 'unknown') return `got no response${why}`;

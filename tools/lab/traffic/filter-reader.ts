@@ -1,4 +1,4 @@
-import type { Filtered } from '../check/filtered.ts';
+import type { FilteredDeliveries } from '../check/filtered.ts';
 import type { Filter } from '../check/filters.ts';
 import { type Delivery, queueName } from '../check/ledger.ts';
 import type { VisitedBroker } from './broker-visits.ts';
@@ -24,7 +24,7 @@ export class FilterReader {
   }
 
   /** The deliveries so far. */
-  get filtered(): Filtered {
+  get filtered(): FilteredDeliveries {
     return { filter: this.#filter, rows: this.#rows, ends: this.#ends, sentBack: this.#sentBack };
   }
 

@@ -1,6 +1,6 @@
 import type { Consumer, Polled } from '../../../reference-impl/client/consumer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
-import type { Progress } from '../check/ledger.ts';
+import type { ConsumerProgress } from '../check/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
 
 export interface GroupProgressOptions {
@@ -40,7 +40,12 @@ export class GroupProgress {
     this.#note('committed', queue, address, nextBeginOffset);
   }
 
-  #note(what: Progress['what'], { brokerName, queueId }: MessageQueue, address: string, offset: number | null): void {
+  #note(
+    what: ConsumerProgress['what'],
+    { brokerName, queueId }: MessageQueue,
+    address: string,
+    offset: number | null,
+  ): void {
     const { consumerGroup, topic, ledger } = this.#options;
     ledger.progressed({ what, consumerGroup, topic, brokerName, address, queueId, offset, atMs: Date.now() });
   }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { honestRun } from '../check/honest-run.fixture.ts';
+import { correctRun } from '../check/honest-run.fixture.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -13,7 +13,7 @@ test('a full disk makes a scenario inconclusive, at its next poll and at its end
   symlinkSync('/dev/full', path.join(folder.path, 'attempts.jsonl'));
   const ledger = createLedger(folder.path);
   ledger.assertWritten();
-  const { attempts } = honestRun(1, 20);
+  const { attempts } = correctRun(1, 20);
   for (const row of attempts) ledger.attempted(row);
   const told = (thrown: Error) =>
     thrown instanceof Inconclusive && /attempts\.jsonl could not be written: .*ENOSPC.*Free space/.test(thrown.message);

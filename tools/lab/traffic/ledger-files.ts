@@ -1,20 +1,20 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Attempt, Delivery, Progress } from '../check/ledger.ts';
+import type { SendAttempt, Delivery, ConsumerProgress } from '../check/ledger.ts';
 import { Tally } from '../check/tally.ts';
 import { LineFile } from './line-file.ts';
 
 /** The ledger of one scenario while it runs: rows in memory for the checkers, and as JSON lines in the evidence folder. */
 export interface Ledger extends AsyncDisposable {
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly SendAttempt[];
   readonly deliveries: readonly Delivery[];
   /** The consumer offsets that brokers stored or returned, in order. */
-  readonly progress: readonly Progress[];
+  readonly progress: readonly ConsumerProgress[];
   /** Running totals of the rows. */
   readonly tally: Tally;
-  attempted(row: Attempt): void;
+  attempted(row: SendAttempt): void;
   delivered(row: Delivery): void;
-  progressed(row: Progress): void;
+  progressed(row: ConsumerProgress): void;
   /** Throws `Inconclusive` if a row could not be written, because incomplete evidence proves nothing. */
   assertWritten(): void;
   /** Flushes and closes the files. Throws `Inconclusive` if a row could not be written. */
@@ -27,9 +27,9 @@ export interface Ledger extends AsyncDisposable {
  */
 export function createLedger(folder: string): Ledger {
   mkdirSync(folder, { recursive: true });
-  const attempts: Attempt[] = [];
+  const attempts: SendAttempt[] = [];
   const deliveries: Delivery[] = [];
-  const progress: Progress[] = [];
+  const progress: ConsumerProgress[] = [];
   const tally = new Tally();
   const attemptLines = new LineFile(join(folder, 'attempts.jsonl'));
   const deliveryLines = new LineFile(join(folder, 'deliveries.jsonl'));

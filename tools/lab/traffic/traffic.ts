@@ -3,11 +3,11 @@ import { type Release, releases } from '../../../reference-impl/base/release.ts'
 import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
 import { sendsText } from '../check/checker.ts';
-import type { Filtered } from '../check/filtered.ts';
+import type { FilteredDeliveries } from '../check/filtered.ts';
 import { type Filter, sqlFilter, tagFilter } from '../check/filters.ts';
 import type { Delivery } from '../check/ledger.ts';
 import { overwrittenKeys } from '../check/overwritten.ts';
-import { proofAnswers } from '../check/sends.ts';
+import { conclusiveStreak } from '../check/sends.ts';
 import { type Deadline, until } from '../../base/waiting/until.ts';
 import {
   type BackgroundConsumer,
@@ -137,12 +137,12 @@ export class Traffic implements AsyncDisposable {
   }
 
   /** The deliveries to filtering consumers. */
-  get filtered(): readonly Filtered[] {
+  get filtered(): readonly FilteredDeliveries[] {
     return this.#filterReaders.map(({ filtered }) => filtered);
   }
 
   /** Reads the topic from a master with new filtering consumers. */
-  async filteredBy(master: VisitedBroker): Promise<readonly Filtered[]> {
+  async filteredBy(master: VisitedBroker): Promise<readonly FilteredDeliveries[]> {
     const readers = this.#filters.map((filter) => new FilterReader(this.topic, filter));
     for (const reader of readers) await reader.read(master);
     return readers.map(({ filtered }) => filtered);
@@ -214,14 +214,14 @@ export class Traffic implements AsyncDisposable {
       };
     };
     const enough = ({ gained }: ReturnType<typeof poll>) =>
-      gained.length > 0 && gained.every((count) => count >= proofAnswers);
+      gained.length > 0 && gained.every((count) => count >= conclusiveStreak);
     await until(
       'messages are acknowledged',
       poll,
       enough,
       this.#options.deadline,
       ({ gained }) =>
-        `${describeSends(this.ledger.attempts.slice(-proofAnswers))}, and each producer needs ${proofAnswers} acknowledgements (received: ${gained.join(', ') || 0})`,
+        `${describeSends(this.ledger.attempts.slice(-conclusiveStreak))}, and each producer needs ${conclusiveStreak} acknowledgements (received: ${gained.join(', ') || 0})`,
     );
   }
 

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Attempt, OutcomeKind } from '../check/ledger.ts';
+import type { SendAttempt, OutcomeKind } from '../check/ledger.ts';
 import { NotYet } from '../../base/errors.ts';
 import { downtimes } from './load.ts';
 import type { SiteMember } from './site.ts';
 import { nextMaster } from './upgrade-load.ts';
 
 const row = (brokerName: string, answeredMs: number, outcome: OutcomeKind = 'SEND_OK') =>
-  ({ brokerName, answeredMs, outcome }) as Attempt;
+  ({ brokerName, answeredMs, outcome }) as SendAttempt;
 
 test('the downtime of a group is its longest gap between acknowledgements during the run', () => {
   const attempts = [

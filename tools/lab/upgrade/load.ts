@@ -1,4 +1,4 @@
-import type { Attempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../check/ledger.ts';
 
 /** A topic and consumer group whose lag shows whether everything was consumed. */
 export interface LoadConsumer {
@@ -20,7 +20,7 @@ export interface LoadFigures {
 export interface Load {
   readonly topics: readonly string[];
   readonly consumers: readonly LoadConsumer[];
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly SendAttempt[];
   readonly figures: LoadFigures;
   /** Starts or restarts the producers. */
   on(): Promise<void>;
@@ -47,7 +47,7 @@ export interface Downtime {
  * time up to `toMs` counts too. Other groups are listed only if they acknowledged something.
  */
 export function downtimes(
-  attempts: readonly Attempt[],
+  attempts: readonly SendAttempt[],
   fromMs: number,
   toMs: number,
   expected: readonly string[] = [],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Attempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../check/ledger.ts';
 import type { Action } from './action.ts';
 import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
 import type { ScriptStep } from './script.ts';
@@ -14,7 +14,7 @@ function time(fromMs: number, verb: Action['verb'], member: SiteMember, after: S
   return { step, fromMs, untilMs: fromMs + 100 };
 }
 
-const refusedAt = (sentMs: number, brokerName = 'a') => ({ outcome: 'refused', sentMs, brokerName }) as Attempt;
+const refusedAt = (sentMs: number, brokerName = 'a') => ({ outcome: 'refused', sentMs, brokerName }) as SendAttempt;
 
 test("rejected sends count as planned from a group's write stop until it acknowledges again", () => {
   const times = [
@@ -23,7 +23,7 @@ test("rejected sends count as planned from a group's write stop until it acknowl
     time(30_000, 'stop', master!),
     time(40_000, 'allow writes', master!, ['acknowledged']),
   ];
-  const count = (...attempts: Attempt[]) => refusedOnPurpose(attempts, times, masters);
+  const count = (...attempts: SendAttempt[]) => refusedOnPurpose(attempts, times, masters);
   assert.equal(count(refusedAt(10_050)), 0, 'a slave stops no writes');
   assert.equal(count(refusedAt(20_001), refusedAt(40_050), refusedAt(41_050)), 3);
   assert.equal(count(refusedAt(41_200)), 0);

@@ -1,4 +1,4 @@
-import type { Attempt } from '../check/ledger.ts';
+import type { SendAttempt } from '../check/ledger.ts';
 import type { Masters, ScriptStep } from './script.ts';
 
 /** When a step ran, in ms since the epoch. */
@@ -16,7 +16,11 @@ const routeMs = 1_000;
  * or stops the master to the step that sees new acknowledgements. A send has an empty broker name if the client knew no
  * writable group.
  */
-export function refusedOnPurpose(attempts: readonly Attempt[], times: readonly StepTime[], masters: Masters): number {
+export function refusedOnPurpose(
+  attempts: readonly SendAttempt[],
+  times: readonly StepTime[],
+  masters: Masters,
+): number {
   const stops = times
     .filter(({ step }) => stopsWrites(step, masters))
     .flatMap(({ step, fromMs }) =>

@@ -5,13 +5,13 @@ import { fingerprint, causeOf } from './cause.ts';
 import { scenario } from './draft.fixture.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import type { FailureDetails } from '../../base/failure.ts';
-import type { Attempt, Delivery, Violation } from '../../lab/check/ledger.ts';
+import type { SendAttempt, Delivery, Violation } from '../../lab/check/ledger.ts';
 import { noAcknowledgedLoss, nothingInvented } from '../../lab/check/messages.ts';
 import { reportedViolation } from '../report/evidence.ts';
 
 const causeOfLoss = (violations: readonly Violation[]) =>
   causeOf({ ...scenario, broken: violations.map(reportedViolation) });
-const acknowledged = (...keys: readonly string[]) => keys.map((key) => ({ key, outcome: 'SEND_OK' }) as Attempt);
+const acknowledged = (...keys: readonly string[]) => keys.map((key) => ({ key, outcome: 'SEND_OK' }) as SendAttempt);
 
 test('violations of one check have the same cause, regardless of which and how many messages they affect', () => {
   const cause = causeOfLoss(noAcknowledgedLoss(acknowledged('a'), []));

@@ -1,6 +1,6 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { type Attempt, exampleRows, type Violation } from '../../lab/check/ledger.ts';
+import { type SendAttempt, exampleRows, type Violation } from '../../lab/check/ledger.ts';
 import type { AskedSetting } from '../../lab/settings/asked-settings.ts';
 import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { type Recovery, recoveryFile } from '../../lab/run/recovery.ts';
@@ -17,7 +17,7 @@ export interface Evidence {
   /** Absolute path. */
   readonly folder: string;
   readonly timeline: readonly Timed[];
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly SendAttempt[];
   readonly violations: readonly Violation[];
   /** Names of the log files. */
   readonly logs: readonly string[];
@@ -31,7 +31,7 @@ export function readEvidence(runFolder: string, { evidence }: ScenarioResult): E
   return {
     folder,
     timeline: readLines<object>(path.join(folder, 'timeline.ndjson')).map(storedEvent).map(withOldExit),
-    attempts: readLines<Attempt>(path.join(folder, 'attempts.jsonl')),
+    attempts: readLines<SendAttempt>(path.join(folder, 'attempts.jsonl')),
     violations: (readJson(path.join(folder, violationsFile)) as Violation[] | null) ?? [],
     logs: logsIn(folder),
   };
@@ -77,7 +77,7 @@ export function reportedViolation({
   return { check, text, summary, ...(singular === undefined ? {} : { singular }), examples };
 }
 
-function ledgerSummary(attempts: readonly Attempt[], delivered: number): LedgerSummary | null {
+function ledgerSummary(attempts: readonly SendAttempt[], delivered: number): LedgerSummary | null {
   if (attempts.length === 0) return null;
   const count = (outcome: string) => attempts.filter((row) => row.outcome === outcome).length;
   const [acknowledged, refused, unknown] = [count('SEND_OK'), count('refused'), count('unknown')];

@@ -1,4 +1,4 @@
-import type { Attempt, Violation } from '../../lab/check/ledger.ts';
+import type { SendAttempt, Violation } from '../../lab/check/ledger.ts';
 import type { Evidence } from './evidence.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
@@ -9,7 +9,7 @@ export interface Failure {
   /** Unix time in ms at which the first offending row was sent or seen, or else at which the step failed. */
   readonly momentMs: number;
   /** The sends around that moment, in order. */
-  readonly rows: readonly Attempt[];
+  readonly rows: readonly SendAttempt[];
   /** The keys of the offending messages. */
   readonly offending: ReadonlySet<string>;
 }

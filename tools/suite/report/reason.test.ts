@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Attempt, occurrencesOf, type Violation, violationsOf } from '../../lab/check/ledger.ts';
+import { type SendAttempt, occurrencesOf, type Violation, violationsOf } from '../../lab/check/ledger.ts';
 import { inAuditPhase } from '../../lab/audit/afterwards.ts';
 import { ConditionFailure, failureDetails, NotYet, ProcessExit } from '../../base/errors.ts';
 import { briefly, failureOf, neverTrue, noLongerTrue } from '../../base/waiting/failed-wait.fixture.ts';
@@ -52,7 +52,7 @@ function inStep(kind: string, scenario: ScenarioResult): ScenarioResult {
 }
 
 test("a timeout's reason states what was expected and seen, and keeps the raw value separate", async () => {
-  const refusal = { outcome: 'refused', code: 2, remark: 'in-sync replicas not enough' } as Attempt;
+  const refusal = { outcome: 'refused', code: 2, remark: 'in-sync replicas not enough' } as SendAttempt;
   const failure = await neverTrue('sends end with SEND_OK', [refusal, refusal], describeSends);
   const scenario = failing('sends are acknowledged', failure);
   assert.equal(

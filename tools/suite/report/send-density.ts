@@ -1,4 +1,4 @@
-import type { Attempt } from '../../lab/check/ledger.ts';
+import type { SendAttempt } from '../../lab/check/ledger.ts';
 import type { Span } from './lanes.ts';
 
 /** The categories of send outcomes that a timeline shows. */
@@ -11,7 +11,7 @@ export interface SendDensity {
   readonly totals: Readonly<Record<SendEnd, number>>;
 }
 
-const endOf: Readonly<Record<Attempt['outcome'], SendEnd>> = {
+const endOf: Readonly<Record<SendAttempt['outcome'], SendEnd>> = {
   SEND_OK: 'acknowledged',
   // Stored, but not as durably as requested.
   FLUSH_DISK_TIMEOUT: 'warned',
@@ -21,7 +21,11 @@ const endOf: Readonly<Record<Attempt['outcome'], SendEnd>> = {
   unknown: 'unknown',
 };
 
-export function sendDensity(attempts: readonly Attempt[], { fromMs, toMs }: Span, columnCount: number): SendDensity {
+export function sendDensity(
+  attempts: readonly SendAttempt[],
+  { fromMs, toMs }: Span,
+  columnCount: number,
+): SendDensity {
   const empty = () => Array.from<number>({ length: columnCount }).fill(0);
   const columns = { acknowledged: empty(), warned: empty(), refused: empty(), unknown: empty() };
   const totals = { acknowledged: 0, warned: 0, refused: 0, unknown: 0 };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Attempt } from '../../../lab/check/ledger.ts';
+import type { SendAttempt } from '../../../lab/check/ledger.ts';
 import type { PlanResult, StepResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { MessageCheck } from '../../../lab/upgrade/upgrade-load.ts';
@@ -105,7 +105,7 @@ test('a run that ended early fails, and the verdict gives the step and the reaso
 });
 
 test('a lost message or failed check fails the rehearsal, even if every step succeeded', () => {
-  const lost = [{ key: 'k' } as Attempt];
+  const lost = [{ key: 'k' } as SendAttempt];
   expect({ messageCheck: { ...messageCheck, lost } }, 1, '1 acknowledged message was lost. ');
   const violations = [{ check: 'order-within-queue' as const, text: 'swapped', rows: [] }];
   expect(

@@ -1,5 +1,5 @@
 import { secondsText } from '../../../base/text/units.ts';
-import type { Attempt } from '../../../lab/check/ledger.ts';
+import type { SendAttempt } from '../../../lab/check/ledger.ts';
 import type { Evidence } from '../evidence.ts';
 import type { Failure } from '../failure.ts';
 import { type LogExcerpt, logExcerpt } from '../log-excerpt.ts';
@@ -45,7 +45,7 @@ const dataMax = 4000;
 
 function renderRows({ rows, offending }: Failure, startedMs: number): string {
   if (rows.length === 0) return '';
-  const cells = ({ sentMs, answeredMs, producer, key, queueId, queueOffset, outcome, code, remark }: Attempt) => [
+  const cells = ({ sentMs, answeredMs, producer, key, queueId, queueOffset, outcome, code, remark }: SendAttempt) => [
     ((sentMs - startedMs) / 1000).toFixed(3),
     `${answeredMs - sentMs} ms`,
     producer,

@@ -1,4 +1,4 @@
-import type { Attempt } from '../../../lab/check/ledger.ts';
+import type { SendAttempt } from '../../../lab/check/ledger.ts';
 import type { Timed } from '../../../lab/run/timeline.ts';
 import type { Failure } from '../failure.ts';
 import { type Bar, type Lane, lanesOf, type Mark, type Span, spanOf } from '../lanes.ts';
@@ -32,7 +32,7 @@ const roundSeconds = [0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600];
 export function renderTimeline(
   scenario: ScenarioResult,
   timeline: readonly Timed[],
-  attempts: readonly Attempt[],
+  attempts: readonly SendAttempt[],
   failure: Failure | null,
 ): string {
   const span = spanOf(scenario);
