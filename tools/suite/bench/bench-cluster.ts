@@ -11,7 +11,7 @@ import type { Targets } from '../../lab/targets/targets.ts';
 import { Trial } from '../../lab/trial/trial.ts';
 
 /** The topology files of each benchmarked setup, by its name in the result tables. */
-export const shapes = {
+export const benchTopologies = {
   'one broker': ['nameservers/new-without-controller', 'brokers/single'],
   'pair, all in sync acknowledge': ['nameservers/new-and-controller', 'brokers/controller-mode'],
 } as const;
@@ -32,7 +32,7 @@ export interface BenchCluster extends AsyncDisposable {
  * defaults
  */
 export async function startBenchCluster(
-  shape: keyof typeof shapes,
+  shape: keyof typeof benchTopologies,
   targets: Targets,
   topics: readonly string[],
   broker: Settings = {},
@@ -40,7 +40,7 @@ export async function startBenchCluster(
   await using resources = new AsyncDisposableStack();
   const folder = resources.use(await temporaryFolder());
   const trial = await Trial.start({
-    topology: readTopology(...shapes[shape]),
+    topology: readTopology(...benchTopologies[shape]),
     targets,
     profile: readProfile(targets.defaultProfile),
     seed: 1,

@@ -10,7 +10,7 @@ import { hostsText } from '../../lab/settings/hosts-text.ts';
 import { assertParts, installApache } from '../../lab/targets/apache-installation.ts';
 import { builtOnce } from '../../lab/stock-clients/built-once.ts';
 import { javaArguments } from '../../lab/stock-clients/java-client.ts';
-import { asServer } from './java-options.ts';
+import { withServerJvmOptions } from './java-options.ts';
 
 export const clientVersion = '5.3.3';
 
@@ -56,7 +56,7 @@ export async function prepareClientLoad(): Promise<string[]> {
 export async function startClientLoad(classPath: readonly string[], options: ClientLoadOptions): Promise<ClientLoad> {
   const { namesrvAddrs, folder } = options;
   const program = { mainClass: 'ClientLoad', args: [namesrvAddrs.join(';')], folder, hosts: hostsText({}) };
-  const args = asServer(await javaArguments(clientVersion, classPath, program));
+  const args = withServerJvmOptions(await javaArguments(clientVersion, classPath, program));
   const registry = await processRegistry();
   const logFile = path.join(folder, 'client.log');
   const child = execa('java', args, {

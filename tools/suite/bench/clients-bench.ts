@@ -3,9 +3,9 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
-import { type BenchCluster, shapes, startBenchCluster } from './bench-cluster.ts';
+import { type BenchCluster, benchTopologies, startBenchCluster } from './bench-cluster.ts';
 import { type ClientLoad, type ClientRun, clientVersion, prepareClientLoad, startClientLoad } from './client-load.ts';
-import { atTheirBest } from './java-options.ts';
+import { tunedForThroughput } from './java-options.ts';
 import { median, table } from './table.ts';
 
 export interface ClientsBenchOptions {
@@ -49,11 +49,11 @@ export async function benchClients({ targets, rounds }: ClientsBenchOptions): Pr
   const classPath = await prepareClientLoad();
   const ratios = targets.length > 1 ? ['messages/s vs last', 'broker CPU vs last'] : [];
   const heading = ['messages/s', 'broker CPU µs', 'slave CPU µs', 'client CPU µs', ...ratios];
-  for (const shape of Object.keys(shapes) as (keyof typeof shapes)[]) {
+  for (const shape of Object.keys(benchTopologies) as (keyof typeof benchTopologies)[]) {
     await using resources = new AsyncDisposableStack();
     const contenders: Contender[] = [];
     for (const target of targets) {
-      const cluster = resources.use(await startBenchCluster(shape, atTheirBest(target), topics));
+      const cluster = resources.use(await startBenchCluster(shape, tunedForThroughput(target), topics));
       const client = resources.use(await startClientLoad(classPath, loadOf(cluster)));
       contenders.push({ version: target.new.version, client });
     }

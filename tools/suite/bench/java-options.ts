@@ -5,20 +5,20 @@ import type { Targets } from '../../lab/targets/targets.ts';
 const serverOptions = ['-XX:TieredStopAtLevel=4', '-Xmx1g'];
 
 /** Adds full JIT compilation and a larger heap to `java` arguments. If an option is repeated, the last one applies. */
-export function asServer(args: readonly string[]): string[] {
+export function withServerJvmOptions(args: readonly string[]): string[] {
   const at = args.indexOf('-cp');
   return [...args.slice(0, at), ...serverOptions, ...args.slice(at)];
 }
 
 /** Wraps prepared targets so that Apache's servers start with `serverOptions`. */
-export function atTheirBest(targets: Targets): Targets {
+export function tunedForThroughput(targets: Targets): Targets {
   const best = (target: Target): Target => {
     if (!target.name.startsWith('apache:')) return target;
     return {
       ...target,
       launch(spec) {
         const launch = target.launch(spec);
-        return { ...launch, args: asServer(launch.args) };
+        return { ...launch, args: withServerJvmOptions(launch.args) };
       },
     };
   };

@@ -8,7 +8,7 @@ import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { unnoted } from '../../lab/run/timeline.ts';
 import { type MeasuredApart, measureSendsApart, type SendOrder } from '../../lab/traffic/sends-apart.ts';
-import { shapes, startBenchCluster } from './bench-cluster.ts';
+import { benchTopologies, startBenchCluster } from './bench-cluster.ts';
 import { median, table } from './table.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 
@@ -48,7 +48,7 @@ export async function benchSend(targets: Targets, inFlight: number): Promise<voi
   );
   await using resources = new AsyncDisposableStack();
   const receivers: Record<string, Receiver> = { [naive]: await startNaive(resources) };
-  for (const shape of Object.keys(shapes) as (keyof typeof shapes)[])
+  for (const shape of Object.keys(benchTopologies) as (keyof typeof benchTopologies)[])
     receivers[shape] = resources.use(await startBenchCluster(shape, targets, [topic]));
   for (const [name, receiver] of Object.entries(receivers))
     await measure(name, receiver, { inFlight, header: 'JSON', bodyBytes: 1024, warmUpMs: firstWarmUpMs });
@@ -57,7 +57,7 @@ export async function benchSend(targets: Targets, inFlight: number): Promise<voi
     for (const bodyBytes of bodySizes) {
       const comparison = await compare(receivers, { inFlight, header, bodyBytes, warmUpMs });
       comparisons.push(comparison);
-      const ratios = Object.keys(shapes).map((shape) => `${shape} ${cpuRatio(comparison, shape)}`);
+      const ratios = Object.keys(benchTopologies).map((shape) => `${shape} ${cpuRatio(comparison, shape)}`);
       console.log(`CPU : naive, ${header}, ${bodyBytes} B: ${ratios.join(', ')}`);
     }
   }

@@ -3,14 +3,14 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { measureSendsApart } from '../../../lab/traffic/sends-apart.ts';
-import { type Growth, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
+import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
 
 const sizes = [100, 1_000, 5_000];
 const idleMs = 5_000;
 const topic = { topicName: 'BenchTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 };
 
 /** Measures the CPU cost of idle connections, and their effect on the cost of a send on another connection. */
-export async function growthOfConnections(targets: Targets): Promise<Growth> {
+export async function growthOfConnections(targets: Targets): Promise<GrowthTable> {
   await using broker = await prepareBroker(targets);
   await broker.start();
   await broker.cluster.observer.operator.createTopic(broker.address, topic);

@@ -1,13 +1,13 @@
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { measureSendsApart } from '../../../lab/traffic/sends-apart.ts';
-import { type Growth, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
+import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
 
 const sizesMiB = [50, 200, 800];
 const bodyBytes = 16_384;
 const topic = { topicName: 'BenchTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 };
 
 /** Measures the start time after a clean stop and after a kill, for logs of growing size within one segment. */
-export async function growthOfLog(targets: Targets): Promise<Growth> {
+export async function growthOfLog(targets: Targets): Promise<GrowthTable> {
   await using broker = await prepareBroker(targets);
   await broker.start();
   await broker.cluster.observer.operator.createTopic(broker.address, topic);

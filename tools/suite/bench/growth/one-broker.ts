@@ -9,7 +9,7 @@ import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { readTopology } from '../../../lab/settings/topology.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { shapes } from '../bench-cluster.ts';
+import { benchTopologies } from '../bench-cluster.ts';
 
 const name = 'broker-a-0';
 
@@ -31,7 +31,7 @@ export async function prepareBroker(targets: Targets): Promise<OneBroker> {
   await using resources = new AsyncDisposableStack();
   const folder = resources.use(await temporaryFolder());
   const profile = readProfile(targets.defaultProfile);
-  const cluster = await Cluster.start(readTopology(...shapes['one broker']), {
+  const cluster = await Cluster.start(readTopology(...benchTopologies['one broker']), {
     targets,
     profile,
     seed: 1,
@@ -67,7 +67,7 @@ export async function prepareBroker(targets: Targets): Promise<OneBroker> {
 /** A table row. The first column is the quantity that grows. */
 export type GrowthRow = Readonly<Record<string, number | string>>;
 
-export interface Growth {
+export interface GrowthTable {
   /** Heading of the first column. */
   readonly what: string;
   readonly rows: readonly GrowthRow[];

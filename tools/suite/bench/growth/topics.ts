@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { type Growth, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
+import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
 
 const sizes = [1_000, 4_000, 20_000];
 const created = 200;
@@ -10,7 +10,7 @@ const settleMs = 12_000;
 const idleMs = 11_000;
 
 /** Measures starting, adding a topic and idling, for growing numbers of topics that each have consumer offsets. */
-export async function growthOfTopics(targets: Targets): Promise<Growth> {
+export async function growthOfTopics(targets: Targets): Promise<GrowthTable> {
   await using resources = new AsyncDisposableStack();
   const brokers: { readonly broker: OneBroker; readonly row: GrowthRow }[] = [];
   for (const size of sizes) {
