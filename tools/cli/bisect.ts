@@ -2,8 +2,8 @@ import path from 'node:path';
 import { Option } from 'commander';
 import { compare, lt } from 'semver';
 import { runRelease, type BisectRequest } from '../suite/bisect/run-release.ts';
-import { decidingRun, lineOf, type TestedRelease, renderTable } from '../suite/bisect/tested-release.ts';
-import { type Answer, changesOf, nextRelease, sentenceOf } from '../suite/bisect/search.ts';
+import { decidingRun, releaseLine, type TestedRelease, renderTable } from '../suite/bisect/tested-release.ts';
+import { type ReleaseAnswer, changesOf, nextRelease, bisectSummary } from '../suite/bisect/search.ts';
 import { featurePaths } from '../suite/conformance/feature-paths.ts';
 import { holdRunFolder } from '../suite/conformance/finish.ts';
 import { assertSelects } from '../suite/conformance/nothing-selected.ts';
@@ -111,18 +111,18 @@ async function bisect(typed: string, options: Options): Promise<number> {
   const screen = screenOf(options.json ? process.stderr : process.stdout);
   const surroundings = { run, cache, useCache: options.cache, stop: interrupted, screen };
   const tested: TestedRelease[] = [];
-  const answers = new Map<string, Answer>();
+  const answers = new Map<string, ReleaseAnswer>();
   for (let next = nextRelease(releases, answers); next !== null; next = nextRelease(releases, answers)) {
     const one = await runRelease(next, request, surroundings);
     if (one === null) break;
     tested.push(one);
     answers.set(next, decidingRun(one).answer);
-    screen.say(lineOf(one));
+    screen.say(releaseLine(one));
   }
   screen.end();
   cache.prune();
   await pruneRuns(resultsFolder());
-  const sentence = sentenceOf(releases, answers);
+  const sentence = bisectSummary(releases, answers);
   if (options.json) {
     const changes = changesOf(releases, answers);
     console.log(JSON.stringify({ ...request, releases, sentence, changes, played: tested }, null, 1));

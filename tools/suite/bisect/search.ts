@@ -1,10 +1,10 @@
 /** The result of a release. `none`: it was run, but neither passed nor failed. */
-export type Answer = 'passes' | 'fails' | 'none';
+export type ReleaseAnswer = 'passes' | 'fails' | 'none';
 /** Results by release. Releases that were not run are absent. */
-export type Answers = ReadonlyMap<string, Answer>;
+export type ReleaseAnswers = ReadonlyMap<string, ReleaseAnswer>;
 
 /** A release whose result differs from that of the previous release with a result. */
-export interface Change {
+export interface AnswerChange {
   readonly release: string;
   readonly to: 'passes' | 'fails';
   /** The releases just before it that gave no result. The change may have come in one of them. */
@@ -14,8 +14,8 @@ export interface Change {
 /** Consecutive releases that were not run, and the results on either side. */
 interface Gap {
   readonly open: readonly string[];
-  readonly before: Answer;
-  readonly after: Answer;
+  readonly before: ReleaseAnswer;
+  readonly after: ReleaseAnswer;
 }
 
 /**
@@ -24,7 +24,7 @@ interface Gap {
  * be bad. A release without a result is replaced by its neighbour.
  * @param releases oldest first
  */
-export function nextRelease(releases: readonly string[], answers: Answers): string | null {
+export function nextRelease(releases: readonly string[], answers: ReleaseAnswers): string | null {
   const isAsked = (release: string) => answers.get(release) !== 'none';
   const candidates = releases.filter(isAsked);
   const end = [candidates[0], candidates.at(-1)].find((release) => release !== undefined && !answers.has(release));
@@ -40,9 +40,9 @@ export function nextRelease(releases: readonly string[], answers: Answers): stri
 }
 
 /** The releases at which the result changes, oldest first. */
-export function changesOf(releases: readonly string[], answers: Answers): Change[] {
-  const changes: Change[] = [];
-  let last: Answer | null = null;
+export function changesOf(releases: readonly string[], answers: ReleaseAnswers): AnswerChange[] {
+  const changes: AnswerChange[] = [];
+  let last: ReleaseAnswer | null = null;
   let silent: string[] = [];
   for (const release of releases) {
     const answer = answers.get(release);
@@ -56,14 +56,14 @@ export function changesOf(releases: readonly string[], answers: Answers): Change
 }
 
 /** Summarizes the search: `The scenario fails from 5.3.2 on; passes again in 5.3.4. No result for 5.1.2.` */
-export function sentenceOf(releases: readonly string[], answers: Answers): string {
+export function bisectSummary(releases: readonly string[], answers: ReleaseAnswers): string {
   const silent = releases.filter((release) => answers.get(release) === 'none');
   return [answerOfAll(releases, answers), ...(silent.length === 0 ? [] : [`No result for ${silent.join(', ')}.`])].join(
     ' ',
   );
 }
 
-function answerOfAll(releases: readonly string[], answers: Answers): string {
+function answerOfAll(releases: readonly string[], answers: ReleaseAnswers): string {
   const known = releases.filter((release) => ['passes', 'fails'].includes(answers.get(release) ?? 'none'));
   const [first, last] = [known[0], known.at(-1)];
   if (first === undefined) return 'It is not known in which releases the scenario fails.';
@@ -82,7 +82,7 @@ function answerOfAll(releases: readonly string[], answers: Answers): string {
 }
 
 /** @param candidates the first and the last must have results */
-function gapsOf(candidates: readonly string[], answers: Answers): Gap[] {
+function gapsOf(candidates: readonly string[], answers: ReleaseAnswers): Gap[] {
   const known = candidates.flatMap((release, at) =>
     answers.has(release) ? [{ at, answer: answers.get(release)! }] : [],
   );

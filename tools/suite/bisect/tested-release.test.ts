@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StepResult, Verdict } from '../report/types.ts';
-import { answerOf, decidingRun, lineOf, type ReleaseRun, renderTable } from './tested-release.ts';
-import type { Answer } from './search.ts';
+import { answerOf, decidingRun, releaseLine, type ReleaseRun, renderTable } from './tested-release.ts';
+import type { ReleaseAnswer } from './search.ts';
 
 const step = (status: string) => ({ status }) as StepResult;
 
@@ -19,7 +19,7 @@ test('a known issue counts as a failure, and an unexpected pass counts as a pass
   assert.deepEqual(answers(whole, ['pass', 'fail']), ['passes', 'passes']);
 });
 
-const run = (answer: Answer, verdict: Verdict, reason: string | null = null): ReleaseRun => ({
+const run = (answer: ReleaseAnswer, verdict: Verdict, reason: string | null = null): ReleaseRun => ({
   seed: 1,
   answer,
   verdict,
@@ -38,7 +38,7 @@ test('among several runs of a release, a failure decides, and otherwise a pass',
   assert.equal(decidingRun({ release: '5.3.3', plays: [passed, open, failed] }), failed);
   assert.equal(decidingRun({ release: '5.3.3', plays: [open, passed, open] }), passed);
   assert.equal(decidingRun({ release: '5.3.3', plays: [open] }), open);
-  assert.match(lineOf({ release: '5.3.3', plays: [passed, failed] }), /^5\.3\.3 +failed +41 s, 2 runs$/);
+  assert.match(releaseLine({ release: '5.3.3', plays: [passed, failed] }), /^5\.3\.3 +failed +41 s, 2 runs$/);
 });
 
 test('the table lists every release, including those that were not run', () => {

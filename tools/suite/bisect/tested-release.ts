@@ -1,12 +1,12 @@
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import { verdictWords } from '../report/verdicts.ts';
-import type { Answer } from './search.ts';
+import type { ReleaseAnswer } from './search.ts';
 import { tableLines } from '../../base/text/table.ts';
 
 /** One run of the scenario on one release. */
 export interface ReleaseRun {
   readonly seed: number;
-  readonly answer: Answer;
+  readonly answer: ReleaseAnswer;
   readonly verdict: Verdict;
   /** Why the run did not pass, or null if it did. */
   readonly reason: string | null;
@@ -27,7 +27,7 @@ export interface TestedRelease {
  * Whether the scenario itself failed. A scenario that passes although a known issue predicts a failure has the verdict
  * `fail`, but counts as passing here.
  */
-export function answerOf({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 'steps'>): Answer {
+export function answerOf({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 'steps'>): ReleaseAnswer {
   if (verdict === 'inconclusive' || verdict === 'unsupported') return 'none';
   const isWhole = steps.every(({ status }) => status === 'PASSED' || status === 'SKIPPED');
   return verdict === 'pass' || (verdict === 'fail' && isWhole) ? 'passes' : 'fails';
@@ -35,7 +35,7 @@ export function answerOf({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 's
 
 /** The run that determines a release's result. One failure is enough, because it proves that a race exists. */
 export function decidingRun({ plays }: TestedRelease): ReleaseRun {
-  const first = (answer: Answer) => plays.find((run) => run.answer === answer);
+  const first = (answer: ReleaseAnswer) => plays.find((run) => run.answer === answer);
   return first('fails') ?? first('passes') ?? plays.at(-1)!;
 }
 
@@ -45,7 +45,7 @@ function rowLine(...cells: string[]): string {
 }
 
 /** Formats a release's result: `5.5.0  known issue     41 s, 3 runs`. */
-export function lineOf(tested: TestedRelease): string {
+export function releaseLine(tested: TestedRelease): string {
   const { plays, release } = tested;
   const { answer, verdict } = decidingRun(tested);
   const word = verdictWords[answer === 'passes' ? 'pass' : verdict];
@@ -62,7 +62,7 @@ export function renderTable(releases: readonly string[], all: readonly TestedRel
       const tested = all.find((one) => one.release === release);
       if (tested === undefined) return [rowLine(release, 'not run')];
       const { reason } = decidingRun(tested);
-      return [lineOf(tested), ...(reason === null ? [] : [rowLine('', reason)])];
+      return [releaseLine(tested), ...(reason === null ? [] : [rowLine('', reason)])];
     })
     .join('\n');
 }
