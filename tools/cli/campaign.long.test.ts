@@ -8,7 +8,7 @@ import { until } from '../base/waiting/until.ts';
 import { bundleAltered } from '../lab/targets/bundle.ts';
 import { programsVariable, referenceCache } from '../lab/targets/reference-programs.ts';
 import { action, fault, recovery } from '../suite/campaign/action.fixture.ts';
-import { Journal } from '../suite/campaign/journal.ts';
+import { CampaignJournal } from '../suite/campaign/journal.ts';
 import { runAndRecord } from '../suite/campaign/run-schedules.fixture.ts';
 import type { Schedule } from '../suite/campaign/schedule.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
@@ -16,7 +16,11 @@ import { altered, plantedDefects } from '../suite/planted/planted-defect.ts';
 import { readScenarioResults } from '../suite/report/messages.ts';
 
 /** Runs `campaign` in a folder until `isEnough`, then interrupts it. */
-async function campaignUntil(folder: string, options: readonly string[], isEnough: () => boolean): Promise<Journal> {
+async function campaignUntil(
+  folder: string,
+  options: readonly string[],
+  isEnough: () => boolean,
+): Promise<CampaignJournal> {
   const args = ['tools/cli/switchlab.ts', 'campaign', ...options, '--for', '1h', '--name', path.basename(folder)];
   const campaign = execa(process.execPath, args, { cwd: projectRoot, reject: false, all: true });
   let hasExited = false;
@@ -32,7 +36,7 @@ async function campaignUntil(folder: string, options: readonly string[], isEnoug
   }
   const { exitCode, all } = await campaign;
   assert.equal(exitCode, 130, all);
-  return new Journal(folder);
+  return new CampaignJournal(folder);
 }
 
 test('an interrupted campaign keeps the schedules that it has finished', async (t) => {

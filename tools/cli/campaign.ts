@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { runCampaign } from '../suite/campaign/campaign.ts';
-import { answerOf } from '../suite/campaign/cost.ts';
+import { failoverCostSummary } from '../suite/campaign/cost.ts';
 import { campaignName } from '../suite/campaign/journal.ts';
-import { exitCodeOf, renderOutcome } from '../suite/campaign/outcome.ts';
+import { campaignExitCode, renderCampaignSummary } from '../suite/campaign/outcome.ts';
 import { compareVariants, measureVariants, variantsOf } from '../suite/campaign/variants.ts';
 import { screenOf } from '../suite/conformance/screen.ts';
 import { interruptedCode, interruption, withTimeLimit } from '../lab/machine/interrupts.ts';
@@ -87,13 +87,13 @@ async function campaign(options: Options): Promise<number> {
   const { entries, folder } = journal;
   const cost =
     variants.length === 0
-      ? answerOf(entries.flatMap(({ masters }) => masters))
+      ? failoverCostSummary(entries.flatMap(({ masters }) => masters))
       : compareVariants(variants, entries, speeds);
   const again = ownCommand('campaign', commandLine({ ...options, ...origin, target, name }));
-  const outcome = `${renderOutcome(journal)}\n\n${cost}\n\nTo resume:\n  ${again}`;
+  const outcome = `${renderCampaignSummary(journal)}\n\n${cost}\n\nTo resume:\n  ${again}`;
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome}\n`);
   console.log(`\n${outcome}`);
-  return exitCodeOf(journal);
+  return campaignExitCode(journal);
 }
 
 /** Resolves and prepares the target of `--from`, and returns its name for use in scenarios. Throws `SetupError`. */

@@ -23,7 +23,7 @@ export type Action = Operation & {
 };
 
 /** The subjects of recoveries that name several servers. */
-export const everyone = 'they';
+export const allFaultedServers = 'they';
 export const killedControllers = 'the killed controllers';
 
 export function faultOf(who: readonly string[], fault: FaultName, durationMs: number | null = null): FaultOperation {
@@ -40,6 +40,6 @@ export function stepText(operation: Operation): string {
     return `${who.join(' and ')} ${who.length > 1 ? `${plural(what)} together` : what}${period}`;
   }
   const { kind, who } = operation;
-  const recovery = [everyone, killedControllers].includes(who) ? 'come back' : 'comes back';
+  const recovery = [allFaultedServers, killedControllers].includes(who) ? 'come back' : 'comes back';
   return `${who} ${{ restart: 'restarts', upgrade: 'is upgraded', recovery }[kind]}`;
 }

@@ -4,13 +4,13 @@ import { placesOf } from '../conformance/run.ts';
 import type { Screen } from '../conformance/screen.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { counted } from '../../base/text/units.ts';
-import { writeDraft } from './draft.ts';
-import { generateSchedule, type Given } from './generate.ts';
-import { examine } from './examine.ts';
-import { Journal } from './journal.ts';
-import { keepEvidence, type ScheduleRun, runSchedules, type Stage } from './run-schedules.ts';
+import { writeBugReportDraft } from './draft.ts';
+import { generateSchedule, type FixedScheduleParts } from './generate.ts';
+import { examineFinding } from './examine.ts';
+import { CampaignJournal } from './journal.ts';
+import { keepEvidence, type ScheduleRun, runSchedules, type CampaignSetup } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
-import { takeTurns } from './turns.ts';
+import { interleaveRoundsAndFindings } from './turns.ts';
 import { weighBy } from './weights.ts';
 
 /**
@@ -21,18 +21,18 @@ const schedulesEach = 4;
 /** Spaces out the seeds, so that campaigns with different seeds share no schedule. */
 const apart = 1_000_003;
 
-interface CampaignOptions extends Stage {
+interface CampaignOptions extends CampaignSetup {
   /** The campaign's folder in `test-results`. */
   readonly name: string;
   /** The fixed parts of schedules. Every generated schedule is run once with each. */
-  readonly given: readonly Given[];
+  readonly given: readonly FixedScheduleParts[];
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
 
 /** Generates and runs schedules until stopped. Each finding is rerun and shrunk. */
-export async function runCampaign({ name, given, stop, screen, ...stage }: CampaignOptions): Promise<Journal> {
-  const journal = new Journal(runFolderOf(name));
+export async function runCampaign({ name, given, stop, screen, ...stage }: CampaignOptions): Promise<CampaignJournal> {
+  const journal = new CampaignJournal(runFolderOf(name));
   const targets = parseTargets(stage.target);
   const places = placesOf(stage, targets).parallel;
   const run = async (schedules: readonly Schedule[], what: string) => {
@@ -68,7 +68,7 @@ export async function runCampaign({ name, given, stop, screen, ...stage }: Campa
     // Record the runs after their findings, so that a campaign killed in between reruns these schedules.
     journal.add(runs);
   };
-  await takeTurns({
+  await interleaveRoundsAndFindings({
     journal,
     stop,
     inARound,
@@ -79,7 +79,7 @@ export async function runCampaign({ name, given, stop, screen, ...stage }: Campa
         await afterRuns(runs.length);
         return runs;
       };
-      await examine(finding, { journal, stop: until, places, run: again, noteNew, write: writeDraft });
+      await examineFinding(finding, { journal, stop: until, places, run: again, noteNew, write: writeBugReportDraft });
     },
   });
   return journal;

@@ -15,7 +15,7 @@ export interface CauseKey {
 }
 
 /** Failures with the same `key` are one finding. */
-export interface Cause {
+export interface FailureCause {
   /** The display text. A journal gives all failures of a finding the text of the first. */
   readonly text: string;
   /** Whether this is a known issue of the release, which is counted but needs no bug report. */
@@ -27,7 +27,7 @@ export interface Cause {
 }
 
 /** Null for a scenario that did not fail. */
-export function causeOf(scenario: ScenarioResult): Cause | null {
+export function causeOf(scenario: ScenarioResult): FailureCause | null {
   const { verdict, deviation } = scenario;
   if (deviation !== null) return { text: deviation, isKnown: true };
   if (verdict !== 'fail') return null;

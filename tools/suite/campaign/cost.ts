@@ -3,7 +3,7 @@ import type { Observation } from '../report/types.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 
 /** The downtime and data loss caused by one master failure. */
-export interface CostOfMaster {
+export interface FailoverCost {
   /** The time until the next acknowledgement. Null if no replica took over until a server recovered. */
   readonly awayMs: number | null;
   /** The number of acknowledged messages that were lost. */
@@ -11,7 +11,7 @@ export interface CostOfMaster {
 }
 
 /** Extracts the cost of each master failure from a scenario's observations, in order. */
-export function costsIn(observations: readonly Observation[]): CostOfMaster[] {
+export function failoverCostsIn(observations: readonly Observation[]): FailoverCost[] {
   const of = (name: string) => observations.filter(({ what }) => what === name).map(({ value }) => value);
   const lost = of(masterObservations.lost);
   return of(masterObservations.away).map((away, i) => ({
@@ -21,7 +21,7 @@ export function costsIn(observations: readonly Observation[]): CostOfMaster[] {
 }
 
 /** Summarizes the costs for an operator in a sentence or two. */
-export function answerOf(masters: readonly CostOfMaster[]): string {
+export function failoverCostSummary(masters: readonly FailoverCost[]): string {
   if (masters.length === 0) return 'No master was lost.';
   const lossy = masters.filter(({ lost }) => lost > 0);
   const messages =

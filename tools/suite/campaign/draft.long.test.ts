@@ -8,14 +8,14 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport } from '../report/types.ts';
 import { report, scenario, schedule } from './draft.fixture.ts';
-import { writeDraft } from './draft.ts';
+import { writeBugReportDraft } from './draft.ts';
 
 test('the command in a draft bug report runs the accompanying scenario unmodified', async (t) => {
   await using folder = await temporaryFolder();
   const settings = { allAckInSyncStateSet: 'true' };
   const tested = { ...report, target: 'reference', versions: {} };
   const violation = { schedule: { ...schedule, settings }, report: tested, scenario, shown: 3, plays: 5 };
-  await writeDraft(folder.path, { ...violation, runFolder: folder.path });
+  await writeBugReportDraft(folder.path, { ...violation, runFolder: folder.path });
   const draft = readFileSync(path.join(folder.path, 'report.md'), 'utf8');
   const [, typed] = /```sh\nnpm run conformance -- (.*)\n```/.exec(draft)!;
   const name = `test-draft-${process.pid}`;

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { Timed } from '../../lab/run/timeline.ts';
 import { beginMs, report, scenario, schedule } from './draft.fixture.ts';
-import { writeDraft } from './draft.ts';
+import { writeBugReportDraft } from './draft.ts';
 
 test('a violation is written as a runnable scenario and a bug report, with secrets masked and Markdown escaped', async () => {
   await using run = await temporaryFolder();
@@ -33,7 +33,7 @@ test('a violation is written as a runnable scenario and a bug report, with secre
   writeFileSync(path.join(evidence, 'broker-a-0.log'), `{"secretKey":"${'geheim'.repeat(100)}"}\n`);
   writeFileSync(path.join(evidence, 'cluster.json'), '{"servers":[{"target":"acme:1"}]}');
   const folder = path.join(run.path, 'violations/1');
-  await writeDraft(folder, { schedule, report, runFolder: run.path, scenario, shown: 4, plays: 5 });
+  await writeBugReportDraft(folder, { schedule, report, runFolder: run.path, scenario, shown: 4, plays: 5 });
 
   const file = path.join(folder, 'scenario.feature');
   const title = 'acknowledged messages are lost when the master is killed';

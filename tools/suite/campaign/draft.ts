@@ -21,7 +21,7 @@ import { type Schedule, scenarioOf } from './schedule.ts';
 import { markdownTable } from '../../base/text/table.ts';
 
 /** A schedule that violates an invariant, and one run that reproduces it. */
-export interface Violation {
+export interface ReproducedViolation {
   readonly schedule: Schedule;
   /** The run's report and folder. */
   readonly report: RunReport;
@@ -38,7 +38,7 @@ const logsMost = 40_000;
 const dataMost = 4_000;
 
 /** Writes a scenario that reproduces a violation, and a draft bug report. Nothing is submitted. */
-export async function writeDraft(folder: string, violation: Violation): Promise<void> {
+export async function writeBugReportDraft(folder: string, violation: ReproducedViolation): Promise<void> {
   const { schedule, report, runFolder, scenario, shown, plays } = violation;
   const evidence = readEvidence(runFolder, scenario);
   const failure = failureOf(scenario, evidence);

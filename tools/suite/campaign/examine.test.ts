@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 import type { ScenarioResult } from '../report/types.ts';
-import { examine } from './examine.ts';
-import { type Finding, Journal } from './journal.ts';
+import { examineFinding } from './examine.ts';
+import { type CampaignFinding, CampaignJournal } from './journal.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import { writeMarker } from '../../lab/machine/results-marker.ts';
@@ -16,7 +16,7 @@ const schedule: Schedule = {
   settings: {},
   actions: [fault('the master', 'killed'), recovery('it')],
 };
-const finding: Finding = {
+const finding: CampaignFinding = {
   cause: 'lost',
   check: null,
   schedule,
@@ -38,10 +38,10 @@ async function examined(
   found = finding,
   places = 1,
   generated: readonly Schedule[] = [],
-): Promise<Journal> {
+): Promise<CampaignJournal> {
   const folder = mkdtempSync(path.join(tmpdir(), 'examined-'));
   try {
-    const journal = new Journal(folder);
+    const journal = new CampaignJournal(folder);
     journal.note(found);
     const cause = { text: found.cause, isKnown: false };
     journal.entries.push(...generated.map((own) => ({ schedule: own, verdict: 'fail', cause, masters: [] })));
@@ -68,7 +68,7 @@ async function examined(
       return Promise.resolve();
     };
     while (journal.next?.cause === found.cause)
-      await examine(journal.next, { journal, stop, places, run, noteNew, write });
+      await examineFinding(journal.next, { journal, stop, places, run, noteNew, write });
     for (const other of journal.findings) if (other.cause !== found.cause) kept.add(path.join(folder, other.evidence));
     const there = globSync('run-*/scenarios/*', { cwd: folder }).map((name) => path.join(folder, name));
     assert.deepEqual(new Set(there), kept);

@@ -1,6 +1,6 @@
 import path from 'node:path';
-import type { writeDraft } from './draft.ts';
-import type { Finding, Journal } from './journal.ts';
+import type { writeBugReportDraft } from './draft.ts';
+import type { CampaignFinding, CampaignJournal } from './journal.ts';
 import { keepEvidence, type ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import { shrink } from './shrink.ts';
@@ -12,7 +12,7 @@ const enough = 3;
 const noneLeast = 2;
 
 interface Examination {
-  readonly journal: Journal;
+  readonly journal: CampaignJournal;
   readonly stop: AbortSignal;
   /** The number of runs that can execute in parallel. */
   readonly places: number;
@@ -21,7 +21,7 @@ interface Examination {
   /** Records other violations that the runs show, and returns the runs whose evidence must be kept for them. */
   readonly noteNew: (runs: readonly ScheduleRun[]) => readonly ScheduleRun[];
   /** Writes the scenario and the draft bug report. */
-  readonly write: typeof writeDraft;
+  readonly write: typeof writeBugReportDraft;
 }
 
 /** How often a schedule was run, and the runs that reproduced the violation. */
@@ -44,7 +44,7 @@ interface Batch {
  * first evidence, and is retried later with another schedule that showed it. An interrupted examination resumes with
  * the campaign.
  */
-export async function examine(finding: Finding, examination: Examination): Promise<void> {
+export async function examineFinding(finding: CampaignFinding, examination: Examination): Promise<void> {
   const { journal, stop, places, run, noteNew, write } = examination;
   /** @param least the number of runs without the violation after which a schedule is rejected */
   const runBatch = async (schedules: readonly Schedule[], least: number): Promise<Batch> => {

@@ -1,6 +1,6 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
 import type { FaultName } from '../../lab/faults/faults.ts';
-import { type Action, everyone, faultOf } from './action.ts';
+import { type Action, allFaultedServers, faultOf } from './action.ts';
 
 /** Stands for any fault after which other servers take over. */
 interface Loss {
@@ -30,7 +30,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['a slave']),
       loss(['the master'], afterTraffic),
       recovery('the slave', electing),
-      recovery(everyone, elected),
+      recovery(allFaultedServers, elected),
     ],
   },
   {
@@ -39,7 +39,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['the master']),
       loss(['the new master'], afterTraffic),
       recovery('the master before it', electing),
-      recovery(everyone, elected),
+      recovery(allFaultedServers, elected),
     ],
   },
   // The second election depends on what the controllers have persisted.
@@ -49,24 +49,24 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['the master']),
       { kind: 'restart', who: 'every controller', at: elected },
       loss(['the new master'], afterTraffic),
-      recovery(everyone, electing),
+      recovery(allFaultedServers, electing),
     ],
   },
   // Simulates one machine that hosts both. The master may return before it can be replaced.
-  { replicas: 2, actions: [loss(['the master', 'the leading controller']), recovery(everyone)] },
+  { replicas: 2, actions: [loss(['the master', 'the leading controller']), recovery(allFaultedServers)] },
   // Two replicas continue without the one that the controllers still reach.
   {
     replicas: 3,
     actions: [
       { ...faultOf(['a slave'], 'no-controllers'), at: null },
       { ...faultOf(['the master'], 'no-controllers'), at: null },
-      recovery(everyone, elected),
+      recovery(allFaultedServers, elected),
     ],
   },
 ];
 
 /** Chooses a fault for each loss. One action in four skips its trigger, to cover actions that come too early. */
-export function instantiate(
+export function instantiateTemplate(
   { actions }: FaultTemplate,
   pickLoss: (who: readonly string[]) => FaultName,
   random: Random,

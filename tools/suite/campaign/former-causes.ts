@@ -112,6 +112,6 @@ export const formerPhrases: readonly (readonly [former: string, present: string]
 ];
 
 /** Converts a cause from a campaign folder to the current wording. */
-export function presentCause(stored: string): string {
+export function inCurrentWording(stored: string): string {
   return formerPhrases.reduce((text, [former, present]) => text.replaceAll(former, present), stored);
 }

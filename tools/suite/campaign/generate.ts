@@ -2,20 +2,20 @@ import type { Random } from '../../../reference-impl/base/random.ts';
 import { steadyPending } from '../../lab/actions/pending-messages.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
 import { type FaultName, faultNamed, faultNames, faults } from '../../lab/faults/faults.ts';
-import { type Action, everyone, faultOf, killedControllers, type Operation } from './action.ts';
-import { faultTemplates, instantiate } from './fault-templates.ts';
+import { type Action, allFaultedServers, faultOf, killedControllers, type Operation } from './action.ts';
+import { faultTemplates, instantiateTemplate } from './fault-templates.ts';
 import type { Schedule } from './schedule.ts';
 import { durationsMs, operationTrait, settingTrait, type Trait, trait } from './traits.ts';
 import { withUpgrade } from './upgrade.ts';
 
 /** The relative frequency of a choice. */
-export type Weigh = (trait: Trait) => number;
+export type TraitWeight = (trait: Trait) => number;
 
 /** A weighted random choice. */
 type Pick = <T>(choices: readonly T[], traitOf: (choice: T) => Trait) => T;
 
 /** The parts of a schedule that are fixed instead of generated. */
-export type Given = Partial<Omit<Schedule, 'actions' | 'pending'>>;
+export type FixedScheduleParts = Partial<Omit<Schedule, 'actions' | 'pending'>>;
 
 interface Servers {
   readonly replicas: number;
@@ -122,7 +122,7 @@ const openOnes = (hits: readonly Hit[]) => hits.filter(({ isOpen }) => isOpen);
 
 /** The faults that a recovery ends, by its subject. */
 const returns: Readonly<Record<string, (hits: readonly Hit[]) => readonly Hit[]>> = {
-  [everyone]: openOnes,
+  [allFaultedServers]: openOnes,
   it: (hits) => hits.slice(-1),
   'the old master': (hits) => ofMasters(hits).slice(-1),
   'the master before it': (hits) => ofMasters(hits).slice(-2, -1),
@@ -134,7 +134,12 @@ const returns: Readonly<Record<string, (hits: readonly Hit[]) => readonly Hit[]>
  * Generates a schedule, deterministically from the random numbers and weights.
  * @param isOwn whether the target is Switchlab's own server; other servers support fewer faults
  */
-export function generateSchedule(random: Random, weigh: Weigh, given: Given = {}, isOwn = true): Schedule {
+export function generateSchedule(
+  random: Random,
+  weigh: TraitWeight,
+  given: FixedScheduleParts = {},
+  isOwn = true,
+): Schedule {
   const pick: Pick = (choices, traitOf) => choose(random, choices, (choice) => weigh(traitOf(choice)));
   const possible = possibleOn(isOwn);
   const fits = (group: string, replicas: number) => groups[group]!.replicas >= replicas;
@@ -149,7 +154,7 @@ export function generateSchedule(random: Random, weigh: Weigh, given: Given = {}
   const count = actionsMin + random.int(actionsMax - actionsMin + 1);
   const pickLoss = (who: readonly string[]) =>
     pick(who.length > 1 ? possible.lossesTogether : possible.losses, trait('fault'));
-  const actions = template === null ? [] : instantiate(template, pickLoss, random);
+  const actions = template === null ? [] : instantiateTemplate(template, pickLoss, random);
   const soon = actions.length === 0 ? [] : consequences.return;
   let state: State = { ...groups[group]!, hits: [], leader: 'the master', soon };
   while (actions.length < count) {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { pruneRuns } from '../conformance/prune-runs.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { campaignName, Journal } from './journal.ts';
+import { campaignName, CampaignJournal } from './journal.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import { writeMarker } from '../../lab/machine/results-marker.ts';
 import { neverTrue } from '../../base/waiting/failed-wait.fixture.ts';
@@ -19,7 +19,7 @@ const run = { schedule, scenario: { verdict: 'pass', observations: [] }, cause: 
 test('a campaign that is repeatedly killed while writing its journal can always resume', async () => {
   await using folder = await temporaryFolder();
   for (let times = 0; times < 3; times++) {
-    const journal = new Journal(folder.path);
+    const journal = new CampaignJournal(folder.path);
     assert.equal(journal.entries.length, times);
     journal.add([run]);
     for (const file of readdirSync(folder.path)) appendFileSync(path.join(folder.path, file), '{"schedule":{"gro');
@@ -32,8 +32,8 @@ test('a finding is recognized by its key, however its message is reworded', asyn
     const cause = { text, isKnown: false, key: { kind: 'timeout' as const, id } };
     return { ...run, cause, runFolder: folder.path };
   };
-  new Journal(folder.path).noteNew([showing('no master', 'master-elected')]);
-  const resumed = new Journal(folder.path);
+  new CampaignJournal(folder.path).noteNew([showing('no master', 'master-elected')]);
+  const resumed = new CampaignJournal(folder.path);
   const runs = resumed.labelled([showing('nobody is elected', 'master-elected'), showing('offline', 'group-online')]);
   assert.deepEqual(
     resumed.noteNew(runs).map(({ cause }) => cause!.text),
@@ -46,11 +46,11 @@ test('a finding stored in an old wording is not reported again', async () => {
   const showing = (text: string) => ({ ...run, cause: { text, isKnown: false }, runFolder: folder.path });
   const former = showing('timer-early: … timer messages came before their time');
   const present = showing('timer-early: … timer messages were delivered early');
-  const before = new Journal(folder.path);
+  const before = new CampaignJournal(folder.path);
   before.add([former]);
   before.noteNew([former]);
 
-  const resumed = new Journal(folder.path);
+  const resumed = new CampaignJournal(folder.path);
   assert.deepEqual(resumed.noteNew([present]), []);
   assert.deepEqual(resumed.entries[0]!.cause, present.cause);
 });
@@ -70,7 +70,7 @@ test('an unnamed campaign is not pruned by later runs', async () => {
 
 test('data loss is examined first, regardless of the order of discovery', async () => {
   await using folder = await temporaryFolder();
-  const journal = new Journal(folder.path);
+  const journal = new CampaignJournal(folder.path);
   const checks = [undefined, 'routes', 'no-acknowledged-loss'];
   const causes = checks.map((check, i) => {
     const text = `cause ${i}`;
@@ -94,7 +94,7 @@ test('a campaign folder of a released version resumes without reporting its find
   cpSync(released, folder.path, { recursive: true });
   const stored = (from: string) => readFileSync(path.join(from, 'played.ndjson'), 'utf8');
   const steps = (text: string) => [...text.matchAll(/"step":"(.*?)"/g)].map(([, step]) => step);
-  const journal = new Journal(folder.path);
+  const journal = new CampaignJournal(folder.path);
   const actions = journal.entries.flatMap((one) => one.schedule.actions);
   assert.deepEqual(actions.map(stepText), steps(stored(released)));
   assert.deepEqual(actions[5], {
@@ -112,7 +112,7 @@ test('a campaign folder of a released version resumes without reporting its find
   journal.add([again]);
   journal.note({ ...journal.next, isExamined: true });
 
-  const resumed = new Journal(folder.path);
+  const resumed = new CampaignJournal(folder.path);
   assert.deepEqual([resumed.entries, resumed.findings], [journal.entries, journal.findings]);
   assert.ok(stored(folder.path).startsWith(stored(released)));
   assert.deepEqual(steps(stored(folder.path)).slice(actions.length), again.schedule.actions.map(stepText));

@@ -2,9 +2,9 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, trunca
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { gravity } from '../report/reason.ts';
-import type { Cause, CauseKey } from './cause.ts';
-import { type CostOfMaster, costsIn } from './cost.ts';
-import { presentCause } from './former-causes.ts';
+import type { FailureCause, CauseKey } from './cause.ts';
+import { type FailoverCost, failoverCostsIn } from './cost.ts';
+import { inCurrentWording } from './former-causes.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import { oldAction, oldFindingCheck } from '../report/old-formats.ts';
@@ -17,12 +17,12 @@ const unsteadyMost = 5;
 export interface JournalEntry {
   readonly schedule: Schedule;
   readonly verdict: string;
-  readonly cause: Cause | null;
-  readonly masters: readonly CostOfMaster[];
+  readonly cause: FailureCause | null;
+  readonly masters: readonly FailoverCost[];
 }
 
 /** A violation that no known issue explains. */
-export interface Finding {
+export interface CampaignFinding {
   readonly cause: string;
   readonly key?: CauseKey;
   /** The violated check, or null for another kind of failure. */
@@ -51,10 +51,10 @@ export function campaignName(begins: Date): string {
 }
 
 /** The state of a campaign, persisted in its folder. A campaign started again with the same name resumes from it. */
-export class Journal {
+export class CampaignJournal {
   readonly folder: string;
   readonly entries: JournalEntry[];
-  findings: readonly Finding[];
+  findings: readonly CampaignFinding[];
   readonly #entriesFile: string;
   readonly #findingsFile: string;
 
@@ -69,7 +69,7 @@ export class Journal {
 
   add(runs: readonly ScheduleRun[]): void {
     for (const { schedule, scenario, cause } of runs) {
-      const entry = { schedule, verdict: scenario.verdict, cause, masters: costsIn(scenario.observations) };
+      const entry = { schedule, verdict: scenario.verdict, cause, masters: failoverCostsIn(scenario.observations) };
       this.entries.push(entry);
       appendFileSync(this.#entriesFile, `${JSON.stringify(entry, toStored)}\n`);
     }
@@ -91,14 +91,14 @@ export class Journal {
   }
 
   /** The most severe finding that still needs examining. */
-  get next(): Finding | undefined {
-    const rank = ({ check }: Finding) => gravity({ broken: check === null ? [] : [{ check }] });
+  get next(): CampaignFinding | undefined {
+    const rank = ({ check }: CampaignFinding) => gravity({ broken: check === null ? [] : [{ check }] });
     const open = this.findings.filter((finding) => !finding.isExamined || this.untried(finding) !== undefined);
     return open.toSorted((a, b) => rank(a) - rank(b))[0];
   }
 
   /** For a flaky finding: the shortest schedule that also showed it and has not been rerun yet. */
-  untried({ cause, unsteady }: Finding): Schedule | undefined {
+  untried({ cause, unsteady }: CampaignFinding): Schedule | undefined {
     if (unsteady === undefined || unsteady.length >= unsteadyMost) return undefined;
     const isNew = (schedule: Schedule) => !unsteady.some((tried) => isDeepStrictEqual(tried, schedule));
     const showing = this.entries.filter((one) => one.cause?.text === cause).map(({ schedule }) => schedule);
@@ -129,8 +129,8 @@ export class Journal {
   }
 
   /** Adds a finding, or replaces the one with the same cause. */
-  note(finding: Finding): void {
-    const isSame = ({ cause }: Finding) => cause === finding.cause;
+  note(finding: CampaignFinding): void {
+    const isSame = ({ cause }: CampaignFinding) => cause === finding.cause;
     const at = this.findings.findIndex(isSame);
     this.findings = at < 0 ? [...this.findings, finding] : this.findings.with(at, finding);
     // Write and rename, so that the file is never incomplete.
@@ -161,13 +161,14 @@ function hasList(value: unknown, key: string): boolean {
   return Array.isArray((value as Record<string, unknown> | null | undefined)?.[key]);
 }
 
-function findingsIn(file: string): Finding[] {
-  const stored = JSON.parse(readFileSync(file, 'utf8'), fromStored) as (Omit<Finding, 'check'> & Partial<Finding>)[];
+function findingsIn(file: string): CampaignFinding[] {
+  const stored = JSON.parse(readFileSync(file, 'utf8'), fromStored) as (Omit<CampaignFinding, 'check'> &
+    Partial<CampaignFinding>)[];
   return stored.map((finding) =>
     Object.assign(
       { check: oldFindingCheck(finding.cause) },
       finding,
-      finding.key ? {} : { cause: presentCause(finding.cause) },
+      finding.key ? {} : { cause: inCurrentWording(finding.cause) },
     ),
   );
 }
@@ -185,5 +186,5 @@ function withPresentCause(entry: JournalEntry): JournalEntry {
   const { cause } = entry;
   return cause === null || cause.isKnown || cause.key
     ? entry
-    : { ...entry, cause: { ...cause, text: presentCause(cause.text) } };
+    : { ...entry, cause: { ...cause, text: inCurrentWording(cause.text) } };
 }

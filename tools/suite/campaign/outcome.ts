@@ -1,16 +1,16 @@
 import path from 'node:path';
 import { userFolder } from '../../base/paths/user-folder.ts';
 import { counted } from '../../base/text/units.ts';
-import type { Finding, Journal } from './journal.ts';
+import type { CampaignFinding, CampaignJournal } from './journal.ts';
 import { stepText } from './action.ts';
 
 /** Formats the summary of a campaign. */
-export function renderOutcome({ entries, findings, folder }: Journal): string {
+export function renderCampaignSummary({ entries, findings, folder }: CampaignJournal): string {
   const known = Map.groupBy(entries, ({ cause }) => (cause?.isKnown ? cause.text : null));
   known.delete(null);
   const undecided = entries.filter(({ verdict }) => verdict === 'inconclusive').length;
   const place = (name: string) => path.relative(userFolder(), path.join(folder, name));
-  const timesOf = ({ cause }: Finding) => entries.filter((one) => one.cause?.text === cause).length;
+  const timesOf = ({ cause }: CampaignFinding) => entries.filter((one) => one.cause?.text === cause).length;
   const found = findings.map((finding, i) => `${i + 1}. ${findingText(finding, timesOf(finding), place)}`);
   return [
     `${counted(entries.length, 'schedule')} run: ${counted(findings.length, 'violation')} found.`,
@@ -21,12 +21,12 @@ export function renderOutcome({ entries, findings, folder }: Journal): string {
   ].join('\n');
 }
 
-export function exitCodeOf({ entries, findings }: Pick<Journal, 'entries' | 'findings'>): number {
+export function campaignExitCode({ entries, findings }: Pick<CampaignJournal, 'entries' | 'findings'>): number {
   if (findings.length > 0) return 1;
   return entries.some(({ verdict }) => !['inconclusive', 'unsupported'].includes(verdict)) ? 0 : 2;
 }
 
-function findingText(finding: Finding, times: number, place: (name: string) => string): string {
+function findingText(finding: CampaignFinding, times: number, place: (name: string) => string): string {
   const { cause, schedule, shown, plays, evidence, folder } = finding;
   const seen = `${cause} (${counted(times, 'schedule')})`;
   if (plays === 0) return `${seen}\n   Not rerun yet. Evidence: ${place(evidence)}`;

@@ -6,7 +6,7 @@ import { shownSample, userFolder } from '../../base/paths/user-folder.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The parts of a schedule that come from the user's configuration files. */
-export type OfFiles = Required<Pick<Schedule, 'group' | 'settings' | 'controllers'>>;
+export type UserConfigParts = Required<Pick<Schedule, 'group' | 'settings' | 'controllers'>>;
 
 /**
  * The keys that affect data loss or downtime in a failover: replication, flushing, failure detection and broker speed.
@@ -17,7 +17,7 @@ const deciding =
 const unclean = 'enableElectUncleanMaster';
 
 /** Reads the shape and settings of the first controller-mode group in the user's files. Throws `SetupError`. */
-export function givenBy(typed: string): OfFiles {
+export function readUserConfig(typed: string): UserConfigParts {
   const sample = shownSample('production');
   const request = { base: userFolder(), paths: [typed] };
   const { deployment } = readDeployment({ ...request, sample: ownCommand('campaign', `--conf ${sample}`) });

@@ -3,7 +3,7 @@ import type { TestContext } from 'node:test';
 import { runFolderOf } from '../conformance/finish.ts';
 import { log } from '../conformance/screen.ts';
 import { watchedScratch } from '../../lab/machine/watcher.ts';
-import { Journal } from './journal.ts';
+import { CampaignJournal } from './journal.ts';
 import { keepEvidence, type ScheduleRun, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import { holdCampaign } from '../../lab/machine/held-folder.ts';
@@ -13,10 +13,10 @@ export async function runAndRecord(
   t: TestContext,
   schedule: Schedule,
   target = 'reference',
-): Promise<{ run: ScheduleRun; journal: Journal }> {
+): Promise<{ run: ScheduleRun; journal: CampaignJournal }> {
   await using _scratch = await watchedScratch();
   const campaign = `test-campaign-${process.pid}`;
-  const journal = new Journal(runFolderOf(campaign));
+  const journal = new CampaignJournal(runFolderOf(campaign));
   await using _held = await holdCampaign(journal.folder);
   t.after(() => rmSync(journal.folder, { recursive: true }));
   const stage = { target, profile: null, parallel: 1, seed: 1 };

@@ -7,14 +7,14 @@ import type { Screen } from '../conformance/screen.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
-import { type Cause, causeOf } from './cause.ts';
+import { type FailureCause, causeOf } from './cause.ts';
 import { type Schedule, scenarioOf } from './schedule.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 
 /** The target and run options of a campaign. */
-export type Stage = Pick<Request, 'target' | 'profile' | 'parallel' | 'seed'>;
+export type CampaignSetup = Pick<Request, 'target' | 'profile' | 'parallel' | 'seed'>;
 
-export interface RunOptions extends Stage {
+export interface ScheduleRunOptions extends CampaignSetup {
   /** The campaign's name. */
   readonly campaign: string;
   /** The `Then` steps, if not the default `promises`. */
@@ -29,7 +29,7 @@ export interface ScheduleRun {
   readonly schedule: Schedule;
   readonly scenario: ScenarioResult;
   /** Null if the run did not fail. */
-  readonly cause: Cause | null;
+  readonly cause: FailureCause | null;
   /** The report and folder of the conformance run that included this schedule. */
   readonly report: RunReport;
   readonly runFolder: string;
@@ -41,7 +41,7 @@ export interface ScheduleRun {
  */
 export async function runSchedules(
   schedules: readonly Schedule[],
-  options: RunOptions,
+  options: ScheduleRunOptions,
 ): Promise<readonly ScheduleRun[]> {
   const { campaign, must, stop, screen, ...stage } = options;
   const runId = `run-${Date.now().toString(36)}`;

@@ -17,7 +17,7 @@ export interface Schedule {
 }
 
 /** The `Then` steps of every schedule. The first one clears the faults. The final audit follows automatically. */
-export const promises: readonly string[] = [
+export const finalAssertions: readonly string[] = [
   'everything can be mended',
   'at most one broker was master in each epoch',
   'no message is lost that the settings protect',
@@ -33,7 +33,7 @@ const settled = 'every replica has the topic of the producers';
 export function scenarioOf(
   { group, settings, controllers = {}, from, pending, actions }: Schedule,
   title: string,
-  must = promises,
+  must = finalAssertions,
 ): string {
   const keys = Object.entries(settings).map(([key, value]) => `      | ${key} | ${inCell(value)} |`);
   const given = keys.length === 0 ? [] : ['brokers with the settings', ...keys];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Finding } from './journal.ts';
-import { takeTurns } from './turns.ts';
+import type { CampaignFinding } from './journal.ts';
+import { interleaveRoundsAndFindings } from './turns.ts';
 
 /**
  * Traces a campaign up to its fifth round: a dot for each round, and the cause for each batch of two examining runs.
@@ -12,10 +12,10 @@ async function turns(found: readonly string[]): Promise<string> {
   const open: { cause: string; runs: number }[] = [];
   let done = '';
   let rounds = 0;
-  await takeTurns({
+  await interleaveRoundsAndFindings({
     journal: {
       get next() {
-        return open.at(-1) as Finding | undefined;
+        return open.at(-1) as CampaignFinding | undefined;
       },
     },
     stop: end.signal,

@@ -1,29 +1,33 @@
-import type { Finding, Journal } from './journal.ts';
+import type { CampaignFinding, CampaignJournal } from './journal.ts';
 
 /** While a finding is examined, it gets this many runs for each new schedule. */
 const examinedEach = 3;
 
 interface Work {
-  readonly journal: Pick<Journal, 'next'>;
+  readonly journal: Pick<CampaignJournal, 'next'>;
   readonly stop: AbortSignal;
   /** The number of new schedules per round. */
   readonly inARound: number;
   readonly runRound: () => Promise<void>;
   /** Must return early when stopped, and await `afterRuns` after each batch of runs. */
-  readonly examine: (finding: Finding, stop: AbortSignal, afterRuns: (count: number) => Promise<void>) => Promise<void>;
+  readonly examine: (
+    finding: CampaignFinding,
+    stop: AbortSignal,
+    afterRuns: (count: number) => Promise<void>,
+  ) => Promise<void>;
 }
 
 /**
  * Divides a campaign's time between new schedules and findings, until stopped. On an Apache release, shrinking one
  * finding can take an hour, so new schedules keep running meanwhile and a more severe finding preempts it.
  */
-export async function takeTurns({ journal, stop, inARound, runRound, examine }: Work): Promise<void> {
+export async function interleaveRoundsAndFindings({ journal, stop, inARound, runRound, examine }: Work): Promise<void> {
   let sinceRound = 0;
   const round = async () => {
     sinceRound = 0;
     await runRound();
   };
-  const examineUntilGraver = async (finding: Finding) => {
+  const examineUntilGraver = async (finding: CampaignFinding) => {
     const graver = new AbortController();
     await examine(finding, AbortSignal.any([stop, graver.signal]), async (count) => {
       sinceRound += count;

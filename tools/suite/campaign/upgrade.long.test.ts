@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Journal } from './journal.ts';
+import { CampaignJournal } from './journal.ts';
 import { runAndRecord } from './run-schedules.fixture.ts';
 import { fault, upgrade } from './action.fixture.ts';
 
@@ -25,5 +25,5 @@ test('a schedule that mixes upgrades with faults passes, and upgrades each proce
   assert.deepEqual(['upgraded', 'terminated', 'paused'].map(count), [3, 2, 2], JSON.stringify(observations));
   assert.equal(journal.entries[0]?.masters.length, 2);
   assert.deepEqual([run.scenario.verdict, journal.findings], ['pass', []], failure ?? '');
-  assert.deepEqual(new Journal(journal.folder).entries, journal.entries);
+  assert.deepEqual(new CampaignJournal(journal.folder).entries, journal.entries);
 });

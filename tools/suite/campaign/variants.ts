@@ -1,17 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import { speedObservation } from '../../lab/actions/sending-speed.ts';
 import { SetupError } from '../../base/errors.ts';
-import { answerOf } from './cost.ts';
+import { failoverCostSummary } from './cost.ts';
 import type { JournalEntry } from './journal.ts';
-import { givenBy, type OfFiles } from './own-files.ts';
-import { keepEvidence, type RunOptions, runSchedules } from './run-schedules.ts';
+import { readUserConfig, type UserConfigParts } from './own-files.ts';
+import { keepEvidence, type ScheduleRunOptions, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 
 /** One set of the user's configuration files that a campaign runs with. */
 export interface Variant {
   /** The path as the user typed it. */
   readonly name: string;
-  readonly given: OfFiles;
+  readonly given: UserConfigParts;
 }
 
 /**
@@ -19,7 +19,7 @@ export interface Variant {
  * settings.
  */
 export function variantsOf(typed: readonly string[]): Variant[] {
-  const variants = typed.map((name) => ({ name, given: givenBy(name) }));
+  const variants = typed.map((name) => ({ name, given: readUserConfig(name) }));
   const [one, other] = variants;
   if (one !== undefined && isDeepStrictEqual(one.given, other?.given))
     throw new SetupError(
@@ -36,7 +36,7 @@ const rounds = 2;
  */
 export async function measureVariants(
   variants: readonly Variant[],
-  options: RunOptions,
+  options: ScheduleRunOptions,
 ): Promise<ReadonlyMap<Variant, number>> {
   const once = (): Schedule[] => variants.map(({ given }) => ({ ...given, actions: [] }));
   const schedules = Array.from({ length: rounds }, once).flat();
@@ -62,7 +62,7 @@ export function compareVariants(
     );
     const speed = speeds.get(variant);
     const price = speed === undefined ? '' : ` Throughput: ${speed.toLocaleString('en')} sends per second.`;
-    return `With ${variant.name}: ${answerOf(own.flatMap(({ masters }) => masters))}${price}`;
+    return `With ${variant.name}: ${failoverCostSummary(own.flatMap(({ masters }) => masters))}${price}`;
   });
   return lines.join('\n');
 }

@@ -1,4 +1,4 @@
-import type { Weigh } from './generate.ts';
+import type { TraitWeight } from './generate.ts';
 import type { Schedule } from './schedule.ts';
 import { type Trait, traitsOf } from './traits.ts';
 
@@ -9,7 +9,7 @@ interface PastSchedule {
 }
 
 /** Favours the traits of schedules that failed, and traits that were rare so far. A cause counts once, however often it occurred. */
-export function weighBy(history: readonly PastSchedule[]): Weigh {
+export function weighBy(history: readonly PastSchedule[]): TraitWeight {
   const past = history.map(({ schedule, cause }) => ({ traits: traitsOf(schedule), cause: cause?.text ?? null }));
   const known = new Map<Trait, number>();
   return (trait) => {
