@@ -6,7 +6,7 @@ import { decidingRun, releaseLine, type TestedRelease, renderTable } from '../su
 import { type ReleaseAnswer, changesOf, nextRelease, bisectSummary } from '../suite/bisect/search.ts';
 import { featurePaths } from '../suite/conformance/feature-paths.ts';
 import { holdRunFolder } from '../suite/conformance/finish.ts';
-import { assertSelects } from '../suite/conformance/nothing-selected.ts';
+import { assertSelectsScenarios } from '../suite/conformance/nothing-selected.ts';
 import { pruneRuns } from '../suite/conformance/prune-runs.ts';
 import { screenOf } from '../suite/conformance/screen.ts';
 import { selectScenarios } from '../suite/conformance/select-scenarios.ts';
@@ -66,7 +66,7 @@ const program = ownProgram('bisect')
 
 async function scenarioAt(typed: string): Promise<NamedScenario> {
   const features = featurePaths([typed]);
-  await assertSelects({ features, typed: null, tags: null, leftOut: [] });
+  await assertSelectsScenarios({ features, typed: null, tags: null, leftOut: [] });
   const [scenario, ...others] = await selectScenarios(features, null);
   if (others.length === 0) return scenario!;
   const names = [scenario!, ...others].sort(byPlace).map(({ id, uri, line }) => id ?? `${uri}:${line}`);

@@ -1,6 +1,6 @@
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import { runFolderOf } from '../conformance/finish.ts';
-import { placesOf } from '../conformance/run.ts';
+import { parallelismOf } from '../conformance/run.ts';
 import type { Screen } from '../conformance/screen.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { counted } from '../../base/text/units.ts';
@@ -34,7 +34,7 @@ interface CampaignOptions extends CampaignSetup {
 export async function runCampaign({ name, given, stop, screen, ...stage }: CampaignOptions): Promise<CampaignJournal> {
   const journal = new CampaignJournal(runFolderOf(name));
   const targets = parseTargets(stage.target);
-  const places = placesOf(stage, targets).parallel;
+  const places = parallelismOf(stage, targets).parallel;
   const run = async (schedules: readonly Schedule[], what: string) => {
     if (stop.aborted) return [];
     const { entries, findings } = journal;

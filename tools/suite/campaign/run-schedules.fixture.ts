@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import type { TestContext } from 'node:test';
 import { runFolderOf } from '../conformance/finish.ts';
-import { log } from '../conformance/screen.ts';
+import { logScreen } from '../conformance/screen.ts';
 import { watchedScratch } from '../../lab/machine/watcher.ts';
 import { CampaignJournal } from './journal.ts';
 import { keepEvidence, type ScheduleRun, runSchedules } from './run-schedules.ts';
@@ -20,7 +20,12 @@ export async function runAndRecord(
   await using _held = await holdCampaign(journal.folder);
   t.after(() => rmSync(journal.folder, { recursive: true }));
   const stage = { target, profile: null, parallel: 1, seed: 1 };
-  const runs = await runSchedules([schedule], { ...stage, campaign, stop: t.signal, screen: log(() => undefined) });
+  const runs = await runSchedules([schedule], {
+    ...stage,
+    campaign,
+    stop: t.signal,
+    screen: logScreen(() => undefined),
+  });
   journal.add(runs);
   keepEvidence(runs, journal.noteNew(runs));
   return { run: runs[0]!, journal };

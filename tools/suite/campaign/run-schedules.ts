@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { runFolderOf } from '../conformance/finish.ts';
-import type { Request } from '../conformance/request.ts';
+import type { ConformanceRequest } from '../conformance/request.ts';
 import { runConformance } from '../conformance/run.ts';
 import type { Screen } from '../conformance/screen.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
@@ -12,7 +12,7 @@ import { type Schedule, scenarioOf } from './schedule.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 
 /** The target and run options of a campaign. */
-export type CampaignSetup = Pick<Request, 'target' | 'profile' | 'parallel' | 'seed'>;
+export type CampaignSetup = Pick<ConformanceRequest, 'target' | 'profile' | 'parallel' | 'seed'>;
 
 export interface ScheduleRunOptions extends CampaignSetup {
   /** The campaign's name. */
@@ -52,7 +52,7 @@ export async function runSchedules(
   const titleOf = (i: number) => `schedule ${i + 1} of ${runId}`;
   const scenarios = schedules.map((schedule, i) => scenarioOf(schedule, titleOf(i), must));
   writeFileSync(file, `Feature: Campaign\n\n${scenarios.join('\n\n')}\n`);
-  const request: Request = {
+  const request: ConformanceRequest = {
     ...stage,
     name,
     features: [path.relative(projectRoot, file)],

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withEnv } from '../../base/with-env.fixture.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { lackingText } from './asked.ts';
+import { unmetPrerequisitesText } from './asked.ts';
 
 /** A machine without Go and Java. */
 const bare = { PATH: '/nowhere' };
@@ -12,15 +12,15 @@ const reference = parseTargets('reference');
 
 test('a run announces how many scenarios the machine or the release cannot support', () =>
   withEnv(bare, async () => {
-    assert.equal(await lackingText([plain], reference), null);
+    assert.equal(await unmetPrerequisitesText([plain], reference), null);
     const withGo = { tags: [], clients: ['go'] };
     assert.equal(
-      await lackingText([plain, withGo, withGo], reference),
+      await unmetPrerequisitesText([plain, withGo, withGo], reference),
       '2 of 3 scenarios cannot run: this machine has no go.',
     );
     const young = { tags: ['@CTL-CFG-11'], clients: [] };
     assert.equal(
-      await lackingText([plain, withGo, young, young], parseTargets('apache:5.1.0')),
+      await unmetPrerequisitesText([plain, withGo, young, young], parseTargets('apache:5.1.0')),
       '3 of 4 scenarios cannot run: this machine has no go (1); the tested release lacks the feature that they test (2).',
     );
   }));

@@ -7,16 +7,16 @@ import { counted } from '../../base/text/units.ts';
 import { toolsOf } from '../../lab/stock-clients/stock-client.ts';
 
 /** What a scenario needs from the machine or the release, as far as its feature file shows. */
-export interface Asked {
+export interface ScenarioPrerequisites {
   readonly tags: readonly string[];
   /** Published clients, by their names in feature files. */
   readonly clients: readonly string[];
 }
 
 /** Collects each scenario's prerequisites from the Cucumber messages of a dry run. */
-export class AskedOfAll {
+export class PrerequisiteCollector {
   readonly #tags = new Map<string, readonly string[]>();
-  readonly scenarios: Asked[] = [];
+  readonly scenarios: ScenarioPrerequisites[] = [];
 
   add({ pickle, testCase }: Envelope): void {
     if (pickle)
@@ -36,7 +36,10 @@ export class AskedOfAll {
 }
 
 /** One line that says how many scenarios cannot run and why, or null if all can. */
-export async function lackingText(all: readonly Asked[], targets: Targets): Promise<string | null> {
+export async function unmetPrerequisitesText(
+  all: readonly ScenarioPrerequisites[],
+  targets: Targets,
+): Promise<string | null> {
   const reasons = (await Promise.all(all.map((one) => lackOf(one, targets)))).filter((reason) => reason !== null);
   if (reasons.length === 0) return null;
   const byReason = [...Map.groupBy(reasons, (reason) => reason)];
@@ -44,7 +47,7 @@ export async function lackingText(all: readonly Asked[], targets: Targets): Prom
   return `${reasons.length} of ${counted(all.length, 'scenario')} cannot run: ${texts.join('; ')}.`;
 }
 
-async function lackOf({ tags, clients }: Asked, targets: Targets): Promise<string | null> {
+async function lackOf({ tags, clients }: ScenarioPrerequisites, targets: Targets): Promise<string | null> {
   const missing = await missingTools(...new Set(clients.flatMap(toolsOf)));
   if (missing.length > 0) return `this machine has no ${missing.join(', no ')}`;
   try {

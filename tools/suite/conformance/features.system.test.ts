@@ -8,7 +8,7 @@ import { roles } from '../../lab/settings/role.ts';
 import { whoWords } from '../../lab/trial/who.ts';
 import { listSteps } from './step-list.ts';
 import { renderOverview } from './step-overview.ts';
-import { loadPlaces, loadSteps, type StepText, stepTextsOf } from './step-library.ts';
+import { loadParameterValues, loadSteps, type StepText, stepTextsOf } from './step-library.ts';
 import { selectScenarios } from './select-scenarios.ts';
 import { sentencesOfFeatures } from './sentences.ts';
 
@@ -59,7 +59,7 @@ test('every server selector combines with every fault, and every state with the 
 });
 
 test('every broker group used to shrink a schedule is one that a step can start', async () => {
-  const groups = (await loadPlaces()).get('group')!;
+  const groups = (await loadParameterValues()).get('group')!;
   for (const name of Object.entries(smallerGroups).flat(2)) assert.ok(groups.includes(name), name);
 });
 
@@ -98,7 +98,7 @@ test("listSteps gives each step's keyword, examples and prerequisites, and suppo
 });
 
 test('the step overview lists every fault, and every step on its own line with its keyword', async () => {
-  const overview = renderOverview(listed, await loadPlaces());
+  const overview = renderOverview(listed, await loadParameterValues());
   for (const name of faultNames) assert.ok(overview.includes(faults[name].what), name);
   for (const { name } of listed.filter(({ text }) => !text.includes('{')))
     assert.ok(overview.includes(`\n  ${name}\n`), name);

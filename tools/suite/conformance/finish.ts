@@ -38,7 +38,7 @@ export async function holdRunFolder(name: string, inputs: readonly string[] = []
  * Resolves a run given as a name, or as a folder or report file relative to the current folder or the project. If there
  * is none, throws a `SetupError` that lists the newest runs.
  */
-export function typedRun(typed: string): string {
+export function findRun(typed: string): string {
   const places = [fromUser(typed), path.resolve(projectRoot, typed), path.join(resultsFolder(), typed)];
   const isRun = (place: string) =>
     place.endsWith('.json')
@@ -76,7 +76,7 @@ interface Finish {
  * Writes every report of a run, prints its summary and returns its exit code.
  * @param table replaces the compatibility table in the summary, unless null
  */
-export function finish(
+export function finishRun(
   report: RunReport,
   runFolder: string,
   { table = null, print = console.log }: Finish = {},

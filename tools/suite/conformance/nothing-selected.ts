@@ -8,7 +8,7 @@ import { builtInScenarios } from '../report/scenario-ids.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
 /** Scenarios that a run excludes automatically. */
-export interface LeftOut {
+export interface ExcludedScenarios {
   /** The tag expression that excludes them. */
   readonly tags: string;
   /** A sentence that says what they need and how to provide it. */
@@ -21,11 +21,11 @@ interface Selection {
   readonly typed: string | null;
   /** The tag expression as it is passed to Cucumber. */
   readonly tags: string | null;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly ExcludedScenarios[];
 }
 
 /** Throws a `SetupError` if an argument selects no scenario, naming the argument and the likely correction. */
-export async function assertSelects({ features, typed, tags, leftOut }: Selection): Promise<void> {
+export async function assertSelectsScenarios({ features, typed, tags, leftOut }: Selection): Promise<void> {
   for (const feature of features) assertThere(feature);
   for (const feature of features)
     if ((await selectScenarios([feature], null)).length === 0) throw await withoutScenario(feature);

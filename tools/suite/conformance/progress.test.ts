@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ScenarioResult } from '../report/types.ts';
-import { Progress } from './progress.ts';
+import { RunProgress } from './progress.ts';
 import { scenarioAt as scenario } from './scenario.fixture.ts';
-import { log } from './screen.ts';
+import { logScreen } from './screen.ts';
 
 const assess = (result: ScenarioResult) => result;
 
@@ -13,17 +13,17 @@ function logOf(played: readonly ScenarioResult[], seconds: number, verbose: bool
   let nowMs = 0;
   const now = () => nowMs;
   const expected = played.map(({ uri, line }) => ({ uri, line, seconds }));
-  using progress = new Progress(expected, {
-    screen: log((line) => lines.push(line), now),
+  using progress = new RunProgress(expected, {
+    screen: logScreen((line) => lines.push(line), now),
     places: 1,
     verbose,
     assess,
     now,
   });
   for (const one of played) {
-    progress.hear({ what: 'begins', scenario: one });
+    progress.onEvent({ what: 'begins', scenario: one });
     nowMs += seconds * 1000;
-    progress.hear({ what: 'ended', scenario: one });
+    progress.onEvent({ what: 'ended', scenario: one });
   }
   return lines;
 }
@@ -47,17 +47,23 @@ test('the estimated time left follows the pace of the run, and covers the longes
   let nowMs = 0;
   const now = () => nowMs;
   const expected = [1, 2, 3, 4].map((line) => ({ uri: 'a', line, seconds: 100 }));
-  using progress = new Progress(expected, { screen: log(() => undefined), places: 2, verbose: false, assess, now });
+  using progress = new RunProgress(expected, {
+    screen: logScreen(() => undefined),
+    places: 2,
+    verbose: false,
+    assess,
+    now,
+  });
   assert.equal(progress.secondsLeft(), 200);
-  progress.hear({ what: 'begins', scenario: scenario('a', 1) });
-  progress.hear({ what: 'begins', scenario: scenario('a', 2) });
+  progress.onEvent({ what: 'begins', scenario: scenario('a', 1) });
+  progress.onEvent({ what: 'begins', scenario: scenario('a', 2) });
   nowMs = 400_000; // four times as slow as recorded
-  progress.hear({ what: 'ended', scenario: scenario('a', 1) });
-  progress.hear({ what: 'ended', scenario: scenario('a', 2) });
+  progress.onEvent({ what: 'ended', scenario: scenario('a', 1) });
+  progress.onEvent({ what: 'ended', scenario: scenario('a', 2) });
   const left = progress.secondsLeft();
   assert.ok(left > 350 && left < 410, String(left));
-  progress.hear({ what: 'begins', scenario: scenario('a', 3) });
-  progress.hear({ what: 'begins', scenario: scenario('a', 4) });
+  progress.onEvent({ what: 'begins', scenario: scenario('a', 3) });
+  progress.onEvent({ what: 'begins', scenario: scenario('a', 4) });
   nowMs += 99_000;
   assert.ok(progress.secondsLeft() >= 1);
 });

@@ -5,13 +5,13 @@ import type { ScenarioEvent } from './runner.ts';
 import type { Screen } from './screen.ts';
 
 /** A scenario that will be run, with its recorded duration. */
-export interface Expected {
+export interface ExpectedScenario {
   readonly uri: string;
   readonly line: number;
   readonly seconds: number;
 }
 
-interface Running extends Expected {
+interface Running extends ExpectedScenario {
   readonly label: string;
   readonly sinceMs: number;
 }
@@ -33,16 +33,16 @@ const tickMs = 1_000;
 const keyOf = ({ uri, line }: { readonly uri: string; readonly line: number }) => `${uri}:${line}`;
 
 /** Shows the running scenarios, the failures and the estimated time left, until it is disposed. */
-export class Progress implements Disposable {
+export class RunProgress implements Disposable {
   readonly #options: Options;
   readonly #now: () => number;
   readonly #startMs: number;
-  readonly #waiting: Map<string, Expected>;
+  readonly #waiting: Map<string, ExpectedScenario>;
   readonly #running = new Map<string, Running>();
-  readonly #through: (Expected & { readonly result: ScenarioResult })[] = [];
+  readonly #through: (ExpectedScenario & { readonly result: ScenarioResult })[] = [];
   readonly #timer: NodeJS.Timeout;
 
-  constructor(expected: readonly Expected[], options: Options) {
+  constructor(expected: readonly ExpectedScenario[], options: Options) {
     this.#options = options;
     this.#now = options.now ?? Date.now;
     this.#startMs = this.#now();
@@ -50,7 +50,7 @@ export class Progress implements Disposable {
     this.#timer = setInterval(() => this.#show(), tickMs).unref();
   }
 
-  hear({ what, scenario }: ScenarioEvent): void {
+  onEvent({ what, scenario }: ScenarioEvent): void {
     if (what === 'begins') this.#begins(scenario);
     else this.#ended(this.#options.assess(scenario));
   }

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SetupError } from '../../base/errors.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { assertSense, type Request, tagsOf } from './request.ts';
+import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
 
-const plain: Request = {
+const plain: ConformanceRequest = {
   features: ['features'],
   target: 'reference',
   guest: null,
@@ -21,14 +21,14 @@ const plain: Request = {
 };
 const table = 'features/compatibility/table.feature';
 
-async function check(asked: Partial<Request>): Promise<void> {
+async function check(asked: Partial<ConformanceRequest>): Promise<void> {
   const request = { ...plain, ...asked };
   const targets = parseTargets(request.target, request.guest);
-  await assertSense(request, targets, tagsOf(request, targets));
+  await assertValidRequest(request, targets, tagsOf(request, targets));
 }
 
 /** Invalid requests, and the expected error messages. */
-const refused: readonly (readonly [asked: Partial<Request>, said: RegExp])[] = [
+const refused: readonly (readonly [asked: Partial<ConformanceRequest>, said: RegExp])[] = [
   [
     { features: ['features/compatability'] },
     /no such file, folder or scenario id\. Did you mean features\/compatibility\?/,

@@ -5,11 +5,11 @@ import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
-import { assertSelects, type LeftOut } from './nothing-selected.ts';
+import { assertSelectsScenarios, type ExcludedScenarios } from './nothing-selected.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
 /** The options of a conformance run. Null means not given. */
-export interface Request {
+export interface ConformanceRequest {
   readonly features: readonly string[];
   /** Target lists in command-line syntax, with absolute paths for files. */
   readonly target: string;
@@ -33,17 +33,17 @@ export interface Request {
 const clientFeature = 'features/compatibility/table.feature';
 
 /** The user's tag expression, restricted to the scenarios that these targets can run. */
-export function tagsOf(request: Request, targets: Targets): string {
+export function tagsOf(request: ConformanceRequest, targets: Targets): string {
   const expressions = [typedTags(request), ...leftOutOf(targets).map(({ tags }) => tags)];
   return expressions.flatMap((tags) => (tags === null ? [] : `(${tags})`)).join(' and ');
 }
 
-function typedTags({ tags }: Request): string | null {
+function typedTags({ tags }: ConformanceRequest): string | null {
   return tags && withRegressionTags(tags);
 }
 
 /** The scenarios that these targets cannot run, such as those that need a guest or a particular release. */
-function leftOutOf(targets: Targets): LeftOut[] {
+function leftOutOf(targets: Targets): ExcludedScenarios[] {
   const { guest } = targets;
   const oldGuest =
     'its scenarios need a second implementation of an old release. For example, add --guest apache:4.9.7.';
@@ -65,9 +65,14 @@ function leftOutOf(targets: Targets): LeftOut[] {
 }
 
 /** Throws `SetupError` if no scenario is selected, or if none would use the requested client, guest or defect. */
-export async function assertSense(request: Request, targets: Targets, tags: string): Promise<void> {
+export async function assertValidRequest(request: ConformanceRequest, targets: Targets, tags: string): Promise<void> {
   const { client, guest, features, labDefect, target } = request;
-  await assertSelects({ features, typed: request.tags, tags: typedTags(request), leftOut: leftOutOf(targets) });
+  await assertSelectsScenarios({
+    features,
+    typed: request.tags,
+    tags: typedTags(request),
+    leftOut: leftOutOf(targets),
+  });
   if (client !== null && !(await selectScenarios(features, tags)).some(({ uri }) => uri === clientFeature))
     throw new SetupError(
       `--client-target ${client} is used only in ${clientFeature}, but no scenario there is selected.`,

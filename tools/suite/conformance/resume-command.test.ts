@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reportSchema, type RunReport } from '../report/types.ts';
 import { overall, sentence } from '../report/verdict.ts';
-import { restCommand } from './resume-command.ts';
+import { resumeCommand } from './resume-command.ts';
 import { scenarioAt } from './scenario.fixture.ts';
 import { withEnv } from '../../base/with-env.fixture.ts';
 
@@ -29,7 +29,7 @@ const left = [
 ];
 
 test('the resume command names whole folders and files where it can, and otherwise lines', () => {
-  const command = restCommand(report, left);
+  const command = resumeCommand(report, left);
   assert.match(
     command,
     / --seed 7 --tags '@a or @b' features\/a\/one\.feature:9:20 features\/a\/two\.feature features\/b$/,
@@ -38,8 +38,8 @@ test('the resume command names whole folders and files where it can, and otherwi
 
 test('the resume command selects no more than the original file or shard', () => {
   const ofFile = { ...report, selection: { features: ['features/b/three.feature'], tags: null } };
-  assert.match(restCommand(ofFile, left.slice(3, 4)), / features\/b\/three\.feature$/);
-  const ofShard = restCommand({ ...report, shard: { index: 1, of: 2 } }, left.slice(2, 4));
+  assert.match(resumeCommand(ofFile, left.slice(3, 4)), / features\/b\/three\.feature$/);
+  const ofShard = resumeCommand({ ...report, shard: { index: 1, of: 2 } }, left.slice(2, 4));
   assert.match(ofShard, / features\/a\/two\.feature:5 features\/b\/three\.feature:5$/);
   assert.doesNotMatch(ofShard, /--shard/);
 });
@@ -52,6 +52,6 @@ test('an interrupted run is reported as incomplete and inconclusive', () => {
 
 test('the resume command keeps the same --output', async () => {
   await withEnv({ SWITCHLAB_OUTPUT: 'my results' }, async () => {
-    assert.match(restCommand(report, left), / --output 'my results'$/);
+    assert.match(resumeCommand(report, left), / --output 'my results'$/);
   });
 });

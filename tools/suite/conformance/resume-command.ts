@@ -7,7 +7,7 @@ import { outputArguments } from '../../base/paths/user-folder.ts';
 import { quoted } from '../../base/text/own-command.ts';
 
 /** The command line that runs the remaining scenarios of an interrupted run. */
-export function restCommand(report: RunReport, left: readonly NamedScenario[]): string {
+export function resumeCommand(report: RunReport, left: readonly NamedScenario[]): string {
   const { selection, scenarios, shard } = report;
   const isBegun = (place: string) => shard !== null || scenarios.some(({ uri }) => isWithin(uri, place));
   const isAskedFor = (folder: string) => selection.features.some((feature) => isWithin(folder, feature));

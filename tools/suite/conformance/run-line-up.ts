@@ -1,13 +1,14 @@
 import { SetupError } from '../../base/errors.ts';
 import type { LineUp } from '../matrix/line-up.ts';
 import type { ScenarioResult } from '../report/types.ts';
-import type { Request } from './request.ts';
+import type { ConformanceRequest } from './request.ts';
 import { runConformance } from './run.ts';
 import type { Screen } from './screen.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
-interface RunOptions extends Pick<Request, 'features' | 'tags' | 'profile' | 'seed' | 'parallel' | 'confirm'> {
+interface RunOptions
+  extends Pick<ConformanceRequest, 'features' | 'tags' | 'profile' | 'seed' | 'parallel' | 'confirm'> {
   /** The name of the conformance run, nested under the parent run's. */
   readonly run: string;
   /** Stops the run early. */

@@ -15,18 +15,18 @@ import { byPlace, type NamedScenario } from '../report/scenario-names.ts';
 import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
-import { lackingText } from './asked.ts';
+import { unmetPrerequisitesText } from './asked.ts';
 import { confirmFailures } from './confirm.ts';
 import { holdRunFolder } from './finish.ts';
 import { assessorOf } from './assess-results.ts';
-import { Progress } from './progress.ts';
-import { assertSense, type Request, tagsOf } from './request.ts';
+import { RunProgress } from './progress.ts';
+import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
 import { planEndings } from './ending-plan.ts';
 import { pathsOf } from '../report/scenario-ids.ts';
 import { planScenarios, selectScenarios } from './select-scenarios.ts';
-import { renderWrongStep } from './wrong-steps.ts';
+import { renderUnmatchedStep } from './wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { createScratch, removeOwned } from '../../lab/machine/ownership.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
@@ -53,7 +53,7 @@ interface Surroundings {
  * carried out.
  */
 export async function runConformance(
-  request: Request,
+  request: ConformanceRequest,
   { stop, screen, verbose, held }: Surroundings,
 ): Promise<Outcome> {
   const startedMs = Date.now();
@@ -62,7 +62,7 @@ export async function runConformance(
   const profile = request.profile ?? targets.defaultProfile;
   const intervals = new Set(Object.values(readProfile(profile).keys).flatMap((keys) => Object.keys(keys)));
   const tags = tagsOf(request, targets);
-  await assertSense(request, targets, tags);
+  await assertValidRequest(request, targets, tags);
   const selection = await selectScenarios(features, tags);
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
   const endings = planEndings(selection, seed, intervals);
@@ -71,7 +71,7 @@ export async function runConformance(
   // A named run starts with an empty folder, so that results of the previous run are not mistaken for its own.
   const { path: runFolder } = held.use(await holdRunFolder(run, inputsOf(request)));
   await reapOrphans();
-  const { parallel, computing } = placesOf(request, targets);
+  const { parallel, computing } = parallelismOf(request, targets);
   const planned: RunSettings = {
     target: absoluteTargets(target),
     guest: guest === null ? null : absoluteTargets(guest),
@@ -123,8 +123,8 @@ export async function runConformance(
     const selected = { paths: pathsOf(scenarios), tags };
     await using runner = new Runner(planned, stop);
     const { wrong, asked } = await runner.check(selected);
-    if (wrong.length > 0) throw new SetupError(wrong.map(renderWrongStep).join('\n'));
-    const lacking = await lackingText(asked, targets);
+    if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));
+    const lacking = await unmetPrerequisitesText(asked, targets);
     if (lacking !== null) screen.say(lacking);
     await using linkServer = await startLinkServer({ runFolder, stop });
     screen.say(linkServer.text);
@@ -133,11 +133,11 @@ export async function runConformance(
     const settings: RunSettings = { ...planned, toxiproxyUrl: linkServer.url };
     writeFileSync(path.join(runFolder, 'settings.json'), `${JSON.stringify(settings, null, 1)}\n`);
     {
-      using progress = new Progress(scenarios, { screen, places: parallel, verbose, assess: assessOne });
+      using progress = new RunProgress(scenarios, { screen, places: parallel, verbose, assess: assessOne });
       screen.say(progress.plan());
       // Start no more threads than scenarios: each takes a second or two to load the steps.
       const threads = Math.min(parallel, scenarios.length);
-      await runner.play({ selected, parallel: threads, settings, messages }, (message) => progress.hear(message));
+      await runner.run({ selected, parallel: threads, settings, messages }, (message) => progress.onEvent(message));
     }
     // A scenario that hung leaves its processes behind when its thread exits.
     await reapOrphans();
@@ -169,14 +169,14 @@ export async function runConformance(
     screen.say(`Rerunning failures one at a time: ${counted(some.length, 'scenario')}`);
     {
       const expected = some.map(({ uri, line, durationMs }) => ({ uri, line, seconds: durationMs / 1000 }));
-      using progress = new Progress(expected, {
+      using progress = new RunProgress(expected, {
         screen,
         places: 1,
         verbose: true,
         assess: (one) => assess([one], folder)[0]!,
       });
-      await runner.play({ ...order, messages: path.join(runFolder, messagesAgainFile) }, (message) => {
-        progress.hear(message);
+      await runner.run({ ...order, messages: path.join(runFolder, messagesAgainFile) }, (message) => {
+        progress.onEvent(message);
         if (message.what === 'ended') ended.push(message.scenario);
       });
     }
@@ -209,7 +209,7 @@ export async function runConformance(
 }
 
 /** The feature files, target files and distributions of a run. */
-function inputsOf({ features, target, guest, roles }: Request): string[] {
+function inputsOf({ features, target, guest, roles }: ConformanceRequest): string[] {
   const lists = [target, ...(guest === null ? [] : [guest]), ...Object.values(roles)];
   return [
     ...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
@@ -222,8 +222,8 @@ function ownName(startedMs: number, target: string): string {
 }
 
 /** How many scenarios run in parallel, and how many of those may be CPU-bound. */
-export function placesOf(
-  { parallel }: Pick<Request, 'parallel'>,
+export function parallelismOf(
+  { parallel }: Pick<ConformanceRequest, 'parallel'>,
   { defaultProfile }: Targets,
 ): { parallel: number; computing: number } {
   if (parallel !== null) return { parallel, computing: parallel };

@@ -1,15 +1,15 @@
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
 import type { ScenarioResult } from '../report/types.ts';
-import type { Asked } from './asked.ts';
-import type { Selected } from './step-library.ts';
-import type { WrongStep } from './wrong-steps.ts';
+import type { ScenarioPrerequisites } from './asked.ts';
+import type { ScenarioSelection } from './step-library.ts';
+import type { UnmatchedStep } from './wrong-steps.ts';
 
 /** A command to the runner process, which handles one at a time. */
-export type Order =
-  | { readonly do: 'check'; readonly selected: Selected }
+export type RunnerCommand =
+  | { readonly do: 'check'; readonly selected: ScenarioSelection }
   | {
       readonly do: 'play';
-      readonly selected: Selected;
+      readonly selected: ScenarioSelection;
       readonly parallel: number;
       readonly settings: RunSettings;
       /** The folder with the bundled programs of Switchlab's own server, or null if the run does not use it. */
@@ -20,7 +20,11 @@ export type Order =
 
 /** A message from the runner process: progress, or the result of a command. */
 export type RunnerMessage =
-  | { readonly what: 'checked'; readonly wrong: readonly WrongStep[]; readonly asked: readonly Asked[] }
+  | {
+      readonly what: 'checked';
+      readonly wrong: readonly UnmatchedStep[];
+      readonly asked: readonly ScenarioPrerequisites[];
+    }
   | { readonly what: 'begins' | 'ended'; readonly scenario: ScenarioResult }
   | { readonly what: 'played' }
   /** The runner is exiting because of a system error, such as a full disk or a missing permission. */

@@ -5,11 +5,11 @@ import { outliveReaders } from '../../lab/machine/closed-output.ts';
 import { settingsToEnv } from '../../lab/settings/run-settings.ts';
 import { programsVariable } from '../../lab/targets/reference-programs.ts';
 import { MessageStream } from '../report/messages.ts';
-import { AskedOfAll } from './asked.ts';
-import type { Order, RunnerMessage } from './runner-messages.ts';
-import { silent } from './silent.ts';
-import { environment, loadSteps, runConfigurationOf } from './step-library.ts';
-import { findWrongSteps } from './wrong-steps.ts';
+import { PrerequisiteCollector } from './asked.ts';
+import type { RunnerCommand, RunnerMessage } from './runner-messages.ts';
+import { nullStream } from './silent.ts';
+import { cucumberEnvironment, loadSteps, runConfigurationOf } from './step-library.ts';
+import { findUnmatchedSteps } from './wrong-steps.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
 // The runner process. It loads the steps once, then on command checks the step texts of features or runs scenarios in
@@ -25,7 +25,7 @@ async function play({
   settings,
   programs,
   messages,
-}: Extract<Order, { do: 'play' }>): Promise<void> {
+}: Extract<RunnerCommand, { do: 'play' }>): Promise<void> {
   const stream = new MessageStream();
   const listen = (envelope: Envelope) => {
     // Write synchronously: the run can be killed at any moment, and everything reported so far must be in the file.
@@ -39,14 +39,18 @@ async function play({
   const configuration = await runConfigurationOf(selected, parallel);
   const ofPrograms = programs === null ? {} : { [programsVariable]: programs };
   const env = { ...process.env, ...ofPrograms, ...settingsToEnv(settings) };
-  await runCucumber({ ...configuration, support: library }, { ...environment, env, stdout: silent() }, listen);
+  await runCucumber(
+    { ...configuration, support: library },
+    { ...cucumberEnvironment, env, stdout: nullStream() },
+    listen,
+  );
   tell({ what: 'played' });
 }
 
-async function obey(order: Order): Promise<void> {
+async function obey(order: RunnerCommand): Promise<void> {
   if (order.do === 'play') return await play(order);
-  const asked = new AskedOfAll();
-  const wrong = await findWrongSteps(order.selected, library, (envelope) => asked.add(envelope));
+  const asked = new PrerequisiteCollector();
+  const wrong = await findUnmatchedSteps(order.selected, library, (envelope) => asked.add(envelope));
   tell({ what: 'checked', wrong, asked: asked.scenarios });
 }
 
@@ -59,5 +63,5 @@ process.on('uncaughtException', (thrown) => {
   }
   process.send!({ what: 'cannot go on', text } satisfies RunnerMessage, () => process.exit(3));
 });
-process.on('message', (order: Order) => void obey(order));
+process.on('message', (order: RunnerCommand) => void obey(order));
 process.once('disconnect', () => process.exit());

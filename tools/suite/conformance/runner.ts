@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import path from 'node:path';
 import { type RunSettings, settingsToEnv } from '../../lab/settings/run-settings.ts';
 import { programsVariable } from '../../lab/targets/reference-programs.ts';
-import type { Order, RunnerMessage } from './runner-messages.ts';
-import type { Selected } from './step-library.ts';
+import type { RunnerCommand, RunnerMessage } from './runner-messages.ts';
+import type { ScenarioSelection } from './step-library.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
 
@@ -41,13 +41,13 @@ export class Runner implements AsyncDisposable {
   }
 
   /** Finds undefined and ambiguous steps, and collects the scenarios' prerequisites. */
-  async check(selected: Selected): Promise<Omit<Extract<RunnerMessage, { what: 'checked' }>, 'what'>> {
+  async check(selected: ScenarioSelection): Promise<Omit<Extract<RunnerMessage, { what: 'checked' }>, 'what'>> {
     return await this.#do({ do: 'check', selected }, 'checked', () => undefined);
   }
 
   /** Runs the selected scenarios, and resolves when all have finished. */
-  async play(
-    order: Omit<Extract<Order, { do: 'play' }>, 'do' | 'programs'>,
+  async run(
+    order: Omit<Extract<RunnerCommand, { do: 'play' }>, 'do' | 'programs'>,
     listen: (message: ScenarioEvent) => void,
   ): Promise<void> {
     const programs = process.env[programsVariable] ?? null;
@@ -64,7 +64,7 @@ export class Runner implements AsyncDisposable {
 
   /** Sends a command and waits for its final message. Rejects if the process exits first. */
   #do<W extends RunnerMessage['what']>(
-    order: Order,
+    order: RunnerCommand,
     last: W,
     listen: (message: RunnerMessage) => void,
   ): Promise<Extract<RunnerMessage, { what: W }>> {

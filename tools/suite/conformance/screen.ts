@@ -17,10 +17,10 @@ const logEveryMs = 30_000;
 /** On a terminal, shows a live status below the permanent lines. Any other stream gets plain lines. */
 export function screenOf(stream: NodeJS.WriteStream): Screen {
   if (stream.isTTY && process.env.TERM !== 'dumb' && process.env.CI === undefined) return terminal(stream);
-  return log((line) => stream.write(`${line}\n`));
+  return logScreen((line) => stream.write(`${line}\n`));
 }
 
-export function log(print: (line: string) => void, now = () => Date.now()): Screen {
+export function logScreen(print: (line: string) => void, now = () => Date.now()): Screen {
   let toldMs = now();
   return {
     say: print,

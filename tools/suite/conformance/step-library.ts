@@ -3,19 +3,19 @@ import { type ISupportCodeLibrary, loadConfiguration, loadSupport } from './cucu
 import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 
 /** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`, and a tag expression. */
-export interface Selected {
+export interface ScenarioSelection {
   readonly paths: readonly string[];
   readonly tags: string;
 }
 
-export const environment = { cwd: projectRoot };
+export const cucumberEnvironment = { cwd: projectRoot };
 
 const ownSteps = `steps/**/*${moduleExtension}`;
 
 /** Cucumber's configuration of a run of these scenarios. */
-export async function runConfigurationOf({ paths, tags }: Selected, parallel = 0, steps = ownSteps) {
+export async function runConfigurationOf({ paths, tags }: ScenarioSelection, parallel = 0, steps = ownSteps) {
   const provided = { paths: [...paths], tags, parallel, import: [steps] };
-  const { runConfiguration } = await loadConfiguration({ file: false, provided }, environment);
+  const { runConfiguration } = await loadConfiguration({ file: false, provided }, cucumberEnvironment);
   return runConfiguration;
 }
 
@@ -45,18 +45,18 @@ export function loadSteps(steps = ownSteps): Promise<ISupportCodeLibrary> {
 }
 
 async function load(steps: string): Promise<ISupportCodeLibrary> {
-  return loadSupport(await runConfigurationOf({ paths: ['features'], tags: '' }, 0, steps), environment);
+  return loadSupport(await runConfigurationOf({ paths: ['features'], tags: '' }, 0, steps), cucumberEnvironment);
 }
 
 /** The possible values of each step parameter, by its name, such as `who` or `fault`. */
-export type Places = ReadonlyMap<string, readonly string[]>;
+export type ParameterValues = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Loads the parameter values of the built-in steps. As for `loadSteps`, the run's settings must be in the environment.
  */
-export async function loadPlaces(): Promise<Places> {
+export async function loadParameterValues(): Promise<ParameterValues> {
   const file = path.join(projectRoot, `steps/support/params${moduleExtension}`);
-  return ((await import(file)) as { placeValues: Places }).placeValues;
+  return ((await import(file)) as { placeValues: ParameterValues }).placeValues;
 }
 
 /** The internals of the support code library, which Cucumber's public type omits. */

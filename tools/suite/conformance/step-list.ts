@@ -2,7 +2,7 @@ import path from 'node:path';
 import { ownCommand } from '../../base/text/own-command.ts';
 import { settingsToEnv } from '../../lab/settings/run-settings.ts';
 import { sentencesOfFeatures } from './sentences.ts';
-import { loadPlaces, loadSteps, type Places, type StepText, stepTextsOf } from './step-library.ts';
+import { loadParameterValues, loadSteps, type ParameterValues, type StepText, stepTextsOf } from './step-library.ts';
 import { hasWords } from './step-words.ts';
 
 /** One entry of `list steps`. */
@@ -43,7 +43,7 @@ const examplesMost = 150;
 export async function listSteps(words = ''): Promise<ListedStep[]> {
   Object.assign(process.env, settingsToEnv(noRun));
   const steps = [...stepTextsOf(await loadSteps()).values()].filter(({ former }) => !former);
-  const places = await loadPlaces();
+  const places = await loadParameterValues();
   const sentences = sentencesOfFeatures();
   return steps
     .flatMap((step) => {
@@ -64,7 +64,7 @@ export async function listSteps(words = ''): Promise<ListedStep[]> {
  * Fills in each value of each parameter, so that a search also finds uses that no feature has, such as `the master has
  * a slow disk`.
  */
-function sentencesWith({ text }: StepText, places: Places): string[] {
+function sentencesWith({ text }: StepText, places: ParameterValues): string[] {
   const names = [...text.matchAll(/\{(\w+)\}/g)].map(([, name]) => name!);
   const valuesOf = (name: string) => places.get(name) ?? [];
   if (new Set(names).size < names.length || names.some((name) => valuesOf(name).length === 0)) return [];

@@ -1,5 +1,5 @@
 import { ownCommand } from '../../base/text/own-command.ts';
-import type { Places } from './step-library.ts';
+import type { ParameterValues } from './step-library.ts';
 import type { ListedStep } from './step-list.ts';
 
 /** A parameter whose values have at most this many characters in all is expanded in the step's text. */
@@ -9,7 +9,7 @@ const topics = ['clusters', 'messages', 'servers', 'network', 'masters', 'contro
 const keywords = ['Given', 'When', 'Then'];
 
 /** All steps by topic, one per line with its keyword, followed by the values of their parameters. */
-export function renderOverview(steps: readonly ListedStep[], places: Places): string {
+export function renderOverview(steps: readonly ListedStep[], places: ParameterValues): string {
   const inScenarioOrder = steps.toSorted((a, b) => keywords.indexOf(a.keyword) - keywords.indexOf(b.keyword));
   const byTopic = Map.groupBy(inScenarioOrder, ({ topic }) => topic);
   const stepLines = [...new Set([...topics, ...steps.map(({ topic }) => topic)])].flatMap((topic) =>
@@ -31,7 +31,7 @@ function section(title: string, lines: readonly string[]): string[] {
 }
 
 /** A step's text with the values of its parameters, where they are few. Optional text is in parentheses. */
-function expanded(text: string, places: Places): string[] {
+function expanded(text: string, places: ParameterValues): string[] {
   const whole = /^\{(\w+)\}$|\{(shape|idRequest|recovery)\}/.exec(text);
   if (whole) return places.get(whole[1] ?? whole[2]!)!.map((value) => text.replace(/\{\w+\}/, value));
   const shorter = text.replaceAll(/\{(\w+)\}/g, (place, name: string) => {

@@ -3,11 +3,17 @@ import type { Envelope, Pickle } from '@cucumber/messages';
 import { ownCommand } from '../../base/text/own-command.ts';
 import { nearestStep } from './nearest-step.ts';
 import { sentencesOfFeatures } from './sentences.ts';
-import { environment, runConfigurationOf, type Selected, type StepText, stepTextsOf } from './step-library.ts';
-import { silent } from './silent.ts';
+import {
+  cucumberEnvironment,
+  runConfigurationOf,
+  type ScenarioSelection,
+  type StepText,
+  stepTextsOf,
+} from './step-library.ts';
+import { nullStream } from './silent.ts';
 
 /** A step in a feature file that matches no definition, or more than one. */
-export interface WrongStep {
+export interface UnmatchedStep {
   readonly uri: string;
   readonly line: number;
   readonly text: string;
@@ -20,15 +26,15 @@ export interface WrongStep {
  * Finds undefined and ambiguous steps in the selected scenarios with a dry run.
  * @param also receives the dry run's Cucumber messages too
  */
-export async function findWrongSteps(
-  selected: Selected,
+export async function findUnmatchedSteps(
+  selected: ScenarioSelection,
   library: ISupportCodeLibrary,
   also: (envelope: Envelope) => void = () => undefined,
-): Promise<WrongStep[]> {
+): Promise<UnmatchedStep[]> {
   const steps = stepTextsOf(library);
   const pickles = new Map<string, Pickle>();
   const lines = new Map<string, number>();
-  const found = new Map<string, WrongStep>();
+  const found = new Map<string, UnmatchedStep>();
   const listen = (envelope: Envelope) => {
     also(envelope);
     const { gherkinDocument, pickle, testCase } = envelope;
@@ -53,7 +59,7 @@ export async function findWrongSteps(
   };
   const configuration = await runConfigurationOf(selected);
   const dry = { ...configuration, support: library, runtime: { ...configuration.runtime, dryRun: true } };
-  await runCucumber(dry, { ...environment, stdout: silent() }, listen);
+  await runCucumber(dry, { ...cucumberEnvironment, stdout: nullStream() }, listen);
   return [...found.values()];
 }
 
@@ -81,7 +87,7 @@ function stepLines(node: object): (readonly [id: string, line: number])[] {
 }
 
 /** Formats the error, with suggestions. */
-export function renderWrongStep({ uri, line, text, candidates, ambiguous }: WrongStep): string {
+export function renderUnmatchedStep({ uri, line, text, candidates, ambiguous }: UnmatchedStep): string {
   const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);
   const head = `${uri}:${line}: `;
   if (ambiguous) return [`${head}several steps match "${text}":`, ...places].join('\n');

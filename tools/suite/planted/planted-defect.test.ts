@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { assertSelects } from '../conformance/nothing-selected.ts';
+import { assertSelectsScenarios } from '../conformance/nothing-selected.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { featurePaths } from '../conformance/feature-paths.ts';
 import { builtInScenarios } from '../report/scenario-ids.ts';
@@ -24,7 +24,7 @@ test('each planted defect applies to the current sources and names existing scen
     [],
   );
   const features = featurePaths(references);
-  await assertSelects({ features, typed: null, tags: null, leftOut: [] });
+  await assertSelectsScenarios({ features, typed: null, tags: null, leftOut: [] });
 });
 
 test('the requirements that a planted defect proves are tags of the features that detect it', () => {
