@@ -18,7 +18,7 @@ import { resultsFolder, userFolder } from '../base/paths/user-folder.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import { releasesKnownHere } from '../lab/targets/known-here.ts';
 import { settleTargets } from '../lab/targets/settle-targets.ts';
-import { CellCache, lasting } from '../suite/matrix/cache.ts';
+import { CellCache, cacheableVerdicts } from '../suite/matrix/cache.ts';
 import { byPlace, type NamedScenario } from '../suite/report/scenario-names.ts';
 import { stockClientNames } from '../lab/stock-clients/stock-client.ts';
 import { positiveInteger } from './arguments.ts';
@@ -107,7 +107,7 @@ async function bisect(typed: string, options: Options): Promise<number> {
   const run = `${new Date().toISOString().replaceAll(/[:.]/g, '-')}-bisect`;
   await using _held = await holdRunFolder(run);
   // Cache failures too: for bisection, a failure is a valid result.
-  const cache = new CellCache(await cacheFolder('bisect'), [...lasting, 'fail']);
+  const cache = new CellCache(await cacheFolder('bisect'), [...cacheableVerdicts, 'fail']);
   const screen = screenOf(options.json ? process.stderr : process.stdout);
   const surroundings = { run, cache, useCache: options.cache, stop: interrupted, screen };
   const tested: TestedRelease[] = [];

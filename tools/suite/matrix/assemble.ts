@@ -5,19 +5,19 @@ import { reportSchema, type RunReport, type ScenarioResult } from '../report/typ
 import { reasonOf } from '../report/verdict.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
 import type { CellResult } from './cache.ts';
-import type { MatrixCell, MatrixLineUp, Source } from './result.ts';
+import type { MatrixCell, MatrixLineUp, CellSource } from './result.ts';
 import type { PlannedLineUp } from './work.ts';
 
 /** A cell's result so far, and where it came from. */
 export interface CellState {
-  readonly source: Source;
+  readonly source: CellSource;
   readonly tested: CellResult | null;
   /** Why the cell could not start. */
   readonly reason?: string;
 }
 
 /** The state of each cell, by its key. */
-export type Progress = ReadonlyMap<string, CellState>;
+export type CellStates = ReadonlyMap<string, CellState>;
 
 interface ReportedRun {
   readonly run: string;
@@ -26,7 +26,7 @@ interface ReportedRun {
 }
 
 /** Builds a conformance report from all results of one line-up, including cached ones. */
-export function reportOf(planned: PlannedLineUp, progress: Progress, run: ReportedRun): RunReport {
+export function reportOf(planned: PlannedLineUp, progress: CellStates, run: ReportedRun): RunReport {
   const scenarios = planned.work.flatMap(({ key }) => progress.get(key)?.tested?.result ?? []).sort(byPlace);
   return reportOfScenarios(planned, scenarios, run);
 }
@@ -61,7 +61,7 @@ export function reportOfScenarios(
  */
 export function lineUpOf(
   planned: PlannedLineUp,
-  progress: Progress,
+  progress: CellStates,
   report: RunReport,
   reference: RunReport,
   folder: string,

@@ -9,7 +9,7 @@ const entriesMax = 800;
  * The verdicts that are cached, because a rerun would only repeat them. Failures are rerun so that their evidence is
  * fresh. Unsupported cells are rerun because the cause may be a program missing on this machine.
  */
-export const lasting: readonly Verdict[] = ['pass', 'deviates'];
+export const cacheableVerdicts: readonly Verdict[] = ['pass', 'deviates'];
 
 /** The result of a cell, and the run folder that contains its evidence. */
 export interface CellResult {
@@ -30,7 +30,7 @@ export class CellCache {
   readonly #kept: readonly Verdict[];
 
   /** @param kept the verdicts that are cached */
-  constructor(folder: string, kept = lasting) {
+  constructor(folder: string, kept = cacheableVerdicts) {
     this.#folder = folder;
     this.#kept = kept;
     fs.mkdirSync(folder, { recursive: true });

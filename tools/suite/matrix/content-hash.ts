@@ -32,7 +32,7 @@ let java: string | null = null;
 
 /** Hashes the feature, steps, lab and configuration that run the compatibility table, and the Node version. */
 export function hashOfSuite(): string {
-  return hashOf([process.version, ...contents([table, ...suiteFiles])]);
+  return hashOf([process.version, ...sourceContents([table, ...suiteFiles])]);
 }
 
 /**
@@ -45,7 +45,7 @@ export function hashOfFeature(feature: string): string {
     process.version,
     feature,
     text,
-    ...contents([...suiteFiles, 'matrix/plans/**', 'tools/lab/stock-clients/**']),
+    ...sourceContents([...suiteFiles, 'matrix/plans/**', 'tools/lab/stock-clients/**']),
   ]);
 }
 
@@ -53,7 +53,7 @@ export function hashOfFeature(feature: string): string {
  * Hashes all of the project's sources that take part in a run. It is not cached, so that it detects edits during a run.
  */
 export function hashOfSources(): string {
-  return hashOf(contents([table, ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']));
+  return hashOf(sourceContents([table, ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']));
 }
 
 /**
@@ -63,7 +63,8 @@ export function hashOfSources(): string {
  * @param text one target in command-line syntax
  */
 export function hashOfTarget(text: string): string {
-  if (text.startsWith('reference:')) return hashOf([text, (reference ??= hashOf(contents(['reference-impl/**'])))]);
+  if (text.startsWith('reference:'))
+    return hashOf([text, (reference ??= hashOf(sourceContents(['reference-impl/**'])))]);
   if (text.startsWith('apache:')) return hashOf([text, javaHere()]);
   if (text.startsWith('dist:')) return hashOf([text, javaHere(), ...sizes(text.slice('dist:'.length))]);
   return hashOf([text, readFileSync(text, 'utf8'), ...templatesOf(text).map((file) => readFileSync(file, 'utf8'))]);
@@ -86,7 +87,7 @@ function templatesOf(file: string): string[] {
  * `go.mod`.
  */
 export function hashOfStockClient(name: string): string {
-  return hashOf([name, name.startsWith('java:') ? javaHere() : '', ...contents(['tools/lab/stock-clients/**'])]);
+  return hashOf([name, name.startsWith('java:') ? javaHere() : '', ...sourceContents(['tools/lab/stock-clients/**'])]);
 }
 
 /** Each part is prefixed with its length, so that different lists with the same concatenation have different hashes. */
@@ -100,7 +101,7 @@ export function hashOf(parts: readonly string[]): string {
  * The name and text of each matching file, except tests. Throws if a pattern matches nothing, since stale cells would
  * then look current.
  */
-export function contents(patterns: readonly string[]): string[] {
+export function sourceContents(patterns: readonly string[]): string[] {
   return [...new Set(patterns.flatMap(filesOf))]
     .sort()
     .flatMap((file) => [path.relative(projectRoot, file), readFileSync(file, 'latin1')]);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { type Candidate, coverWithin } from './covering.ts';
+import { type CoverCandidate, coverWithin } from './covering.ts';
 
 const candidate = fc.record({
   seconds: fc.integer({ min: 1, max: 30 }),
@@ -23,24 +23,24 @@ test('the chosen candidates fit the budget, and every candidate is either chosen
 });
 
 test('the candidate with the most new coverage per second is chosen first', () => {
-  const both: Candidate = { seconds: 10, facets: ['a', 'b'] };
-  const one: Candidate = { seconds: 6, facets: ['a'] };
-  const dear: Candidate = { seconds: 20, facets: ['c'] };
-  const cheapAgain: Candidate = { seconds: 1, facets: ['a', 'b'] };
+  const both: CoverCandidate = { seconds: 10, facets: ['a', 'b'] };
+  const one: CoverCandidate = { seconds: 6, facets: ['a'] };
+  const dear: CoverCandidate = { seconds: 20, facets: ['c'] };
+  const cheapAgain: CoverCandidate = { seconds: 1, facets: ['a', 'b'] };
   assert.deepEqual(coverWithin([one, both, dear], 30).chosen, [both, dear]);
   assert.deepEqual(coverWithin([one, both, dear], 16), { chosen: [both, one], leftOut: [dear] });
   assert.deepEqual(coverWithin([one, both, cheapAgain], 7).chosen, [cheapAgain, one]);
 });
 
 test('facets that are already covered add no value', () => {
-  const shown: Candidate = { seconds: 1, facets: ['a'] };
-  const other: Candidate = { seconds: 2, facets: ['b'] };
+  const shown: CoverCandidate = { seconds: 1, facets: ['a'] };
+  const other: CoverCandidate = { seconds: 2, facets: ['b'] };
   assert.deepEqual(coverWithin([shown, other], 2).chosen, [shown]);
   assert.deepEqual(coverWithin([shown, other], 2, new Set(['a'])).chosen, [other]);
 });
 
 test('ties go to the earlier candidate', () => {
-  const equal = Array.from({ length: 5 }, (_, i): Candidate & { i: number } => ({ seconds: 2, facets: ['a'], i }));
+  const equal = Array.from({ length: 5 }, (_, i): CoverCandidate & { i: number } => ({ seconds: 2, facets: ['a'], i }));
   assert.deepEqual(
     coverWithin(equal, 5).chosen.map(({ i }) => i),
     [0, 1],

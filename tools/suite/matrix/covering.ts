@@ -1,5 +1,5 @@
 /** Something to run, with its cost and its coverage. */
-export interface Candidate {
+export interface CoverCandidate {
   readonly seconds: number;
   /** The facets that it covers, such as `CTL-CMP-07` or `apache:5.3.3 as controller`. */
   readonly facets: readonly string[];
@@ -16,7 +16,7 @@ export interface Covering<C> {
  * second and, once nothing new is left, the cheapest. Ties go to the earlier candidate.
  * @param shown facets that are covered already
  */
-export function coverWithin<C extends Candidate>(
+export function coverWithin<C extends CoverCandidate>(
   candidates: readonly C[],
   budgetSeconds: number,
   shown: ReadonlySet<string> = new Set(),

@@ -4,15 +4,15 @@ import { badge, factsList } from '../report/html/text.ts';
 import { durationText } from '../../base/text/units.ts';
 import { escape } from '../../base/text/html.ts';
 import type { Matrix, MatrixCell, MatrixLineUp } from './result.ts';
-import { allCells, countsOf, overallOf, sentenceOf, sourceWords, titleOf, untestedText } from './summary.ts';
+import { allCells, countsOf, overallOf, matrixSummary, sourceWords, titleOf, untestedText } from './summary.ts';
 
 /** Renders `matrix.html`, a self-contained page without scripts. Its links to the evidence are relative. */
 export function renderMatrixHtml(matrix: Matrix, table: CompatibilityTable): string {
-  const title = `${sentenceOf(matrix)} Compatibility matrix, Switchlab`;
+  const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escape(title)}</title><style>${style}</style></head><body>
 <a class="skip" href="#line-ups">Skip to the tables</a>
-<main><header class="top ${overallOf(matrix)}"><h1>Compatibility matrix</h1><p class="verdict">${escape(sentenceOf(matrix))}</p>${renderFacts(matrix)}</header>
+<main><header class="top ${overallOf(matrix)}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p>${renderFacts(matrix)}</header>
 ${renderDiffering(matrix, table)}${renderLeftOut(matrix)}
 <section aria-labelledby="line-ups"><h2 id="line-ups">Version pairs</h2><p>“Passed” means that the behaviour matches the documentation.</p>${matrix.lineUps.map((lineUp) => renderLineUp(lineUp, table)).join('\n')}</section></main></body></html>
 `;

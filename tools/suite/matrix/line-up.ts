@@ -16,7 +16,7 @@ export interface LineUp {
 }
 
 /** The old targets, new targets and clients to combine into line-ups. */
-export interface Sides {
+export interface LineUpOptions {
   readonly olds: readonly string[];
   readonly news: readonly string[];
   /** Whether to also run brokers of one implementation with the NameServers and controllers of another. */
@@ -40,7 +40,7 @@ const isReference = (target: string) => target.startsWith('reference:');
  * both ways between brokers and the other roles, with the reference as the other half. Each unsplit line-up is repeated
  * with every stock client. Throws `SetupError`.
  */
-export function lineUpsOf({ olds, news, mixed, clients }: Sides): LineUp[] {
+export function lineUpsOf({ olds, news, mixed, clients }: LineUpOptions): LineUp[] {
   const sides = { old: olds, new: news };
   for (const release of releases) for (const target of sides[release]) assertRelease(target, release);
   const pairs = olds.flatMap((old) => news.map((young) => ({ old, young })));

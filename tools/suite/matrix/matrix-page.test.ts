@@ -7,7 +7,7 @@ import type { Verdict } from '../report/types.ts';
 import { sample, table } from './fixture/sample.ts';
 import { renderMatrixHtml } from './html.ts';
 import type { Matrix } from './result.ts';
-import { exitCodeOf, overallOf, sentenceOf } from './summary.ts';
+import { matrixExitCode, overallOf, matrixSummary } from './summary.ts';
 import { renderText } from './text.ts';
 import { reportMatrixToGitHub } from './write.ts';
 
@@ -83,8 +83,8 @@ test('a line-up that cannot start gives exit code 3, and a failed cell gives 1',
     Object.assign({}, cell, { verdict: null, source: 'not startable' as const }),
   );
   const other = { ...matrix, lineUps: [first!, { ...second!, cells: refused }] };
-  assert.deepEqual([exitCodeOf(matrix), exitCodeOf(other)], [1, 3]);
-  assert.equal(sentenceOf(other), 'All 12 combinations work as documented. 12 more were not tested.');
+  assert.deepEqual([matrixExitCode(matrix), matrixExitCode(other)], [1, 3]);
+  assert.equal(matrixSummary(other), 'All 12 combinations work as documented. 12 more were not tested.');
 });
 
 test('the HTML page is self-contained, and escapes target names', () => {

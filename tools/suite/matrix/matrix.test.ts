@@ -6,11 +6,11 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { CellCache, copyEvidence, type CellResult } from './cache.ts';
-import { contents, hashOfFeature, hashOfSuite, hashOfTarget } from './content-hash.ts';
+import { sourceContents, hashOfFeature, hashOfSuite, hashOfTarget } from './content-hash.ts';
 import { pair, plan, scenarioResult, table } from './fixture/sample.ts';
 import { type LineUp, lineUpsOf, referenceFor, referenceLineUp } from './line-up.ts';
 import { startingPoint, stillFitting, uncoveredBy } from './starting-point.ts';
-import { planWork, type Work } from './work.ts';
+import { planWork, type PlannedCell } from './work.ts';
 
 const keys = (lineUp: LineUp) => new Map(plan(lineUp).work.map(({ key, cell }) => [cell.requirement, key]));
 
@@ -165,7 +165,7 @@ test('shards together run every cell once, regardless of what each has cached', 
   assert.deepEqual(keysOf(2, found), parts[1]);
   assert.deepEqual(keysOf(1, found), new Set([...parts[0]!].filter((key) => key !== known)));
   // Keys depend on the machine's JDK, but the split into shards must not.
-  const rekeyed = (one: Work) => ({ ...one, key: `${Number.parseInt(one.key, 16) % 7}-${one.key}` });
+  const rekeyed = (one: PlannedCell) => ({ ...one, key: `${Number.parseInt(one.key, 16) % 7}-${one.key}` });
   const elsewhere = all.map((lineUp) => Object.assign({}, lineUp, { work: lineUp.work.map(rekeyed) }));
   const there = startingPoint(elsewhere, nothing, { shard: { index: 1, of: 3 }, budget: null }).todo;
   assert.deepEqual(new Set([...there].map((key) => key.slice(2))), parts[0]);
@@ -201,5 +201,5 @@ test('a budget leaves out cells, cached cells cost nothing, and uncovered facets
 });
 
 test('a source pattern that matches no file is an error', () => {
-  assert.throws(() => contents(['tools/cli/gone.ts']), /tools\/cli\/gone.ts matches no file/);
+  assert.throws(() => sourceContents(['tools/cli/gone.ts']), /tools\/cli\/gone.ts matches no file/);
 });

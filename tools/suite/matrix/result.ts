@@ -1,8 +1,8 @@
 import type { Shard, Verdict } from '../report/types.ts';
 
 /** Where a cell's verdict came from. With the last four, the cell has no verdict. */
-export const sources = ['played', 'cache', 'left out', 'other shard', 'interrupted', 'not startable'] as const;
-export type Source = (typeof sources)[number];
+export const cellSources = ['played', 'cache', 'left out', 'other shard', 'interrupted', 'not startable'] as const;
+export type CellSource = (typeof cellSources)[number];
 
 /** One cell for one line-up. */
 export interface MatrixCell {
@@ -15,7 +15,7 @@ export interface MatrixCell {
   readonly reference: string | null;
   readonly observed: string | null;
   readonly verdict: Verdict | null;
-  readonly source: Source;
+  readonly source: CellSource;
   readonly seconds: number | null;
   /**
    * The time from the master's failure to a stock client's first send acknowledged by another broker. Null if there was

@@ -1,11 +1,11 @@
 import { itemsOfShard } from '../report/shards.ts';
 import type { Shard } from '../report/types.ts';
-import type { CellState, Progress } from './assemble.ts';
+import type { CellState, CellStates } from './assemble.ts';
 import type { CellResult } from './cache.ts';
 import { coverWithin } from './covering.ts';
-import type { PlannedLineUp, Work } from './work.ts';
+import type { PlannedLineUp, PlannedCell } from './work.ts';
 
-export interface Limits {
+export interface MatrixLimits {
   /** Null runs the whole matrix. */
   readonly shard: Shard | null;
   /** The time limit in seconds, or null. */
@@ -14,7 +14,7 @@ export interface Limits {
 
 export interface StartingPoint {
   /** The cells that will not be run: those of other shards, cached ones, and those beyond the budget. */
-  readonly progress: Progress;
+  readonly progress: CellStates;
   /** Keys of cells to run. */
   readonly todo: ReadonlySet<string>;
 }
@@ -23,7 +23,7 @@ export interface StartingPoint {
 export function startingPoint(
   planned: readonly PlannedLineUp[],
   find: (key: string) => CellResult | null,
-  { shard, budget }: Limits,
+  { shard, budget }: MatrixLimits,
 ): StartingPoint {
   const all = distinct(planned);
   // Split by durations and names only, so that every machine gets the same shards regardless of its JDK and cache.
@@ -44,7 +44,7 @@ export function startingPoint(
 /** The keys in `todo` that fit into `seconds`, preferring coverage that the results so far lack. */
 export function stillFitting(
   planned: readonly PlannedLineUp[],
-  progress: Progress,
+  progress: CellStates,
   { todo, seconds }: { readonly todo: ReadonlySet<string>; readonly seconds: number },
 ): ReadonlySet<string> {
   const open = distinct(planned).filter(({ key }) => todo.has(key) && !progress.has(key));
@@ -53,18 +53,18 @@ export function stillFitting(
 }
 
 /** The facets that no tested or cached cell covers. */
-export function uncoveredBy(progress: Progress, planned: readonly PlannedLineUp[]): string[] {
+export function uncoveredBy(progress: CellStates, planned: readonly PlannedLineUp[]): string[] {
   const shown = shownBy(progress, planned);
   return [...new Set(distinct(planned).flatMap(({ facets }) => facets))].filter((facet) => !shown.has(facet));
 }
 
-function shownBy(progress: Progress, planned: readonly PlannedLineUp[]): ReadonlySet<string> {
+function shownBy(progress: CellStates, planned: readonly PlannedLineUp[]): ReadonlySet<string> {
   const tested = distinct(planned).filter(({ key }) => progress.get(key)?.tested);
   return new Set(tested.flatMap(({ facets }) => facets));
 }
 
 /** The cells, deduplicated by key. Each has the facets of every line-up that shares it. */
-function distinct(planned: readonly PlannedLineUp[]): (Work & { readonly name: string })[] {
+function distinct(planned: readonly PlannedLineUp[]): (PlannedCell & { readonly name: string })[] {
   const named = planned.flatMap(({ name, work }) =>
     work.map((one) => Object.assign({}, one, { name: `${name} ${one.cell.requirement}` })),
   );

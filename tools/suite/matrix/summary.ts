@@ -1,7 +1,7 @@
 import { reportTitle } from '../report/report-name.ts';
 import type { Verdict } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
-import { type Matrix, type MatrixCell, type MatrixLineUp, type Source, sources } from './result.ts';
+import { type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
 
 /** Every cell with its line-up. */
 export function allCells({ lineUps }: Matrix): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell }[] {
@@ -21,7 +21,7 @@ export function overallOf(matrix: Matrix): Verdict {
   return has('inconclusive') || missed || !isTested ? 'inconclusive' : 'pass';
 }
 
-export function exitCodeOf(matrix: Matrix): number {
+export function matrixExitCode(matrix: Matrix): number {
   const overall = overallOf(matrix);
   const refused = allCells(matrix).some(({ cell }) => cell.source === 'not startable');
   if (overall !== 'fail' && refused) return 3;
@@ -29,7 +29,7 @@ export function exitCodeOf(matrix: Matrix): number {
 }
 
 /** The one-line result: `2 of 24 combinations do not work as documented.` */
-export function sentenceOf(matrix: Matrix): string {
+export function matrixSummary(matrix: Matrix): string {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const count = (verdict: Verdict) => cells.filter((cell) => cell.verdict === verdict).length;
   const [fail, open, known, unsupported] = [
@@ -59,7 +59,7 @@ export function titleOf({
 }
 
 /** The display text for each source of a cell. */
-export const sourceWords: Readonly<Record<Source, string>> = {
+export const sourceWords: Readonly<Record<CellSource, string>> = {
   played: 'tested now',
   cache: 'from an earlier run',
   'left out': 'skipped for lack of time',
@@ -71,7 +71,7 @@ export const sourceWords: Readonly<Record<Source, string>> = {
 /** Counts cells by source: `12 tested now, 24 from an earlier run, 3 skipped for lack of time`. */
 export function countsOf(matrix: Matrix): string {
   const cells = allCells(matrix);
-  return sources
+  return cellSources
     .map((source) => [cells.filter(({ cell }) => cell.source === source).length, sourceWords[source]] as const)
     .filter(([count]) => count > 0)
     .map(([count, text]) => `${count} ${text}`)

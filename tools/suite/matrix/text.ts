@@ -4,7 +4,7 @@ import { type CompatibilityTable, outcomeWords } from '../report/compatibility.t
 import type { Verdict } from '../report/types.ts';
 import { verdictWords } from '../report/verdicts.ts';
 import type { Matrix, MatrixCell, MatrixLineUp } from './result.ts';
-import { allCells, countsOf, sentenceOf, titleOf, untestedText } from './summary.ts';
+import { allCells, countsOf, matrixSummary, titleOf, untestedText } from './summary.ts';
 import { tableLines } from '../../base/text/table.ts';
 
 const signs: Readonly<Record<Verdict, string>> = {
@@ -40,7 +40,7 @@ export function renderText(matrix: Matrix, table: CompatibilityTable): string {
     { isRight: (column) => column === 0, minWidths: [4] },
   );
   return [
-    sentenceOf(matrix),
+    matrixSummary(matrix),
     ...renderDiffering(matrix, table),
     ...renderTables(matrix, table),
     '',

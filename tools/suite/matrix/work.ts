@@ -1,16 +1,16 @@
 import { profileWith } from '../../lab/settings/profile.ts';
 import { isTargetFile, parseOneTarget, parseTargets, type Targets } from '../../lab/targets/targets.ts';
 import type { DocumentedCell } from '../report/compatibility.ts';
-import { castOf, type Part } from './cell-targets.ts';
+import { participantsOf, type CellParticipant } from './cell-targets.ts';
 import { hashOf, hashOfStockClient, hashOfTarget } from './content-hash.ts';
-import type { Candidate } from './covering.ts';
+import type { CoverCandidate } from './covering.ts';
 import type { LineUp } from './line-up.ts';
 
 /** The average time that a stock client adds to a cell, by starting two JVMs or waiting for a 30 s route refresh. */
 const stockClientSeconds = 10;
 
 /** One cell for one line-up. */
-export interface Work extends Candidate {
+export interface PlannedCell extends CoverCandidate {
   /** The hash of everything that the result depends on. Line-ups share a cell if the same targets run in it. */
   readonly key: string;
   readonly cell: DocumentedCell;
@@ -20,7 +20,7 @@ export interface Work extends Candidate {
 export interface PlannedLineUp extends LineUp {
   readonly targets: Targets;
   readonly profile: string;
-  readonly work: readonly Work[];
+  readonly work: readonly PlannedCell[];
 }
 
 export interface WorkOptions {
@@ -42,8 +42,8 @@ export function planWork(lineUp: LineUp, options: WorkOptions): PlannedLineUp {
   const targets = parseTargets(lineUp.target, null, lineUp.roles);
   const profile = profileWith(options.profile ?? targets.defaultProfile, options.accessControl);
   const hashes = hashesOf(lineUp, targets);
-  const work = cells.map((cell): Work => {
-    const cast = castOf(cell, targets, lineUp.client);
+  const work = cells.map((cell): PlannedCell => {
+    const cast = participantsOf(cell, targets, lineUp.client);
     const parts = cast.flatMap(({ role, target }) => [role, target, hashes.get(target)!]);
     const key = hashOf([suiteHash, cell.requirement, profile, String(seed), ...parts]);
     const seconds = secondsOf(cell.requirement, profile) + (lineUp.client === null ? 0 : stockClientSeconds);
@@ -67,7 +67,7 @@ function hashesOf({ target, roles, client }: LineUp, targets: Targets): Map<stri
  * The facets that a cell covers: its requirement, its line-up, each target in its role, and each pairing with the
  * broker.
  */
-function facetsOf(lineUp: string, { requirement }: DocumentedCell, cast: readonly Part[]): string[] {
+function facetsOf(lineUp: string, { requirement }: DocumentedCell, cast: readonly CellParticipant[]): string[] {
   const parts = cast.map(({ role, target }) => `${target} as ${role}`);
   const broker = cast.find(({ role }) => role === 'broker')!.target;
   const meetings = cast
