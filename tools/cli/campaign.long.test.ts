@@ -12,7 +12,7 @@ import { CampaignJournal } from '../suite/campaign/journal.ts';
 import { runAndRecord } from '../suite/campaign/run-schedules.fixture.ts';
 import type { Schedule } from '../suite/campaign/schedule.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
-import { altered, plantedDefects } from '../suite/planted/planted-defect.ts';
+import { applyDefect, plantedDefects } from '../suite/planted/planted-defect.ts';
 import { readScenarioResults } from '../suite/report/messages.ts';
 
 /** Runs `campaign` in a folder until `isEnough`, then interrupts it. */
@@ -63,7 +63,7 @@ const twoFailovers: Schedule = {
 
 test('a resumed campaign reproduces a planted defect, and writes a scenario and a report for it', async (t) => {
   const [defect] = plantedDefects(['second-failover-never-comes']);
-  process.env[programsVariable] = await bundleAltered(referenceCache, (file, text) => altered(defect!, file, text));
+  process.env[programsVariable] = await bundleAltered(referenceCache, (file, text) => applyDefect(defect!, file, text));
   const { folder, findings } = (await runAndRecord(t, twoFailovers)).journal;
   assert.equal(findings.length, 1);
   const isReproduced = () => {

@@ -6,7 +6,7 @@ import { assertSelectsScenarios } from '../conformance/nothing-selected.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { featurePaths } from '../conformance/feature-paths.ts';
 import { builtInScenarios } from '../report/scenario-ids.ts';
-import { altered, plantedDefects } from './planted-defect.ts';
+import { applyDefect, plantedDefects } from './planted-defect.ts';
 
 test('each planted defect applies to the current sources and names existing scenarios', async () => {
   const names = globSync('matrix/planted/*.yaml', { cwd: projectRoot }).map((file) => path.parse(file).name);
@@ -15,7 +15,7 @@ test('each planted defect applies to the current sources and names existing scen
   for (const defect of defects) {
     for (const { file } of defect.changes) {
       const source = readFileSync(path.join(projectRoot, file), 'utf8');
-      assert.notEqual(altered(defect, file, source), source, defect.name);
+      assert.notEqual(applyDefect(defect, file, source), source, defect.name);
     }
   }
   const references = [...new Set(defects.flatMap(({ noticedBy }) => noticedBy))];

@@ -54,7 +54,7 @@ export function plantedDefects(names: readonly string[] = []): readonly PlantedD
 }
 
 /** Applies a defect to the source of one file. Throws unless each text to replace occurs exactly once. */
-export function altered({ name, changes }: PlantedDefect, file: string, source: string): string {
+export function applyDefect({ name, changes }: PlantedDefect, file: string, source: string): string {
   let result = source;
   for (const { from, to } of changes.filter((one) => one.file === file)) {
     const parts = result.split(from);

@@ -5,7 +5,7 @@ import { rocketmqChecksVariable } from '../../lab/targets/capabilities.ts';
 import { programsVariable, referenceCache } from '../../lab/targets/reference-programs.ts';
 import { runInChild } from '../conformance/child-run.ts';
 import { reasonOf } from '../report/verdict.ts';
-import { altered, type PlantedDefect } from './planted-defect.ts';
+import { applyDefect, type PlantedDefect } from './planted-defect.ts';
 
 /** Whether the features detected a planted defect. */
 export interface PlantedResult {
@@ -39,7 +39,7 @@ const nothingProved = 2;
 export async function runPlanted(defect: PlantedDefect, options: RunOptions): Promise<PlantedResult> {
   if (isPackage) throw new SetupError('Planted defects need the sources of the server: run this in a checkout.');
   const startedMs = Date.now();
-  const folder = await bundleAltered(referenceCache, (file, text) => altered(defect, file, text));
+  const folder = await bundleAltered(referenceCache, (file, text) => applyDefect(defect, file, text));
   const selection = [...options.features, ...(options.tags === null ? [] : ['--tags', options.tags])];
   const asked = selection.length > 0 ? selection : defect.noticedBy;
   const places = ['--parallel', String(options.parallel ?? scenariosAtATime)];
