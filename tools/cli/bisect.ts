@@ -19,7 +19,7 @@ import { readProfile } from '../lab/settings/profile.ts';
 import { releasesKnownHere } from '../lab/targets/known-here.ts';
 import { settleTargets } from '../lab/targets/settle-targets.ts';
 import { CellCache, cacheableVerdicts } from '../suite/matrix/cache.ts';
-import { byPlace, type NamedScenario } from '../suite/report/scenario-names.ts';
+import { byFileAndLine, type NamedScenario } from '../suite/report/scenario-names.ts';
 import { stockClientNames } from '../lab/stock-clients/stock-client.ts';
 import { positiveInteger } from './arguments.ts';
 import { ownCommandForPrograms, ownProgram, printError } from './program.ts';
@@ -69,7 +69,7 @@ async function scenarioAt(typed: string): Promise<NamedScenario> {
   await assertSelectsScenarios({ features, typed: null, tags: null, leftOut: [] });
   const [scenario, ...others] = await selectScenarios(features, null);
   if (others.length === 0) return scenario!;
-  const names = [scenario!, ...others].sort(byPlace).map(({ id, uri, line }) => id ?? `${uri}:${line}`);
+  const names = [scenario!, ...others].sort(byFileAndLine).map(({ id, uri, line }) => id ?? `${uri}:${line}`);
   throw new SetupError(`${typed} has several scenarios. Select one: ${names.join(', ')}.`);
 }
 

@@ -11,7 +11,7 @@ import { hashOf, hashOfFeature, hashOfStockClient, hashOfTarget } from '../matri
 import { writeLineUpReport } from '../matrix/write.ts';
 import type { NamedScenario } from '../report/scenario-names.ts';
 import { reasonOf } from '../report/verdict.ts';
-import { isWrongFeature } from '../report/wrong-feature.ts';
+import { isInvalidScenario } from '../report/wrong-feature.ts';
 import { answerOf, type ReleaseRun, type TestedRelease } from './tested-release.ts';
 
 /** The scenario and options to run on every release. */
@@ -86,7 +86,7 @@ async function runOnce(
   const cell = known ?? (await runNow());
   if (cell === null || 'unfit' in cell) return cell && unfit(seed, cell.unfit);
   const { result } = cell;
-  if (isWrongFeature(result)) throw new SetupError(`${feature}: ${result.failure}`);
+  if (isInvalidScenario(result)) throw new SetupError(`${feature}: ${result.failure}`);
   if (known === null && keyNow() === key) cache.keep(key, cell);
   copyEvidence(cell, runFolderOf(own));
   const report = reportOfScenarios(lineUp, [result], { run: own, seed, feature });

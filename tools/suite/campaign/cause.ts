@@ -2,7 +2,7 @@ import type { FailureDetails, Fields } from '../../base/failure.ts';
 import { violationsIn } from '../../lab/check/checks.ts';
 import { decisiveViolation } from '../report/reason.ts';
 import { detailsOf, violationParts } from '../report/failure-details.ts';
-import { capital, closed } from '../report/plain-failure.ts';
+import { capitalized, withFullStop } from '../report/plain-failure.ts';
 import { withoutData } from '../report/readable-json.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
@@ -54,7 +54,7 @@ export function causeOf(scenario: ScenarioResult): FailureCause | null {
 }
 
 function labelOf({ kind, wait, message }: FailureDetails): string {
-  if (wait === undefined) return closed(capital(withoutData(message.split('\n')[0]!)[0]));
+  if (wait === undefined) return withFullStop(capitalized(withoutData(message.split('\n')[0]!)[0]));
   if (kind === 'lapse') return `This was so for a while, and then no longer: ${wait.condition}.`;
   return `This did not happen within ${wait.deadlineMs / 1000} s: ${wait.condition}.`;
 }

@@ -7,12 +7,12 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { type AskedSetting, askedSettings } from '../../lab/settings/asked-settings.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import { javaVersion } from '../../lab/targets/java.ts';
-import { type Evidence, readEvidence } from '../report/evidence.ts';
-import { type Failure, failureOf } from '../report/failure.ts';
+import { type ScenarioEvidence, readEvidence } from '../report/evidence.ts';
+import { type FailurePoint, failurePointOf } from '../report/failure.ts';
 import { logExcerpt } from '../report/log-excerpt.ts';
-import { asBlock, asCell, asText } from '../report/markdown.ts';
-import { capital, closed } from '../report/plain-failure.ts';
-import { type Reason, reasonFor } from '../report/reason.ts';
+import { markdownCodeBlock, markdownCodeCell, markdownText } from '../report/markdown.ts';
+import { capitalized, withFullStop } from '../report/plain-failure.ts';
+import { type FailureReason, reasonFor } from '../report/reason.ts';
 import { replayCommand } from '../report/replay.ts';
 import { reportTitle } from '../report/report-name.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
@@ -41,7 +41,7 @@ const dataMost = 4_000;
 export async function writeBugReportDraft(folder: string, violation: ReproducedViolation): Promise<void> {
   const { schedule, report, runFolder, scenario, shown, plays } = violation;
   const evidence = readEvidence(runFolder, scenario);
-  const failure = failureOf(scenario, evidence);
+  const failure = failurePointOf(scenario, evidence);
   const reason = reasonFor(scenario);
   if (failure === null || reason === null) throw new Error(`${scenario.name}: this run shows no violation.`);
   const title = (reason.symptom ?? reason.text).replaceAll(/\s+/g, ' ');
@@ -56,16 +56,16 @@ export async function writeBugReportDraft(folder: string, violation: ReproducedV
   const former = schedule.from === undefined ? [] : [`${schedule.from} before the upgrade`];
   const java = /apache:|dist:/.test(Object.keys(versions).join()) ? await javaVersion() : null;
   const parts = [
-    `# ${capital(asText(title))}`,
+    `# ${capitalized(markdownText(title))}`,
     'This is a draft and has not been submitted. Before you submit it, review it and check whether the issue is already known.',
     ...environmentParts([...Object.values(versions), ...former], java),
     '## Describe the Bug',
-    `${closed(capital(asText(title)))} It occurred in ${shown} of ${plays} runs of the same steps.`,
+    `${withFullStop(capitalized(markdownText(title)))} It occurred in ${shown} of ${plays} runs of the same steps.`,
     ...settingsParts(report, scenario),
     '## Steps to Reproduce',
     `Save this scenario as \`${featureFile}\` in a checkout of Switchlab. It starts the servers and does the rest.`,
-    asBlock(feature, 'gherkin'),
-    asBlock(commandOf(report, feature), 'sh'),
+    markdownCodeBlock(feature, 'gherkin'),
+    markdownCodeBlock(commandOf(report, feature), 'sh'),
     ...promiseParts(reason),
     '## Additional Context',
     ...timelineParts(scenario, evidence, failure),
@@ -83,7 +83,7 @@ function commandOf(report: RunReport, feature: string): string {
 }
 
 /** The versions of the targets whose servers took part, or of all targets if there is no evidence. */
-function versionsIn({ versions }: RunReport, evidence: Evidence | null): Record<string, string> {
+function versionsIn({ versions }: RunReport, evidence: ScenarioEvidence | null): Record<string, string> {
   const file = path.join(evidence?.folder ?? '', 'cluster.json');
   const { servers } = (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : { servers: null }) as {
     readonly servers: readonly { readonly target: string }[] | null;
@@ -100,7 +100,7 @@ function environmentParts(releases: readonly string[], java: string | null): str
     '## Runtime platform environment',
     `${systemType()} ${systemRelease()}, ${arch()}. All servers ran on one machine.`,
     '## RocketMQ version',
-    releases.map((version) => `- ${asText(version)}`).join('\n'),
+    releases.map((version) => `- ${markdownText(version)}`).join('\n'),
     ...(java === null ? [] : ['## JDK Version', java]),
   ];
 }
@@ -109,43 +109,43 @@ function settingsParts({ profile }: RunReport, { asked }: ScenarioResult): strin
   const isAsked = ({ of, key }: AskedSetting) => asked.some((one) => one.of === of && one.key === key);
   const ofProfile = askedSettings({ config: readProfile(profile).keys }).filter((setting) => !isAsked(setting));
   const rows = [...asked, ...ofProfile].map(({ of, key, value, default: usual }) =>
-    [of, key, blankedValue(key, String(value)), String(usual ?? '')].map(asCell),
+    [of, key, blankedValue(key, String(value)), String(usual ?? '')].map(markdownCodeCell),
   );
   return rows.length === 0
     ? ['All settings are the defaults.']
     : ['Settings that differ from the defaults:', table(['Of', 'Key', 'Value', 'Default'], rows)];
 }
 
-function promiseParts({ expected, seen, data }: Reason): string[] {
+function promiseParts({ expected, seen, data }: FailureReason): string[] {
   return [
     '## What Did You Expect to See?',
-    closed(capital(asText(expected ?? 'every step passes'))),
+    withFullStop(capitalized(markdownText(expected ?? 'every step passes'))),
     '## What Did You See Instead?',
-    closed(capital(asText(seen))),
-    ...(data === null ? [] : [asBlock(data.slice(0, dataMost))]),
+    withFullStop(capitalized(markdownText(seen))),
+    ...(data === null ? [] : [markdownCodeBlock(data.slice(0, dataMost))]),
   ];
 }
 
-function timelineParts(scenario: ScenarioResult, evidence: Evidence | null, failure: Failure): string[] {
+function timelineParts(scenario: ScenarioResult, evidence: ScenarioEvidence | null, failure: FailurePoint): string[] {
   const all = eventsOf(scenario, evidence?.timeline ?? [], failure);
   const beginMs = all[0]?.atMs ?? 0;
-  const rows = all.map(({ atMs, text }) => [((atMs - beginMs) / 1000).toFixed(2), asCell(text)]);
+  const rows = all.map(({ atMs, text }) => [((atMs - beginMs) / 1000).toFixed(2), markdownCodeCell(text)]);
   const clock = new Date(beginMs).toISOString().slice(11, 23);
   return [`What happened, in seconds since the first action, which began at ${clock} UTC:`, table(['s', 'What'], rows)];
 }
 
 /** The evidence folder, and as many log excerpts from the time of the failure as fit into an issue. */
-function evidenceParts(folder: string, evidence: Evidence, { momentMs }: Failure): string[] {
+function evidenceParts(folder: string, evidence: ScenarioEvidence, { momentMs }: FailurePoint): string[] {
   let left = logsMost;
   const logs = evidence.logs.flatMap((file) => {
     const text = logExcerpt(evidence.folder, file, momentMs).lines.join('\n');
     left -= text.length;
-    return left < 0 ? [] : [`<details><summary>${file}</summary>`, asBlock(text), '</details>'];
+    return left < 0 ? [] : [`<details><summary>${file}</summary>`, markdownCodeBlock(text), '</details>'];
   });
   const place = path.relative(folder, evidence.folder);
   return [
     'All messages, logs and the timeline are in this folder, relative to the draft:',
-    asBlock(place),
+    markdownCodeBlock(place),
     ...(logs.length === 0 ? [] : ['What the servers logged around that time:', ...logs]),
   ];
 }

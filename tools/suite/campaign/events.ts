@@ -1,6 +1,6 @@
 import { faultNamed, faults } from '../../lab/faults/faults.ts';
 import type { Timed } from '../../lab/run/timeline.ts';
-import type { Failure } from '../report/failure.ts';
+import type { FailurePoint } from '../report/failure.ts';
 import { lanesOf, spanOf } from '../report/lanes.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
@@ -20,7 +20,7 @@ const usual = ['starts', 'runs'];
 export function eventsOf(
   scenario: ScenarioResult,
   timeline: readonly Timed[],
-  { violation, momentMs }: Failure,
+  { violation, momentMs }: FailurePoint,
 ): RunEvent[] {
   const { fromMs, toMs } = spanOf(scenario);
   const first = scenario.steps.find(({ kind }) => kind === 'Action');

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { gravity } from '../report/reason.ts';
+import { severityRank } from '../report/reason.ts';
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
 import { inCurrentWording } from './former-causes.ts';
@@ -92,7 +92,7 @@ export class CampaignJournal {
 
   /** The most severe finding that still needs examining. */
   get next(): CampaignFinding | undefined {
-    const rank = ({ check }: CampaignFinding) => gravity({ broken: check === null ? [] : [{ check }] });
+    const rank = ({ check }: CampaignFinding) => severityRank({ broken: check === null ? [] : [{ check }] });
     const open = this.findings.filter((finding) => !finding.isExamined || this.untried(finding) !== undefined);
     return open.toSorted((a, b) => rank(a) - rank(b))[0];
   }

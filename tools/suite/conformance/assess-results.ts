@@ -7,7 +7,7 @@ import { releases } from '../../../reference-impl/base/release.ts';
 import { roles } from '../../lab/settings/role.ts';
 import { readProcesses } from '../../lab/audit/issue-evidence.ts';
 import { withEvidence } from '../report/evidence.ts';
-import { applyKnownIssues, issuesOf, type TargetRelease } from '../report/known-issues.ts';
+import { applyKnownIssues, applicableIssues, type TargetRelease } from '../report/known-issues.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
 /** Controllers were introduced in 5.0.0, so an older release only runs alongside the one under test. */
@@ -43,8 +43,8 @@ export type Assessor = (results: readonly ScenarioResult[], runFolder: string) =
 
 /** Creates an `Assessor`. The known issues are read now, before any scenario runs. */
 export function assessorOf(targets: Targets): Assessor {
-  const issues = issuesOf(knownIssues(), targetReleases(targets));
-  const withGuest = issuesOf(knownIssues(), [...targetReleases(targets), ...guestReleases(targets)]);
+  const issues = applicableIssues(knownIssues(), targetReleases(targets));
+  const withGuest = applicableIssues(knownIssues(), [...targetReleases(targets), ...guestReleases(targets)]);
   return (results, runFolder) => {
     const found = results.map((result) => withEvidence(result, runFolder));
     const processesOf = ({ evidence }: ScenarioResult) =>

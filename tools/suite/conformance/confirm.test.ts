@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
-import { isUnsteady } from '../report/verdict.ts';
+import { isFlaky } from '../report/verdict.ts';
 import { confirmFailures } from './confirm.ts';
 import { scenarioAt as result } from './scenario.fixture.ts';
 
@@ -30,7 +30,7 @@ test('only failures are rerun: a repeated failure stays a failure, and one that 
       ['pass', undefined],
     ],
   );
-  assert.deepEqual(confirmed.map(isUnsteady), [false, true, false, false]);
+  assert.deepEqual(confirmed.map(isFlaky), [false, true, false, false]);
   assert.match(confirmed[1]!.failure!, /no master/);
 });
 

@@ -7,7 +7,7 @@ import { type AssignedEnding, type Ending, endingNames, placeKey } from '../../l
 import { plural } from '../../lab/trial/plural.ts';
 import { SetupError } from '../../base/errors.ts';
 import type { DefinedScenario } from '../report/scenario-ids.ts';
-import { keyEach } from '../report/scenario-names.ts';
+import { withStableKeys } from '../report/scenario-names.ts';
 
 const endingTagPrefix = '@ending:';
 const faultTexts = [...Object.values(faults).map(({ what }) => what), 'restarts'];
@@ -30,7 +30,7 @@ export function planEndings(
   seed: number,
   intervals: ReadonlySet<string>,
 ): Record<string, AssignedEnding> {
-  const candidates = keyEach(selected)
+  const candidates = withStableKeys(selected)
     .map(([key, scenario]) => candidateOf(key, scenario, seed, intervals))
     .sort((a, b) => a.rank - b.rank);
   const flushed = new Set<string>();

@@ -7,7 +7,7 @@ import { violatedSafety } from '../report/decide.ts';
 import { renderRun } from '../report/outputs/console.ts';
 import type { RunReport, Verdict } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
-import { isWrongFeature } from '../report/wrong-feature.ts';
+import { isInvalidScenario } from '../report/wrong-feature.ts';
 import { ownCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
@@ -95,7 +95,7 @@ export function exitCodeOf({ scenarios, left = 0 }: RunReport): number {
   const count = (verdict: Verdict) => scenarios.filter((scenario) => scenario.verdict === verdict).length;
   if (scenarios.some(violatedSafety)) return 1;
   // An invalid feature is a usage error, and may have affected the other results.
-  if (scenarios.some(isWrongFeature)) return 3;
+  if (scenarios.some(isInvalidScenario)) return 3;
   if (count('fail') > 0) return 1;
   // A run that tested nothing, or is incomplete, is not a success.
   return left > 0 || count('inconclusive') > 0 || count('unsupported') === scenarios.length ? 2 : 0;

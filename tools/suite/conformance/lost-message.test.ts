@@ -9,7 +9,7 @@ import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { readLines } from '../report/evidence.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
-import { applyKnownIssues, issuesOf } from '../report/known-issues.ts';
+import { applyKnownIssues, applicableIssues } from '../report/known-issues.ts';
 import { type MessageEnvelope, MessageStream } from '../report/messages.ts';
 import { renderJUnit } from '../report/outputs/junit.ts';
 import {
@@ -19,13 +19,13 @@ import {
   type Verdict,
   verdicts,
 } from '../report/types.ts';
-import { reasonOf, sentence } from '../report/verdict.ts';
+import { reasonOf, runSummary } from '../report/verdict.ts';
 import { confirmFailures } from './confirm.ts';
 import { exitCodeOf } from './finish.ts';
 
 const recorded = readLines<MessageEnvelope>(path.join(projectRoot, 'tools/suite/report/fixture/recorded.ndjson'));
 const runIds = recorded.flatMap(({ testCaseStarted }) => testCaseStarted?.id ?? []);
-const issues = issuesOf(knownIssues(), [{ role: 'broker', version: '5.5.1', original: true }]);
+const issues = applicableIssues(knownIssues(), [{ role: 'broker', version: '5.5.1', original: true }]);
 
 const lostMs = Date.parse('2026-01-01T10:00:00Z');
 const loss = {
@@ -151,7 +151,7 @@ test('a protected loss always ends with exit code 1 and a failure in junit.xml',
     const results = otherRun === null ? first : await confirmFailures(first, { play, say: () => undefined });
     const report = fixtureReport(results);
     assert.equal(exitCodeOf(report), 1);
-    assert.match(sentence(report), /^1 of \d+ scenarios failed/);
+    assert.match(runSummary(report), /^1 of \d+ scenarios failed/);
     const junit = renderJUnit(report);
     assert.match(junit, /failures="1"/);
     assert.match(junit, /<failure type="fail"[^>]*>[^<]*no-acknowledged-loss/);
@@ -166,7 +166,7 @@ test("a loss is a known issue if the same broker logged the issue's line at that
     const results = run(runIds[0]!, new Map([[0, losses[1]!]]), null, evidence);
     assert.deepEqual(results[0]!.knownIssues, ['lone-master-acknowledges', 'queued-set-changes']);
     assert.equal(exitCodeOf(fixtureReport(results)), 0);
-    assert.match(sentence(fixtureReport(results)), / 1 scenario lost acknowledged messages through known issues\.$/);
+    assert.match(runSummary(fixtureReport(results)), / 1 scenario lost acknowledged messages through known issues\.$/);
   }
 });
 
@@ -177,5 +177,5 @@ test('messages that were missing on an overloaded machine stay inconclusive afte
   const first = run(runIds[0]!, new Map([[1, uncertain]]), 'overloaded', evidence);
   const report = fixtureReport(await confirmFailures(first, { play, say: () => undefined }));
   assert.equal(exitCodeOf(report), 2);
-  assert.match(sentence(report), /Acknowledged messages were missing in 1 inconclusive scenario\.$/);
+  assert.match(runSummary(report), /Acknowledged messages were missing in 1 inconclusive scenario\.$/);
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reportSchema, type RunReport } from '../report/types.ts';
-import { overall, sentence } from '../report/verdict.ts';
+import { overallVerdict, runSummary } from '../report/verdict.ts';
 import { resumeCommand } from './resume-command.ts';
 import { scenarioAt } from './scenario.fixture.ts';
 import { withEnv } from '../../base/with-env.fixture.ts';
@@ -46,8 +46,8 @@ test('the resume command selects no more than the original file or shard', () =>
 
 test('an interrupted run is reported as incomplete and inconclusive', () => {
   const interrupted = { ...report, left: 3 };
-  assert.equal(sentence(interrupted), 'Interrupted after 1 of 4 scenarios. The scenario passed.');
-  assert.equal(overall(interrupted), 'inconclusive');
+  assert.equal(runSummary(interrupted), 'Interrupted after 1 of 4 scenarios. The scenario passed.');
+  assert.equal(overallVerdict(interrupted), 'inconclusive');
 });
 
 test('the resume command keeps the same --output', async () => {

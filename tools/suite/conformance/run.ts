@@ -11,7 +11,7 @@ import type { RunSettings } from '../../lab/settings/run-settings.ts';
 import { absoluteTargets, parseTargets, type Targets, pathsOfTargets } from '../../lab/targets/targets.ts';
 import { messagesAgainFile, messagesFile, readScenarioResults } from '../report/messages.ts';
 import { withTitles } from '../report/report-name.ts';
-import { byPlace, type NamedScenario } from '../report/scenario-names.ts';
+import { byFileAndLine, type NamedScenario } from '../report/scenario-names.ts';
 import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
@@ -98,7 +98,7 @@ export async function runConformance(
   stop.addEventListener('abort', noteStop, { once: true });
   const results = scenarios.length === 0 ? [] : await play().catch(endedBefore);
   stop.removeEventListener('abort', noteStop);
-  const left = scenarios.filter((one) => !results.some((result) => byPlace(one, result) === 0));
+  const left = scenarios.filter((one) => !results.some((result) => byFileAndLine(one, result) === 0));
   const report: RunReport = {
     schema: reportSchema,
     run,
@@ -114,7 +114,7 @@ export async function runConformance(
     startedMs,
     durationMs: Date.now() - startedMs,
     versions,
-    scenarios: results.sort(byPlace),
+    scenarios: results.sort(byFileAndLine),
     ...(left.length === 0 ? {} : { left: left.length }),
   };
   return { report, left };

@@ -1,6 +1,6 @@
 import { observeCell } from '../report/compatibility.ts';
-import { anchor } from '../report/html/text.ts';
-import { byPlace } from '../report/scenario-names.ts';
+import { scenarioAnchor } from '../report/html/text.ts';
+import { byFileAndLine } from '../report/scenario-names.ts';
 import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
@@ -27,7 +27,7 @@ interface ReportedRun {
 
 /** Builds a conformance report from all results of one line-up, including cached ones. */
 export function reportOf(planned: PlannedLineUp, progress: CellStates, run: ReportedRun): RunReport {
-  const scenarios = planned.work.flatMap(({ key }) => progress.get(key)?.tested?.result ?? []).sort(byPlace);
+  const scenarios = planned.work.flatMap(({ key }) => progress.get(key)?.tested?.result ?? []).sort(byFileAndLine);
   return reportOfScenarios(planned, scenarios, run);
 }
 
@@ -83,7 +83,7 @@ export function lineUpOf(
       seconds: scenario === null ? null : Math.round(scenario.durationMs / 100) / 10,
       recoveryMs: scenario?.recovery?.sendMs ?? null,
       reason: whyNot(scenario) ?? reason ?? null,
-      evidence: scenario === null ? null : `${folder}/report.html#${anchor(scenario)}`,
+      evidence: scenario === null ? null : `${folder}/report.html#${scenarioAnchor(scenario)}`,
     };
   });
   return {

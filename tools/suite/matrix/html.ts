@@ -1,5 +1,5 @@
 import { type CompatibilityTable, outcomeWords } from '../report/compatibility.ts';
-import { style } from '../report/html/style.ts';
+import { reportStyle } from '../report/html/style.ts';
 import { badge, factsList } from '../report/html/text.ts';
 import { durationText } from '../../base/text/units.ts';
 import { escape } from '../../base/text/html.ts';
@@ -10,7 +10,7 @@ import { allCells, countsOf, overallOf, matrixSummary, sourceWords, titleOf, unt
 export function renderMatrixHtml(matrix: Matrix, table: CompatibilityTable): string {
   const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escape(title)}</title><style>${style}</style></head><body>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
 <a class="skip" href="#line-ups">Skip to the tables</a>
 <main><header class="top ${overallOf(matrix)}"><h1>Compatibility matrix</h1><p class="verdict">${escape(matrixSummary(matrix))}</p>${renderFacts(matrix)}</header>
 ${renderDiffering(matrix, table)}${renderLeftOut(matrix)}

@@ -2,7 +2,7 @@ import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { assertAllShards } from '../report/merge.ts';
-import { byPlace } from '../report/scenario-names.ts';
+import { byFileAndLine } from '../report/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
 import { readReport } from '../report/outputs/write.ts';
 import { referenceFor } from './line-up.ts';
@@ -63,7 +63,7 @@ function mergeLineUp(reports: readonly RunReport[], run: string): RunReport {
     run,
     startedMs: Math.min(...reports.map(({ startedMs }) => startedMs)),
     durationMs: reports.reduce((sum, { durationMs }) => sum + durationMs, 0),
-    scenarios: reports.flatMap(({ scenarios }) => scenarios).sort(byPlace),
+    scenarios: reports.flatMap(({ scenarios }) => scenarios).sort(byFileAndLine),
   };
 }
 

@@ -1,22 +1,22 @@
 import { isSameStep } from '../../lab/settings/former-steps.ts';
 import { failedStep } from './reason.ts';
-import { keyEach } from './scenario-names.ts';
+import { withStableKeys } from './scenario-names.ts';
 import type { RunReport, ScenarioResult, Verdict } from './types.ts';
 import { reasonOf } from './verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 import { verdictWords } from './verdicts.ts';
 
 /** The differences between two runs. */
-export interface Comparison {
-  readonly verdicts: readonly Change<Verdict | null>[];
-  readonly observed: readonly Change<string>[];
-  readonly durations: readonly Change<number>[];
+export interface RunComparison {
+  readonly verdicts: readonly RunDifference<Verdict | null>[];
+  readonly observed: readonly RunDifference<string>[];
+  readonly durations: readonly RunDifference<number>[];
   /** Whether a verdict got worse or a scenario is missing from the second run. */
   readonly worse: boolean;
 }
 
 /** One difference in one scenario. A null verdict means that the scenario is not in that run. */
-export interface Change<T> {
+export interface RunDifference<T> {
   readonly scenario: string;
   /** What changed: `verdict`, `ms`, or the name of an observation. */
   readonly what: string;
@@ -37,8 +37,8 @@ const durationLeastMs = 2_000;
 const numberFactor = 1.5;
 const countsBelow = 10;
 
-export function compareRuns(a: RunReport, b: RunReport): Comparison {
-  const [before, after] = [new Map(keyEach(a.scenarios)), new Map(keyEach(b.scenarios))];
+export function compareRuns(a: RunReport, b: RunReport): RunComparison {
+  const [before, after] = [new Map(withStableKeys(a.scenarios)), new Map(withStableKeys(b.scenarios))];
   const nameOf = (key: string) => {
     const { uri, name } = after.get(key) ?? before.get(key)!;
     return key.startsWith(`${uri}: `) ? key : `${uri}: ${name}`;
@@ -63,7 +63,7 @@ export function compareRuns(a: RunReport, b: RunReport): Comparison {
   };
 }
 
-function verdictChange(scenario: string, a?: ScenarioResult, b?: ScenarioResult): Change<Verdict | null> {
+function verdictChange(scenario: string, a?: ScenarioResult, b?: ScenarioResult): RunDifference<Verdict | null> {
   const change = { scenario, what: 'verdict', from: a?.verdict ?? null, to: b?.verdict ?? null };
   return b === undefined || b.verdict === 'pass' ? change : { ...change, reason: reasonOf(b) };
 }
@@ -74,11 +74,11 @@ function isWorse(from: Verdict | null, to: Verdict | null): boolean {
 }
 
 /** Formats a summary, then a line for each change, starting with the verdicts that got worse. */
-export function renderComparison({ verdicts, observed, durations }: Comparison): string {
+export function renderComparison({ verdicts, observed, durations }: RunComparison): string {
   const worse = verdicts.filter(({ from, to }) => isWorse(from, to));
   const rest = verdicts.filter(({ from, to }) => !isWorse(from, to));
   const word = (verdict: Verdict | null) => (verdict === null ? 'not in this run' : verdictWords[verdict]);
-  const result = ({ scenario, from, to, reason }: Change<Verdict | null>) =>
+  const result = ({ scenario, from, to, reason }: RunDifference<Verdict | null>) =>
     `  ${word(from)} -> ${word(to)}  ${scenario}${reason === undefined ? '' : `\n    ${reason}`}`;
   const part = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
   return [
@@ -114,7 +114,7 @@ function labelOf(what: string): string {
 }
 
 /** Detects an unchanged verdict with a different cause: another step, another violated check or another known issue. */
-function failureChange(scenario: string, a: ScenarioResult, b: ScenarioResult): Change<string>[] {
+function failureChange(scenario: string, a: ScenarioResult, b: ScenarioResult): RunDifference<string>[] {
   if (a.verdict !== b.verdict) return [];
   const [at, atNow] = [stepOfFailure(a), stepOfFailure(b)];
   if (isSameStep(at, atNow) && rulesOf(a) === rulesOf(b)) return [];
@@ -133,7 +133,7 @@ function rulesOf({ broken, deviation }: ScenarioResult): string {
   return [...broken.map(({ check }) => check), ...(deviation === null ? [] : [deviation])].join(', ');
 }
 
-function observedChanges(scenario: string, a: ScenarioResult, b: ScenarioResult): Change<string>[] {
+function observedChanges(scenario: string, a: ScenarioResult, b: ScenarioResult): RunDifference<string>[] {
   const last = ({ observations }: ScenarioResult) => new Map(observations.map(({ what, value }) => [what, value]));
   const [before, after] = [last(a), last(b)];
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((what) => {

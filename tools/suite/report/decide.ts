@@ -24,7 +24,7 @@ export function worstVerdict(failed: readonly StepResult[]): Verdict {
 }
 
 /** The failure fields of a scenario's result, taken from its decisive step. */
-export function failureOf({ status, message, failureDetails }: StepResult): Failed {
+export function failureFieldsOf({ status, message, failureDetails }: StepResult): Failed {
   const failure = failureDetails?.kind === 'invalid-scenario' ? failureDetails.message : (message ?? status);
   return { failure, ...(failureDetails && { failureDetails }) };
 }

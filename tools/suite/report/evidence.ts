@@ -13,7 +13,7 @@ import type { LedgerSummary, ScenarioResult } from './types.ts';
  * The contents of a scenario's evidence folder. Missing files read as empty, because a scenario may stop before writing
  * them.
  */
-export interface Evidence {
+export interface ScenarioEvidence {
   /** Absolute path. */
   readonly folder: string;
   readonly timeline: readonly Timed[];
@@ -24,7 +24,7 @@ export interface Evidence {
 }
 
 /** Null when the scenario left no evidence. */
-export function readEvidence(runFolder: string, { evidence }: ScenarioResult): Evidence | null {
+export function readEvidence(runFolder: string, { evidence }: ScenarioResult): ScenarioEvidence | null {
   if (evidence === null) return null;
   const folder = path.join(runFolder, evidence);
   if (!existsSync(folder)) return null;

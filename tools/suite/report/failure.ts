@@ -1,9 +1,9 @@
 import type { SendAttempt, Violation } from '../../lab/check/ledger.ts';
-import type { Evidence } from './evidence.ts';
+import type { ScenarioEvidence } from './evidence.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
 /** The step, violation and time at which a scenario failed. */
-export interface Failure {
+export interface FailurePoint {
   readonly step: StepResult | null;
   readonly violation: Violation | null;
   /** Unix time in ms at which the first offending row was sent or seen, or else at which the step failed. */
@@ -17,7 +17,7 @@ export interface Failure {
 const rowsEachSide = 6;
 
 /** Null for a scenario that passed. */
-export function failureOf(scenario: ScenarioResult, evidence: Evidence | null): Failure | null {
+export function failurePointOf(scenario: ScenarioResult, evidence: ScenarioEvidence | null): FailurePoint | null {
   if (scenario.verdict === 'pass') return null;
   const step = scenario.steps.find(({ status }) => status !== 'PASSED' && status !== 'SKIPPED') ?? null;
   const violation = evidence?.violations[0] ?? null;

@@ -5,13 +5,13 @@ import { test } from 'node:test';
 import { parse } from 'yaml';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { builtInScenarios } from './scenario-ids.ts';
-import { keyEach } from './scenario-names.ts';
+import { withStableKeys } from './scenario-names.ts';
 
 test('scenarios in an old report get their ids, even if two had the same title', () => {
   const uri = 'features/replication/acknowledgement.feature';
   const old = [60, 45].map((line) => ({ uri, line, name: 'a slave freezes' }));
   assert.deepEqual(
-    keyEach([...old, { uri: 'my.feature', line: 3, name: 'mine' }]).map(([key]) => key),
+    withStableKeys([...old, { uri: 'my.feature', line: 3, name: 'mine' }]).map(([key]) => key),
     ['all-ack-waits-for-slave', 'all-ack-withholds-delivery', 'my.feature: mine'],
   );
 });

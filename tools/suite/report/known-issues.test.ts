@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import {
   applyKnownIssues,
-  issuesOf,
+  applicableIssues,
   type TargetRelease,
   type Regression,
   regressions,
@@ -62,7 +62,7 @@ const broker = (
 ) => ({ name: 'broker-a-0', settings, logs: () => logs });
 
 function assess(result: ScenarioResult, known: Partial<KnownIssue>, releases = tested, logs = ['']): ScenarioResult {
-  return applyKnownIssues([result], issuesOf([{ ...issue, ...known }], releases), () => [broker(logs)])[0]!;
+  return applyKnownIssues([result], applicableIssues([{ ...issue, ...known }], releases), () => [broker(logs)])[0]!;
 }
 
 const inRole = (role: string, version: string, original = true) => [{ role, version, original }];
@@ -108,7 +108,7 @@ test('a failed key lookup after a kill is credited to the DLedger issue only if 
     step('', new ConditionFailure('', { kind: 'violation', violations: [{ check: 'index', id: 'key-lookup' }] })),
   );
   const beside = { role: 'broker', version: '4.9.7', original: false, isBeside: true };
-  const issues = issuesOf(knownIssues(), [...inRole('broker', '5.5.0'), beside]);
+  const issues = applicableIssues(knownIssues(), [...inRole('broker', '5.5.0'), beside]);
   const toldWith = (isDledger: boolean) => {
     const settings = [{ [isDledger ? 'enableDLegerCommitLog' : 'enableControllerMode']: true }];
     const log = `enableDLegerCommitLog=${isDledger}\ndelete file /store/index/20261225 OK`;
@@ -157,7 +157,7 @@ test('a process exit reported by both a step and the hook is a known issue, unle
 
 test('an issue applies only with its settings', () => {
   const failed = scenario('CTL-DSN-01', 'fail', broken);
-  const issues = issuesOf(
+  const issues = applicableIssues(
     [{ ...issue, shows: [shown], hits: { modes: ['controller'], settings: { allAckInSyncStateSet: true } } }],
     tested,
   );
@@ -185,8 +185,9 @@ test('an issue that names the scenario takes precedence over one that matches by
   const byLog = { ...issue, title: 'By log.', shows: [{ log: '', failure: [lost] }] };
   const byStep = { ...issue, title: 'By step.', shows: [shown] };
   const told = (...known: readonly KnownIssue[]) =>
-    applyKnownIssues([scenario('CTL-REG-01', 'fail', broken)], issuesOf(known, tested), () => [broker(['a log'])])[0]!
-      .deviation;
+    applyKnownIssues([scenario('CTL-REG-01', 'fail', broken)], applicableIssues(known, tested), () => [
+      broker(['a log']),
+    ])[0]!.deviation;
   assert.match(told(regression, byLog, byStep)!, /^By step/);
   assert.match(told(regression, byLog)!, /^By log/);
 });

@@ -2,7 +2,7 @@ import { lte, satisfies } from 'semver';
 import { type KnownIssue, knownIssues, mayHave } from '../../model/known-issues/known-issue.ts';
 import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
 import { issuesExplaining, namesScenario } from './credit.ts';
-import { failedSteps, failureOf, worstVerdict } from './decide.ts';
+import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
 import type { ScenarioResult } from './types.ts';
 import { tableLines } from '../../base/text/table.ts';
 
@@ -16,7 +16,7 @@ export interface TargetRelease {
 }
 
 /** A known issue that affects a release of the run. */
-export type IssueHere = KnownIssue & {
+export type ApplicableIssue = KnownIssue & {
   /** If true, a scenario that the issue always breaks must fail. If it passes, the issue's file is wrong. */
   readonly mustShow: boolean;
   /** The release is newer than all that were checked, or is a custom build, so the issue may have been fixed in it. */
@@ -27,7 +27,7 @@ export type IssueHere = KnownIssue & {
 export type Regression = KnownIssue & { readonly requirement: string };
 
 /** The issues that affect the tested releases in their roles. */
-export function issuesOf(issues: readonly KnownIssue[], tested: readonly TargetRelease[]): IssueHere[] {
+export function applicableIssues(issues: readonly KnownIssue[], tested: readonly TargetRelease[]): ApplicableIssue[] {
   return issues.flatMap((issue) => {
     const release = affectedRelease(issue, tested);
     if (release === undefined) return [];
@@ -51,7 +51,7 @@ function affectedRelease(issue: KnownIssue, tested: readonly TargetRelease[]): T
  */
 export function applyKnownIssues(
   results: readonly ScenarioResult[],
-  issues: readonly IssueHere[],
+  issues: readonly ApplicableIssue[],
   processesOf: (result: ScenarioResult) => readonly ProcessEvidence[],
 ): ScenarioResult[] {
   return results.map((result) => {
@@ -62,7 +62,7 @@ export function applyKnownIssues(
 
 function credited(
   result: ScenarioResult,
-  issues: readonly IssueHere[],
+  issues: readonly ApplicableIssue[],
   processes: readonly ProcessEvidence[],
 ): ScenarioResult {
   const failed = failedSteps(result.steps);
@@ -75,7 +75,7 @@ function credited(
   const ids = all.map(({ id }) => id);
   const unexplained = failed.filter((_, i) => causes[i] === null);
   if (unexplained.length > 0)
-    return { ...result, verdict: worstVerdict(unexplained), ...failureOf(unexplained[0]!), knownIssues: ids };
+    return { ...result, verdict: worstVerdict(unexplained), ...failureFieldsOf(unexplained[0]!), knownIssues: ids };
   const deviation = `${cause.title} (${cause.references[0]})`;
   return { ...result, verdict: 'deviates', deviation, knownIssue: cause.id, knownIssues: ids };
 }
@@ -84,7 +84,7 @@ function credited(
  * Checks a passed scenario against the issues that should have failed it. It fails if one must show, because that
  * issue's file is then wrong.
  */
-function withAbsentIssues(result: ScenarioResult, issues: readonly IssueHere[]): ScenarioResult {
+function withAbsentIssues(result: ScenarioResult, issues: readonly ApplicableIssue[]): ScenarioResult {
   // Deadlines are extended on a starved machine, so an issue that causes a timeout may not have shown.
   if (result.observations.some(({ what }) => what === 'starved')) return result;
   const absent = issues.filter(({ shows = [] }) =>

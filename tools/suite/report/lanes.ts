@@ -8,12 +8,12 @@ import {
 import type { ScenarioResult } from './types.ts';
 
 /** A time range, as Unix time in ms. */
-export interface Span {
+export interface TimeSpan {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-export interface Bar extends Span {
+export interface Bar extends TimeSpan {
   /** The CSS class, such as `step`, `runs`, `frozen` or `cut`. */
   readonly kind: string;
   /** Shown on the bar if there is room. */
@@ -35,7 +35,7 @@ export interface Lane {
 }
 
 /** A scenario's timeline ends with its last step, which hides the kills of the cleanup. */
-export function spanOf({ startedMs, durationMs, steps }: ScenarioResult): Span {
+export function spanOf({ startedMs, durationMs, steps }: ScenarioResult): TimeSpan {
   const executed = steps.filter(({ kind, status }) => kind !== 'Hook' && status !== 'SKIPPED');
   const toMs = executed.at(-1)?.endedMs ?? startedMs + durationMs;
   return { fromMs: startedMs, toMs: Math.max(toMs, startedMs + 1) };
@@ -85,7 +85,7 @@ function stepLane({ steps }: ScenarioResult): Lane {
   return { label: 'steps', bars, marks: [] };
 }
 
-function masterLane(records: readonly Timed<RecordEvent>[], span: Span): Lane {
+function masterLane(records: readonly Timed<RecordEvent>[], span: TimeSpan): Lane {
   const bars = stretches(records, ({ master, masterEpoch }) => `${master} ${masterEpoch}`, span).map(
     ({ first: { master, masterEpoch, controller }, fromMs, toMs }) => ({
       fromMs,
@@ -98,7 +98,7 @@ function masterLane(records: readonly Timed<RecordEvent>[], span: Span): Lane {
   return { label: 'master, epoch', bars, marks: [] };
 }
 
-function setLane(records: readonly Timed<RecordEvent>[], span: Span): Lane {
+function setLane(records: readonly Timed<RecordEvent>[], span: TimeSpan): Lane {
   const bars = stretches(records, ({ inSync, syncStateSetEpoch }) => `${inSync.join()} ${syncStateSetEpoch}`, span).map(
     ({ first: { inSync, syncStateSetEpoch }, fromMs, toMs }) => ({
       fromMs,
@@ -111,7 +111,7 @@ function setLane(records: readonly Timed<RecordEvent>[], span: Span): Lane {
   return { label: 'SyncStateSet', bars, marks: [] };
 }
 
-function routeLane(namesrv: string, routes: readonly Timed<RouteEvent>[], span: Span): Lane {
+function routeLane(namesrv: string, routes: readonly Timed<RouteEvent>[], span: TimeSpan): Lane {
   const bars = stretches(routes, ({ master, slaves }) => `${master} ${slaves.join()}`, span).map(
     ({ first: { master, slaves }, fromMs, toMs }) => ({
       fromMs,
@@ -124,7 +124,7 @@ function routeLane(namesrv: string, routes: readonly Timed<RouteEvent>[], span: 
   return { label: `route, ${namesrv}`, bars, marks: [] };
 }
 
-function processLane(name: string, events: readonly Timed<ProcessEvent>[], span: Span): Lane {
+function processLane(name: string, events: readonly Timed<ProcessEvent>[], span: TimeSpan): Lane {
   const bars: Bar[] = [];
   const marks: Mark[] = [];
   let state: { readonly kind: string; readonly sinceMs: number } | null = null;
@@ -160,7 +160,7 @@ const togetherMs = 700;
 /** The most lanes for overlapping link faults. */
 const cutLanesMax = 4;
 
-function cutLanes(links: readonly Timed<LinkEvent>[], span: Span): Lane[] {
+function cutLanes(links: readonly Timed<LinkEvent>[], span: TimeSpan): Lane[] {
   const lanes: Bar[][] = [];
   for (const bar of cuts(links, span)) {
     const free =
@@ -171,7 +171,7 @@ function cutLanes(links: readonly Timed<LinkEvent>[], span: Span): Lane[] {
   return lanes.map((bars, i) => ({ label: i === 0 ? 'links' : '', bars, marks: [] }));
 }
 
-function cuts(links: readonly Timed<LinkEvent>[], span: Span): Bar[] {
+function cuts(links: readonly Timed<LinkEvent>[], span: TimeSpan): Bar[] {
   const open = new Map<string, { readonly fromMs: number; readonly what: string }>();
   const cut: { readonly path: string; readonly what: string; readonly fromMs: number; readonly toMs: number }[] = [];
   const close = (path: string, toMs: number) => {
@@ -200,12 +200,12 @@ function cuts(links: readonly Timed<LinkEvent>[], span: Span): Bar[] {
   }));
 }
 
-function near(a: Span, b: Span): boolean {
+function near(a: TimeSpan, b: TimeSpan): boolean {
   return Math.abs(a.fromMs - b.fromMs) <= togetherMs && Math.abs(a.toMs - b.toMs) <= togetherMs;
 }
 
 /** Merges consecutive events with the same state into periods. The last one lasts until the end of the span. */
-function stretches<E extends Timed>(events: readonly E[], stateOf: (event: E) => string, span: Span) {
+function stretches<E extends Timed>(events: readonly E[], stateOf: (event: E) => string, span: TimeSpan) {
   const changes = events.filter((event, i) => i === 0 || stateOf(event) !== stateOf(events[i - 1]!));
   return changes.map((first, i) => ({ first, fromMs: first.atMs, toMs: changes[i + 1]?.atMs ?? span.toMs }));
 }

@@ -1,25 +1,25 @@
 const joined = (text: string) => text.trim().replaceAll(/\s*\n\s*/g, ' ');
 
 /** Escapes untrusted text as one line of GitHub Markdown, so that it causes no formatting, @mention or #reference. */
-export function asText(text: string): string {
+export function markdownText(text: string): string {
   const plain = joined(text).replaceAll(/[\\`*_~&{}[\]<>|#]/g, (character) => `\\${character}`);
   return plain.replaceAll(/[@#]/g, (character) => `${character}<!-- -->`);
 }
 
 /** Formats untrusted text as inline code. */
-export function asCode(text: string): string {
+export function markdownCode(text: string): string {
   const fence = fenceOf(text, 1);
   const inner = joined(text);
   return /^`|`$|^$/.test(inner) ? `${fence} ${inner} ${fence}` : `${fence}${inner}${fence}`;
 }
 
 /** Formats untrusted text as inline code in a table cell. */
-export function asCell(text: string): string {
-  return asCode(text.replaceAll('|', String.raw`\|`));
+export function markdownCodeCell(text: string): string {
+  return markdownCode(text.replaceAll('|', String.raw`\|`));
 }
 
 /** Formats untrusted text as a fenced code block. */
-export function asBlock(text: string, language = ''): string {
+export function markdownCodeBlock(text: string, language = ''): string {
   const fence = fenceOf(text, 3);
   return `${fence}${language}\n${text.trimEnd()}\n${fence}`;
 }

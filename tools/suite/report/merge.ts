@@ -2,7 +2,7 @@ import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { messagesAgainFile, messagesFile } from './messages.ts';
-import { byPlace } from './scenario-names.ts';
+import { byFileAndLine } from './scenario-names.ts';
 import type { RunReport } from './types.ts';
 
 /** A report and the folder of its run. */
@@ -28,8 +28,8 @@ export function mergeReports(reports: readonly RunReport[], run: string): RunRep
     throw new SetupError(`${first.run} and ${report.run} are not shards of the same run: ${other} is ${values}.`);
   }
   assertAllShards(reports);
-  const scenarios = reports.flatMap((report) => report.scenarios).sort(byPlace);
-  const twice = scenarios.find((scenario, i) => i > 0 && byPlace(scenario, scenarios[i - 1]!) === 0);
+  const scenarios = reports.flatMap((report) => report.scenarios).sort(byFileAndLine);
+  const twice = scenarios.find((scenario, i) => i > 0 && byFileAndLine(scenario, scenarios[i - 1]!) === 0);
   if (twice !== undefined) throw new SetupError(`${twice.uri}:${twice.line} is in two of these runs.`);
   const links = [...new Set(reports.flatMap(({ versions }) => versions.links ?? []))].join(' and ');
   const left = reports.reduce((sum, report) => sum + (report.left ?? 0), 0);

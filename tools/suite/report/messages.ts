@@ -8,10 +8,10 @@ import {
   type StepResult,
   type ThrownError,
 } from './types.ts';
-import { failedSteps, failureOf, worstVerdict } from './decide.ts';
+import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
 import { scenarioId } from './scenario-ids.ts';
 import { verdictOfFailure, wasOverloaded } from './verdict-of-error.ts';
-import { describeMistake, isMistake } from './wrong-feature.ts';
+import { describeScenarioError, isScenarioError } from './wrong-feature.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 
 /** The file in a run's folder that holds its Cucumber messages, one JSON envelope per line. */
@@ -161,7 +161,7 @@ export class MessageStream {
     const endedMs = this.#finishedMs.get(started.id);
     const { failureDetails: _notRun, ...scenario } = this.#notRun(testCase);
     const result = { ...scenario, startedMs, durationMs: (endedMs ?? startedMs) - startedMs, steps, observations };
-    if (failed.length > 0) return { ...result, verdict: worstVerdict(failed), ...failureOf(failed[0]!) };
+    if (failed.length > 0) return { ...result, verdict: worstVerdict(failed), ...failureFieldsOf(failed[0]!) };
     if (endedMs === undefined) return { ...result, ...labFailure(`never finished${this.#because()}`) };
     return { ...result, verdict: 'pass', failure: null };
   }
@@ -226,8 +226,8 @@ export class MessageStream {
   /** The failure details that a step attached. Empty for a passed step, and for messages of earlier versions. */
   #detailsOf(step: StepFinished): { readonly failureDetails?: FailureDetails } {
     const { exception } = step.testStepResult;
-    if (exception !== undefined && isMistake(exception))
-      return { failureDetails: { kind: 'invalid-scenario', message: describeMistake(exception) } };
+    if (exception !== undefined && isScenarioError(exception))
+      return { failureDetails: { kind: 'invalid-scenario', message: describeScenarioError(exception) } };
     const failureDetails = this.#failures.get(stepKey(step));
     return failureDetails === undefined ? {} : { failureDetails };
   }

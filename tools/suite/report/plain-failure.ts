@@ -39,7 +39,7 @@ export function plainFailure(failure: FailureDetails, context: FailureContext = 
   const [raw, data] = wait === undefined ? ofMessage(failure) : [ofLastPoll(wait), `Last seen: ${wait.last}`];
   const seen = failure.seen?.replaceAll(/\s+/g, ' ') || raw;
   const clause = !failure.seen && wait === undefined ? lead + seen : seen;
-  const first = expected === null ? closed(capital(seen)) : expectedBut(expected + when, clause);
+  const first = expected === null ? withFullStop(capitalized(seen)) : expectedBut(expected + when, clause);
   return { expected, seen, text: [first, ...circumstances(failure)].join(' '), data };
 }
 
@@ -56,7 +56,7 @@ function circumstances({ kind, wait, busy, failover }: FailureDetails): string[]
 
 /** Steps and conditions of waits are clauses in the present tense, so this form needs no change of their grammar. */
 export function expectedBut(expected: string, seen: string): string {
-  return closed(`Expected that ${expected}, but ${seen}`);
+  return withFullStop(`Expected that ${expected}, but ${seen}`);
 }
 
 function ofMessage({ message, seen }: FailureDetails): readonly [seen: string, data: string | null] {
@@ -76,10 +76,10 @@ function ofLastPoll({ last, lastIsJson }: FailedWait): string {
 }
 
 /** Capitalizes the first word, unless it is a name such as `broker-a-0` or `electMaster`. */
-export function capital(text: string): string {
+export function capitalized(text: string): string {
   return /^[a-z]+(?=[ ,:]|$)/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 
-export function closed(text: string): string {
+export function withFullStop(text: string): string {
   return /[.!?…]$/.test(text) ? text : `${text}.`;
 }

@@ -9,7 +9,7 @@ import { describeSends } from '../../lab/traffic/descriptions.ts';
 import { plainFailure } from './plain-failure.ts';
 import { reasonFor } from './reason.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
-import { reasonOf, sentence } from './verdict.ts';
+import { reasonOf, runSummary } from './verdict.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 import { failoverFailure } from '../../lab/assertions/unasked-switches.ts';
 import type { MasterSwitch } from '../../lab/cluster/master-switches.ts';
@@ -67,7 +67,7 @@ test('the reason for a condition that had to stay true quotes it without negatio
   const scenario = failing(promise, await noLongerTrue(promise, 'broker-a-1', (name) => `${name} did`));
   assert.equal(reasonOf(scenario), `Expected that ${promise} when the master is killed, but broker-a-1 did.`);
   assert.equal(
-    sentence({ scenarios: [scenario] }),
+    runSummary({ scenarios: [scenario] }),
     `The scenario failed: the step “${promise}” fails when the master is killed.`,
   );
 });
@@ -145,7 +145,7 @@ test("a run's summary names the most severe failure and the action that led to i
   const broken = violationsOf('no-acknowledged-loss', [{ key: 'a' }, { key: 'b' }], 'messages are not readable');
   const lost = failing('no message is lost', assertion('unused'), broken);
   assert.equal(
-    sentence({ scenarios: [one, lost] }),
+    runSummary({ scenarios: [one, lost] }),
     '2 of 2 scenarios failed, the most serious one because acknowledged messages are lost when the master is killed.',
   );
   assert.equal(
@@ -200,10 +200,10 @@ test("a deviation in the format of version 0.1.0 is explained with its requireme
 test('a run with only known issues does not report a count of passed scenarios', () => {
   const known = { ...failing('x', assertion('y')), verdict: 'deviates' as const };
   const passed = { ...known, verdict: 'pass' as const };
-  assert.equal(sentence({ scenarios: [known] }), 'The scenario fails with a known issue.');
-  assert.equal(sentence({ scenarios: [known, known] }), 'All 2 scenarios fail with known issues.');
+  assert.equal(runSummary({ scenarios: [known] }), 'The scenario fails with a known issue.');
+  assert.equal(runSummary({ scenarios: [known, known] }), 'All 2 scenarios fail with known issues.');
   assert.equal(
-    sentence({ scenarios: [passed, known] }),
+    runSummary({ scenarios: [passed, known] }),
     '1 of 2 scenarios passed; the other one fails with known issues.',
   );
 });

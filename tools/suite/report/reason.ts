@@ -1,16 +1,16 @@
 import { failedSteps } from './decide.ts';
 import { type Check, isSafetyViolation, violationsIn } from '../../lab/check/checks.ts';
-import { brokenRules } from './broken-rules.ts';
+import { checkDescriptions } from './broken-rules.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 import { detailsOf, detailsOfStep, violationParts } from './failure-details.ts';
 import { oldDeviation } from './old-formats.ts';
-import { capital, closed, expectedBut, type PlainFailure, plainFailure } from './plain-failure.ts';
+import { capitalized, withFullStop, expectedBut, type PlainFailure, plainFailure } from './plain-failure.ts';
 import { readableJson, valueLengthMax } from './readable-json.ts';
 import { readRequirements } from './requirements.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
 /** A readable explanation of why a scenario did not pass. */
-export interface Reason extends PlainFailure {
+export interface FailureReason extends PlainFailure {
   /**
    * What goes wrong, and when, without the details of one run: `acknowledged messages are lost when the master is killed`. Null where
    * nothing is wrong.
@@ -19,7 +19,7 @@ export interface Reason extends PlainFailure {
 }
 
 /** Null for a scenario that passed. */
-export function reasonFor(scenario: ScenarioResult): Reason | null {
+export function reasonFor(scenario: ScenarioResult): FailureReason | null {
   const { verdict, deviation, failure } = scenario;
   if (verdict === 'pass') return null;
   if (deviation !== null) {
@@ -40,9 +40,9 @@ export function failedStep({ steps, failure }: ScenarioResult): StepResult | nul
 }
 
 /** Ranks a failure by its worst violation. Lower is more severe. */
-export function gravity({ broken }: { readonly broken: readonly { readonly check: string }[] }): number {
-  const ranks = broken.map(({ check }) => Object.keys(brokenRules).indexOf(check)).filter((rank) => rank >= 0);
-  return Math.min(Object.keys(brokenRules).length, ...ranks);
+export function severityRank({ broken }: { readonly broken: readonly { readonly check: string }[] }): number {
+  const ranks = broken.map(({ check }) => Object.keys(checkDescriptions).indexOf(check)).filter((rank) => rank >= 0);
+  return Math.min(Object.keys(checkDescriptions).length, ...ranks);
 }
 
 /** The first safety violation of the step that decided, or else its first violation. */
@@ -54,17 +54,17 @@ export function decisiveViolation(scenario: ScenarioResult): ScenarioResult['bro
   return failedSteps(steps).length > 1 && failureDetails !== undefined ? undefined : broken[0];
 }
 
-function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][number]): Reason {
+function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][number]): FailureReason {
   const { verdict, broken } = scenario;
   const seen = whatBroke(first);
   const data = broken.map(({ text }) => text).join('\n');
-  if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: closed(capital(seen)), data };
-  const [expected, symptom] = brokenRules[first.check as Check] ?? [`the check “${first.check}” passes`, seen];
+  if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: withFullStop(capitalized(seen)), data };
+  const [expected, symptom] = checkDescriptions[first.check as Check] ?? [`the check “${first.check}” passes`, seen];
   const when = whenOf(scenario);
   return { symptom: symptom + when, expected, seen, text: expectedBut(expected + when, seen + exampleOf(first)), data };
 }
 
-function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when: string): Reason {
+function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when: string): FailureReason {
   if (failure.kind === 'process-exit') {
     const plain = plainFailure(failure, { expected: 'every server keeps running', when });
     return { ...plain, symptom: `a server process exits unexpectedly${when}` };
@@ -114,5 +114,5 @@ function knownIssue(deviation: string): string {
   if (old === null) return deviation;
   const all = readRequirements().flatMap(({ requirements }) => requirements);
   const text = all.find(({ id }) => id === old.requirement)?.text;
-  return text === undefined ? deviation : `Not true in ${old.releases}: ${closed(text)}`;
+  return text === undefined ? deviation : `Not true in ${old.releases}: ${withFullStop(text)}`;
 }

@@ -17,7 +17,7 @@ import { readRequirements } from './requirements.ts';
 import { jsonSchema, schemaFile } from './json-schema.ts';
 import { renderSarif } from './outputs/sarif.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
-import { overall, sentence } from './verdict.ts';
+import { overallVerdict, runSummary } from './verdict.ts';
 import { reportToGitHub } from './outputs/write.ts';
 
 let folder: Folder;
@@ -171,10 +171,10 @@ test('GitHub Actions gets a job summary, and an annotation for each scenario tha
 
 test('the one-sentence summary does not count unsupported scenarios as passed', () => {
   const [passed, , , , lacking] = results;
-  assert.equal(sentence(report([passed!])), 'The scenario passed.');
-  assert.equal(sentence(report([passed!, lacking!])), 'The scenario passed.');
-  assert.equal(sentence(report([lacking!])), 'Nothing was tested: 1 scenario not supported here.');
-  assert.equal(overall(report([lacking!])), 'inconclusive');
+  assert.equal(runSummary(report([passed!])), 'The scenario passed.');
+  assert.equal(runSummary(report([passed!, lacking!])), 'The scenario passed.');
+  assert.equal(runSummary(report([lacking!])), 'Nothing was tested: 1 scenario not supported here.');
+  assert.equal(overallVerdict(report([lacking!])), 'inconclusive');
 });
 
 test("a run's name includes any per-role targets, guest target or planted defect", () => {

@@ -4,8 +4,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 import {
   coverageOf,
-  type Family,
-  isWhole,
+  type RequirementFamily,
+  isCoverageComplete,
   parseRequirements,
   readRequirements,
   renderCoverage,
@@ -13,7 +13,7 @@ import {
 } from './requirements.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-const families: readonly Family[] = [
+const families: readonly RequirementFamily[] = [
   {
     family: 'CTL-DEP',
     about: 'deployment',
@@ -78,14 +78,14 @@ test('a table of examples without a row tests nothing', () => {
 
 test('coverage is complete when every requirement has a scenario or a reason', () => {
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin));
-  assert.equal(isWhole(coverage), true);
+  assert.equal(isCoverageComplete(coverage), true);
   assert.match(renderCoverage(coverage), /3 of 4 have a scenario \(75 %\), .*1 untested with a reason, 0 are MISSING/);
 });
 
 test('an unknown requirement tag is reported with its file', () => {
   const planted = gherkin.replace('@slow', '@CTL-DEP-99');
   const coverage = coverageOf(families, taggedScenarios('f.feature', planted));
-  assert.equal(isWhole(coverage), false);
+  assert.equal(isCoverageComplete(coverage), false);
   assert.match(renderCoverage(coverage), /UNKNOWN TAG @CTL-DEP-99 in f\.feature/);
 });
 
@@ -101,13 +101,13 @@ test('a requirement lists the planted defects that its scenarios detect, or is u
 
 test('a requirement with neither a scenario nor a reason is reported as missing', () => {
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin.replace('@CTL-DEP-03', '')));
-  assert.equal(isWhole(coverage), false);
+  assert.equal(isCoverageComplete(coverage), false);
   assert.match(renderCoverage(coverage), /CTL-DEP-03 {3}three\n +MISSING/);
 });
 
 test('a reason for having no scenario is stale once the requirement has one', () => {
   const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin.replace('@slow', '@CTL-DEP-04')));
-  assert.equal(isWhole(coverage), false);
+  assert.equal(isCoverageComplete(coverage), false);
   assert.match(renderCoverage(coverage), /STALE REASON, it has a scenario: cannot be seen/);
 });
 

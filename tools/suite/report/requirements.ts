@@ -16,7 +16,7 @@ export interface Requirement {
   readonly none?: string;
 }
 
-export interface Family {
+export interface RequirementFamily {
   readonly family: string;
   readonly about: string;
   readonly requirements: readonly Requirement[];
@@ -34,7 +34,7 @@ export interface TaggedScenario {
 }
 
 /** A requirement with its scenarios. `stale`: it has both a scenario and a reason for having none. */
-export interface Covered extends Requirement {
+export interface CoveredRequirement extends Requirement {
   readonly scenarios: readonly TaggedScenario[];
   readonly state: 'scenario' | 'reason' | 'MISSING' | 'stale';
   /** The planted defects that its scenarios detect, which proves that they can fail. */
@@ -42,7 +42,7 @@ export interface Covered extends Requirement {
 }
 
 /** A planted defect, and the ids of the requirements whose scenarios detect it. */
-export interface Proof {
+export interface PlantedProof {
   readonly name: string;
   readonly proves: readonly string[];
 }
@@ -51,7 +51,7 @@ export interface Coverage {
   readonly families: readonly {
     readonly family: string;
     readonly about: string;
-    readonly covered: readonly Covered[];
+    readonly covered: readonly CoveredRequirement[];
   }[];
   /** Requirement tags in features that match no requirement. */
   readonly unknownTags: readonly { readonly tag: string; readonly uri: string }[];
@@ -60,7 +60,7 @@ export interface Coverage {
 const requirementTag = /^CTL-/;
 
 /** Parses `matrix/requirements.yaml`. Throws for a duplicate id, an id in the wrong family, or unknown keys. */
-export function parseRequirements(text: string): Family[] {
+export function parseRequirements(text: string): RequirementFamily[] {
   const families = parseYaml(text, requirementsTable, 'matrix/requirements.yaml');
   const seen = new Set<string>();
   for (const { family, requirements } of families) {
@@ -73,10 +73,10 @@ export function parseRequirements(text: string): Family[] {
   return families;
 }
 
-let read: readonly Family[] | null = null;
+let read: readonly RequirementFamily[] | null = null;
 
 /** Reads `matrix/requirements.yaml`, once per process. */
-export function readRequirements(): readonly Family[] {
+export function readRequirements(): readonly RequirementFamily[] {
   return (read ??= parseRequirements(readFileSync(path.join(projectRoot, 'matrix/requirements.yaml'), 'utf8')));
 }
 
@@ -110,15 +110,15 @@ function scenariosIn(
 }
 
 export function coverageOf(
-  families: readonly Family[],
+  families: readonly RequirementFamily[],
   scenarios: readonly TaggedScenario[],
-  proofs: readonly Proof[] = [],
+  proofs: readonly PlantedProof[] = [],
 ): Coverage {
   const known = new Set(families.flatMap(({ requirements }) => requirements.map(({ id }) => id)));
   const unknownTags = scenarios.flatMap(({ uri, requirements }) =>
     requirements.filter((id) => !known.has(id)).map((id) => ({ tag: `@${id}`, uri })),
   );
-  const covered = (requirement: Requirement): Covered => {
+  const covered = (requirement: Requirement): CoveredRequirement => {
     const own = scenarios.filter(({ requirements }) => requirements.includes(requirement.id));
     const provedBy = proofs.filter(({ proves }) => proves.includes(requirement.id)).map(({ name }) => name);
     return { ...requirement, scenarios: own, state: stateOf(own.length > 0, requirement.none !== undefined), provedBy };
@@ -133,13 +133,13 @@ export function coverageOf(
   };
 }
 
-function stateOf(hasScenario: boolean, hasReason: boolean): Covered['state'] {
+function stateOf(hasScenario: boolean, hasReason: boolean): CoveredRequirement['state'] {
   if (hasScenario) return hasReason ? 'stale' : 'scenario';
   return hasReason ? 'reason' : 'MISSING';
 }
 
 /** Whether every requirement has either a scenario or a reason, and every tag names a requirement. */
-export function isWhole({ families, unknownTags }: Coverage): boolean {
+export function isCoverageComplete({ families, unknownTags }: Coverage): boolean {
   const states = families.flatMap(({ covered }) => covered.map(({ state }) => state));
   return unknownTags.length === 0 && !states.includes('MISSING') && !states.includes('stale');
 }
@@ -159,7 +159,7 @@ export function renderCoverage(coverage: Coverage): string {
   return [...lines, ...unknown, `all: ${share(all)}`].join('\n');
 }
 
-function standsFor({ state, none, scenarios, provedBy }: Covered): string {
+function standsFor({ state, none, scenarios, provedBy }: CoveredRequirement): string {
   const where = scenarios.map(({ uri, name }) => `               ${uri}: ${name}`);
   if (state === 'MISSING') return '               MISSING';
   if (state === 'reason') return `               none: ${none}`;
@@ -168,8 +168,9 @@ function standsFor({ state, none, scenarios, provedBy }: Covered): string {
   return [...stale, ...where, `               ${proof}`].join('\n');
 }
 
-function share(covered: readonly Covered[]): string {
-  const count = (state: Covered['state']) => covered.filter((requirement) => requirement.state === state).length;
+function share(covered: readonly CoveredRequirement[]): string {
+  const count = (state: CoveredRequirement['state']) =>
+    covered.filter((requirement) => requirement.state === state).length;
   const has = count('scenario') + count('stale');
   const proved = covered.filter(({ provedBy }) => provedBy.length > 0).length;
   const percent = Math.floor((100 * has) / covered.length);

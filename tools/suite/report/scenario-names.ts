@@ -10,7 +10,7 @@ export interface NamedScenario {
 }
 
 /** Sorts scenarios by feature file and line, as reports list them. */
-export function byPlace(a: NamedScenario, b: NamedScenario): number {
+export function byFileAndLine(a: NamedScenario, b: NamedScenario): number {
   if (a.uri !== b.uri) return a.uri < b.uri ? -1 : 1;
   return a.line - b.line;
 }
@@ -19,9 +19,11 @@ export function byPlace(a: NamedScenario, b: NamedScenario): number {
  * Pairs each scenario with a key that survives edits of its feature: its id, or else its file and title. Equal titles are numbered in
  * the order of their lines.
  */
-export function keyEach<S extends NamedScenario>(scenarios: readonly S[]): (readonly [key: string, scenario: S])[] {
+export function withStableKeys<S extends NamedScenario>(
+  scenarios: readonly S[],
+): (readonly [key: string, scenario: S])[] {
   const seen = new Map<string, number>();
-  return [...scenarios].sort(byPlace).map((scenario) => {
+  return [...scenarios].sort(byFileAndLine).map((scenario) => {
     const { id, uri, name } = scenario;
     const nth = (seen.get(`${uri}: ${name}`) ?? 0) + 1;
     seen.set(`${uri}: ${name}`, nth);

@@ -1,17 +1,17 @@
 import type { SendAttempt } from '../../lab/check/ledger.ts';
-import type { Span } from './lanes.ts';
+import type { TimeSpan } from './lanes.ts';
 
 /** The categories of send outcomes that a timeline shows. */
-export const sendEnds = ['acknowledged', 'warned', 'refused', 'unknown'] as const;
-export type SendEnd = (typeof sendEnds)[number];
+export const sendCategories = ['acknowledged', 'warned', 'refused', 'unknown'] as const;
+export type SendCategory = (typeof sendCategories)[number];
 
 /** A histogram of sends by response time, with columns of equal duration. */
 export interface SendDensity {
-  readonly columns: Readonly<Record<SendEnd, readonly number[]>>;
-  readonly totals: Readonly<Record<SendEnd, number>>;
+  readonly columns: Readonly<Record<SendCategory, readonly number[]>>;
+  readonly totals: Readonly<Record<SendCategory, number>>;
 }
 
-const endOf: Readonly<Record<SendAttempt['outcome'], SendEnd>> = {
+const endOf: Readonly<Record<SendAttempt['outcome'], SendCategory>> = {
   SEND_OK: 'acknowledged',
   // Stored, but not as durably as requested.
   FLUSH_DISK_TIMEOUT: 'warned',
@@ -23,7 +23,7 @@ const endOf: Readonly<Record<SendAttempt['outcome'], SendEnd>> = {
 
 export function sendDensity(
   attempts: readonly SendAttempt[],
-  { fromMs, toMs }: Span,
+  { fromMs, toMs }: TimeSpan,
   columnCount: number,
 ): SendDensity {
   const empty = () => Array.from<number>({ length: columnCount }).fill(0);

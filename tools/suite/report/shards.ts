@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 import { timingsOf } from '../../lab/settings/profile.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { durationsTable } from './tables.ts';
-import { byPlace, keyEach, type NamedScenario } from './scenario-names.ts';
+import { byFileAndLine, withStableKeys, type NamedScenario } from './scenario-names.ts';
 import type { RunReport, Shard } from './types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
@@ -40,7 +40,7 @@ export function timeEach<P extends NamedScenario>(
   planned: readonly P[],
   durations: Durations,
 ): { readonly name: string; readonly scenario: P; readonly seconds: number }[] {
-  const named = keyEach(planned);
+  const named = withStableKeys(planned);
   const known = named.map(([name]) => durations[name]).filter((seconds) => seconds !== undefined);
   const usual = known.length === 0 ? 1 : known.reduce((sum, seconds) => sum + seconds, 0) / known.length;
   return named.map(([name, scenario]) => ({ name, scenario, seconds: durations[name] ?? usual }));
@@ -54,7 +54,7 @@ export function scenariosOfShard<P extends NamedScenario>(
 ): P[] {
   return itemsOfShard(timeEach(planned, durations), shard)
     .map(({ scenario }) => scenario)
-    .sort(byPlace);
+    .sort(byFileAndLine);
 }
 
 /** The recorded or estimated durations for a profile. */
@@ -92,7 +92,7 @@ function sumOf(durations: Durations, names: readonly string[]): number {
  */
 export function recordDurations({ scenarios, profile }: RunReport): number {
   const seconds = (ms: number) => Math.max(0.1, Math.round(ms / 100) / 10);
-  const ended = keyEach(scenarios).filter(([, { verdict }]) => ['pass', 'deviates', 'fail'].includes(verdict));
+  const ended = withStableKeys(scenarios).filter(([, { verdict }]) => ['pass', 'deviates', 'fail'].includes(verdict));
   const measured = ended.map(([name, { durationMs }]) => [name, seconds(durationMs)] as const);
   const all = readAll();
   const own = Object.entries({ ...all[profile], ...Object.fromEntries(measured) });

@@ -3,14 +3,14 @@ import { shortened } from './readable-json.ts';
 import { auditRemarks } from './audit-remarks.ts';
 import { missedMessages, violatedSafety } from './decide.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { gravity, reasonFor } from './reason.ts';
+import { severityRank, reasonFor } from './reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
 
 type Results = Pick<RunReport, 'scenarios' | 'left'>;
 
 /** The verdict of a whole run, consistent with its exit code. */
-export function overall({ scenarios, left = 0 }: Results): Verdict {
+export function overallVerdict({ scenarios, left = 0 }: Results): Verdict {
   const has = (verdict: Verdict) => scenarios.some((scenario) => scenario.verdict === verdict);
   if (has('fail')) return 'fail';
   const isTested = scenarios.some(({ verdict }) => verdict !== 'unsupported');
@@ -18,7 +18,7 @@ export function overall({ scenarios, left = 0 }: Results): Verdict {
 }
 
 /** The one-line result: `2 of 226 scenarios failed: acknowledged messages are lost when the master is killed.` */
-export function sentence({ scenarios, left = 0 }: Results): string {
+export function runSummary({ scenarios, left = 0 }: Results): string {
   const answer = [answerOf(scenarios), ...lossesOf(scenarios)].join(' ');
   if (left === 0) return answer;
   return `Interrupted after ${scenarios.length} of ${counted(scenarios.length + left, 'scenario')}. ${answer}`;
@@ -53,7 +53,9 @@ function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
 
 /** The symptom of the most severe failure, or of the first among equals. */
 function worstSymptom(scenarios: readonly ScenarioResult[]): string {
-  const failed = scenarios.filter(({ verdict }) => verdict === 'fail').sort((a, b) => gravity(a) - gravity(b));
+  const failed = scenarios
+    .filter(({ verdict }) => verdict === 'fail')
+    .sort((a, b) => severityRank(a) - severityRank(b));
   const symptoms = new Set(failed.map((scenario) => reasonFor(scenario)?.symptom));
   const [first] = symptoms;
   if (!first) return '';
@@ -61,8 +63,8 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
 }
 
 /** Notes on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
-export function remarks({ scenarios }: Results): string {
-  const flaky = scenarios.filter(isUnsteady).length;
+export function runRemarks({ scenarios }: Results): string {
+  const flaky = scenarios.filter(isFlaky).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
     inconclusive === 0 ? '' : `${inconclusive} inconclusive: the test could not be carried out, so there is no result.`,
@@ -90,7 +92,7 @@ function countOf(verdict: Verdict, count: number): string {
 }
 
 /** Whether the scenario failed, but not when it was rerun. */
-export function isUnsteady({ verdict, runs }: ScenarioResult): boolean {
+export function isFlaky({ verdict, runs }: ScenarioResult): boolean {
   return verdict === 'inconclusive' && runs?.[0]?.verdict === 'fail';
 }
 
@@ -102,8 +104,8 @@ function frequencyOf(scenario: ScenarioResult): string {
 }
 
 /** The display text of a scenario's verdict. */
-export function wordOf(scenario: ScenarioResult): string {
-  return isUnsteady(scenario) ? 'flaky' : verdictWords[scenario.verdict];
+export function verdictLabel(scenario: ScenarioResult): string {
+  return isFlaky(scenario) ? 'flaky' : verdictWords[scenario.verdict];
 }
 
 const reasonLengthMax = 600;
@@ -111,6 +113,6 @@ const reasonLengthMax = 600;
 /** Why a scenario did not pass, starting with what was expected and what was seen. Empty if it passed. */
 export function reasonOf(scenario: ScenarioResult): string {
   const found = reasonFor(scenario)?.text ?? '';
-  const all = isUnsteady(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;
+  const all = isFlaky(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;
   return shortened(all, reasonLengthMax) + frequencyOf(scenario);
 }

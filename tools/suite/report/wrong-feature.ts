@@ -2,16 +2,16 @@ import type { ScenarioResult, ThrownError } from './types.ts';
 import { detailsOf } from './failure-details.ts';
 
 /** Whether the steps of the feature did not fit together, which says nothing about the target. */
-export function isMistake({ type }: ThrownError): boolean {
+export function isScenarioError({ type }: ThrownError): boolean {
   return type === 'ScenarioError';
 }
 
 /** The report's message for a `ScenarioError`. */
-export function describeMistake({ message = '' }: ThrownError): string {
+export function describeScenarioError({ message = '' }: ThrownError): string {
   return `The feature is wrong: ${message}`;
 }
 
 /** Whether a scenario failed with a `ScenarioError`, which makes the run exit with code 3. */
-export function isWrongFeature(result: Pick<ScenarioResult, 'verdict' | 'failure' | 'failureDetails'>): boolean {
+export function isInvalidScenario(result: Pick<ScenarioResult, 'verdict' | 'failure' | 'failureDetails'>): boolean {
   return result.verdict === 'inconclusive' && detailsOf(result).kind === 'invalid-scenario';
 }

@@ -1,8 +1,8 @@
 import { replayCommand } from '../replay.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
-import { reasonOf, wordOf } from '../verdict.ts';
+import { reasonOf, verdictLabel } from '../verdict.ts';
 import { counted } from '../../../base/text/units.ts';
-import { anchor, badge, command } from './text.ts';
+import { scenarioAnchor, badge, copyableCommand } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
 /**
@@ -32,13 +32,14 @@ function section(
 
 function renderCard(report: RunReport, scenario: ScenarioResult): string {
   const { verdict, name, requirements } = scenario;
-  return `<article class="card ${verdict}"><h3>${badge(verdict, wordOf(scenario))} <a href="#${anchor(scenario)}">${escape(name)}</a> <small>${escape(requirements.join(' '))}</small></h3><p>${escape(reasonOf(scenario))}</p><p class="again">Run it again: ${command(replayCommand(report, scenario))}</p></article>`;
+  return `<article class="card ${verdict}"><h3>${badge(verdict, verdictLabel(scenario))} <a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> <small>${escape(requirements.join(' '))}</small></h3><p>${escape(reasonOf(scenario))}</p><p class="again">Run it again: ${copyableCommand(replayCommand(report, scenario))}</p></article>`;
 }
 
 function folded(title: string, scenarios: readonly ScenarioResult[]): string {
   if (scenarios.length === 0) return '';
   const rows = scenarios.map(
-    (scenario) => `<li><a href="#${anchor(scenario)}">${escape(scenario.name)}</a>: ${escape(reasonOf(scenario))}</li>`,
+    (scenario) =>
+      `<li><a href="#${scenarioAnchor(scenario)}">${escape(scenario.name)}</a>: ${escape(reasonOf(scenario))}</li>`,
   );
   return `<details class="fold"><summary>${title}</summary><ul>${rows.join('')}</ul></details>`;
 }

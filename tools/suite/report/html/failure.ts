@@ -1,7 +1,7 @@
 import { secondsText } from '../../../base/text/units.ts';
 import type { SendAttempt } from '../../../lab/check/ledger.ts';
-import type { Evidence } from '../evidence.ts';
-import type { Failure } from '../failure.ts';
+import type { ScenarioEvidence } from '../evidence.ts';
+import type { FailurePoint } from '../failure.ts';
 import { type LogExcerpt, logExcerpt } from '../log-excerpt.ts';
 import { reasonFor } from '../reason.ts';
 import { readRequirements } from '../requirements.ts';
@@ -21,8 +21,8 @@ export interface ExcerptBudget {
 /** Renders the sends around a failure, the relevant settings, and the log excerpts. */
 export function renderSurroundings(
   scenario: ScenarioResult,
-  failure: Failure,
-  evidence: Evidence | null,
+  failure: FailurePoint,
+  evidence: ScenarioEvidence | null,
   budget: ExcerptBudget,
 ): string {
   const logs = evidence === null ? '' : renderLogs(scenario, evidence, failure, budget);
@@ -30,7 +30,7 @@ export function renderSurroundings(
 }
 
 /** Renders why and at which step a scenario did not pass. The raw data is collapsed. */
-export function renderCause(scenario: ScenarioResult, { step }: Failure): string {
+export function renderCause(scenario: ScenarioResult, { step }: FailurePoint): string {
   const data = reasonFor(scenario)?.data ?? null;
   const at = step === null || step.text === '' ? '' : `<p>At the step: ${escape(`${step.keyword} ${step.text}`)}</p>`;
   const more =
@@ -43,7 +43,7 @@ export function renderCause(scenario: ScenarioResult, { step }: Failure): string
 /** Longer data is truncated. `report.json` has all of it. */
 const dataMax = 4000;
 
-function renderRows({ rows, offending }: Failure, startedMs: number): string {
+function renderRows({ rows, offending }: FailurePoint, startedMs: number): string {
   if (rows.length === 0) return '';
   const cells = ({ sentMs, answeredMs, producer, key, queueId, queueOffset, outcome, code, remark }: SendAttempt) => [
     ((sentMs - startedMs) / 1000).toFixed(3),
@@ -67,7 +67,7 @@ function renderRows({ rows, offending }: Failure, startedMs: number): string {
 }
 
 /** Renders the scenario's settings, starting with those that the failed requirement mentions. */
-function renderSettings(scenario: ScenarioResult, failure: Failure): string {
+function renderSettings(scenario: ScenarioResult, failure: FailurePoint): string {
   const { asked } = scenario;
   const named = keysNamedBy(scenario, failure);
   const untouched = [...named].filter((key) => !asked.some((setting) => setting.key === key));
@@ -83,7 +83,7 @@ function renderSettings(scenario: ScenarioResult, failure: Failure): string {
 }
 
 /** The configuration keys mentioned in the requirement, rule, title and failed step, recognized by their camel case. */
-function keysNamedBy({ requirements, rule, name }: ScenarioResult, { step }: Failure): Set<string> {
+function keysNamedBy({ requirements, rule, name }: ScenarioResult, { step }: FailurePoint): Set<string> {
   const statements = readRequirements()
     .flatMap((family) => family.requirements)
     .filter(({ id }) => requirements.includes(id))
@@ -93,7 +93,12 @@ function keysNamedBy({ requirements, rule, name }: ScenarioResult, { step }: Fai
 
 const noRoom = '<p>The logs are too large for this page. They are in the folder below.</p>';
 
-function renderLogs(scenario: ScenarioResult, evidence: Evidence, failure: Failure, budget: ExcerptBudget): string {
+function renderLogs(
+  scenario: ScenarioResult,
+  evidence: ScenarioEvidence,
+  failure: FailurePoint,
+  budget: ExcerptBudget,
+): string {
   if (evidence.logs.length === 0) return '';
   const at = secondsText(failure.momentMs - scenario.startedMs, 2);
   if (budget.left < 0) return noRoom;

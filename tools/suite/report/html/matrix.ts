@@ -7,7 +7,7 @@ import {
 } from '../compatibility.ts';
 import { reportTitle } from '../report-name.ts';
 import type { RunReport } from '../types.ts';
-import { anchor, badge } from './text.ts';
+import { scenarioAnchor, badge } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
 /**
@@ -37,7 +37,7 @@ export function renderMatrix(report: RunReport, others: readonly RunReport[]): s
 function renderCell(cell: DocumentedCell, own: RunReport, others: readonly RunReport[]): string {
   const { documented, observed, verdict } = observeCell(cell, own);
   const scenario = own.scenarios.find(({ requirements }) => requirements.includes(cell.requirement))!;
-  const seen = `<a href="#${anchor(scenario)}">${escape(outcomeWords(observed ?? 'no result'))}</a> ${badge(verdict)}`;
+  const seen = `<a href="#${scenarioAnchor(scenario)}">${escape(outcomeWords(observed ?? 'no result'))}</a> ${badge(verdict)}`;
   const beside = others.flatMap((other) => {
     const found = observeCell(cell, other);
     if (found.verdict === null) return [];

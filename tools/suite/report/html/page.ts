@@ -3,15 +3,15 @@ import { readEvidence } from '../evidence.ts';
 import { reportTitle } from '../report-name.ts';
 import { readRequirements } from '../requirements.ts';
 import { type RunReport, type ScenarioResult, verdicts } from '../types.ts';
-import { sentence } from '../verdict.ts';
+import { runSummary } from '../verdict.ts';
 import type { ExcerptBudget } from './failure.ts';
 import { renderAttention } from './attention.ts';
 import { renderMatrix } from './matrix.ts';
 import { renderRecoveries } from './recovery.ts';
 import { renderRequirements } from './requirement-list.ts';
 import { renderScenario } from './scenario.ts';
-import { script } from './script.ts';
-import { style } from './style.ts';
+import { reportScript } from './script.ts';
+import { reportStyle } from './style.ts';
 import { badge } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 import { timelineKey } from './timeline.ts';
@@ -26,21 +26,21 @@ const excerptCharacters = 768 * 1024;
  * @param runFolder the folder with the scenarios' evidence
  */
 export function renderHtml(report: RunReport, others: readonly RunReport[], runFolder: string): string {
-  const hash = createHash('sha256').update(script).digest('base64');
+  const hash = createHash('sha256').update(reportScript).digest('base64');
   // The content security policy allows no external resources, and no script except the page's own.
   const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${hash}'`;
   const recoveries = renderRecoveries(report.scenarios);
-  const title = `${sentence(report)} ${reportTitle(report)}, Switchlab`;
+  const title = `${runSummary(report)} ${reportTitle(report)}, Switchlab`;
   const matrix = renderMatrix(report, others);
   const attention = renderAttention(report);
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${escape(title)}</title><style>${style}</style></head><body>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
 <nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}<a href="#requirements">Requirements</a><a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
 <main id="verdict">${renderVerdict(report)}${attention}
 ${matrix}${recoveries}<section aria-labelledby="requirements"><h2 id="requirements">Requirements that were tested</h2>${renderRequirements(readRequirements(), report.scenarios)}</section>
 <section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${renderFind(report)}${timelineKey}${renderScenarios(report, runFolder)}</section></main>
-<script>${script}</script></body></html>
+<script>${reportScript}</script></body></html>
 `;
 }
 

@@ -1,6 +1,6 @@
 import type { Recovery } from '../../../lab/run/recovery.ts';
 import type { ScenarioResult } from '../types.ts';
-import { anchor, badge } from './text.ts';
+import { scenarioAnchor, badge } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
 
@@ -19,7 +19,7 @@ export function renderRecoveries(scenarios: readonly ScenarioResult[]): string {
     if (recovery === undefined) return [];
     const { fault, sendMs, deliveryMs, routePollMs } = recovery;
     const cells = [nameOf(recovery), fault, durationText(sendMs), durationText(deliveryMs), durationText(routePollMs)];
-    const link = `<a href="#${anchor(scenario)}">${escape(name)}</a> ${badge(verdict)}`;
+    const link = `<a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> ${badge(verdict)}`;
     return [`<tr>${cells.map((text) => `<td>${escape(text)}</td>`).join('')}<td>${link}</td></tr>`];
   });
   if (rows.length === 0) return '';

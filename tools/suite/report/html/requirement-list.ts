@@ -1,13 +1,16 @@
-import type { Family, Requirement } from '../requirements.ts';
+import type { RequirementFamily, Requirement } from '../requirements.ts';
 import type { ScenarioResult, Verdict } from '../types.ts';
-import { anchor, badge, packed } from './text.ts';
+import { scenarioAnchor, badge, lazyMarkup } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
 /** A requirement gets the worst verdict of its scenarios. */
 const worstFirst: readonly string[] = ['fail', 'inconclusive', 'deviates', 'unsupported', 'pass'];
 
 /** Renders the requirements and their verdicts for each family that has a tested one. */
-export function renderRequirements(families: readonly Family[], scenarios: readonly ScenarioResult[]): string {
+export function renderRequirements(
+  families: readonly RequirementFamily[],
+  scenarios: readonly ScenarioResult[],
+): string {
   const tested = new Set(scenarios.flatMap(({ requirements }) => requirements));
   return families
     .filter(({ requirements }) => requirements.some(({ id }) => tested.has(id)))
@@ -15,7 +18,10 @@ export function renderRequirements(families: readonly Family[], scenarios: reado
     .join('');
 }
 
-function renderFamily({ family, about, requirements }: Family, scenarios: readonly ScenarioResult[]): string {
+function renderFamily(
+  { family, about, requirements }: RequirementFamily,
+  scenarios: readonly ScenarioResult[],
+): string {
   const assessed = requirements.map((requirement) => {
     const own = scenarios.filter((scenario) => scenario.requirements.includes(requirement.id));
     return { requirement, own, verdict: verdictOf(own) };
@@ -27,7 +33,7 @@ function renderFamily({ family, about, requirements }: Family, scenarios: readon
   const rows = assessed.map(({ requirement, own, verdict }) => renderRequirement(requirement, own, verdict));
   const table = `<table class="rq"><thead><tr><th scope="col">id</th><th scope="col">statement</th><th scope="col">result</th><th scope="col">scenarios</th></tr></thead><tbody>${rows.join('')}</tbody></table>`;
   return `<details class="fam"><summary>${escape(about)} <small>${escape(family)} · ${ran.length} of ${requirements.length} tested</small> ${bad.join(' ')}</summary>
-${packed(table)}</details>`;
+${lazyMarkup(table)}</details>`;
 }
 
 function verdictOf(scenarios: readonly ScenarioResult[]): Verdict | null {
@@ -40,7 +46,9 @@ function renderRequirement(
   scenarios: readonly ScenarioResult[],
   verdict: Verdict | null,
 ): string {
-  const links = scenarios.map((scenario) => `<li><a href="#${anchor(scenario)}">${escape(scenario.name)}</a></li>`);
+  const links = scenarios.map(
+    (scenario) => `<li><a href="#${scenarioAnchor(scenario)}">${escape(scenario.name)}</a></li>`,
+  );
   const reason = none === undefined ? '' : `<small>No scenario: ${escape(none)}</small>`;
   return `<tr><td>${escape(id)}</td><td>${escape(text)} <small>(${escape(page)})</small></td><td>${badge(verdict)}</td><td>${links.length > 0 ? `<ul>${links.join('')}</ul>` : reason}</td></tr>`;
 }

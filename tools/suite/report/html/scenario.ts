@@ -1,13 +1,13 @@
-import type { Evidence } from '../evidence.ts';
-import { failureOf } from '../failure.ts';
+import type { ScenarioEvidence } from '../evidence.ts';
+import { failurePointOf } from '../failure.ts';
 import { plainFailure } from '../plain-failure.ts';
 import { replayCommand } from '../replay.ts';
 import type { LedgerSummary, RunReport, ScenarioResult, StepResult } from '../types.ts';
-import { wordOf } from '../verdict.ts';
+import { verdictLabel } from '../verdict.ts';
 import { counted, durationText, secondsText } from '../../../base/text/units.ts';
 import { type ExcerptBudget, renderCause, renderSurroundings } from './failure.ts';
 import { renderRecovery } from './recovery.ts';
-import { anchor, badge, command, fileLink, packed } from './text.ts';
+import { scenarioAnchor, badge, copyableCommand, fileLink, lazyMarkup } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 import { renderTimeline } from './timeline.ts';
 import { detailsOf } from '../failure-details.ts';
@@ -16,16 +16,16 @@ import { detailsOf } from '../failure-details.ts';
 export function renderScenario(
   report: RunReport,
   scenario: ScenarioResult,
-  evidence: Evidence | null,
+  evidence: ScenarioEvidence | null,
   budget: ExcerptBudget,
 ): string {
   const { verdict, name, requirements, durationMs, uri, line } = scenario;
-  const failure = failureOf(scenario, evidence);
+  const failure = failurePointOf(scenario, evidence);
   const timeline = evidence === null ? '' : renderTimeline(scenario, evidence.timeline, evidence.attempts, failure);
-  const body = `${failure === null ? '' : renderCause(scenario, failure)}${renderRuns(scenario)}<p class="again"><small>${escape(uri)}:${line}</small><br>Run it again: ${command(replayCommand(report, scenario))}</p>
+  const body = `${failure === null ? '' : renderCause(scenario, failure)}${renderRuns(scenario)}<p class="again"><small>${escape(uri)}:${line}</small><br>Run it again: ${copyableCommand(replayCommand(report, scenario))}</p>
 ${timeline === '' ? '' : `<h4>Timeline</h4>${timeline}`}${failure === null ? '' : renderSurroundings(scenario, failure, evidence, budget)}${renderLedger(scenario.ledger)}${renderRecovery(scenario)}${renderObservations(scenario)}${renderSteps(scenario.steps)}${renderFiles(scenario, evidence)}`;
-  return `<details class="sc" id="${anchor(scenario)}" data-v="${verdict}"><summary>${badge(verdict, wordOf(scenario))} <span class="nm">${escape(name)}</span> <small>${escape(requirements.join(' '))} · ${durationText(durationMs)}</small></summary>
-${packed(body)}</details>`;
+  return `<details class="sc" id="${scenarioAnchor(scenario)}" data-v="${verdict}"><summary>${badge(verdict, verdictLabel(scenario))} <span class="nm">${escape(name)}</span> <small>${escape(requirements.join(' '))} · ${durationText(durationMs)}</small></summary>
+${lazyMarkup(body)}</details>`;
 }
 
 /** For a scenario that was rerun: the verdict of each run and a link to its evidence. */
@@ -64,7 +64,7 @@ function renderSteps(steps: readonly StepResult[]): string {
   return `<h4>Steps</h4><ol>${lines.join('')}</ol>`;
 }
 
-function renderFiles(scenario: ScenarioResult, evidence: Evidence | null): string {
+function renderFiles(scenario: ScenarioResult, evidence: ScenarioEvidence | null): string {
   if (evidence === null) return '';
   return `<p class="files">Files: ${fileLink(`${scenario.evidence}/`, 'all logs and data')} · ${fileLink(`${scenario.evidence}/timeline.ndjson`, 'timeline')} · ${fileLink(`${scenario.evidence}/cluster.json`, 'cluster and settings')}${evidence.attempts.length > 0 ? ` · ${fileLink(`${scenario.evidence}/attempts.jsonl`, 'sends')}` : ''}</p>`;
 }

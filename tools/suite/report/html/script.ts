@@ -2,7 +2,7 @@
  * The report page's script: theme, search, expanding and collapsing, deep links, copying and printing. It also unpacks
  * the collapsed sections (see `packed`). Without scripts, the browser renders those directly.
  */
-export const script = `
+export const reportScript = `
 const $ = (selector, root = document) => [...root.querySelectorAll(selector)];
 const root = document.documentElement;
 const scenarios = $('details.sc');

@@ -13,12 +13,12 @@ export function badge(verdict: Verdict | null, word = verdict === null ? 'not te
  * Wraps the contents of a collapsed section in `<noscript>`. With scripts on, the browser treats it as plain text, so a
  * long report opens quickly, and the page's script parses it on demand. Without scripts it is ordinary markup.
  */
-export function packed(html: string): string {
+export function lazyMarkup(html: string): string {
   return `<noscript>${html}</noscript>`;
 }
 
 /** The fragment id of a scenario in the page. */
-export function anchor({ uri, line }: { readonly uri: string; readonly line: number }): string {
+export function scenarioAnchor({ uri, line }: { readonly uri: string; readonly line: number }): string {
   return `s-${uri.replaceAll(/[^\p{L}\p{N}_]+/gu, '-')}-${line}`;
 }
 
@@ -28,7 +28,7 @@ export function fileLink(path: string, text: string): string {
 }
 
 /** A command line with a button that copies it. */
-export function command(line: string): string {
+export function copyableCommand(line: string): string {
   return `<code>${escape(line)}</code> <button type="button" class="copy">Copy</button>`;
 }
 

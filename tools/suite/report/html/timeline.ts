@@ -1,13 +1,13 @@
 import type { SendAttempt } from '../../../lab/check/ledger.ts';
 import type { Timed } from '../../../lab/run/timeline.ts';
-import type { Failure } from '../failure.ts';
-import { type Bar, type Lane, lanesOf, type Mark, type Span, spanOf } from '../lanes.ts';
-import { sendDensity, type SendEnd, sendEnds } from '../send-density.ts';
+import type { FailurePoint } from '../failure.ts';
+import { type Bar, type Lane, lanesOf, type Mark, type TimeSpan, spanOf } from '../lanes.ts';
+import { sendDensity, type SendCategory, sendCategories } from '../send-density.ts';
 import type { ScenarioResult } from '../types.ts';
 import { counted, durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
 
-const sendWords: Readonly<Record<SendEnd, string>> = {
+const sendWords: Readonly<Record<SendCategory, string>> = {
   acknowledged: 'acknowledged',
   warned: 'stored only',
   refused: 'refused',
@@ -33,7 +33,7 @@ export function renderTimeline(
   scenario: ScenarioResult,
   timeline: readonly Timed[],
   attempts: readonly SendAttempt[],
-  failure: Failure | null,
+  failure: FailurePoint | null,
 ): string {
   const span = spanOf(scenario);
   const found = lanesOf(scenario, timeline);
@@ -41,10 +41,10 @@ export function renderTimeline(
   const lanes = [...(failure === null ? [] : [momentLane(failure, span)]), ...found];
   const tickMs = tickOf(span);
   const density = sendDensity(attempts, span, columns);
-  const strips = sendEnds
+  const strips = sendCategories
     .filter((end) => density.totals[end] > 0)
     .map((end) => renderStrip(end, density.columns[end], density.totals[end]));
-  const summary = `Timeline over ${durationText(span.toMs - span.fromMs)}. ${lanes.map(laneInWords).join('; ')}. Sends: ${sendEnds
+  const summary = `Timeline over ${durationText(span.toMs - span.fromMs)}. ${lanes.map(laneInWords).join('; ')}. Sends: ${sendCategories
     .map((end) => `${density.totals[end]} ${sendWords[end]}`)
     .join(', ')}.`;
   const tick = share(tickMs, { fromMs: 0, toMs: span.toMs - span.fromMs });
@@ -53,7 +53,7 @@ export function renderTimeline(
     .join('')}${strips.join('')}</div>`;
 }
 
-function momentLane({ momentMs, violation }: Failure, span: Span): Lane {
+function momentLane({ momentMs, violation }: FailurePoint, span: TimeSpan): Lane {
   const atMs = Math.min(momentMs, span.toMs);
   const text = violation === null ? 'the check failed' : 'first affected message';
   return { label: 'failure', bars: [], marks: [{ atMs, kind: 'moment', text }] };
@@ -63,19 +63,19 @@ function laneInWords({ label, bars, marks }: Lane): string {
   return `${label || 'more links'}: ${counted(bars.length + marks.length, 'event')}`;
 }
 
-function tickOf({ fromMs, toMs }: Span): number {
+function tickOf({ fromMs, toMs }: TimeSpan): number {
   const seconds = (toMs - fromMs) / 1000;
   return (roundSeconds.find((step) => seconds / step <= ticksMax) ?? seconds / ticksMax) * 1000;
 }
 
-function renderAxis(span: Span, tickMs: number): string {
+function renderAxis(span: TimeSpan, tickMs: number): string {
   const lengthMs = span.toMs - span.fromMs;
   const ticks = Array.from({ length: Math.floor(lengthMs / tickMs) + 1 }, (_, i) => i * tickMs);
   const texts = ticks.map((atMs) => `<b style="left:${share(span.fromMs + atMs, span)}%">${atMs / 1000}</b>`);
   return `<div class="ln ax"><span>seconds</span><div class="tr">${texts.join('')}</div></div>`;
 }
 
-function renderLane({ label, bars, marks }: Lane, span: Span): string {
+function renderLane({ label, bars, marks }: Lane, span: TimeSpan): string {
   const parts = [...bars.map((bar) => renderBar(bar, span)), ...marks.map((mark) => renderMark(mark, span))];
   return `<div class="ln"><span>${escape(label)}</span><div class="tr">${parts.join('')}</div></div>`;
 }
@@ -83,7 +83,7 @@ function renderLane({ label, bars, marks }: Lane, span: Span): string {
 /** The minimum width, in percent, of a bar that shows its label. */
 const labelledFrom = 4;
 
-function renderBar({ fromMs, toMs, kind, label, text }: Bar, span: Span): string {
+function renderBar({ fromMs, toMs, kind, label, text }: Bar, span: TimeSpan): string {
   const left = share(fromMs, span);
   const width = Math.max(0.2, round(share(toMs, span) - left));
   const when = `${seconds(fromMs, span)}–${seconds(toMs, span)} s`;
@@ -100,13 +100,13 @@ const markSigns: Readonly<Record<string, string>> = {
   moment: '▼',
 };
 
-function renderMark({ atMs, kind, text }: Mark, span: Span): string {
+function renderMark({ atMs, kind, text }: Mark, span: TimeSpan): string {
   const what = escape(`${seconds(atMs, span)} s ${text}`);
   return `<u class="${kind}" style="left:${share(atMs, span)}%" title="${what}">${markSigns[kind] ?? '•'}</u>`;
 }
 
 /** Heights follow the square root of the count, so that small counts stay visible next to large ones. */
-function renderStrip(end: SendEnd, counts: readonly number[], total: number): string {
+function renderStrip(end: SendCategory, counts: readonly number[], total: number): string {
   const most = Math.max(1, ...counts);
   const height = (count: number) => (count === 0 ? 0 : Math.max(2, Math.round(Math.sqrt(count / most) * stripHeight)));
   const steps = counts.map((count, i) => `V${stripHeight - height(count)}H${i + 1}`);
@@ -116,7 +116,7 @@ function renderStrip(end: SendEnd, counts: readonly number[], total: number): st
 }
 
 /** The position of a time on the axis, in percent. */
-function share(atMs: number, { fromMs, toMs }: Span): number {
+function share(atMs: number, { fromMs, toMs }: TimeSpan): number {
   return round(Math.min(100, Math.max(0, ((atMs - fromMs) / (toMs - fromMs)) * 100)));
 }
 
@@ -124,6 +124,6 @@ function round(percent: number): number {
   return Math.round(percent * 100) / 100;
 }
 
-function seconds(atMs: number, { fromMs }: Span): string {
+function seconds(atMs: number, { fromMs }: TimeSpan): string {
   return ((atMs - fromMs) / 1000).toFixed(2);
 }

@@ -1,8 +1,8 @@
 import { reportTitle, withTitles } from '../report-name.ts';
 import { replayRunCommand } from '../replay.ts';
 import { type RunReport, type Verdict, verdicts } from '../types.ts';
-import { overall, remarks, sentence } from '../verdict.ts';
-import { badge, command, factsList } from './text.ts';
+import { overallVerdict, runRemarks, runSummary } from '../verdict.ts';
+import { badge, copyableCommand, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
 
@@ -12,9 +12,9 @@ export function renderVerdict(report: RunReport): string {
   const count = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
   const counts = verdicts.filter((verdict) => verdict === 'pass' || count(verdict) > 0);
   const chips = counts.map((verdict) => `<li>${badge(verdict)} <b>${count(verdict)}</b></li>`);
-  const rest = remarks(report);
+  const rest = runRemarks(report);
   const about = `${new Date(startedMs).toISOString().slice(0, 10)} · profile ${profile}`;
-  return `<header class="top ${overall(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(sentence(report))}</p>${rest === '' ? '' : `<p class="rest">${escape(rest)}</p>`}<ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${renderRun(report)}</header>`;
+  return `<header class="top ${overallVerdict(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(runSummary(report))}</p>${rest === '' ? '' : `<p class="rest">${escape(rest)}</p>`}<ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${renderRun(report)}</header>`;
 }
 
 /** Renders the run's details and its replay command. */
@@ -34,5 +34,5 @@ function renderRun(report: RunReport): string {
     ['took', durationText(durationMs)],
     ['run', run],
   ];
-  return `<details class="about"><summary>About this run, and how to repeat it</summary>${factsList(facts)}<p class="again">Repeat the whole run: ${command(replayRunCommand(report))}</p></details>`;
+  return `<details class="about"><summary>About this run, and how to repeat it</summary>${factsList(facts)}<p class="again">Repeat the whole run: ${copyableCommand(replayRunCommand(report))}</p></details>`;
 }

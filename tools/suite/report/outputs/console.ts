@@ -1,7 +1,7 @@
 import { replayCommand } from '../replay.ts';
 import { reportTitle } from '../report-name.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
-import { countVerdicts, reasonOf, remarks, sentence, wordOf } from '../verdict.ts';
+import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
 import { counted, secondsText } from '../../../base/text/units.ts';
 import { renderCompatibilityTable } from './console-table.ts';
 
@@ -19,9 +19,9 @@ export function renderRun(report: RunReport, others: readonly RunReport[], table
 
 /** Formats the overall result and the scenarios that did not pass. */
 export function renderSummary(report: RunReport): string {
-  const rest = remarks(report);
+  const rest = runRemarks(report);
   return [
-    `${sentence(report)}${rest === '' ? '' : `\n${rest}`}`,
+    `${runSummary(report)}${rest === '' ? '' : `\n${rest}`}`,
     ...listOf(report, 'fail', (scenario) => describe(report, scenario)),
     ...listOf(report, 'inconclusive', (scenario) => describe(report, scenario)),
     ...listOf(report, 'deviates', (scenario) => `KNOWN ISSUE  ${reasonOf(scenario)}\n  scenario: ${titleOf(scenario)}`),
@@ -44,7 +44,7 @@ function listOf({ scenarios }: RunReport, verdict: Verdict, render: (scenario: S
 
 function describe(report: RunReport, scenario: ScenarioResult): string {
   return [
-    `${wordOf(scenario).toUpperCase()}  ${titleOf(scenario)}`,
+    `${verdictLabel(scenario).toUpperCase()}  ${titleOf(scenario)}`,
     `  ${reasonOf(scenario)}`,
     `  run it again: ${replayCommand(report, scenario)}`,
   ].join('\n');

@@ -1,7 +1,7 @@
-import { asCell, asCode, asText } from '../markdown.ts';
+import { markdownCodeCell, markdownCode, markdownText } from '../markdown.ts';
 import { reportTitle } from '../report-name.ts';
 import { replayCommand, replayRunCommand } from '../replay.ts';
-import { countVerdicts, reasonOf, remarks, sentence, wordOf } from '../verdict.ts';
+import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { markdownTable } from '../../../base/text/table.ts';
 
@@ -18,15 +18,15 @@ export function renderStepSummary(report: RunReport): string {
     [...of('deviates'), ...of('unsupported')],
   ];
   return [
-    `### ${asText(sentence(report))}`,
+    `### ${markdownText(runSummary(report))}`,
     '',
-    `${part}${asText(remarks(report))}`.trimEnd(),
+    `${part}${markdownText(runRemarks(report))}`.trimEnd(),
     '',
     ...tableOf(report, bad),
     ...(expected.length === 0
       ? []
       : [`<details><summary>${counts(expected)}</summary>`, '', ...tableOf(report, expected), '</details>', '']),
-    `${asText(reportTitle(report))}, profile ${asText(profile)}, seed ${seed}: ${countVerdicts(scenarios)}. Run it again: ${asCode(replayRunCommand(report))}`,
+    `${markdownText(reportTitle(report))}, profile ${markdownText(profile)}, seed ${seed}: ${countVerdicts(scenarios)}. Run it again: ${markdownCode(replayRunCommand(report))}`,
     '',
   ].join('\n');
 }
@@ -34,8 +34,8 @@ export function renderStepSummary(report: RunReport): string {
 function tableOf(report: RunReport, scenarios: readonly ScenarioResult[]): string[] {
   if (scenarios.length === 0) return [];
   const rows = scenarios.slice(0, rowsMax).map((scenario) => {
-    const cells = [wordOf(scenario), scenario.name, reasonOf(scenario)];
-    return cells.map(asText).concat(asCell(replayCommand(report, scenario)));
+    const cells = [verdictLabel(scenario), scenario.name, reasonOf(scenario)];
+    return cells.map(markdownText).concat(markdownCodeCell(replayCommand(report, scenario)));
   });
   const more = scenarios.length > rowsMax ? [`… and ${scenarios.length - rowsMax} more in the report.`, ''] : [];
   return [...markdownTable(['', 'Scenario', 'Reason', 'Run it again'], rows), '', ...more];
@@ -53,7 +53,7 @@ export function renderAnnotations({ scenarios }: RunReport): string[] {
 function annotation(scenario: ScenarioResult): string {
   const { verdict, uri, line, requirements, name } = scenario;
   const command = verdict === 'fail' ? 'error' : verdict === 'inconclusive' ? 'warning' : 'notice';
-  const title = property(`${wordOf(scenario)}: ${requirements.join(' ')} ${name}`);
+  const title = property(`${verdictLabel(scenario)}: ${requirements.join(' ')} ${name}`);
   return `::${command} file=${property(uri)},line=${line},title=${title}::${data(reasonOf(scenario))}`;
 }
 

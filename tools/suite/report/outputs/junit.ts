@@ -1,6 +1,6 @@
 import { reportName } from '../report-name.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
-import { reasonOf, wordOf } from '../verdict.ts';
+import { reasonOf, verdictLabel } from '../verdict.ts';
 
 // Characters that XML 1.0 cannot hold at all are dropped, the rest is escaped.
 // oxlint-disable-next-line no-control-regex -- exactly these characters are what must go
@@ -22,7 +22,7 @@ function testCase(scenario: ScenarioResult): string {
   if (scenario.verdict === 'pass') return `${open}/>`;
   const text = escape(scenario.deviation ?? scenario.failure ?? '');
   const tag = tags[scenario.verdict];
-  const message = `${wordOf(scenario)}: ${reasonOf(scenario)}`;
+  const message = `${verdictLabel(scenario)}: ${reasonOf(scenario)}`;
   return `${open}>\n      <${tag} type="${scenario.verdict}" message="${escape(message)}">${text}</${tag}>\n    </testcase>`;
 }
 

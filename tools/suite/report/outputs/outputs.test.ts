@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { fixtureReport } from '../fixture/run.ts';
 import { renderSurroundings } from '../html/failure.ts';
-import { anchor } from '../html/text.ts';
+import { scenarioAnchor } from '../html/text.ts';
 import type { ScenarioResult } from '../types.ts';
 import { renderStepSummary } from './github.ts';
 import { renderJUnit } from './junit.ts';
@@ -46,7 +46,7 @@ test('a path with special characters is escaped in tables, commands and SARIF', 
 });
 
 test('features with non-Latin names get distinct anchors', () => {
-  const places = ['features/订单.feature', 'features/库存.feature'].map((uri) => anchor({ uri, line: 3 }));
+  const places = ['features/订单.feature', 'features/库存.feature'].map((uri) => scenarioAnchor({ uri, line: 3 }));
   assert.notEqual(places[0], places[1]);
 });
 

@@ -1,6 +1,6 @@
 import type { Log, ReportingDescriptor, Result } from 'sarif';
 import { reportName } from '../report-name.ts';
-import type { Family } from '../requirements.ts';
+import type { RequirementFamily } from '../requirements.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { reasonOf } from '../verdict.ts';
 
@@ -8,7 +8,7 @@ import { reasonOf } from '../verdict.ts';
 const withoutRequirement = { id: 'SCENARIO', shortDescription: { text: 'A scenario that belongs to no requirement' } };
 
 /** SARIF 2.1.0, for code scanning: a rule per requirement, a result per requirement that a scenario did not meet. */
-export function renderSarif(report: RunReport, families: readonly Family[]): string {
+export function renderSarif(report: RunReport, families: readonly RequirementFamily[]): string {
   const results = report.scenarios.filter(({ verdict }) => verdict !== 'pass').flatMap(resultsOf);
   const used = new Set(results.map(({ ruleId }) => ruleId));
   const requirements = families.flatMap((family) => family.requirements).filter(({ id }) => used.has(id));
