@@ -7,7 +7,7 @@ import type { StartRequest } from './operations.ts';
 import { serversNamed } from './places.ts';
 
 /** Throws `SetupError` if a requested setting reaches no server of the plan with the requested value. */
-export function assertTaken({ servers, processes }: ClusterPlan, { config, configOf }: StartRequest): void {
+export function assertSettingsApplied({ servers, processes }: ClusterPlan, { config, configOf }: StartRequest): void {
   const configured = (name: string) => processes.find((process) => process.name === name)!.config;
   for (const [role, settings] of Object.entries(config) as [Role, Settings][]) {
     const own = servers.filter((server) => server.role === role);

@@ -1,9 +1,9 @@
 import { directDial } from '../../reference-impl/base/address.ts';
 import { openClient } from './open-client.ts';
-import { assertOptions, type Checks, milliseconds, options as named, text } from './options.ts';
+import { assertOptions, type OptionChecks, milliseconds, options as named, text } from './options.ts';
 import type { Account, Client, ClientOptions } from './types.ts';
 
-const clientOptions: Checks<ClientOptions> = {
+const clientOptions: OptionChecks<ClientOptions> = {
   namesrvAddr: text,
   sendTimeoutMs: milliseconds,
   account: named<Account>({ accessKey: text, secretKey: text }),

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { errorText } from '../../reference-impl/base/errors.ts';
-import { alive } from './alive.ts';
-import type { Operations, Reply, Request } from './operations.ts';
+import { keepProcessAlive } from './alive.ts';
+import type { Operations, IpcReply, IpcRequest } from './operations.ts';
 
 /** The child's entry point. It has this module's extension: .ts in a checkout, .js in the package. */
 const program = fileURLToPath(new URL(`./cluster-program${/\.\w+$/.exec(import.meta.url)![0]}`, import.meta.url));
@@ -43,7 +43,7 @@ export class ClusterProcess {
         INIT_CWD: process.cwd(),
       },
     });
-    this.#child.on('message', (message) => this.#hear(message as Reply));
+    this.#child.on('message', (message) => this.#hear(message as IpcReply));
     this.#child.stderr!.on('data', (chunk: Buffer) => {
       this.#lastErrors = (this.#lastErrors + chunk.toString()).slice(-lastErrorsMax);
     });
@@ -70,14 +70,14 @@ export class ClusterProcess {
     ...args: Parameters<Operations[O]>
   ): Promise<Awaited<ReturnType<Operations[O]>>> {
     const waiting = Promise.withResolvers<unknown>();
-    const request: Request = { id: this.#requests++, operation, args };
+    const request: IpcRequest = { id: this.#requests++, operation, args };
     this.#child.send(request, (failed) => {
       if (failed) waiting.reject(new Error('The cluster has stopped.'));
     });
     // Register only after `send`, which throws for a message that cannot be serialized.
     this.#waiting.set(request.id, waiting);
     try {
-      return (await alive(waiting.promise)) as Awaited<ReturnType<Operations[O]>>;
+      return (await keepProcessAlive(waiting.promise)) as Awaited<ReturnType<Operations[O]>>;
     } catch (thrown) {
       // A new error gets the caller's stack trace.
       throw new Error((thrown as Error).message, { cause: thrown });
@@ -87,7 +87,7 @@ export class ClusterProcess {
   /** Resolves when the child and all its servers have exited. */
   async end(): Promise<void> {
     if (this.#child.connected) this.#child.disconnect();
-    await alive(this.#ended);
+    await keepProcessAlive(this.#ended);
   }
 
   #fail(failure: Error): void {
@@ -107,7 +107,7 @@ export class ClusterProcess {
     }
   }
 
-  #hear(reply: Reply): void {
+  #hear(reply: IpcReply): void {
     if ('line' in reply) return void this.#tell(reply.line);
     const waiting = this.#waiting.get(reply.id);
     this.#waiting.delete(reply.id);

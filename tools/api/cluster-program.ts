@@ -2,7 +2,7 @@
 // does.
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { HostedCluster } from './hosted-cluster.ts';
-import type { Reply, Request } from './operations.ts';
+import type { IpcReply, IpcRequest } from './operations.ts';
 
 // Exiting kills the direct children at once. The watcher process kills any that remain.
 process.once('disconnect', () => process.exit());
@@ -11,7 +11,7 @@ if (!process.connected) process.exit();
 const scratch = await watchedScratch();
 let hosted: HostedCluster | null = null;
 
-async function perform({ operation, args }: Request): Promise<unknown> {
+async function perform({ operation, args }: IpcRequest): Promise<unknown> {
   if (operation === 'start') {
     hosted = await HostedCluster.start(args[0] as never, (line) => reply({ line }));
     return hosted.started;
@@ -22,7 +22,7 @@ async function perform({ operation, args }: Request): Promise<unknown> {
   return value;
 }
 
-async function answer(request: Request): Promise<void> {
+async function answer(request: IpcRequest): Promise<void> {
   const { id } = request;
   try {
     reply({ id, value: await perform(request) });
@@ -31,9 +31,9 @@ async function answer(request: Request): Promise<void> {
   }
 }
 
-function reply(message: Reply): void {
+function reply(message: IpcReply): void {
   // Send errors are ignored: without a channel the parent is gone, and this process is about to exit.
   process.send?.(message, undefined, undefined, () => undefined);
 }
 
-process.on('message', (request) => void answer(request as Request));
+process.on('message', (request) => void answer(request as IpcRequest));

@@ -3,12 +3,12 @@ import { errorText } from '../../reference-impl/base/errors.ts';
 import { type Consumer, createConsumer, type Polled } from '../../reference-impl/client/consumer.ts';
 import type { ClientOptions } from '../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../reference-impl/client/queues.ts';
-import { alive } from './alive.ts';
-import { Progress, type ProgressOptions } from './progress.ts';
+import { keepProcessAlive } from './alive.ts';
+import { OffsetTracker, type OffsetTrackerOptions } from './progress.ts';
 import { receivedMessage } from './received-message.ts';
 import type { ConsumeOptions, ReceivedMessage } from './types.ts';
 
-export interface Consumption extends ConsumeOptions, ProgressOptions {
+export interface Consumption extends ConsumeOptions, OffsetTrackerOptions {
   readonly client: ClientOptions;
   /** How long a queue may be unreadable before the loop gives up, ms. */
   readonly timeoutMs: number;
@@ -27,14 +27,14 @@ type Round = readonly (readonly [MessageQueue, Polled])[];
 export async function* consumeTopic(options: Consumption): AsyncGenerator<ReceivedMessage, undefined, undefined> {
   const { topic, group, client, closing, signal, idleMs = Number.POSITIVE_INFINITY, timeoutMs } = options;
   const intervals = { pollNameServerInterval, heartbeatBrokerInterval: pollNameServerInterval };
-  const consumer = await alive(createConsumer({ ...client, ...intervals, consumerGroup: group, topic }));
-  const progress = new Progress(options);
+  const consumer = await keepProcessAlive(createConsumer({ ...client, ...intervals, consumerGroup: group, topic }));
+  const progress = new OffsetTracker(options);
   let lastMessageMs = performance.now();
   let lastWholeMs = performance.now();
   try {
     while (!closing.aborted) {
       signal?.throwIfAborted();
-      const { round, failure } = await alive(poll(consumer, topic, progress));
+      const { round, failure } = await keepProcessAlive(poll(consumer, topic, progress));
       for (const [queue, { address, messages, nextBeginOffset }] of round) {
         for (const message of messages) {
           const received = receivedMessage(message, queue.brokerName);
@@ -46,7 +46,7 @@ export async function* consumeTopic(options: Consumption): AsyncGenerator<Receiv
         }
         if (messages.length === 0) continue;
         progress.passed(queue, address, nextBeginOffset);
-        await alive(progress.commit());
+        await keepProcessAlive(progress.commit());
       }
       const nowMs = performance.now();
       // Time in which a queue is unreadable does not count as idle, because the queue may have more messages.
@@ -59,8 +59,8 @@ export async function* consumeTopic(options: Consumption): AsyncGenerator<Receiv
       await delay(pauseMs);
     }
   } finally {
-    await alive(progress.commit());
-    await alive(consumer.close());
+    await keepProcessAlive(progress.commit());
+    await keepProcessAlive(consumer.close());
   }
 }
 
@@ -68,7 +68,7 @@ export async function* consumeTopic(options: Consumption): AsyncGenerator<Receiv
 async function poll(
   consumer: Consumer,
   topic: string,
-  progress: Progress,
+  progress: OffsetTracker,
 ): Promise<{ round: Round; failure: string | null }> {
   const queues = await consumer.queues();
   for (const queue of queues) progress.begin(consumer, queue);

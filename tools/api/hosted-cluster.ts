@@ -13,8 +13,8 @@ import { type Profile, profileWith, readProfile } from '../lab/settings/profile.
 import { readTopology } from '../lab/settings/topology.ts';
 import { settleTargets } from '../lab/targets/settle-targets.ts';
 import { parseTargets } from '../lab/targets/targets.ts';
-import { assertTaken } from './asked-keys.ts';
-import type { Operations, Started, StartRequest } from './operations.ts';
+import { assertSettingsApplied } from './asked-keys.ts';
+import type { Operations, StartedCluster, StartRequest } from './operations.ts';
 import { groupNamed, serversNamed } from './places.ts';
 
 interface Parts {
@@ -68,7 +68,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
         failpoints: request.failpoints,
       }),
     );
-    assertTaken(cluster.plan, request);
+    assertSettingsApplied(cluster.plan, request);
     cluster.observer.watch();
     await cluster.startAll({ profile });
     say(`${cluster.plan.processes.map(({ name }) => name).join(', ')}: ready`);
@@ -84,7 +84,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     return hosted;
   }
 
-  get started(): Started {
+  get started(): StartedCluster {
     const { cluster, profile, logFolder } = this.#parts;
     const ports = cluster.plan.servers.flatMap((server) => server.ports);
     return {

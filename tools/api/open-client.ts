@@ -2,29 +2,29 @@ import { type AddressBook, parseAddress, splitAddresses } from '../../reference-
 import { errorText } from '../../reference-impl/base/errors.ts';
 import type { Log } from '../../reference-impl/base/log.ts';
 import { createOperator } from '../../reference-impl/client/operator.ts';
-import { alive } from './alive.ts';
+import { keepProcessAlive } from './alive.ts';
 import { consumeTopic } from './consume.ts';
 import {
   abortSignal,
   assertOptions,
-  type Checks,
+  type OptionChecks,
   count,
   milliseconds,
   plain,
   settings,
-  shown,
+  describeValue,
   text,
 } from './options.ts';
-import type { Positions } from './progress.ts';
+import type { ConsumePositions } from './progress.ts';
 import { Sender } from './send.ts';
 import type { Client, ClientOptions, ConsumeOptions, Message, ReceivedMessage } from './types.ts';
 
 const sendTimeoutMsDefault = 30_000;
 
-const consumeOptions: Checks<ConsumeOptions> = { group: text, idleMs: milliseconds, signal: abortSignal };
+const consumeOptions: OptionChecks<ConsumeOptions> = { group: text, idleMs: milliseconds, signal: abortSignal };
 const any = () => undefined;
 /** The fields of a received message are accepted too, so that it can be forwarded unchanged. */
-const messageFields: Checks<Message & ReceivedMessage> = {
+const messageFields: OptionChecks<Message & ReceivedMessage> = {
   body: any,
   tags: plain,
   keys: plain,
@@ -56,7 +56,7 @@ export function openClient({ namesrvAddr, sendTimeoutMs, account }: ClientOption
     account,
   } as const;
   const operator = createOperator(client);
-  const positions: Positions = new Map();
+  const positions: ConsumePositions = new Map();
   const closing = new AbortController();
   const sender = new Sender(operator, timeoutMs, closing.signal);
 
@@ -68,7 +68,7 @@ export function openClient({ namesrvAddr, sendTimeoutMs, account }: ClientOption
   return {
     async send(topic, message) {
       assertText('topic', topic);
-      return await alive(sender.send(topic, messageOf(message)));
+      return await keepProcessAlive(sender.send(topic, messageOf(message)));
     },
     consume(topic, options) {
       assertText('topic', topic);
@@ -79,7 +79,7 @@ export function openClient({ namesrvAddr, sendTimeoutMs, account }: ClientOption
     async createTopic(topic, options = {}) {
       assertText('topic', topic);
       assertOptions<typeof options>('createTopic', options, { queues: count });
-      await alive(sender.createTopic(topic, options.queues ?? 4));
+      await keepProcessAlive(sender.createTopic(topic, options.queues ?? 4));
     },
     close,
     [Symbol.asyncDispose]: close,
@@ -107,5 +107,5 @@ function messageOf(given: string | Uint8Array | Message): Message {
 
 function assertText(what: string, value: unknown): void {
   if (typeof value !== 'string' || value === '')
-    throw new TypeError(`The ${what} must be a name, not ${shown(value)}.`);
+    throw new TypeError(`The ${what} must be a name, not ${describeValue(value)}.`);
 }

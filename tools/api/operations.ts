@@ -18,7 +18,7 @@ export interface StartRequest {
   readonly logFolder: string | null;
 }
 
-export interface Started {
+export interface StartedCluster {
   readonly servers: readonly Server[];
   readonly logFolder: string;
   /** Maps announced addresses to the addresses to connect to, where they differ. */
@@ -29,7 +29,7 @@ export interface Started {
 }
 
 export interface Operations {
-  start(request: StartRequest): Promise<Started>;
+  start(request: StartRequest): Promise<StartedCluster>;
   online(): Promise<void>;
   master(brokerName: string | null): Promise<string>;
   syncStateSet(brokerName: string | null): Promise<string[]>;
@@ -43,13 +43,13 @@ export interface Operations {
   stop(): Promise<void>;
 }
 
-export interface Request {
+export interface IpcRequest {
   readonly id: number;
   readonly operation: keyof Operations;
   readonly args: readonly unknown[];
 }
 
-export type Reply =
+export type IpcReply =
   | { readonly id: number; readonly value: unknown }
   | { readonly id: number; readonly failure: string }
   | { readonly line: string };

@@ -1,10 +1,10 @@
 import { didYouMean } from '../base/text/nearest.ts';
 
 /** Throws `TypeError` for an invalid value. @param place the option's full name, such as `config.broker` */
-export type Check = (place: string, value: unknown) => void;
+export type OptionCheck = (place: string, value: unknown) => void;
 
 /** One check for each option of `T`. */
-export type Checks<T> = { readonly [name in keyof T]-?: Check };
+export type OptionChecks<T> = { readonly [name in keyof T]-?: OptionCheck };
 
 export const text = being('a text', (value) => typeof value === 'string');
 export const texts = being('a string or an array of strings', (value) =>
@@ -22,37 +22,37 @@ export const plain = being('a string, a number or a boolean', (value) =>
   ['string', 'number', 'boolean'].includes(typeof value),
 );
 
-export function callbackLike(example: string): Check {
+export function callbackLike(example: string): OptionCheck {
   return being(`a function, such as ${example}`, (value) => typeof value === 'function');
 }
 
 /** Keys and values as in a configuration file. */
 export const settings = mapping(plain);
 
-function being(words: string, fits: (value: unknown) => boolean): Check {
+function being(words: string, fits: (value: unknown) => boolean): OptionCheck {
   return (place, value) => {
-    if (!fits(value)) throw new TypeError(`${place} must be ${words}, not ${shown(value)}.`);
+    if (!fits(value)) throw new TypeError(`${place} must be ${words}, not ${describeValue(value)}.`);
   };
 }
 
 /** Checks an object that may have only these options. */
-export function options<T>(checks: Checks<T>): Check {
+export function options<T>(checks: OptionChecks<T>): OptionCheck {
   return (place, value) => assertNames(place, `${place}.`, value, checks);
 }
 
 /** Checks an object with arbitrary keys, whose values must pass `check`. */
-export function mapping(check: Check): Check {
+export function mapping(check: OptionCheck): OptionCheck {
   return (place, value) => {
     for (const [name, one] of entriesOf(place, value)) check(`${place}.${name}`, one);
   };
 }
 
 /** Throws `TypeError` for an invalid value, and for an unknown option, which would otherwise be silently ignored. */
-export function assertOptions<T>(call: string, given: unknown, checks: Checks<T>): void {
+export function assertOptions<T>(call: string, given: unknown, checks: OptionChecks<T>): void {
   assertNames(call, '', given, checks);
 }
 
-function assertNames<T>(place: string, prefix: string, given: unknown, checks: Checks<T>): void {
+function assertNames<T>(place: string, prefix: string, given: unknown, checks: OptionChecks<T>): void {
   const names = Object.keys(checks);
   for (const [name, value] of entriesOf(place, given)) {
     if (!names.includes(name))
@@ -66,11 +66,11 @@ function assertNames<T>(place: string, prefix: string, given: unknown, checks: C
 /** The entries of an options object. Null and undefined values count as not given. */
 function entriesOf(place: string, given: unknown): [string, unknown][] {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
-    throw new TypeError(`${place} takes options like { name: value }, not ${shown(given)}.`);
+    throw new TypeError(`${place} takes options like { name: value }, not ${describeValue(given)}.`);
   return Object.entries(given).filter(([, value]) => value !== undefined && value !== null);
 }
 
-export function shown(value: unknown): string {
+export function describeValue(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'function') return 'a function';
   if (Array.isArray(value)) return 'a list';

@@ -6,11 +6,11 @@ import type { MessageQueue } from '../../reference-impl/client/queues.ts';
  * A client's consume offsets, by group, topic and queue. A failover can lose the most recent commits, so the client
  * keeps its own offsets to avoid redeliveries, as the stock clients do.
  */
-export type Positions = Map<string, number>;
+export type ConsumePositions = Map<string, number>;
 
-export interface ProgressOptions {
+export interface OffsetTrackerOptions {
   readonly operator: Operator;
-  readonly positions: Positions;
+  readonly positions: ConsumePositions;
   readonly topic: string;
   readonly group: string;
 }
@@ -22,12 +22,12 @@ interface Untold {
 }
 
 /** Tracks the offsets of one consume loop, and which of them are not committed yet. */
-export class Progress {
-  readonly #options: ProgressOptions;
+export class OffsetTracker {
+  readonly #options: OffsetTrackerOptions;
   readonly #begun = new Set<string>();
   readonly #untold = new Map<string, Untold>();
 
-  constructor(options: ProgressOptions) {
+  constructor(options: OffsetTrackerOptions) {
     this.#options = options;
   }
 

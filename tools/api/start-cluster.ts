@@ -2,16 +2,16 @@ import path from 'node:path';
 import { addressBook } from '../../reference-impl/base/address.ts';
 import { ClusterProcess } from './cluster-process.ts';
 import { openClient } from './open-client.ts';
-import type { Started, StartRequest } from './operations.ts';
+import type { StartedCluster, StartRequest } from './operations.ts';
 import {
   abortSignal,
   assertOptions,
   callbackLike,
-  type Checks,
+  type OptionChecks,
   mapping,
   options as named,
   settings,
-  shown,
+  describeValue,
   text,
   texts,
   trueOrFalse,
@@ -19,7 +19,7 @@ import {
 import { survive } from './survive.ts';
 import type { Cluster, Server, StartClusterOptions } from './types.ts';
 
-const startOptions: Checks<StartClusterOptions> = {
+const startOptions: OptionChecks<StartClusterOptions> = {
   topology: texts,
   target: text,
   guest: text,
@@ -76,7 +76,7 @@ function requestOf(options: StartClusterOptions): StartRequest {
   };
 }
 
-function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account, quietMs }: Started): Cluster {
+function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account, quietMs }: StartedCluster): Cluster {
   const addresses = (wanted: Server['role']) =>
     servers
       .filter(({ role }) => role === wanted)
@@ -133,5 +133,5 @@ function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account
 
 function place(call: string, server: unknown): string {
   if (typeof server === 'string' && server !== '') return server;
-  throw new TypeError(`${call} takes the name of a server, 'master' or a role, not ${shown(server)}.`);
+  throw new TypeError(`${call} takes the name of a server, 'master' or a role, not ${describeValue(server)}.`);
 }

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { within } from '../base/waiting/within.ts';
-import { assertOptions, callbackLike, type Checks, milliseconds, text } from './options.ts';
+import { assertOptions, callbackLike, type OptionChecks, milliseconds, text } from './options.ts';
 import type { Messaging, SurvivalOptions, Work } from './types.ts';
 
-const survivalOptions: Checks<SurvivalOptions> = { topic: text, withinMs: milliseconds };
+const survivalOptions: OptionChecks<SurvivalOptions> = { topic: text, withinMs: milliseconds };
 /**
  * The consecutive successful calls that count as recovery. One is not enough: producers rotate over queues, and one of
  * several groups may still lack a master.
