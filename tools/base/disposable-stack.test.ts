@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AsyncDisposableStack, forOlderNode } from './disposable-stack.ts';
+import { AsyncDisposableStack, AsyncDisposableStackPolyfill } from './disposable-stack.ts';
 
-for (const Stack of new Set([AsyncDisposableStack, forOlderNode])) {
+for (const Stack of new Set([AsyncDisposableStack, AsyncDisposableStackPolyfill])) {
   test(`${Stack.name} disposes in reverse order, even if a disposal throws`, async () => {
     const order: string[] = [];
     const stack = new Stack();

@@ -64,4 +64,4 @@ export const AsyncDisposableStack: new () => globalThis.AsyncDisposableStack =
   globalThis.AsyncDisposableStack ?? OwnAsyncDisposableStack;
 
 /** Exported so that tests can cover the polyfill on a Node that has the built-in class. */
-export const forOlderNode: typeof AsyncDisposableStack = OwnAsyncDisposableStack;
+export const AsyncDisposableStackPolyfill: typeof AsyncDisposableStack = OwnAsyncDisposableStack;

@@ -20,7 +20,7 @@ export const failureKinds = [
 ] as const;
 
 /** Values that distinguish failures of the same check, such as the name of a process. */
-export type Fields = Readonly<Record<string, string>>;
+export type FailureFields = Readonly<Record<string, string>>;
 
 export interface FailedWait {
   readonly condition: string;
@@ -37,15 +37,15 @@ export interface ViolatedInvariant {
   readonly check: string;
   /** Distinguishes the violations of one check, where known issues need that. */
   readonly id?: string;
-  readonly fields?: Fields;
+  readonly fields?: FailureFields;
   /** The check is a safety check, but this violation is not certain, or the settings allow it under unusual timing. */
   readonly dependsOnTiming?: true;
   /** Where and when the affected messages were stored, if the violation is about messages of the ledger. */
-  readonly origins?: readonly Origin[];
+  readonly origins?: readonly MessageOrigin[];
 }
 
 /** Messages that one broker stored during one term as master. Times are those of its responses, in ms since the epoch. */
-export interface Origin {
+export interface MessageOrigin {
   readonly broker: string;
   readonly fromMs: number;
   readonly untilMs: number;
@@ -67,7 +67,7 @@ export interface SingleFailure {
   readonly expected?: string;
   /** The clause after "but". Default: the last poll of the wait, or the message. */
   readonly seen?: string;
-  readonly fields?: Fields;
+  readonly fields?: FailureFields;
   readonly wait?: FailedWait;
   readonly violations?: readonly ViolatedInvariant[];
   /** A safety assertion failed: no timing can cause this. A violation has the class of its check instead. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { propertiesText } from './text/properties-text.ts';
-import { blanked, blankedValue, quotableLine } from './secrets.ts';
+import { maskSecrets, maskedSettingValue, quotableLine } from './secrets.ts';
 
 const key = 'innerClientAuthenticationCredentials';
 const values = [
@@ -19,10 +19,10 @@ test('a value is masked by its key, whatever its syntax, in a file and in JSON',
   for (const name of [key, 'initAuthenticationUser', 'ossAccessKey', 'socksProxyConfig', 'db.pwd'])
     for (const value of values) {
       const settings = { [name]: value, listenPort: 10911 };
-      const json = blanked(
+      const json = maskSecrets(
         JSON.stringify({ settings, file: propertiesText(settings), deeper: JSON.stringify(settings) }),
       );
-      const all = [blankedValue(name, value), blanked(propertiesText(settings)), json];
+      const all = [maskedSettingValue(name, value), maskSecrets(propertiesText(settings)), json];
       assert.doesNotMatch(all.join(), /hidden/, `${name}=${value}`);
       assert.equal((JSON.parse(json) as { settings: typeof settings }).settings.listenPort, 10911);
     }
@@ -37,8 +37,9 @@ test('a secret is masked in every properties syntax, and the next line is kept',
     `${key}={'accessKey':'a',\\\n  'x':'hidden'}`,
     `${key}=a\\\r\n  hidden`,
   ];
-  for (const line of lines) assert.match(blanked(`${line}\nbrokerName=a\n`), /^[^\n]*\*\*\*\nbrokerName=a\n$/, line);
-  for (const line of [...lines, `# in C:\\\n${key}=hidden`]) assert.doesNotMatch(blanked(line), /hidden/, line);
+  for (const line of lines)
+    assert.match(maskSecrets(`${line}\nbrokerName=a\n`), /^[^\n]*\*\*\*\nbrokerName=a\n$/, line);
+  for (const line of [...lines, `# in C:\\\n${key}=hidden`]) assert.doesNotMatch(maskSecrets(line), /hidden/, line);
 });
 
 test('patterns catch secrets that have no key of their own', () => {
@@ -49,7 +50,7 @@ test('patterns catch secrets that have no key of their own', () => {
     'url=http://me:hidden@10.0.0.1',
     'options=-Dtls.server.keyPassword=hidden -Da=1',
   ];
-  for (const line of lines) assert.doesNotMatch(blanked(line), /hidden/, line);
+  for (const line of lines) assert.doesNotMatch(maskSecrets(line), /hidden/, line);
 });
 
 test('a log line is cut where a secret without a clear end begins, and harmless lines are unchanged', () => {

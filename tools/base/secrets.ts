@@ -3,7 +3,7 @@
 // Patterns catch what has no key of its own: fields in log lines, damaged lines, passwords in URLs.
 
 /** Replaces a secret in stored or displayed configuration. */
-export const blank = '***';
+export const storedSecretMask = '***';
 
 const secretKey =
   /secret|password|passwd|pwd|accesskey|credential|token|initAuthenticationUser|privatekey|exporterHeader|socksProxyConfig/i;
@@ -25,20 +25,20 @@ export function mentionsSecret(text: string): boolean {
 }
 
 /** The value of one setting, with secrets masked. */
-export function blankedValue(key: string, value: string): string {
-  if (!isSecret(key)) return blanked(value);
-  return value.trim() === '' ? value : (blankedObject(value) ?? blank);
+export function maskedSettingValue(key: string, value: string): string {
+  if (!isSecret(key)) return maskSecrets(value);
+  return value.trim() === '' ? value : (blankedObject(value) ?? storedSecretMask);
 }
 
 /** Masks the secrets in a properties file, a JSON document or free text. JSON stays valid. */
-export function blanked(text: string): string {
+export function maskSecrets(text: string): string {
   if (isJson(text)) return text.replaceAll(jsonMember, blankedMember);
   const byKey = text.replaceAll(
     secretSetting,
     (_, start: string, key: string, separator: string, value: string) =>
       `${start}${key}${separator}${blankedProperty(key, value)}`,
   );
-  return blankedFields(byKey);
+  return maskSecretFields(byKey);
 }
 
 /** A secret in a properties file, also one that is commented out, with its continuation lines. */
@@ -50,7 +50,7 @@ const secretSetting = new RegExp(
 
 /** A properties file doubles each backslash. */
 function blankedProperty(key: string, value: string): string {
-  return blankedValue(key, value.replaceAll('\\\\', '\\')).replaceAll('\\', '\\\\');
+  return maskedSettingValue(key, value.replaceAll('\\\\', '\\')).replaceAll('\\', '\\\\');
 }
 
 const string = String.raw`"(?:[^"\\]|\\.)*"`;
@@ -66,7 +66,7 @@ function blankedObject(value: string): string | null {
   if (!flatObject.test(value)) return null;
   return value.replaceAll(new RegExp(member, 'g'), (whole, name: string, colon: string, field: string) => {
     const quote = field.startsWith("'") ? "'" : '"';
-    return /^\W?username\W?$/.test(name) ? whole : `${name}${colon}${quote}${blank}${quote}`;
+    return /^\W?username\W?$/.test(name) ? whole : `${name}${colon}${quote}${storedSecretMask}${quote}`;
   });
 }
 
@@ -75,7 +75,7 @@ const jsonMember = new RegExp(String.raw`(?:(${string})(\s*:\s*))?(${string}|(?<
 
 function blankedMember(whole: string, name = '""', colon = '', json = ''): string {
   const value = String(JSON.parse(json));
-  const safe = blankedValue(String(JSON.parse(name)), value);
+  const safe = maskedSettingValue(String(JSON.parse(name)), value);
   return safe === value ? whole : `${colon === '' ? '' : name}${colon}${JSON.stringify(safe)}`;
 }
 
@@ -97,7 +97,7 @@ const field = new RegExp(String.raw`(?<name>${fieldName})(?:${quotedValue}|(?<ba
 const passwordInUrl = /(:\/\/[^\s/:@]*:)[^\s/]+(?=@)/g;
 
 /** Masks the values of secret fields in free text, even in a damaged line: `"password":"***"`. */
-export function blankedFields(text: string, mask = blank): string {
+export function maskSecretFields(text: string, mask = storedSecretMask): string {
   return text.replaceAll(passwordInUrl, `$1${mask}`).replaceAll(field, (whole: string, ...rest: unknown[]) => {
     const { name, escape = '', quote = '', inner, bare } = rest.at(-1) as Record<string, string | undefined>;
     const isMasked = /^(?:\*{3,4}|…)\W*$/.test(inner ?? bare!) || inner === '';
@@ -110,7 +110,7 @@ export const mask = '****';
 
 /** Masks passwords and secret keys in a message, even in a damaged line: `"password":"****"`. */
 export function withoutSecrets(sentence: string): string {
-  return blankedFields(sentence, mask);
+  return maskSecretFields(sentence, mask);
 }
 
 /**

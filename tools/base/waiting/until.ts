@@ -11,7 +11,7 @@ import {
   SetupError,
   Unsupported,
 } from '../errors.ts';
-import type { FailedWait, Fields } from '../failure.ts';
+import type { FailedWait, FailureFields } from '../failure.ts';
 import { FairDeadline, type Machine } from './fair-deadline.ts';
 import { Late, within } from './within.ts';
 
@@ -36,7 +36,7 @@ export type Describe<T> = (seen: T) => string | Description;
 /** The clause, with the values by which known issues and campaigns distinguish failures of the same wait. */
 interface Description {
   readonly seen?: string;
-  readonly fields?: Fields;
+  readonly fields?: FailureFields;
 }
 
 const final = [ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported];

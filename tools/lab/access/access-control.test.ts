@@ -8,7 +8,7 @@ import type { Settings } from '../../base/input/settings-file.ts';
 import { apacheTarget } from '../targets/apache.ts';
 import { commandTarget } from '../targets/command.ts';
 import { withAccessControl } from './access-control.ts';
-import { blanked } from '../../base/secrets.ts';
+import { maskSecrets } from '../../base/secrets.ts';
 
 const broker = (version: string, config: Settings = {}) =>
   ({ role: 'broker', target: apacheTarget(version), config }) as const;
@@ -74,7 +74,7 @@ test('secrets are masked in properties files and nested JSON, and other values a
     brokerName: 'secretKey',
     listenPort: 10911,
   };
-  const text = blanked(propertiesText(settings));
+  const text = maskSecrets(propertiesText(settings));
   assert.equal(
     text,
     `initAuthenticationUser={"username":"a","password":"***"}
@@ -85,7 +85,7 @@ listenPort=10911
 `,
   );
   for (const indent of [0, 1]) {
-    const json = blanked(JSON.stringify({ config: settings, deeper: JSON.stringify(settings) }, null, indent));
+    const json = maskSecrets(JSON.stringify({ config: settings, deeper: JSON.stringify(settings) }, null, indent));
     assert.doesNotMatch(json, /eim|12345678/);
     const { config, deeper } = JSON.parse(json) as { config: Settings; deeper: string };
     assert.deepEqual([config.listenPort, (JSON.parse(deeper) as Settings).listenPort], [10911, 10911]);

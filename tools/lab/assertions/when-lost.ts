@@ -1,4 +1,4 @@
-import type { Origin } from '../../base/failure.ts';
+import type { MessageOrigin } from '../../base/failure.ts';
 import { type MessageEvidence, storedBy } from '../check/checker.ts';
 import type { SendAttempt, Violation } from '../check/ledger.ts';
 import { type FaultName, faults } from '../faults/faults.ts';
@@ -16,7 +16,7 @@ export function withOrigins(violations: readonly Violation[], sends: Sends, hist
   });
 }
 
-function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: readonly Timed[]): Origin[] {
+function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: readonly Timed[]): MessageOrigin[] {
   const terms = masterTerms(history, attempts[0]!.brokerName);
   // A send without a response does not say who stored it, or when.
   const answered = attempts.filter((attempt) => storedBy(attempt, sends) !== undefined);

@@ -3,7 +3,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllProperties } from '../../../reference-impl/config/properties.ts';
-import type { Origin, ViolatedInvariant } from '../../base/failure.ts';
+import type { MessageOrigin, ViolatedInvariant } from '../../base/failure.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { KnownIssue, LogSignature, Mode } from '../../model/known-issues/known-issue.ts';
 import { liveChangesFile } from '../run/evidence-folder.ts';
@@ -74,7 +74,7 @@ export function isLogged(signature: LogSignature, part: Part, processes: readonl
   return logsOf(part.fields?.process).some((log) => new RegExp(signature.log).test(log));
 }
 
-function isLoggedAt({ fromMs }: Origin, { log: pattern, logged }: LogSignature, log: string): boolean {
+function isLoggedAt({ fromMs }: MessageOrigin, { log: pattern, logged }: LogSignature, log: string): boolean {
   const { secondsBefore = 1, secondsAfter = 5 } = logged ?? {};
   return [...log.matchAll(new RegExp(pattern, 'g'))].some(({ index }) => {
     const time = timeOfLine.exec(log.slice(log.lastIndexOf('\n', index) + 1, index + 40));

@@ -1,4 +1,4 @@
-import { blankedValue } from '../../base/secrets.ts';
+import { maskedSettingValue } from '../../base/secrets.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { Action } from './action.ts';
 import type { Replaced } from './undone.ts';
@@ -40,7 +40,7 @@ export function changedSettings(before: Settings, changes: readonly KeyChange[])
 export function shownChanges(changes: readonly KeyChange[], values: Values): KeyChange[] {
   const shown = (key: string, value: string | null) => {
     if (value === '{credentials}') return '{"accessKey":"…","secretKey":"…"}';
-    return value === null ? null : blankedValue(key, fill(value, values));
+    return value === null ? null : maskedSettingValue(key, fill(value, values));
   };
   return changes.map(({ key, from, to }) => ({ key, from: shown(key, from), to: shown(key, to) }));
 }

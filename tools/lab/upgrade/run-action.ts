@@ -2,7 +2,7 @@ import { faults, mendAll } from '../faults/faults.ts';
 import { type FaultyServer, faultyProcess } from '../faults/faulty-server.ts';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
-import { blankedValue } from '../../base/secrets.ts';
+import { maskedSettingValue } from '../../base/secrets.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { Action } from './action.ts';
@@ -58,7 +58,7 @@ export async function runAction(action: Action, member: SiteMember, context: Act
       const keys = fillSettings(action.of, valuesOf(site, member, context.masters));
       prepared.reconfigure({ config: { ...prepared.config, ...keys } });
       return `${name}: ${Object.entries(keys)
-        .map(([key, value]) => `${key}=${blankedValue(key, String(value))}`)
+        .map(([key, value]) => `${key}=${maskedSettingValue(key, String(value))}`)
         .join(' ')}`;
     }
     case 'unset':

@@ -1,6 +1,6 @@
 // Signatures identify the failures that a known issue causes. They match kinds, ids and fields, never message text.
 import { z } from 'zod';
-import { type FailureDetails, type Fields, failureKinds, type ViolatedInvariant } from '../../base/failure.ts';
+import { type FailureDetails, type FailureFields, failureKinds, type ViolatedInvariant } from '../../base/failure.ts';
 import { text } from '../../base/input/settings-file.ts';
 
 const anyOf = z.array(text).min(1);
@@ -55,7 +55,7 @@ export function matchesPart(wanted: Signature, part: FailurePart): boolean {
   );
 }
 
-function hasFields(patterns: Fields, fields: Fields): boolean {
+function hasFields(patterns: FailureFields, fields: FailureFields): boolean {
   return Object.entries(patterns).every(
     ([name, pattern]) => fields[name] !== undefined && new RegExp(`^(?:${pattern})$`, 's').test(fields[name]),
   );

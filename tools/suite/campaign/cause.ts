@@ -1,4 +1,4 @@
-import type { FailureDetails, Fields } from '../../base/failure.ts';
+import type { FailureDetails, FailureFields } from '../../base/failure.ts';
 import { violationsIn } from '../../lab/check/checks.ts';
 import { decisiveViolation } from '../report/reason.ts';
 import { detailsOf, violationParts } from '../report/failure-details.ts';
@@ -11,7 +11,7 @@ export interface CauseKey {
   readonly kind: FailureDetails['kind'];
   readonly check?: string;
   readonly id?: string;
-  readonly fields?: Fields;
+  readonly fields?: FailureFields;
 }
 
 /** Failures with the same `key` are one finding. */
@@ -49,7 +49,7 @@ export function causeOf(scenario: ScenarioResult): FailureCause | null {
   return {
     text,
     isKnown: false,
-    key: { kind, ...(id === undefined ? {} : { id }), fields: Object.fromEntries(masked) as Fields },
+    key: { kind, ...(id === undefined ? {} : { id }), fields: Object.fromEntries(masked) as FailureFields },
   };
 }
 

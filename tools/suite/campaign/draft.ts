@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { arch, release as systemRelease, type as systemType } from 'node:os';
 import path from 'node:path';
-import { blanked, blankedValue } from '../../base/secrets.ts';
+import { maskSecrets, maskedSettingValue } from '../../base/secrets.ts';
 import { quoted } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { type AskedSetting, askedSettings } from '../../lab/settings/asked-settings.ts';
@@ -45,7 +45,7 @@ export async function writeBugReportDraft(folder: string, violation: ReproducedV
   const reason = reasonFor(scenario);
   if (failure === null || reason === null) throw new Error(`${scenario.name}: this run shows no violation.`);
   const title = (reason.symptom ?? reason.text).replaceAll(/\s+/g, ' ');
-  const settings = Object.entries(schedule.settings).map(([key, value]) => [key, blankedValue(key, value)]);
+  const settings = Object.entries(schedule.settings).map(([key, value]) => [key, maskedSettingValue(key, value)]);
   const feature = [
     'Feature: Found by a campaign',
     `  ${reportTitle(report)} reproduced it in ${shown} of ${plays} runs.`,
@@ -73,7 +73,7 @@ export async function writeBugReportDraft(folder: string, violation: ReproducedV
   ];
   mkdirSync(folder, { recursive: true });
   writeFileSync(path.join(folder, featureFile), feature);
-  writeFileSync(path.join(folder, 'report.md'), `${blanked(parts.join('\n\n'))}\n`);
+  writeFileSync(path.join(folder, 'report.md'), `${maskSecrets(parts.join('\n\n'))}\n`);
 }
 
 /** The replay command without `--prefix`, since the reader's checkout is in another folder. */
@@ -109,7 +109,7 @@ function settingsParts({ profile }: RunReport, { asked }: ScenarioResult): strin
   const isAsked = ({ of, key }: AskedSetting) => asked.some((one) => one.of === of && one.key === key);
   const ofProfile = askedSettings({ config: readProfile(profile).keys }).filter((setting) => !isAsked(setting));
   const rows = [...asked, ...ofProfile].map(({ of, key, value, default: usual }) =>
-    [of, key, blankedValue(key, String(value)), String(usual ?? '')].map(markdownCodeCell),
+    [of, key, maskedSettingValue(key, String(value)), String(usual ?? '')].map(markdownCodeCell),
   );
   return rows.length === 0
     ? ['All settings are the defaults.']

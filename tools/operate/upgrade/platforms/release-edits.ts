@@ -3,7 +3,7 @@ import type { Place, Workload } from '../../../model/deployment/platforms/worklo
 import { hasAccessControl, type PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { blanked } from '../../../base/secrets.ts';
+import { maskSecrets } from '../../../base/secrets.ts';
 import { editBetween, editsFor, literal } from './file-edits.ts';
 
 /** Returns the image with the target release in its tag; null if the tag contains no release number. */
@@ -57,7 +57,7 @@ export function containerRelease(server: Server, { to, servers }: PlatformContex
           ? ` Its command, mounts or variables name ${paths}: if you adapt such a path to the new image, do so in all of them.`
           : ` Restore ${paths} wherever you changed it.`;
     const text = `In ${place.path}, set the image of ${workload.pods?.owner ?? workload.name} to ${own}.`;
-    return [manual(`use ${release} release`, blanked(paths === '' ? text : text + ofPaths))];
+    return [manual(`use ${release} release`, maskSecrets(paths === '' ? text : text + ofPaths))];
   };
   const isAt = (other: Workload | undefined) =>
     other?.imageAt?.path === place.path && other.imageAt.line === place.line;

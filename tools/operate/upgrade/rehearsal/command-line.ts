@@ -1,4 +1,4 @@
-import { blanked } from '../../../base/secrets.ts';
+import { maskSecrets } from '../../../base/secrets.ts';
 import { ownCommand, quoted } from '../../../base/text/own-command.ts';
 
 /**
@@ -11,5 +11,5 @@ export function rehearsalCommand(argv: readonly string[]): string {
 
 function withoutSecret(argument: string): string {
   const [, option = '', setting = ''] = /^(--set=)?(.*)$/s.exec(argument)!;
-  return option + blanked(setting);
+  return option + maskSecrets(setting);
 }

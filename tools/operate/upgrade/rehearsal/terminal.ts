@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { secondsText } from '../../../base/text/units.ts';
-import { blankedValue } from '../../../base/secrets.ts';
+import { maskedSettingValue } from '../../../base/secrets.ts';
 import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { displayed } from '../runbook/displayed.ts';
@@ -53,7 +53,7 @@ export function changesText(changes: ReadonlyMap<Server, readonly Change[]>, fol
   const files = [...changes].map(([{ file }, made]) => {
     const lines = made.map(({ key, line, from, to }) => {
       const where = line === null ? 'added' : `line ${line}`;
-      const shown = (value: string) => blankedValue(key, short(value));
+      const shown = (value: string) => maskedSettingValue(key, short(value));
       return `  ${where}: ${key} = ${from === null ? '' : `${shown(from)} → `}${shown(to)}`;
     });
     return [file.path, ...lines].map(displayed).join('\n');

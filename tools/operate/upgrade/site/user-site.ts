@@ -3,7 +3,7 @@ import { gte } from 'semver';
 import { parseAddress, sameAddress } from '../../../model/deployment/host.ts';
 import { clusterPorts } from '../../../lab/machine/ports.ts';
 import { innerCredentials, labUser } from '../../../lab/access/account.ts';
-import { blank } from '../../../base/secrets.ts';
+import { storedSecretMask } from '../../../base/secrets.ts';
 import { PreparedProcess } from '../../../lab/cluster/prepared-process.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
@@ -55,7 +55,7 @@ export interface UserSite extends AsyncDisposable {
   readonly withUserPaths: (text: string) => string;
 }
 
-const blankAccount = { accessKey: blank, secretKey: blank };
+const blankAccount = { accessKey: storedSecretMask, secretKey: storedSecretMask };
 
 /** Prepares a process for every server. Throws `SetupError` if the files are inconsistent. */
 export async function prepareUserSite(options: UserSiteOptions): Promise<UserSite> {
