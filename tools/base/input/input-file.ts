@@ -4,7 +4,7 @@ import { encodingOf } from './decoded.ts';
 import { limitText } from './input-limits.ts';
 
 /** Why a file was not read. */
-export interface Unread {
+export interface UnreadableInput {
   /** `failed`: a system error. `refused`: the content is over the limit, or is not text. */
   readonly kind: 'failed' | 'refused';
   readonly why: string;
@@ -13,7 +13,7 @@ export interface Unread {
 const chunkBytes = 64 * 1024;
 
 /** Reads a text file or a pipe that the user gave, but never much more than `bytesMax` of it. */
-export function readInput(file: string, bytesMax: number): Buffer | Unread {
+export function readInput(file: string, bytesMax: number): Buffer | UnreadableInput {
   let bytes: Buffer | null;
   try {
     bytes = readAtMost(file, bytesMax);

@@ -17,17 +17,18 @@ const typesInWords: Readonly<Record<string, string>> = {
 };
 
 /** The default error messages for schemas of settings files. The caller prefixes the location. */
-export const inWords: z.core.$ZodErrorMap = (issue) => {
-  if (issue.code === 'invalid_type') return must(typesInWords[issue.expected] ?? issue.expected)(issue);
-  if (issue.code === 'invalid_value') return must(`one of ${issue.values.join(', ')}`, issue.values.map(String))(issue);
+export const schemaErrorMap: z.core.$ZodErrorMap = (issue) => {
+  if (issue.code === 'invalid_type') return mustBeMessage(typesInWords[issue.expected] ?? issue.expected)(issue);
+  if (issue.code === 'invalid_value')
+    return mustBeMessage(`one of ${issue.values.join(', ')}`, issue.values.map(String))(issue);
   if (issue.code === 'unrecognized_keys') return `has unknown keys: ${unknownKeys(issue, issue.keys)}`;
-  if (issue.code === 'invalid_union') return must('a plain value')(issue);
+  if (issue.code === 'invalid_union') return mustBeMessage('a plain value')(issue);
   if (issue.code === 'too_small' && (issue.origin === 'string' || issue.origin === 'array')) return 'must not be empty';
   return undefined;
 };
 
 /** Builds the message `must be …, not …`, with a suggestion from `words`. */
-export function must(be: string, words: readonly string[] = []): (issue: Issue) => string {
+export function mustBeMessage(be: string, words: readonly string[] = []): (issue: Issue) => string {
   return ({ input }) => {
     if (input === undefined) return `must be ${be}, but is missing`;
     const near = typeof input === 'string' ? nearest(input, words) : undefined;
@@ -36,7 +37,7 @@ export function must(be: string, words: readonly string[] = []): (issue: Issue) 
 }
 
 /** Builds the message `"x" is not a valid …`. */
-export function isNo(what: string): (issue: Issue) => string {
+export function notValidMessage(what: string): (issue: Issue) => string {
   return ({ input }) => `${shown(input)} is not a valid ${what}`;
 }
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isNo, must } from './mistakes.ts';
+import { notValidMessage, mustBeMessage } from './mistakes.ts';
 
 /** Configuration keys and values as they go into a properties file. */
 export type Settings = Readonly<Record<string, string | number | boolean>>;
@@ -26,22 +26,24 @@ export const flag = optional(z.boolean(), false);
 
 /** A non-empty string. An unquoted number is accepted and converted. */
 export const text = z
-  .union([z.string().min(1), z.number()], { error: must('a text') })
+  .union([z.string().min(1), z.number()], { error: mustBeMessage('a text') })
   .transform((value) => String(value));
 
 /** A number, quoted or not. */
 export const number = z
-  .union([z.number(), z.string().regex(/^\d+(\.\d+)?$/)], { error: must('a number') })
+  .union([z.number(), z.string().regex(/^\d+(\.\d+)?$/)], { error: mustBeMessage('a number') })
   .transform((value) => Number(value));
 
-export const requirement = z.string().regex(/^CTL-[A-Z]+-\d\d$/, { error: isNo('requirement, such as CTL-UPG-01') });
-export const version = z.string().regex(/^\d+\.\d+\.\d+$/, { error: isNo('version, such as 5.1.1') });
+export const requirement = z
+  .string()
+  .regex(/^CTL-[A-Z]+-\d\d$/, { error: notValidMessage('requirement, such as CTL-UPG-01') });
+export const version = z.string().regex(/^\d+\.\d+\.\d+$/, { error: notValidMessage('version, such as 5.1.1') });
 export const versionRange = z
   .string()
-  .regex(/^((>=|<=|>|<)?\d+\.\d+\.\d+ ?)+$/, { error: isNo('version range, such as >=5.0.0 <5.1.1') });
+  .regex(/^((>=|<=|>|<)?\d+\.\d+\.\d+ ?)+$/, { error: notValidMessage('version range, such as >=5.0.0 <5.1.1') });
 
 /** Parses a duration such as `30 s` into ms. */
 export const durationMs = z
-  .string({ error: must('a duration such as "30 s"') })
-  .regex(/^\d+(\.\d+)? s$/, { error: must('a duration such as "30 s"') })
+  .string({ error: mustBeMessage('a duration such as "30 s"') })
+  .regex(/^\d+(\.\d+)? s$/, { error: mustBeMessage('a duration such as "30 s"') })
   .transform((written) => Number(written.slice(0, -' s'.length)) * 1000);

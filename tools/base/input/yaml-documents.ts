@@ -21,7 +21,7 @@ export interface YamlDocuments {
   readonly targets: ReadonlyMap<Alias, unknown>;
 }
 
-export interface YamlMistake {
+export interface YamlError {
   readonly line: number;
   readonly why: string;
 }
@@ -31,7 +31,7 @@ export function parseWithinLimits(
   text: string,
   lines: LineCounter,
   options: { readonly uniqueKeys: boolean },
-): YamlDocuments | YamlMistake {
+): YamlDocuments | YamlError {
   const documents: Document.Parsed[] = [];
   const expansion = new Expansion();
   try {

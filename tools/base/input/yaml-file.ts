@@ -7,10 +7,10 @@ import { ownCommand } from '../text/own-command.ts';
 import { projectRoot } from '../paths/project-root.ts';
 import { SetupError } from '../errors.ts';
 import { fromUser } from '../paths/user-folder.ts';
-import { decoded } from './decoded.ts';
+import { decodeText } from './decoded.ts';
 import { readInput } from './input-file.ts';
 import { inputLimits } from './input-limits.ts';
-import { inWords } from './mistakes.ts';
+import { schemaErrorMap } from './mistakes.ts';
 import { didYouMean, nearestFirst } from '../text/nearest.ts';
 import { parseWithinLimits } from './yaml-documents.ts';
 
@@ -30,7 +30,7 @@ export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: s
   const [document, second] = parsed.documents as [Document, Document.Parsed?];
   if (second)
     throw new SetupError(`${where}:${lines.linePos(second.range[0]).line} begins a second document: remove it.`);
-  const { success, data, error } = schema.safeParse(valueOf(document, where), { error: inWords });
+  const { success, data, error } = schema.safeParse(valueOf(document, where), { error: schemaErrorMap });
   if (success) return data;
   const mistakes = error.issues.flatMap(inside).map((issue) => {
     const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
@@ -80,7 +80,7 @@ function nameOf(file: string): string {
 function textOf(file: string, where: string): string {
   const content = readInput(file, inputLimits.settingsBytes);
   if (!Buffer.isBuffer(content)) throw new SetupError(`Cannot read ${where}: ${content.why}.`);
-  const text = decoded(content).replaceAll(/\r\n?/g, '\n');
+  const text = decodeText(content).replaceAll(/\r\n?/g, '\n');
   const foreign = text.indexOf('\ufffd');
   if (foreign < 0) return text;
   const line = text.slice(0, foreign).split('\n').length;

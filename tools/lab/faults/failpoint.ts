@@ -4,14 +4,14 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { satisfies, validRange } from 'semver';
 import { z } from 'zod';
-import { must } from '../../base/input/mistakes.ts';
+import { mustBeMessage } from '../../base/input/mistakes.ts';
 import { text } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { roles } from '../settings/role.ts';
 
 const location = z.strictObject({
-  releases: text.refine((range) => validRange(range) !== null, { error: must('a range such as ">=5.0.0"') }),
+  releases: text.refine((range) => validRange(range) !== null, { error: mustBeMessage('a range such as ">=5.0.0"') }),
   class: text,
   method: text,
   /** Byteman's location within the method. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { must } from '../../base/input/mistakes.ts';
+import { mustBeMessage } from '../../base/input/mistakes.ts';
 
 /** The operations that each server's platform implements. */
 const operation = z.enum([
@@ -23,11 +23,11 @@ const handPart = z.union(
     /** A read-only command. */
     z.strictObject({ read: argv }),
   ],
-  { error: must('a string, or a mapping with use, run or read') },
+  { error: mustBeMessage('a string, or a mapping with use, run or read') },
 );
 
 /** The operator's instruction for a step, with the placeholders of `valuesOf`. A single string is the legacy form. */
-export const hand = z.union([text, z.array(handPart).min(1)], { error: must('a string or a list') });
+export const hand = z.union([text, z.array(handPart).min(1)], { error: mustBeMessage('a string or a list') });
 
 export type HandPart = z.infer<typeof handPart> | { readonly shell: string };
 

@@ -7,7 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { SetupError } from '../../base/errors.ts';
 import { fromUser } from '../../base/paths/user-folder.ts';
-import { decoded } from '../../base/input/decoded.ts';
+import { decodeText } from '../../base/input/decoded.ts';
 import type { Carried } from './carried.ts';
 import type { TermRun } from './term-runs.ts';
 
@@ -37,7 +37,7 @@ export function memberLogsIn(typed: string): MemberLog[] {
     if (typed.includes('=')) return [parseMemberLog(typed)];
     throw new SetupError(`${typed}: there is no such file of summary lines.`);
   }
-  const lines = decoded(readFileSync(file)).split('\n');
+  const lines = decodeText(readFileSync(file)).split('\n');
   // Skip the banner that npm prints before a script's output.
   return lines.filter((line) => line.trim() !== '' && !line.startsWith('>')).map(parseMemberLog);
 }

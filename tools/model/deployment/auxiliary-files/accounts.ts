@@ -1,7 +1,7 @@
 // plain_acl.yml:  globalWhiteRemoteAddresses: [..]
 //                 accounts: [{accessKey, secretKey, whiteRemoteAddress, admin, defaultTopicPerm, topicPerms, ..}]
 import { whiteAddress } from '../../../../reference-impl/access/accounts/white-address.ts';
-import { decoded } from '../../../base/input/decoded.ts';
+import { decodeText } from '../../../base/input/decoded.ts';
 import { damageOfAccounts, damageOfText, keyOf, strictDamageOf } from './accounts-damage.ts';
 import type { Account, AccountsFile, Damage, Word } from './auxiliary-file.ts';
 import type { Resource } from '../platforms/kubernetes/manifests.ts';
@@ -35,7 +35,7 @@ export function accountsIn({ path, kind, tree }: Resource): AccountsFile[] {
       ]) => (hasAccounts(name, text ?? '') ? [readAccounts({ path, text: '\n'.repeat(line) + (text ?? '') })] : []),
     ),
     ...encoded.flatMap(([name, { text: base64, line }]) => {
-      const text = decoded(Buffer.from(base64 ?? '', 'base64'));
+      const text = decodeText(Buffer.from(base64 ?? '', 'base64'));
       return hasAccounts(name, text) ? [atLine(line, readAccounts({ path, text }))] : [];
     }),
   ];

@@ -1,8 +1,8 @@
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllProperties, type PropertyLine } from '../../../../reference-impl/config/properties.ts';
-import { decoded } from '../../../base/input/decoded.ts';
-import { readErrorText, readInput, type Unread } from '../../../base/input/input-file.ts';
+import { decodeText } from '../../../base/input/decoded.ts';
+import { readErrorText, readInput, type UnreadableInput } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { proxyLines } from './proxy-file.ts';
 import type { FolderOwner, LeftOut } from '../platforms/workload.ts';
@@ -10,7 +10,7 @@ import type { FolderOwner, LeftOut } from '../platforms/workload.ts';
 /** Reads the user's files within the limits, each once, and keeps a list of those that exist but were not read. */
 export class InputFiles {
   readonly #base: string;
-  readonly #contents = new Map<string, Buffer | Unread>();
+  readonly #contents = new Map<string, Buffer | UnreadableInput>();
   readonly #skipped = new Map<string, LeftOut>();
 
   /** @param base the base folder for relative paths */
@@ -36,7 +36,7 @@ export class InputFiles {
   text(file: string): string | null {
     if (!this.isFile(file)) return null;
     const content = this.#content(file, inputLimits.deploymentBytes);
-    if (Buffer.isBuffer(content)) return decoded(content);
+    if (Buffer.isBuffer(content)) return decodeText(content);
     this.skip(file, content.why);
     return null;
   }
@@ -90,7 +90,7 @@ export class InputFiles {
     }
   }
 
-  #content(file: string, bytesMax: number): Buffer | Unread {
+  #content(file: string, bytesMax: number): Buffer | UnreadableInput {
     const key = `${bytesMax} ${this.#place(file)}`;
     const content = this.#contents.get(key) ?? readInput(this.#place(file), bytesMax);
     this.#contents.set(key, content);

@@ -7,7 +7,7 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { rule } from '../rules/D68-accounts-file/rule.ts';
 import { readAccounts } from '../../../model/deployment/auxiliary-files/accounts.ts';
 import { kubernetes } from '../../../model/deployment/platforms/kubernetes/kubernetes.ts';
-import { decoded } from '../../../base/input/decoded.ts';
+import { decodeText } from '../../../base/input/decoded.ts';
 
 interface Known {
   readonly accessKey: string;
@@ -27,7 +27,7 @@ test('an accounts file is rejected exactly if real brokers reject it, and otherw
   for (const { name, text, base64, ...outcomes } of recorded) {
     const read = readAccounts({
       path: 'plain_acl.yml',
-      text: decoded(Buffer.from(base64 ?? text!, base64 ? 'base64' : 'utf8')),
+      text: decodeText(Buffer.from(base64 ?? text!, base64 ? 'base64' : 'utf8')),
     });
     for (const [version, outcome] of Object.entries(outcomes)) {
       const broker = fixedBroker(0, { aclEnable: true }, { version, assumed: true });

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { decoded } from '../../../base/input/decoded.ts';
+import { decodeText } from '../../../base/input/decoded.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 
@@ -35,7 +35,7 @@ function isOfSite(folder: string, base: string): boolean {
 /** Reads a text file. Throws `SetupError` if it cannot be read. */
 export function textOf(file: string, base: string): string {
   try {
-    return decoded(readFileSync(path.resolve(base, file)));
+    return decodeText(readFileSync(path.resolve(base, file)));
   } catch (thrown) {
     throw new SetupError(`${file} cannot be read: ${errorText(thrown)}`, { cause: thrown });
   }

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
-import { decoded } from '../../../base/input/decoded.ts';
+import { decodeText } from '../../../base/input/decoded.ts';
 import { observeCell, readCompatibilityTable } from '../compatibility.ts';
 import { renderAnnotations, renderStepSummary } from './github.ts';
 import { renderHtml } from '../html/page.ts';
@@ -48,7 +48,7 @@ export function readReport(place: string): { readonly report: RunReport; readonl
 
 function parseReport(file: string): RunReport | null {
   try {
-    const report = JSON.parse(decoded(readFileSync(file))) as Partial<RunReport> | null;
+    const report = JSON.parse(decodeText(readFileSync(file))) as Partial<RunReport> | null;
     return Array.isArray(report?.scenarios) ? (report as RunReport) : null;
   } catch {
     return null; // unreadable, or not JSON
