@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { ownCommand } from '../base/text/own-command.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
-import { shownSample } from '../base/paths/user-folder.ts';
+import { samplePath } from '../base/paths/user-folder.ts';
 import { helpColumns, ownCommandForPrograms } from './program.ts';
 import { tableLines } from '../base/text/table.ts';
 
@@ -35,7 +35,7 @@ const operating: readonly SwitchlabCommand[] = [
     script: './doctor.ts',
     about: 'finds errors in configuration files, or in a running cluster',
     examples: [
-      [shownSample('production'), 'a sample: the files of all machines in one folder'],
+      [samplePath('production'), 'a sample: the files of all machines in one folder'],
       ['collected/ --hosts-by-folder', 'a folder for each machine: collected/mq-1/broker.conf'],
       ['--namesrv n.conf --controller c.conf --broker a-0.conf', 'single files'],
       ['conf/ --version 5.3.3 broker=5.1.0', 'a different release for each role'],
@@ -49,7 +49,7 @@ const operating: readonly SwitchlabCommand[] = [
     script: './releases.ts',
     about: 'recommends a release for your files, and lists the known issues of each',
     examples: [
-      [`${shownSample('production')} --from 5.3.3`, 'a sample'],
+      [`${samplePath('production')} --from 5.3.3`, 'a sample'],
       ['conf/ --from 4.9.7 --json', 'JSON output', 'for programs'],
     ],
   },
@@ -58,7 +58,7 @@ const operating: readonly SwitchlabCommand[] = [
     script: './rehearse.ts',
     about: 'tries an upgrade on copies of your files and data, and writes a runbook',
     examples: [
-      [`${shownSample('production-4.9')} --dry-run`, 'a sample: every step of its upgrade, without starting anything'],
+      [`${samplePath('production-4.9')} --dry-run`, 'a sample: every step of its upgrade, without starting anything'],
       ['conf/ --goal nameservers --dry-run', 'the same for your files and another goal'],
       ['conf/ --from 4.9.7 --to 5.3.3', 'your cluster, on real Apache releases'],
       ['conf/ --controller new/*.conf --from 4.9.7 --to 5.3.3', 'migrate to controller mode, on real Apache releases'],

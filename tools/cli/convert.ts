@@ -7,7 +7,7 @@ import { ProofFailure } from '../operate/convert/proof-failure.ts';
 import { explained, refuseStore } from '../operate/convert/refusals.ts';
 import { choiceText, progressPrinter, resultText, verifiedText } from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
-import { fromUser } from '../base/paths/user-folder.ts';
+import { resolveUserPath } from '../base/paths/user-folder.ts';
 import type { ConversionSummary } from '../lab/upgrade/store-conversion.ts';
 import { positiveInteger } from './arguments.ts';
 import { attempt, ownProgram } from './program.ts';
@@ -51,9 +51,11 @@ program.action((stores: string[], options: Options) =>
     try {
       // `--lines` is variadic, so it also consumes store folders that follow it.
       const lines = options.lines ?? [];
-      const behind = lines.filter((word) => existsSync(fromUser(word)) && statSync(fromUser(word)).isDirectory());
+      const behind = lines.filter(
+        (word) => existsSync(resolveUserPath(word)) && statSync(resolveUserPath(word)).isDirectory(),
+      );
       const others = lines.filter((word) => !behind.includes(word));
-      const roots = [...stores, ...behind].map(fromUser);
+      const roots = [...stores, ...behind].map(resolveUserPath);
       if (roots.length === 0)
         throw new SetupError("Specify one or more of the group's store folders. --help has examples.");
       return await run(roots, { ...options, lines: others });
@@ -74,12 +76,12 @@ async function run(roots: readonly string[], options: Options): Promise<number> 
     return 0;
   }
   assertControllerMode(options.version);
-  const conf = options.conf === undefined ? null : fromUser(options.conf);
+  const conf = options.conf === undefined ? null : resolveUserPath(options.conf);
   let choice: readonly string[] = [];
   const converted = await convert(
     {
       stores: roots,
-      to: options.to === undefined ? null : fromUser(options.to),
+      to: options.to === undefined ? null : resolveUserPath(options.to),
       conf,
       inPlace: options.inPlace ?? false,
       others: (options.lines ?? []).flatMap(memberLogsIn),

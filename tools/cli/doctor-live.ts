@@ -3,7 +3,7 @@ import type { ConfFile } from '../model/deployment/conf-file.ts';
 import { type Examined, examine } from '../operate/doctor/live/examine.ts';
 import { assertEmpty, saveSite } from '../operate/doctor/live/save-site.ts';
 import { SetupError } from '../base/errors.ts';
-import { fromUser } from '../base/paths/user-folder.ts';
+import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import { isAddress } from '../model/cluster/same-server.ts';
@@ -24,7 +24,7 @@ export async function examineLive(live: string, kept: readonly ConfFile[], optio
   const namesrvAddrs = addressesIn('--live', live);
   const { save, from } = options;
   if (from !== undefined) throw new SetupError('--from cannot be used with --live: the servers report their release.');
-  const folder = save === undefined ? null : fromUser(save);
+  const folder = save === undefined ? null : resolveUserPath(save);
   if (folder !== null) assertEmpty(folder, save!);
   await using client = new ReadOnlyClient(accessOf(process.env));
   return await examine({

@@ -5,7 +5,7 @@ import { standardInput } from '../operate/explain/input/log-files.ts';
 import { incidentJson } from '../operate/explain/output/json.ts';
 import { incidentText } from '../operate/explain/output/text.ts';
 import { SetupError } from '../base/errors.ts';
-import { fromUser } from '../base/paths/user-folder.ts';
+import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { attempt, ownProgram } from './program.ts';
 
 const program = ownProgram('explain')
@@ -35,7 +35,7 @@ program.action((typed: string[], { version = null, json = false }: { version?: s
       throw new SetupError(`--version takes a release such as 5.3.3, not "${version}".`);
     if (typed.length === 0 && !isRedirected())
       throw new SetupError('Specify logs or folders, or - to paste lines (finish with Ctrl-D).');
-    const paths = typed.map((one) => (one === standardInput ? one : fromUser(one)));
+    const paths = typed.map((one) => (one === standardInput ? one : resolveUserPath(one)));
     const incident = await explain(paths.length === 0 ? [standardInput] : paths, version);
     console.log(json ? JSON.stringify(incidentJson(incident), null, 2) : incidentText(incident));
     return 0;

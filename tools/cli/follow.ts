@@ -9,7 +9,7 @@ import { rollback } from '../operate/upgrade/follow/rollback.ts';
 import { folded } from '../operate/upgrade/follow/line.ts';
 import { SetupError } from '../base/errors.ts';
 import { interruption } from '../lab/machine/interrupts.ts';
-import { fromUser } from '../base/paths/user-folder.ts';
+import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import { timeText } from '../operate/watch/events.ts';
@@ -40,7 +40,7 @@ const print = (text: string) => console.log(folded(text, process.stdout.columns)
 
 program.action((runbookFolder: string, { live, done, back }: Options) =>
   attempt(async () => {
-    const folder = fromUser(runbookFolder);
+    const folder = resolveUserPath(runbookFolder);
     const runbook = readRunbook(folder, runbookFolder);
     const total = runbook.steps.length;
     const kept = readProgress(folder, total);

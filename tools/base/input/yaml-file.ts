@@ -6,7 +6,7 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import { ownCommand } from '../text/own-command.ts';
 import { projectRoot } from '../paths/project-root.ts';
 import { SetupError } from '../errors.ts';
-import { fromUser } from '../paths/user-folder.ts';
+import { resolveUserPath } from '../paths/user-folder.ts';
 import { decodeText } from './decoded.ts';
 import { readInput } from './input-file.ts';
 import { inputLimits } from './input-limits.ts';
@@ -52,7 +52,7 @@ const namesMax = 12;
  * unknown name, the error lists the available ones, the closest first.
  */
 export function readNamedYaml<S extends z.ZodType>(kind: Kind, name: string, schema: S): z.output<S> {
-  if (/\.ya?ml$/i.test(name)) return readYaml(fromUser(name), schema, name);
+  if (/\.ya?ml$/i.test(name)) return readYaml(resolveUserPath(name), schema, name);
   const where = `${folders[kind]}/${name}.yaml`;
   const file = path.join(projectRoot, where);
   // List complete topologies before partial ones, which are in subfolders.

@@ -9,12 +9,12 @@ export function userFolder(): string {
 }
 
 /** Resolves a path that the user typed against the user's working folder. */
-export function fromUser(typed: string): string {
+export function resolveUserPath(typed: string): string {
   return path.resolve(userFolder(), typed);
 }
 
 /** A path for a message: relative if it is inside the user's working folder, otherwise absolute. */
-export function shownPath(place: string): string {
+export function displayPath(place: string): string {
   const relative = path.relative(userFolder(), place);
   return relative.split(path.sep)[0] === '..' ? path.resolve(place) : relative || '.';
 }
@@ -25,7 +25,7 @@ export function shownPath(place: string): string {
  */
 export function resultsFolder(): string {
   const { SWITCHLAB_OUTPUT: asked } = process.env;
-  return asked ? fromUser(asked) : path.join(isPackage ? process.cwd() : projectRoot, 'test-results');
+  return asked ? resolveUserPath(asked) : path.join(isPackage ? process.cwd() : projectRoot, 'test-results');
 }
 
 /**
@@ -38,6 +38,6 @@ export function outputArguments(): string[] {
 }
 
 /** The path of a sample configuration, relative to the user's working folder. */
-export function shownSample(name: string): string {
+export function samplePath(name: string): string {
   return path.relative(userFolder(), path.join(projectRoot, 'configs/samples', name));
 }

@@ -9,7 +9,7 @@ import { writtenFields } from '../../operate/doctor/analysis/known-keys.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { fromUser } from '../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { distTarget } from '../../lab/targets/dist.ts';
 import { fetchModules } from './fetch-modules.ts';
 import { mergeRelease } from './merge-release.ts';
@@ -73,7 +73,7 @@ function rewrite(name: string, change: (source: string) => string): void {
 
 async function main(given = ''): Promise<void> {
   if (given.startsWith('dist:')) {
-    const folder = fromUser(given.slice('dist:'.length));
+    const folder = resolveUserPath(given.slice('dist:'.length));
     return await addRelease(distTarget(folder).rocketmq!, path.join(folder, 'lib'));
   }
   const version = valid(given);

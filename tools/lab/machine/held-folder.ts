@@ -3,7 +3,7 @@ import path from 'node:path';
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { folderHolder, type FolderLock, lockFolder } from '../../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../../base/errors.ts';
-import { shownPath } from '../../base/paths/user-folder.ts';
+import { displayPath } from '../../base/paths/user-folder.ts';
 import { assertOwned, emptyOwned } from './ownership.ts';
 import { realPath } from '../../base/paths/real-path.ts';
 import { filesBelow, isResultFolder } from './results-contents.ts';
@@ -68,7 +68,7 @@ export async function holdCampaign(folder: string): Promise<AsyncDisposable> {
   const real = realPath(folder);
   if (!isFolder(real) || !isResultFolder(real)) assertOwned(real, { results: folder }, otherName);
   else if (!isCampaignFolder(real))
-    throw new SetupError(`${shownPath(folder)} holds the results of another command. ${otherName}`);
+    throw new SetupError(`${displayPath(folder)} holds the results of another command. ${otherName}`);
   const lock = await lockMarked(folder);
   writeMarker(real, null);
   return { [Symbol.asyncDispose]: () => lock.release() };
@@ -95,7 +95,7 @@ async function lockMarked(folder: string): Promise<FolderLock> {
 
 function inUse(folder: string, holder: string): SetupError {
   return new SetupError(
-    `${shownPath(folder)} is in use by ${holder}. Wait for it to finish, or choose another --name.`,
+    `${displayPath(folder)} is in use by ${holder}. Wait for it to finish, or choose another --name.`,
   );
 }
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { cacheRoot, stateRoot } from '../../base/paths/own-folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { shownPath } from '../../base/paths/user-folder.ts';
+import { displayPath } from '../../base/paths/user-folder.ts';
 import { isWithin, realPath, realPathOfEntry } from '../../base/paths/real-path.ts';
 import { foreignEntry } from './results-contents.ts';
 
@@ -31,7 +31,7 @@ const scratchFolders = new Set<string>();
 
 /** Null when Switchlab may delete or overwrite `target`; otherwise the reason, a sentence without its full stop. */
 export function whyNotOwned(target: string, proof: Proof): string | null {
-  const outside = `${shownPath(target)} is outside the folders that Switchlab created`;
+  const outside = `${displayPath(target)} is outside the folders that Switchlab created`;
   if (proof === 'private') return isPrivate(target) ? null : outside;
   const real = realPathOfEntry(target);
   if ('conversion' in proof) return isWithin(path.dirname(real), realPath(proof.conversion)) ? null : outside;
@@ -39,8 +39,8 @@ export function whyNotOwned(target: string, proof: Proof): string | null {
   if (!isWithin(real, folder)) return outside;
   const isInside = (input: string) => [realPath(input), realPathOfEntry(input)].some((one) => isWithin(one, folder));
   const input = proof.inputs?.find(isInside);
-  const shown = shownPath(proof.results);
-  if (input !== undefined) return `${shown} holds an input of this command, ${shownPath(input)}`;
+  const shown = displayPath(proof.results);
+  if (input !== undefined) return `${shown} holds an input of this command, ${displayPath(input)}`;
   if (!existsSync(folder)) return null;
   if (!lstatSync(folder).isDirectory()) return `${shown} is a file`;
   if (real === folder && hasFollowProgress(folder)) return `${shown} holds the progress of a \`follow\`, progress.json`;
@@ -73,7 +73,7 @@ export function emptyOwned(folder: string, proof: Proof, kept: readonly string[]
 /** Creates a scratch folder that only this user can read. Throws `SetupError` if someone else's files are there already. */
 export function createScratch(folder: string): void {
   if (existsSync(folder) && readdirSync(folder).length > 0 && !scratchFolders.has(realPath(folder)))
-    throw new SetupError(`${shownPath(folder)} is needed for temporary files and is not empty. Move it away.`);
+    throw new SetupError(`${displayPath(folder)} is needed for temporary files and is not empty. Move it away.`);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   registerScratch(folder);
 }

@@ -1,5 +1,5 @@
 import { isOffline } from '../../base/offline.ts';
-import { fromUser } from '../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { isArchive, unpackedDistribution } from './built-distribution.ts';
 import { isInstalled } from './apache-installation.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
@@ -27,7 +27,7 @@ export async function settleTargets(list: string): Promise<string> {
 
 async function unpack(item: string): Promise<string> {
   if (!item.startsWith('dist:') || !isArchive(item)) return item;
-  return `dist:${await unpackedDistribution(fromUser(item.slice('dist:'.length)))}`;
+  return `dist:${await unpackedDistribution(resolveUserPath(item.slice('dist:'.length)))}`;
 }
 
 async function settle(item: string): Promise<string> {

@@ -1,7 +1,7 @@
 import { existsSync, globSync } from 'node:fs';
 import path from 'node:path';
 import { nearest } from '../../../reference-impl/config/nearest.ts';
-import { fromUser } from '../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { SetupError } from '../../base/errors.ts';
 import { ownCommand } from '../../base/text/own-command.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
@@ -47,8 +47,8 @@ function nearestFiles(given: string): string[] {
   const family = given.startsWith('dist:') ? 'dist:' : '';
   const typed = given.slice(family.length);
   const folder = path.dirname(typed);
-  if (!existsSync(fromUser(folder))) return [];
-  const there = globSync(family === '' ? '*.{yaml,yml}' : '*/', { cwd: fromUser(folder) });
+  if (!existsSync(resolveUserPath(folder))) return [];
+  const there = globSync(family === '' ? '*.{yaml,yml}' : '*/', { cwd: resolveUserPath(folder) });
   const near = nearest(path.basename(typed), there);
   return near === undefined ? [] : [`${family}${path.join(folder, near)}`];
 }

@@ -6,7 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { SetupError } from '../../base/errors.ts';
-import { fromUser } from '../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { decodeText } from '../../base/input/decoded.ts';
 import type { Carried } from './carried.ts';
 import type { TermRun } from './term-runs.ts';
@@ -32,7 +32,7 @@ export function formatMemberLog({ id, begin, segmentBytes, runs, stoppedCleanly,
 
 /** Parses the summary lines in the file `typed`, or `typed` itself as one line. Throws `SetupError`. */
 export function memberLogsIn(typed: string): MemberLog[] {
-  const file = fromUser(typed);
+  const file = resolveUserPath(typed);
   if (!existsSync(file)) {
     if (typed.includes('=')) return [parseMemberLog(typed)];
     throw new SetupError(`${typed}: there is no such file of summary lines.`);

@@ -2,7 +2,7 @@ import { type BrokerGroup, type Deployment, inControllerMode, isEmbedded } from 
 import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../base/errors.ts';
 import { ownCommand } from '../../base/text/own-command.ts';
-import { shownSample, userFolder } from '../../base/paths/user-folder.ts';
+import { samplePath, userFolder } from '../../base/paths/user-folder.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The parts of a schedule that come from the user's configuration files. */
@@ -18,7 +18,7 @@ const unclean = 'enableElectUncleanMaster';
 
 /** Reads the shape and settings of the first controller-mode group in the user's files. Throws `SetupError`. */
 export function readUserConfig(typed: string): UserConfigParts {
-  const sample = shownSample('production');
+  const sample = samplePath('production');
   const request = { base: userFolder(), paths: [typed] };
   const { deployment } = readDeployment({ ...request, sample: ownCommand('campaign', `--conf ${sample}`) });
   const group = deployment.groups.find(({ replicas }) => inControllerMode(replicas[0]!));

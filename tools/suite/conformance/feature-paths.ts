@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { fromUser } from '../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { pathsOf, scenariosWithId } from '../report/scenario-ids.ts';
 
 /**
@@ -12,7 +12,7 @@ import { pathsOf, scenariosWithId } from '../report/scenario-ids.ts';
 export function featurePaths(typed: readonly string[]): string[] {
   return typed.map((name) => {
     const [, file, lines] = /^(.*?)((?::\d+)*)$/s.exec(name)!;
-    const own = fromUser(file!);
+    const own = resolveUserPath(file!);
     if (existsSync(own)) return `${path.relative(projectRoot, own) || '.'}${lines}`;
     return pathsOf(scenariosWithId(name))[0] ?? name;
   });

@@ -2,7 +2,7 @@ import { existsSync, globSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
-import { fromUser, resultsFolder, userFolder } from '../../base/paths/user-folder.ts';
+import { resolveUserPath, resultsFolder, userFolder } from '../../base/paths/user-folder.ts';
 import { violatedSafety } from '../report/decide.ts';
 import { renderRun } from '../report/outputs/console.ts';
 import type { RunReport, Verdict } from '../report/types.ts';
@@ -39,7 +39,7 @@ export async function holdRunFolder(name: string, inputs: readonly string[] = []
  * is none, throws a `SetupError` that lists the newest runs.
  */
 export function findRun(typed: string): string {
-  const places = [fromUser(typed), path.resolve(projectRoot, typed), path.join(resultsFolder(), typed)];
+  const places = [resolveUserPath(typed), path.resolve(projectRoot, typed), path.join(resultsFolder(), typed)];
   const isRun = (place: string) =>
     place.endsWith('.json')
       ? existsSync(place)

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { gte } from 'semver';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import { ownCommand, quoted } from '../../../base/text/own-command.ts';
-import { fromUser, userFolder } from '../../../base/paths/user-folder.ts';
+import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { costs, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
@@ -108,7 +108,7 @@ function folderOf({ files }: Deployment): string {
   if (files.some((file) => isServer(file.path))) return unsavedFolder;
   const [first, ...others] = files.map((file) => file.path);
   if (others.length === 0) return quoted(first!);
-  const parts = [first!, ...others].map((file) => path.dirname(fromUser(file)).split(path.sep));
+  const parts = [first!, ...others].map((file) => path.dirname(resolveUserPath(file)).split(path.sep));
   const differs = parts[0]!.findIndex((part, i) => parts.some((own) => own[i] !== part));
   const folder = parts[0]!.slice(0, differs === -1 ? undefined : differs).join(path.sep) || path.sep;
   return quoted(path.relative(userFolder(), folder) || '.');

@@ -4,7 +4,7 @@ import { command, manual, type Part, prose } from '../../../lab/upgrade/instruct
 import { confOf, type Platform, type PlatformContext, type Task } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { containerRelease, imageIn, runnableImage } from './release-edits.ts';
-import { fromUser } from '../../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { hasInternalName } from './containers.ts';
 import { isPlainVariable } from './plain-values.ts';
 import { runScript } from './script.ts';
@@ -191,7 +191,7 @@ function networkOf({ container, machine }: Server, { servers }: PlatformContext)
   if (onHostNetwork || !servers.some((other) => other.machine === machine && hasInternalName(other))) return 'host';
   // Compose names a project after its folder.
   const project = path
-    .basename(docker!.compose?.folder ?? path.dirname(fromUser(file)))
+    .basename(docker!.compose?.folder ?? path.dirname(resolveUserPath(file)))
     .toLowerCase()
     .replaceAll(/^[_-]+|[^a-z0-9_-]/g, '');
   return docker!.network?.replace(/^_/, `${project}_`) ?? `container:${container!.name}`;

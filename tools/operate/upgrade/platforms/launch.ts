@@ -4,7 +4,7 @@ import type { SourceText, Start } from '../../../model/deployment/platforms/work
 import type { Target } from '../../../lab/targets/target.ts';
 import { commandsIn, isUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
 import { environmentFiles } from './source-texts.ts';
-import { fromUser } from '../../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { literal } from './file-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 
@@ -126,7 +126,9 @@ export function installationOf({ start, files, unit }: Launch): Installation {
  * originals only if the start command names the configuration by the same path that the user gave.
  */
 export function startFolderOf({ file }: Server, launch: Launch): string | null {
-  return installationOf(launch).conf === fromUser(file.path) ? path.dirname(fromUser(launch.start.path)) : null;
+  return installationOf(launch).conf === resolveUserPath(file.path)
+    ? path.dirname(resolveUserPath(launch.start.path))
+    : null;
 }
 
 /** Returns the folder for the new release, next to the old one. */

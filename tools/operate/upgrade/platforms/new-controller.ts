@@ -5,7 +5,7 @@ import type { Server } from '../site/server.ts';
 import { hostServer, install, mqadminIn } from './host.ts';
 import { installationOf, launchOf, newHomeOf, startFolderOf } from './launch.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
-import { fromUser } from '../../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { isPlainJavaOption } from './plain-values.ts';
 import { newFile } from './file-edits.ts';
 import { quoted } from '../../../base/text/own-command.ts';
@@ -40,7 +40,9 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
   const userHome = userHomeOption.exec(new Map(inherited).get('JAVA_OPT_EXT') ?? '')?.[0] ?? null;
   const startFolder = launch.unit === null ? startFolderOf(other, launch) : null;
   const isInPlace =
-    other.machine === server.machine && startFolderOf(other, launch) !== null && fromUser(server.file.path) === conf;
+    other.machine === server.machine &&
+    startFolderOf(other, launch) !== null &&
+    resolveUserPath(server.file.path) === conf;
   const variables = [...inherited, ['ROCKETMQ_HOME', home] as const];
   const run = (...args: string[]) => command(host, args);
   const store = server.file.given('controllerStorePath')?.value.trim();

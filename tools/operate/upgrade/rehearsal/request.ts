@@ -12,7 +12,7 @@ import { assertLogsFound } from '../plan/left-logs.ts';
 import { assertRunnable, runningRelease } from '../site/image-release.ts';
 import { assertServing } from '../plan/refused-brokers.ts';
 import { choosePlan } from '../plan/choose-plan.ts';
-import { fromUser, shownSample, userFolder } from '../../../base/paths/user-folder.ts';
+import { resolveUserPath, samplePath, userFolder } from '../../../base/paths/user-folder.ts';
 import { isToolsFile } from '../site/access/tools-file.ts';
 import { isWithin } from '../../../base/paths/real-path.ts';
 import { leftOutNotes } from './notes.ts';
@@ -92,7 +92,7 @@ export async function resolveRequest(
   const [tools, paths] = [given.filter(isToolsFile), given.filter((name) => !isToolsFile(name))];
   const namesrvs = namesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
   const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
-  const sample = ownCommand('rehearse', `${shownSample('production-4.9')} --goal nameservers`);
+  const sample = ownCommand('rehearse', `${samplePath('production-4.9')} --goal nameservers`);
   const readWith = (more: readonly string[], versions: readonly string[] = []) =>
     readDeployment({
       base,
@@ -111,7 +111,9 @@ export async function resolveRequest(
   let results: HeldFolder | undefined;
   if (options.controllers !== undefined) {
     const { brokers, files } = readWith([]).deployment;
-    results = held.use(await holdResults(evidenceFolder, [...inputs, ...files.map((file) => fromUser(file.path))]));
+    results = held.use(
+      await holdResults(evidenceFolder, [...inputs, ...files.map((file) => resolveUserPath(file.path))]),
+    );
     removeOwned(newControllers, { results: evidenceFolder });
     writeControllers(options.controllers, newControllers, brokers, to);
     added.push(path.relative(base, newControllers));
@@ -139,7 +141,7 @@ export async function resolveRequest(
 
   // A named run starts from an empty folder, so that logs of an earlier one are not mistaken for its own.
   const generated = options.controllers === undefined ? [] : [path.basename(newControllers)];
-  const filesRead = deployment.files.map((file) => fromUser(file.path));
+  const filesRead = deployment.files.map((file) => resolveUserPath(file.path));
   inputs.push(...filesRead.filter((file) => generated.length === 0 || !isWithin(file, newControllers)));
   results ??= held.use(await holdResults(evidenceFolder, inputs));
   results.empty(inputs, generated);
@@ -177,7 +179,7 @@ function namedInputs(
 ): string[] {
   const stores = store?.map((text) => text.slice(text.indexOf('=') + 1));
   const named = [paths, namesrv, controller, broker, add, stores].flatMap((list) => list ?? []);
-  return [...named.map(fromUser), ...[from ?? [], to].flat().flatMap(pathsOfTargets)];
+  return [...named.map(resolveUserPath), ...[from ?? [], to].flat().flatMap(pathsOfTargets)];
 }
 
 /** Returns the configuration files found at these paths. */

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { fromUser } from '../../../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../../../base/paths/user-folder.ts';
 import type { YamlTree } from '../../../../model/deployment/platforms/yaml-tree.ts';
 import type { Server } from '../../site/server.ts';
 import type { PlannedFiles } from '../new-files.ts';
@@ -30,7 +30,7 @@ export function writeNewConf(files: PlannedFiles, folder: string, shown: (place:
     if (typeof copy === 'string') return [];
     const place = path.join(folder, placeOf(changes));
     mkdirSync(path.dirname(place), { recursive: true });
-    writeFileSync(place, copy, { mode: (statSync(fromUser(changes.file)).mode & 0o666) | 0o600 });
+    writeFileSync(place, copy, { mode: (statSync(resolveUserPath(changes.file)).mode & 0o666) | 0o600 });
     return [changes];
   });
   const [deployments, confs] = [
@@ -72,8 +72,8 @@ function copyOf(changes: FileChanges, servers: readonly Server[]): Buffer | Omis
   // A script cannot be shown to be free of secrets.
   if (!isConf && !isYaml(file)) return 'secret';
   // A pipe cannot be read again.
-  if (!changes.isExact || !statSync(fromUser(file), { throwIfNoEntry: false })?.isFile()) return 'inexact';
-  const text = storedText(readFileSync(fromUser(file)));
+  if (!changes.isExact || !statSync(resolveUserPath(file), { throwIfNoEntry: false })?.isFile()) return 'inexact';
+  const text = storedText(readFileSync(resolveUserPath(file)));
   const lines = changedLines(text, changes);
   if (lines === null) return 'inexact';
   const copy = text.encode(lines);
@@ -100,10 +100,10 @@ function placesFor(running: readonly Server[]): (changes: FileChanges) => string
     ...(hasFile ? [file.path] : []),
     ...(container ? [container.workload.path] : []),
   ]);
-  const common = commonFolder(files.map(fromUser));
+  const common = commonFolder(files.map(resolveUserPath));
   const taken = new Set<string>();
   return ({ file, generatedFor }) => {
-    const relative = path.relative(common, fromUser(file)).replace(/^(\.\.[/\\])+/, '');
+    const relative = path.relative(common, resolveUserPath(file)).replace(/^(\.\.[/\\])+/, '');
     const named = /\.(conf|properties|ya?ml)$/.test(relative) ? relative : `${relative}.conf`;
     let place = generatedFor === null ? named : `${generatedFor.name}.conf`;
     // A file outside the common folder can have the same name as one inside.
