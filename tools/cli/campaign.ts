@@ -9,7 +9,7 @@ import { screenOf } from '../suite/conformance/screen.ts';
 import { interruptedCode, interruption, withTimeLimit } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
-import { ownCommand, quoted } from '../base/text/own-command.ts';
+import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
 import { settleTargets } from '../lab/targets/settle-targets.ts';
 import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
@@ -89,7 +89,7 @@ async function campaign(options: Options): Promise<number> {
     variants.length === 0
       ? failoverCostSummary(entries.flatMap(({ masters }) => masters))
       : compareVariants(variants, entries, speeds);
-  const again = ownCommand('campaign', commandLine({ ...options, ...origin, target, name }));
+  const again = switchlabCommand('campaign', commandLine({ ...options, ...origin, target, name }));
   const outcome = `${renderCampaignSummary(journal)}\n\n${cost}\n\nTo resume:\n  ${again}`;
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome}\n`);
   console.log(`\n${outcome}`);
@@ -110,7 +110,7 @@ async function settleOrigin(typed: string, target: string): Promise<string> {
 function commandLine(options: Options): string {
   const asked = { ...options, for: `${options.for}s` };
   const words = Object.entries(asked).flatMap(([name, value]) => [`--${name}`, String(value)]);
-  return [...words, ...outputArguments()].map(quoted).join(' ');
+  return [...words, ...outputArguments()].map(shellQuoted).join(' ');
 }
 
 program.action(async (options: Options) => {

@@ -9,7 +9,7 @@ import {
 } from '../lab/local-cluster/state.ts';
 import { groupsOf } from '../lab/local-cluster/status.ts';
 import { SetupError } from '../base/errors.ts';
-import { ownCommand } from '../base/text/own-command.ts';
+import { switchlabCommand } from '../base/text/own-command.ts';
 import { until } from '../base/waiting/until.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import { type ClientFeature, clientFeatures, runFeatures } from '../lab/stock-clients/feature-run.ts';
@@ -48,7 +48,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
   const name = options.name ?? null;
   const cluster = readLocalCluster(name);
   if (cluster === null) {
-    const up = ownCommand('cluster', `up every-feature --proxy${nameOption(name)}`);
+    const up = switchlabCommand('cluster', `up every-feature --proxy${nameOption(name)}`);
     throw new SetupError(`No such cluster is up. Start one with \`${up}\`.`);
   }
   const addresses = (wanted: string) =>

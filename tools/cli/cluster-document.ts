@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { toolsFile } from '../lab/access/tools-account.ts';
-import { ownCommand } from '../base/text/own-command.ts';
+import { switchlabCommand } from '../base/text/own-command.ts';
 import { type ClusterName, nameOption, type LocalCluster, clusterFolder } from '../lab/local-cluster/state.ts';
 import { groupsOf, serversOf } from '../lab/local-cluster/status.ts';
 import { unfinishedStart } from '../lab/local-cluster/claim.ts';
@@ -30,7 +30,7 @@ export async function clusterDocument(name: ClusterName, cluster: LocalCluster |
     folder: clusterFolder(name),
     /** The path of the `tools.yml` with the clients' credentials; null without access control. */
     account: existsSync(toolsFile(clusterFolder(name))) ? toolsFile(clusterFolder(name)) : null,
-    down: ownCommand('cluster', `down${nameOption(name)}`),
+    down: switchlabCommand('cluster', `down${nameOption(name)}`),
     cluster,
   };
 }

@@ -3,7 +3,7 @@ import { styleText } from 'node:util';
 import { type ClusterName, nameOption, type LocalCluster } from '../lab/local-cluster/state.ts';
 import type { ServerStatus } from '../lab/local-cluster/status.ts';
 import type { UnfinishedStart } from '../lab/local-cluster/claim.ts';
-import { ownCommand, quoted } from '../base/text/own-command.ts';
+import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
 import { tableLines } from '../base/text/table.ts';
 
 export function describeCluster({ topology, target, profile, since }: LocalCluster): string {
@@ -13,7 +13,7 @@ export function describeCluster({ topology, target, profile, since }: LocalClust
 export function describeUnfinished(name: ClusterName, { topology }: LocalCluster, start: UnfinishedStart): string {
   const missing = start.missing.length === 0 ? '' : ` Not started: ${start.missing.join(', ')}.`;
   if (start.inProgress) return `The cluster is still starting.${missing}`;
-  const up = ownCommand('cluster', `${['up', ...topology.map(quoted)].join(' ')}${nameOption(name)}`);
+  const up = switchlabCommand('cluster', `${['up', ...topology.map(shellQuoted)].join(' ')}${nameOption(name)}`);
   return `This cluster did not finish starting.${missing} To replace it, run \`${up}\` with the same options.`;
 }
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { toolsFile } from '../lab/access/tools-account.ts';
-import { ownCommand, quoted } from '../base/text/own-command.ts';
+import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
 import {
   type ClusterName,
   nameOption,
@@ -15,9 +15,9 @@ export function commandsToTry(name: ClusterName, { processes }: LocalCluster): s
   const first = (role: LocalServer['role']) => servers.find((server) => server.role === role);
   const [namesrv, controller, broker] = [first('namesrv'), first('controller'), first('broker')];
   // With access control, the commands find their account in the cluster's folder.
-  const home = existsSync(toolsFile(clusterFolder(name))) ? `ROCKETMQ_HOME=${quoted(clusterFolder(name))} ` : '';
-  const admin = (args: string) => home + ownCommand('mqadmin', args);
-  const own = (verb: string) => ownCommand('cluster', `${verb}${nameOption(name)}`);
+  const home = existsSync(toolsFile(clusterFolder(name))) ? `ROCKETMQ_HOME=${shellQuoted(clusterFolder(name))} ` : '';
+  const admin = (args: string) => home + switchlabCommand('mqadmin', args);
+  const own = (verb: string) => switchlabCommand('cluster', `${verb}${nameOption(name)}`);
   const lines: string[] = [];
   if (namesrv !== undefined && broker !== undefined) {
     lines.push(
@@ -26,7 +26,8 @@ export function commandsToTry(name: ClusterName, { processes }: LocalCluster): s
       admin(`topicRoute -n ${namesrv.address} -t Hello`),
     );
   }
-  if (namesrv !== undefined) lines.push(`${home}${ownCommand('watch', namesrv.address)}    # in another terminal`);
+  if (namesrv !== undefined)
+    lines.push(`${home}${switchlabCommand('watch', namesrv.address)}    # in another terminal`);
   if (controller !== undefined) lines.push(admin(`getControllerMetaData -a ${controller.address}`));
   if (controller !== undefined && broker?.group?.elected) {
     lines.push(

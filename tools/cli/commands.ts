@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { ownCommand } from '../base/text/own-command.ts';
+import { switchlabCommand } from '../base/text/own-command.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { samplePath } from '../base/paths/user-folder.ts';
 import { helpColumns, ownCommandForPrograms } from './program.ts';
@@ -282,7 +282,7 @@ export const commands: readonly SwitchlabCommand[] = commandGroups.flatMap((grou
 /** Formats the examples at the end of a command's help. */
 export function renderExamples({ name, examples }: SwitchlabCommand): string {
   const lines = examples.map(([line, what, output]) => {
-    return [output === undefined ? ownCommand(name, line) : ownCommandForPrograms(name, line), what] as const;
+    return [output === undefined ? switchlabCommand(name, line) : ownCommandForPrograms(name, line), what] as const;
   });
   const width = Math.max(...lines.map(([line]) => line.length));
   const isWide = lines.some(([, what]) => width + what.length + 4 > helpColumns);

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported } from '../base/errors.ts';
 import { errorText } from '../../reference-impl/base/errors.ts';
-import { ownCommand } from '../base/text/own-command.ts';
+import { switchlabCommand } from '../base/text/own-command.ts';
 import { takeBack } from './taken-by-npm.ts';
 import { fullDiskText, systemErrorText } from '../base/system-errors.ts';
 
@@ -41,12 +41,12 @@ function usageOf(command: Command): string {
   const names = [command.name()];
   for (let above = command.parent; above !== null; above = above.parent) names.unshift(above.name());
   const [first, ...below] = names;
-  return ownCommand(first!, [...below, command.usage()].join(' '));
+  return switchlabCommand(first!, [...below, command.usage()].join(' '));
 }
 
 /** The invocation for machine-readable output: `npm run -s` keeps npm's own lines out of it. */
 export function ownCommandForPrograms(command: string, args: string): string {
-  return ownCommand(command, args).replace(/^(npm\b.*?) run /, '$1 run -s ');
+  return switchlabCommand(command, args).replace(/^(npm\b.*?) run /, '$1 run -s ');
 }
 
 /** Errors whose message is written for users. Any other error is a bug in Switchlab and is printed with its stack. */

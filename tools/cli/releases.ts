@@ -7,7 +7,7 @@ import { renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
 import { entersControllerMode, inControllerMode } from '../operate/upgrade/plan/in-controller-mode.ts';
 import { SetupError } from '../base/errors.ts';
-import { ownCommand } from '../base/text/own-command.ts';
+import { switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
 import { attempt, ownProgram } from './program.ts';
 
@@ -25,7 +25,7 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
   if (goal !== undefined && !goals.includes(goal))
     throw new SetupError(`--goal takes ${goals.join(' or ')}, not "${goal}".`);
   const nothing = { byRole: {}, stores: [], controllerStores: [], hosts: [], probes: [] };
-  const sample = ownCommand('releases', samplePath('production'));
+  const sample = switchlabCommand('releases', samplePath('production'));
   const request = { base: userFolder(), paths, versions: [from], hostsByFolder, sample, ...nothing };
   const { deployment, leftOut } = withUnresolved(readDeployment(request));
   const migrates = goal === undefined ? entersControllerMode(deployment) : goal === 'controller-mode';

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { Command } from 'commander';
 import { outliveReaders } from '../lab/machine/closed-output.ts';
-import { ownCommand } from '../base/text/own-command.ts';
+import { switchlabCommand } from '../base/text/own-command.ts';
 import { moduleExtension } from '../base/paths/project-root.ts';
 import { commandGroups, commands, renderExamples, type SwitchlabCommand } from './commands.ts';
 import { refuseTaken } from './taken-by-npm.ts';
@@ -69,14 +69,14 @@ function explain(typed: string | undefined): void {
     .description(
       "Tests Apache RocketMQ's controller mode against its documentation, rehearses upgrades, and checks your configuration files.",
     )
-    .configureHelp({ commandUsage: () => ownCommand('<command>', '[options]') })
+    .configureHelp({ commandUsage: () => switchlabCommand('<command>', '[options]') })
     .version(versionText(), '-V, --version', 'print the version')
     .option('--offline', 'for every command: download nothing')
     .option('--output <folder>', 'for every command: folder for results (default: test-results)')
     .addHelpText(
       'after',
-      `\nFor example: ${ownCommand('conformance', '--target apache:latest')}` +
-        `\nFor a command's options and more examples: ${ownCommand('doctor', '--help')}`,
+      `\nFor example: ${switchlabCommand('conformance', '--target apache:latest')}` +
+        `\nFor a command's options and more examples: ${switchlabCommand('doctor', '--help')}`,
     )
     .helpCommand(false)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 3));

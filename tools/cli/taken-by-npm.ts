@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
-import { ownCommand, quoted } from '../base/text/own-command.ts';
+import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
 
 /**
  * Without `--`, npm consumes a command's options. For `npm run drill --moments 3`, the command gets only the argument
@@ -66,7 +66,7 @@ export function refuseTaken(command: string): void {
 function refuse(command: string, taken: readonly Pick<Taken, 'text' | 'key'>[], line: string): never {
   const names = taken.map(({ text, key }) => `${text.split(' ')[0]} (${prefix}${key})`);
   console.error(
-    `npm took these options as its own: ${names.join(', ')}. Put -- before the command's arguments: ${ownCommand(command, line)}`,
+    `npm took these options as its own: ${names.join(', ')}. Put -- before the command's arguments: ${switchlabCommand(command, line)}`,
   );
   process.exit(3);
 }
@@ -109,7 +109,7 @@ function takenOf(option: Option, typed: ReadonlyMap<string, string>): Taken[] {
   const hasValue = option.required || option.optional;
   return value.split('\n\n').map((each) => {
     const isOpen = hasValue && each === 'true';
-    return { key, isOpen, text: hasValue && !isOpen ? `${option.long} ${quoted(each)}` : option.long! };
+    return { key, isOpen, text: hasValue && !isOpen ? `${option.long} ${shellQuoted(each)}` : option.long! };
   });
 }
 
@@ -122,7 +122,10 @@ function lineOf(args: readonly string[], firstWord: number, taken: readonly Take
   if (open.length > 0 && (open.length > 1 || words.length !== 1)) return '…';
   const whole = taken.filter(({ isOpen }) => !isOpen);
   const [before, behind] = [args.slice(0, firstWord), args.slice(firstWord)];
-  return [...before, ...open.map(({ text }) => text), ...behind.map(quoted), ...whole.map(({ text }) => text)].join(
-    ' ',
-  );
+  return [
+    ...before,
+    ...open.map(({ text }) => text),
+    ...behind.map(shellQuoted),
+    ...whole.map(({ text }) => text),
+  ].join(' ');
 }

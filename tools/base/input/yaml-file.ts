@@ -3,7 +3,7 @@ import path from 'node:path';
 import { isMap, isNode, LineCounter, type Document } from 'yaml';
 import type { z } from 'zod';
 import { errorText } from '../../../reference-impl/base/errors.ts';
-import { ownCommand } from '../text/own-command.ts';
+import { switchlabCommand } from '../text/own-command.ts';
 import { projectRoot } from '../paths/project-root.ts';
 import { SetupError } from '../errors.ts';
 import { resolveUserPath } from '../paths/user-folder.ts';
@@ -60,7 +60,7 @@ export function readNamedYaml<S extends z.ZodType>(kind: Kind, name: string, sch
   if (names.includes(name)) return readYaml(file, schema, where);
   const [initial, ...rest] = path.basename(folders[kind]);
   const shown = nearestFirst(name, names).slice(0, namesMax).join(', ');
-  const more = names.length > namesMax ? `, and more: ${ownCommand('list', path.basename(folders[kind]))}` : '.';
+  const more = names.length > namesMax ? `, and more: ${switchlabCommand('list', path.basename(folders[kind]))}` : '.';
   throw new SetupError(
     `There is no ${kind} "${name}".${didYouMean(name, names)} ${initial!.toUpperCase()}${rest.join('')}: ${shown}${more}`,
   );

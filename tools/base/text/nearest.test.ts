@@ -1,15 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { didYouMean, meantBy, nearestFirst } from './nearest.ts';
+import { didYouMean, closestName, nearestFirst } from './nearest.ts';
 
 const plans = ['controllers-one-to-three', 'master-slave-aligned', 'master-slave-slave-first', 'rolling-restart'];
 
 test('a mistyped or partial name resolves to the intended one', () => {
-  assert.equal(meantBy('pear', ['nameservers/old', 'pair', 'production']), 'pair');
-  assert.equal(meantBy('master-slave', plans), 'master-slave-aligned');
-  assert.equal(meantBy('restart', plans), 'rolling-restart');
-  assert.equal(meantBy('Three-Controler', ['nameservers/three-controllers', 'pair']), 'nameservers/three-controllers');
-  assert.equal(meantBy('fast', ['compressed', 'documented', 'tuned']), null);
+  assert.equal(closestName('pear', ['nameservers/old', 'pair', 'production']), 'pair');
+  assert.equal(closestName('master-slave', plans), 'master-slave-aligned');
+  assert.equal(closestName('restart', plans), 'rolling-restart');
+  assert.equal(
+    closestName('Three-Controler', ['nameservers/three-controllers', 'pair']),
+    'nameservers/three-controllers',
+  );
+  assert.equal(closestName('fast', ['compressed', 'documented', 'tuned']), null);
   assert.equal(didYouMean('documentd', ['compressed', 'documented']), ' Did you mean documented?');
   assert.equal(didYouMean('x', []), '');
 });

@@ -17,14 +17,14 @@ export function nearestFirst(typed: string, names: readonly string[]): string[] 
 }
 
 /** The name closest to `typed`, or null if none is close. */
-export function meantBy(typed: string, names: readonly string[]): string | null {
+export function closestName(typed: string, names: readonly string[]): string | null {
   const [best] = nearestFirst(typed, names);
   return best !== undefined && differenceOf(typed, best) <= differenceMax ? best : null;
 }
 
 /** A suggestion to append to an error message, such as ` Did you mean pair?`, or ''. */
 export function didYouMean(typed: string, names: readonly string[]): string {
-  const meant = meantBy(typed, names);
+  const meant = closestName(typed, names);
   return meant === null ? '' : ` Did you mean ${meant}?`;
 }
 
@@ -32,7 +32,7 @@ export function didYouMean(typed: string, names: readonly string[]): string {
 function differenceOf(typed: string, name: string): number {
   const [own, whole] = [typed.toLowerCase(), name.toLowerCase()];
   const last = whole.slice(whole.lastIndexOf('/') + 1);
-  return Math.min(...[whole, last].map((text) => Math.min(lettersOff(own, text), partOff(own, text))));
+  return Math.min(...[whole, last].map((text) => Math.min(editDistanceRatio(own, text), partOff(own, text))));
 }
 
 function partOff(a: string, b: string): number {
@@ -42,6 +42,6 @@ function partOff(a: string, b: string): number {
 }
 
 /** The edit distance, as a fraction of the longer word's length. */
-export function lettersOff(a: string, b: string): number {
+export function editDistanceRatio(a: string, b: string): number {
   return a === b ? 0 : mistypedLetters(a, b) / Math.max(a.length, b.length);
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { ownCommand } from './own-command.ts';
+import { switchlabCommand } from './own-command.ts';
 import { projectRoot } from '../paths/project-root.ts';
 import { withEnv } from '../with-env.fixture.ts';
 
@@ -12,13 +12,13 @@ const none = { INIT_CWD: undefined, SWITCHLAB_BIN: undefined, npm_command: undef
 
 test('inside the checkout, a command is an npm script', () =>
   withEnv({ ...none, INIT_CWD: projectRoot }, async () => {
-    assert.equal(ownCommand('cluster', 'down'), 'npm run cluster -- down');
-    assert.equal(ownCommand('conformance'), 'npm run conformance');
+    assert.equal(switchlabCommand('cluster', 'down'), 'npm run cluster -- down');
+    assert.equal(switchlabCommand('conformance'), 'npm run conformance');
   }));
 
 test("outside the checkout, a command has --prefix with the checkout's path", () =>
   withEnv({ ...none, INIT_CWD: '/' }, async () => {
-    assert.equal(ownCommand('doctor', 'conf/'), `npm --prefix ${projectRoot} run doctor -- conf/`);
+    assert.equal(switchlabCommand('doctor', 'conf/'), `npm --prefix ${projectRoot} run doctor -- conf/`);
   }));
 
 test('a checkout path that contains a quote is escaped as one shell word', async () => {
@@ -27,7 +27,7 @@ test('a checkout path that contains a quote is escaped as one shell word', async
   for (const file of ['package.json', 'tools/base'])
     cpSync(path.join(projectRoot, file), path.join(checkout, file), { recursive: true });
   const moved = (await import(pathToFileURL(path.join(checkout, 'tools/base/text/own-command.ts')).href)) as {
-    readonly ownCommand: typeof ownCommand;
+    readonly ownCommand: typeof switchlabCommand;
   };
   await withEnv({ ...none, INIT_CWD: '/' }, async () => {
     assert.match(moved.ownCommand('doctor'), /^npm --prefix '[^']*\/a b\/it'\\''s' run doctor$/);
@@ -36,9 +36,9 @@ test('a checkout path that contains a quote is escaped as one shell word', async
 
 test('a command uses the name switchlab if the user called it that way', async () => {
   await withEnv({ ...none, SWITCHLAB_BIN: '1' }, async () => {
-    assert.equal(ownCommand('cluster', 'down'), 'switchlab cluster down');
+    assert.equal(switchlabCommand('cluster', 'down'), 'switchlab cluster down');
   });
   await withEnv({ ...none, SWITCHLAB_BIN: '1', npm_command: 'exec' }, async () => {
-    assert.equal(ownCommand('cluster', 'down'), 'npx --no-install switchlab cluster down');
+    assert.equal(switchlabCommand('cluster', 'down'), 'npx --no-install switchlab cluster down');
   });
 });

@@ -7,14 +7,14 @@ import { isPackage, projectRoot } from '../paths/project-root.ts';
  * or `npx --no-install switchlab cluster down` with the installed package.
  * @param args the arguments, already quoted for a shell
  */
-export function ownCommand(command: string, args = ''): string {
-  const program = ownProgramArguments(command);
+export function switchlabCommand(command: string, args = ''): string {
+  const program = switchlabArguments(command);
   const needed = args === '' && program.at(-1) === '--' ? program.slice(0, -1) : program;
-  return [...needed.map(quoted), args].join(' ').trimEnd();
+  return [...needed.map(shellQuoted), args].join(' ').trimEnd();
 }
 
 /** The start of a Switchlab command as an argument list, to which the command's arguments can be appended. */
-export function ownProgramArguments(command: string): string[] {
+export function switchlabArguments(command: string): string[] {
   const { INIT_CWD: calledFrom, SWITCHLAB_BIN: byBin, SWITCHLAB_LAUNCHER: launcher, npm_command: npm } = process.env;
   // The script of the standalone archive, as the user called it.
   if (launcher) return [launcher, command];
@@ -24,12 +24,12 @@ export function ownProgramArguments(command: string): string[] {
 }
 
 /** A value as one word for a POSIX shell. The word has printable characters only. */
-export function quoted(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : inQuotes(text);
+export function shellQuoted(text: string): string {
+  return /^[\w@%+=:,./-]+$/.test(text) ? text : alwaysShellQuoted(text);
 }
 
 /** Like `quoted`, but always adds quotes. */
-export function inQuotes(text: string): string {
+export function alwaysShellQuoted(text: string): string {
   // RocketMQ reads files as ISO-8859-1, so a name in UTF-8 or GBK becomes a run of such characters, which does not survive copying.
   if (text.search(unprintable) === -1 && !/[\x80-\xff]{2}/.test(text)) return inSingleQuotes(text);
   const body = text.replace(/\n+$/, '');
@@ -42,8 +42,8 @@ export function inQuotes(text: string): string {
 }
 
 /** Like `quoted`, but leaves a leading `~/` unquoted so that the shell expands it. */
-export function quotedPath(path: string): string {
-  return path.startsWith('~/') ? `~/${quoted(path.slice(2))}` : quoted(path);
+export function shellQuotedPath(path: string): string {
+  return path.startsWith('~/') ? `~/${shellQuoted(path.slice(2))}` : shellQuoted(path);
 }
 
 function inSingleQuotes(text: string): string {

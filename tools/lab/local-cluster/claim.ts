@@ -5,7 +5,7 @@ import { folderHolder, lockFolder } from '../../../reference-impl/base/folder-lo
 import { killMarked } from '../machine/marked-processes.ts';
 import { emptyOwned } from '../machine/ownership.ts';
 import { SetupError } from '../../base/errors.ts';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { until } from '../../base/waiting/until.ts';
 import { markOf } from './launch.ts';
 import { type ClusterName, nameOption, readLocalCluster, type LocalCluster, clusterFolder } from './state.ts';
@@ -66,7 +66,7 @@ export async function killServersOf(name: ClusterName): Promise<number> {
 }
 
 function taken(name: ClusterName): SetupError {
-  const [status, down] = ['status', 'down'].map((verb) => ownCommand('cluster', `${verb}${nameOption(name)}`));
+  const [status, down] = ['status', 'down'].map((verb) => switchlabCommand('cluster', `${verb}${nameOption(name)}`));
   const which = name === null ? 'A cluster' : `A cluster named ${name}`;
   const beside = name === null ? ' `--name <name>` starts a second cluster.' : '';
   return new SetupError(`${which} is already running: \`${status}\` shows it, and \`${down}\` stops it.${beside}`);

@@ -5,7 +5,7 @@ import { withLock } from '../machine/lock.ts';
 import { groupEnd, signalGroup } from '../machine/process-group.ts';
 import { lastLines } from '../machine/processes.ts';
 import { ProcessExit, SetupError } from '../../base/errors.ts';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { until } from '../../base/waiting/until.ts';
 import { launchAlone } from './launch.ts';
 import { endAll, isStillAlive } from './end-processes.ts';
@@ -68,7 +68,7 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
     }
     const { launch } = process;
     if (launch === undefined) {
-      const again = ['down', 'up'].map((verb) => `\`${ownCommand('cluster', `${verb}${nameOption(name)}`)}\``);
+      const again = ['down', 'up'].map((verb) => `\`${switchlabCommand('cluster', `${verb}${nameOption(name)}`)}\``);
       throw new SetupError(
         `An older version of Switchlab started this cluster and did not record its start commands. Run ${again.join(', then ')}.`,
       );

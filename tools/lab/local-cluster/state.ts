@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from
 import path from 'node:path';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../base/errors.ts';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import type { Role } from '../settings/role.ts';
 import type { Signals } from '../machine/processes.ts';
 import { removeOwned } from '../machine/ownership.ts';
@@ -105,7 +105,7 @@ export function readLocalCluster(name: ClusterName = null): LocalCluster | null 
     if (!Array.isArray(cluster?.processes)) throw new Error('it lists no processes');
     return cluster as LocalCluster;
   } catch (thrown) {
-    const down = ownCommand('cluster', `down${nameOption(name)}`);
+    const down = switchlabCommand('cluster', `down${nameOption(name)}`);
     throw new SetupError(`${file} is damaged: ${errorText(thrown)}. \`${down}\` stops the cluster.`, { cause: thrown });
   }
 }

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { nearest } from '../../../reference-impl/config/nearest.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { SetupError } from '../../base/errors.ts';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 
 const shownMax = 3;
@@ -16,7 +16,9 @@ const names = ['reference', 'reference:new', 'reference:old', 'apache:latest', '
 export function unknownTarget(given: string, why: string, releases = listedReleases()): SetupError {
   const near = isFile(given) ? nearestFiles(given) : nearestTargets(given, releases);
   const hint = near.length === 0 ? '' : ` Nearest: ${near.join(', ')}.`;
-  return new SetupError(`Unknown target "${given}": ${why}.${hint} \`${ownCommand('list', 'targets')}\` lists all.`);
+  return new SetupError(
+    `Unknown target "${given}": ${why}.${hint} \`${switchlabCommand('list', 'targets')}\` lists all.`,
+  );
 }
 
 const isFile = (given: string) => /\.ya?ml$/.test(given) || given.startsWith('dist:');

@@ -5,7 +5,7 @@ import { type KeyChange, shownChanges } from './key-changes.ts';
 import { fill, type Values } from './placeholders.ts';
 import type { Verb } from './action.ts';
 import { fillCommandLine, handOfSentence } from './legacy-sentences.ts';
-import { ownProgramArguments } from '../../base/text/own-command.ts';
+import { switchlabArguments } from '../../base/text/own-command.ts';
 import { undone } from './undone.ts';
 import type { Hand, HandPart, OperationName } from './hand-schema.ts';
 
@@ -89,7 +89,7 @@ function commandOf([program, ...rest]: readonly string[], { operations, values, 
   const args = rest.map((argument) => fill(argument, values));
   if (program === 'mqadmin') return operations.mqadmin(args, isUpgraded);
   if (program === 'switchlab')
-    return command(operations.host, [...ownProgramArguments(args[0] ?? ''), ...args.slice(1)]);
+    return command(operations.host, [...switchlabArguments(args[0] ?? ''), ...args.slice(1)]);
   return command(operations.host, [fill(program!, values), ...args]);
 }
 

@@ -4,7 +4,7 @@
 import { type Part, prose } from './instruction.ts';
 import type { Values } from './placeholders.ts';
 import type { Verb } from './action.ts';
-import { ownCommand, quotedPath } from '../../base/text/own-command.ts';
+import { switchlabCommand, shellQuotedPath } from '../../base/text/own-command.ts';
 import type { HandPart } from './hand-schema.ts';
 
 /** A quoted part of a word, as `quoted` writes it. */
@@ -93,9 +93,9 @@ export function fillCommandLine(line: string, values: Values): string {
   const filled = line.replaceAll(/(['"]?)\{([\w.]+)\}\1/g, (whole, _, name: string) => {
     const value = values[name];
     if (value === undefined) return whole;
-    return value === '$ROCKETMQ_HOME' ? value : quotedPath(value);
+    return value === '$ROCKETMQ_HOME' ? value : shellQuotedPath(value);
   });
-  return filled.replace(/^switchlab convert /, () => ownCommand('convert', '…').slice(0, -1));
+  return filled.replace(/^switchlab convert /, () => switchlabCommand('convert', '…').slice(0, -1));
 }
 
 /** Splits an instruction from version 1 of steps.json, which also lists the commands that the sentence contains. */

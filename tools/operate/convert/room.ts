@@ -2,7 +2,7 @@ import { existsSync, statfsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { bytesText } from '../../base/text/units.ts';
 import { SetupError } from '../../base/errors.ts';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { usualStepBytes } from './log-conversion.ts';
 import type { MemberPlan } from './member-conversion.ts';
 
@@ -33,7 +33,7 @@ export function assertRoom(work: readonly { folder: string; plan: MemberPlan; do
     if (needed <= bavail * bsize) continue;
     throw new SetupError(
       `The new store needs up to ${bytesText(needed)}, but the disk of ${folder} has only ${bytesText(bavail * bsize)} free. ` +
-        `Specify a folder on another disk, or replace the old store segment by segment: ${ownCommand('convert', '<store> --in-place')}`,
+        `Specify a folder on another disk, or replace the old store segment by segment: ${switchlabCommand('convert', '<store> --in-place')}`,
     );
   }
 }

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { arch, release as systemRelease, type as systemType } from 'node:os';
 import path from 'node:path';
 import { maskSecrets, maskedSettingValue } from '../../base/secrets.ts';
-import { quoted } from '../../base/text/own-command.ts';
+import { shellQuoted } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { type AskedSetting, askedSettings } from '../../lab/settings/asked-settings.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
@@ -79,7 +79,7 @@ export async function writeBugReportDraft(folder: string, violation: ReproducedV
 /** The replay command without `--prefix`, since the reader's checkout is in another folder. */
 function commandOf(report: RunReport, feature: string): string {
   const line = feature.split('\n').findIndex((text) => text.startsWith('  Scenario:')) + 1;
-  return replayCommand(report, { uri: featureFile, line }).replace(` --prefix ${quoted(projectRoot)}`, '');
+  return replayCommand(report, { uri: featureFile, line }).replace(` --prefix ${shellQuoted(projectRoot)}`, '');
 }
 
 /** The versions of the targets whose servers took part, or of all targets if there is no evidence. */

@@ -1,7 +1,7 @@
 import { type BrokerGroup, type Deployment, inControllerMode, isEmbedded } from '../../model/deployment/deployment.ts';
 import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../base/errors.ts';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { samplePath, userFolder } from '../../base/paths/user-folder.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -20,7 +20,7 @@ const unclean = 'enableElectUncleanMaster';
 export function readUserConfig(typed: string): UserConfigParts {
   const sample = samplePath('production');
   const request = { base: userFolder(), paths: [typed] };
-  const { deployment } = readDeployment({ ...request, sample: ownCommand('campaign', `--conf ${sample}`) });
+  const { deployment } = readDeployment({ ...request, sample: switchlabCommand('campaign', `--conf ${sample}`) });
   const group = deployment.groups.find(({ replicas }) => inControllerMode(replicas[0]!));
   if (group === undefined)
     throw new SetupError(

@@ -8,7 +8,7 @@ import { renderRun } from '../report/outputs/console.ts';
 import type { RunReport, Verdict } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
 import { isInvalidScenario } from '../report/wrong-feature.ts';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
@@ -50,7 +50,7 @@ export function findRun(typed: string): string {
   const hint = didYouMean(typed, runs);
   throw new SetupError(
     runs.length === 0
-      ? `There is no run "${typed}", and no other run exists. Start one with ${ownCommand('conformance')}.`
+      ? `There is no run "${typed}", and no other run exists. Start one with ${switchlabCommand('conformance')}.`
       : `There is no run "${typed}".${hint} Most recent runs: ${runs.slice(0, newestMax).join(', ')}.`,
   );
 }

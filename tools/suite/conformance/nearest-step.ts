@@ -1,4 +1,4 @@
-import { lettersOff } from '../../base/text/nearest.ts';
+import { editDistanceRatio } from '../../base/text/nearest.ts';
 import { edits as align } from '../../../reference-impl/base/edits.ts';
 import type { StepText } from './step-library.ts';
 
@@ -28,5 +28,5 @@ function wordsOf(text: string): string[] {
  * Edit distance in words. A replacement costs according to the letters that differ, and a parameter matches any word.
  */
 function distance(said: readonly string[], pattern: readonly string[]): number {
-  return align(said, pattern, (word, own) => (parameter.test(own) ? parameterPrice : lettersOff(word, own)));
+  return align(said, pattern, (word, own) => (parameter.test(own) ? parameterPrice : editDistanceRatio(word, own)));
 }

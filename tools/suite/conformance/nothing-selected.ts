@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError, UnfitRelease } from '../../base/errors.ts';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { builtInScenarios } from '../report/scenario-ids.ts';
@@ -49,7 +49,7 @@ function assertThere(feature: string): void {
   const ids = builtInScenarios().flatMap(({ id = '' }) => [id, id.split('/')[0]!]);
   const hint = didYouMean(place, [...featurePaths(), ...new Set(ids)]);
   throw new SetupError(
-    `${place}: no such file, folder or scenario id.${hint} All features: ${ownCommand('list', 'features')}`,
+    `${place}: no such file, folder or scenario id.${hint} All features: ${switchlabCommand('list', 'features')}`,
   );
 }
 

@@ -4,7 +4,7 @@ import type { NamedScenario } from '../report/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
 import { pathsOf } from '../report/scenario-ids.ts';
 import { outputArguments } from '../../base/paths/user-folder.ts';
-import { quoted } from '../../base/text/own-command.ts';
+import { shellQuoted } from '../../base/text/own-command.ts';
 
 /** The command line that runs the remaining scenarios of an interrupted run. */
 export function resumeCommand(report: RunReport, left: readonly NamedScenario[]): string {
@@ -17,7 +17,7 @@ export function resumeCommand(report: RunReport, left: readonly NamedScenario[])
     return [...Map.groupBy(within, ({ uri }) => uri)].flatMap(([uri, own]) => (isBegun(uri) ? pathsOf(own) : [uri]));
   });
   const command = replayRunCommand({ ...report, shard: null, selection: { features, tags: selection.tags } });
-  return [command, ...outputArguments().map(quoted)].join(' ');
+  return [command, ...outputArguments().map(shellQuoted)].join(' ');
 }
 
 function isWithin(place: string, folder: string): boolean {

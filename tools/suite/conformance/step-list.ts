@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { settingsToEnv } from '../../lab/settings/run-settings.ts';
 import { sentencesOfFeatures } from './sentences.ts';
 import { loadParameterValues, loadSteps, type ParameterValues, type StepText, stepTextsOf } from './step-library.ts';
@@ -83,7 +83,7 @@ function shortest(sentences: readonly string[]): string[] {
 
 /** Formats search results, with examples and each step's prerequisites. */
 export function renderSteps(steps: readonly ListedStep[]): string {
-  if (steps.length === 0) return `No step contains these words. All steps: ${ownCommand('list', 'steps')}`;
+  if (steps.length === 0) return `No step contains these words. All steps: ${switchlabCommand('list', 'steps')}`;
   return [...Map.groupBy(steps, ({ topic }) => topic)].map(renderTopic).join('\n');
 }
 

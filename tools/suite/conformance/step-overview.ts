@@ -1,4 +1,4 @@
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import type { ParameterValues } from './step-library.ts';
 import type { ListedStep } from './step-list.ts';
 
@@ -47,4 +47,4 @@ function expanded(text: string, places: ParameterValues): string[] {
 
 const notes = `Text in (…) is optional. {place} is a server identified by its position, such as the second replica.
 The keyword is a convention: each step can follow Given, When, Then or And.
-For examples and prerequisites, add a word: ${ownCommand('list', 'steps partition')}`;
+For examples and prerequisites, add a word: ${switchlabCommand('list', 'steps partition')}`;

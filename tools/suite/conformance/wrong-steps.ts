@@ -1,6 +1,6 @@
 import { type ISupportCodeLibrary, runCucumber } from './cucumber.ts';
 import type { Envelope, Pickle } from '@cucumber/messages';
-import { ownCommand } from '../../base/text/own-command.ts';
+import { switchlabCommand } from '../../base/text/own-command.ts';
 import { nearestStep } from './nearest-step.ts';
 import { sentencesOfFeatures } from './sentences.ts';
 import {
@@ -92,6 +92,6 @@ export function renderUnmatchedStep({ uri, line, text, candidates, ambiguous }: 
   const head = `${uri}:${line}: `;
   if (ambiguous) return [`${head}several steps match "${text}":`, ...places].join('\n');
   if (places.length === 0)
-    return `${head}there is no step "${text}", and none is similar. All steps: ${ownCommand('list', 'steps')}`;
+    return `${head}there is no step "${text}", and none is similar. All steps: ${switchlabCommand('list', 'steps')}`;
   return [`${head}there is no step "${text}". The closest match:`, ...places].join('\n');
 }

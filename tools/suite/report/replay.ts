@@ -1,4 +1,4 @@
-import { ownCommand, quoted } from '../../base/text/own-command.ts';
+import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 
 /** The command line that runs one scenario again, with the same target, guest, profile and seed. */
@@ -7,21 +7,21 @@ export function replayCommand(
   { id, uri, line }: Pick<ScenarioResult, 'id' | 'uri' | 'line'>,
 ): string {
   const isBuiltIn = id !== undefined && uri.startsWith('features/');
-  return ownCommand('conformance', `${options(report)} ${quoted(isBuiltIn ? id : `${uri}:${line}`)}`);
+  return switchlabCommand('conformance', `${options(report)} ${shellQuoted(isBuiltIn ? id : `${uri}:${line}`)}`);
 }
 
 /** The command line that runs the whole selection again, or this shard of it. */
 export function replayRunCommand(report: RunReport): string {
   const { shard, selection } = report;
-  const tags = selection.tags === null ? '' : ` --tags ${quoted(selection.tags)}`;
+  const tags = selection.tags === null ? '' : ` --tags ${shellQuoted(selection.tags)}`;
   const part = shard === null ? '' : ` --shard ${shard.index}/${shard.of}`;
-  const features = selection.features.map(quoted).join(' ');
-  return ownCommand('conformance', `${options(report)}${tags}${part} ${features}`);
+  const features = selection.features.map(shellQuoted).join(' ');
+  return switchlabCommand('conformance', `${options(report)}${tags}${part} ${features}`);
 }
 
 function options({ target, guest, roles, labDefect, profile, seed }: RunReport): string {
-  const beside = guest === null ? '' : ` --guest ${quoted(guest)}`;
-  const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => ` --${role}-target ${quoted(list)}`);
+  const beside = guest === null ? '' : ` --guest ${shellQuoted(guest)}`;
+  const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => ` --${role}-target ${shellQuoted(list)}`);
   const defect = labDefect === undefined ? '' : ` --lab-defect ${labDefect}`;
-  return `--target ${quoted(target)}${ofRoles.join('')}${beside}${defect} --profile ${quoted(profile)} --seed ${seed}`;
+  return `--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect} --profile ${shellQuoted(profile)} --seed ${seed}`;
 }

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { gte } from 'semver';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
-import { ownCommand, quoted } from '../../../base/text/own-command.ts';
+import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { costs, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
@@ -74,7 +74,7 @@ export function releaseAdvice(deployment: Deployment, version: string): string {
 }
 
 export function releasesCommand(deployment: Deployment, version: string): string {
-  return ownCommand('releases', `${folderOf(deployment)} --from ${version}`);
+  return switchlabCommand('releases', `${folderOf(deployment)} --from ${version}`);
 }
 
 /**
@@ -107,11 +107,11 @@ export const unsavedFolder = 'running-conf/';
 function folderOf({ files }: Deployment): string {
   if (files.some((file) => isServer(file.path))) return unsavedFolder;
   const [first, ...others] = files.map((file) => file.path);
-  if (others.length === 0) return quoted(first!);
+  if (others.length === 0) return shellQuoted(first!);
   const parts = [first!, ...others].map((file) => path.dirname(resolveUserPath(file)).split(path.sep));
   const differs = parts[0]!.findIndex((part, i) => parts.some((own) => own[i] !== part));
   const folder = parts[0]!.slice(0, differs === -1 ? undefined : differs).join(path.sep) || path.sep;
-  return quoted(path.relative(userFolder(), folder) || '.');
+  return shellQuoted(path.relative(userFolder(), folder) || '.');
 }
 
 /** The release with the least harm once workaround settings are applied. Ties go to the newest. */

@@ -1,6 +1,6 @@
 import { nearest } from '../../../base/input/mistakes.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { ownCommand } from '../../../base/text/own-command.ts';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { type Fit, fitOf, nearestOf, nouns, scopeOf, type Upgrade } from './fit.ts';
 import { goalText, otherPlansText } from './goal-text.ts';
@@ -144,7 +144,7 @@ function noPlanText(upgrade: Upgrade, fits: readonly Fit[], open: readonly Goal[
     `${said}. The closest plan is ${plan.name}: ${plan.title}. It does not fit:`,
     ...reasons.map((reason) => `  ${reason}`),
     ...otherWays(upgrade, planFor),
-    `\`${ownCommand('list', 'plans')}\` lists all plans; --plan <name> explains why a plan does not fit.`,
+    `\`${switchlabCommand('list', 'plans')}\` lists all plans; --plan <name> explains why a plan does not fit.`,
   ].join('\n');
 }
 

@@ -1,5 +1,5 @@
 import { gt, lt } from 'semver';
-import { ownCommand } from '../../../base/text/own-command.ts';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -78,6 +78,6 @@ function outOfNameservers({ servers }: Upgrade): string | null {
 /** Suggests migrating to users before the upgrade. Releases 5.3.0 to 5.3.2 support both kinds of access control. */
 function usersFirst({ servers }: Upgrade): string | null {
   return servers.some(({ file }) => isOn(settingsOf(file).aclEnable))
-    ? `Before the upgrade, switch the brokers to authentication with users: \`${ownCommand('doctor', '<files>')}\` lists the settings. Then rehearse again.`
+    ? `Before the upgrade, switch the brokers to authentication with users: \`${switchlabCommand('doctor', '<files>')}\` lists the settings. Then rehearse again.`
     : null;
 }

@@ -1,4 +1,4 @@
-import { quoted } from '../../../base/text/own-command.ts';
+import { shellQuoted } from '../../../base/text/own-command.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { Server } from '../site/server.ts';
 
@@ -12,7 +12,7 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
   const isPods = first.container!.workload.pods !== undefined;
   const shell = isPods
     ? 'a pod that mounts its volume claim'
-    : `docker compose run --rm --no-deps --entrypoint sh ${quoted(first.container!.workload.name)}`;
+    : `docker compose run --rm --no-deps --entrypoint sh ${shellQuoted(first.container!.workload.name)}`;
   const copy = isPods
     ? 'Give the pod a second volume for the backup'
     : 'Mount a host folder for the backup, for example with --user root -v /srv/kept:/home/rocketmq/store.kept';

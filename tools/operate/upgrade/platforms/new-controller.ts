@@ -8,7 +8,7 @@ import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { isPlainJavaOption } from './plain-values.ts';
 import { newFile } from './file-edits.ts';
-import { quoted } from '../../../base/text/own-command.ts';
+import { shellQuoted } from '../../../base/text/own-command.ts';
 import { shutdown, withoutStartFile } from '../../../lab/upgrade/operations.ts';
 
 /**
@@ -56,8 +56,8 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
       ? [
           newFile(script, [
             '#!/bin/sh',
-            ...variables.map(([key, value]) => `export ${key}=${quoted(value)}`),
-            `nohup sh "$ROCKETMQ_HOME/bin/mqcontroller" -c ${quoted(conf)} > ~/${name}.out 2>&1 &`,
+            ...variables.map(([key, value]) => `export ${key}=${shellQuoted(value)}`),
+            `nohup sh "$ROCKETMQ_HOME/bin/mqcontroller" -c ${shellQuoted(conf)} > ~/${name}.out 2>&1 &`,
           ]),
           prose('Make it run at boot, like your other start scripts.'),
         ]

@@ -1,5 +1,5 @@
 import { parseAddress } from '../../../model/deployment/host.ts';
-import { quoted } from '../../../base/text/own-command.ts';
+import { shellQuoted } from '../../../base/text/own-command.ts';
 import type { Platform } from './platform.ts';
 import type { Server } from '../site/server.ts';
 
@@ -21,7 +21,7 @@ export function withHostGaps(platform: Platform, server: Server, servers: readon
     return unknown === undefined ? argument : `<host of ${unknown.name}>:${parseAddress(argument).port}`;
   };
   const { name, file, isHostKnown } = server;
-  const question = `Which host runs ${name}? No file names it, so the steps say "On ${name}", and commands have <host of ${name}>. Rehearse again with --host ${quoted(file.path)}=HOST.`;
+  const question = `Which host runs ${name}? No file names it, so the steps say "On ${name}", and commands have <host of ${name}>. Rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
   return {
     ...platform,
     mqadmin: (args, isUpgraded) => platform.mqadmin(args.map(withGap), isUpgraded),

@@ -1,12 +1,12 @@
 import { maskSecrets } from '../../../base/secrets.ts';
-import { ownCommand, quoted } from '../../../base/text/own-command.ts';
+import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 
 /**
  * Returns the command that repeats a rehearsal, with secrets masked.
  * @param argv the rehearsal's command-line arguments
  */
 export function rehearsalCommand(argv: readonly string[]): string {
-  return ownCommand('rehearse', argv.map((argument) => quoted(withoutSecret(argument))).join(' '));
+  return switchlabCommand('rehearse', argv.map((argument) => shellQuoted(withoutSecret(argument))).join(' '));
 }
 
 function withoutSecret(argument: string): string {

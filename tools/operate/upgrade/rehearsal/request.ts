@@ -18,7 +18,7 @@ import { isWithin } from '../../../base/paths/real-path.ts';
 import { leftOutNotes } from './notes.ts';
 import { namesrvOption } from '../site/namesrvs.ts';
 import { ofOneCluster } from '../site/one-cluster.ts';
-import { ownCommand } from '../../../base/text/own-command.ts';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { parseOneTarget, pathsOfTargets } from '../../../lab/targets/targets.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { refuseDamaged } from '../../../model/deployment/read/damaged-files.ts';
@@ -92,7 +92,7 @@ export async function resolveRequest(
   const [tools, paths] = [given.filter(isToolsFile), given.filter((name) => !isToolsFile(name))];
   const namesrvs = namesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
   const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
-  const sample = ownCommand('rehearse', `${samplePath('production-4.9')} --goal nameservers`);
+  const sample = switchlabCommand('rehearse', `${samplePath('production-4.9')} --goal nameservers`);
   const readWith = (more: readonly string[], versions: readonly string[] = []) =>
     readDeployment({
       base,

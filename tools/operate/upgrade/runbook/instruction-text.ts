@@ -4,7 +4,7 @@
 import type { FileEdit, Instruction, Part, SettingsEdit } from '../../../lab/upgrade/instruction.ts';
 import { displayed } from './displayed.ts';
 import { printable } from '../../../base/text/printable.ts';
-import { quoted, quotedPath } from '../../../base/text/own-command.ts';
+import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';
 
 type Runnable = Extract<Part, { kind: 'command' | 'shell' }>;
@@ -14,15 +14,16 @@ export function commandLine(part: Runnable): string {
   if (part.kind === 'shell') return printable(part.line);
   const { argv, folder, env = {}, inherits = [], output, followedBy = [] } = part;
   const variables = [
-    ...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`),
+    ...Object.entries(env).map(([name, value]) => `${name}=${shellQuoted(value)}`),
     // With `${name?}`, the shell refuses to run the command if the variable is unset.
     ...inherits.map((name) => `${name}="\${${name}?}"`),
   ];
-  const simple = (args: readonly string[]) => [...variables, ...args.map((argument) => quotedPath(argument))].join(' ');
-  const first = output === undefined ? simple(argv) : `${simple(argv)} > ${quotedPath(output)}`;
+  const simple = (args: readonly string[]) =>
+    [...variables, ...args.map((argument) => shellQuotedPath(argument))].join(' ');
+  const first = output === undefined ? simple(argv) : `${simple(argv)} > ${shellQuotedPath(output)}`;
   const list = [first, ...followedBy.map(simple)].join('; ');
   if (folder === undefined) return list;
-  return `cd ${quotedPath(folder)} && ${followedBy.length === 0 ? list : `{ ${list}; }`}`;
+  return `cd ${shellQuotedPath(folder)} && ${followedBy.length === 0 ? list : `{ ${list}; }`}`;
 }
 
 /** Says where to run a command whose folder on the host is unknown; null for any other command. */

@@ -4,7 +4,7 @@ import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../lab/
 import { hasInternalName } from '../platforms/containers.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
-import { ownProgramArguments } from '../../../base/text/own-command.ts';
+import { switchlabArguments } from '../../../base/text/own-command.ts';
 import type { Chore } from '../platforms/platform.ts';
 
 /** Returns the verification tasks that follow the last step. */
@@ -16,7 +16,7 @@ export function verificationOf(files: PlannedFiles): Chore[] {
     : 'From a host that has Switchlab and can reach the servers';
   const doctor = [
     prose(`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
-    command(null, [...ownProgramArguments('doctor'), '--live', namesrvs], { readOnly: true }),
+    command(null, [...switchlabArguments('doctor'), '--live', namesrvs], { readOnly: true }),
   ];
   return [
     { title: 'Remove the settings that brokers wrote back', hand: writtenBack(files) },

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { rehearse } from '../../../cli/rehearse.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { quoted } from '../../../base/text/own-command.ts';
+import { shellQuoted } from '../../../base/text/own-command.ts';
 import { propertiesText } from '../../../base/text/properties-text.ts';
 import { writeFiles } from './containers.fixture.ts';
 
@@ -26,8 +26,8 @@ async function argumentsOf(lines: readonly string[], cwd: string): Promise<strin
 test('a quoted value survives shell parsing unchanged, and contains no control characters', async () => {
   await using folder = await temporaryFolder();
   const words = [...values, '', '订单', '~', '*'];
-  assert.deepEqual(await argumentsOf([words.map(quoted).join(' ')], folder.path), [words]);
-  assert.doesNotMatch(words.map(quoted).join(' '), /\p{Cc}/u);
+  assert.deepEqual(await argumentsOf([words.map(shellQuoted).join(' ')], folder.path), [words]);
+  assert.doesNotMatch(words.map(shellQuoted).join(' '), /\p{Cc}/u);
 });
 
 test('hostile configuration values cannot inject commands or terminal escapes into a dry run, and secrets do not leak', async (t) => {

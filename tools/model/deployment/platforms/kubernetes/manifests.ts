@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { quoted } from '../../../../base/text/own-command.ts';
+import { shellQuoted } from '../../../../base/text/own-command.ts';
 import type { Found, Place, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
 
@@ -43,8 +43,8 @@ export function readManifests(files: readonly SourceText[]): {
   const charts = new Set<string>();
   for (const file of files) {
     if (areValues(file)) {
-      const why = `values of a Helm chart. Render it with them: helm template <chart> -f ${quoted(file.path)} > rendered.yaml`;
-      if (!charts.has(quoted(path.dirname(file.path)))) leftOut.push({ path: file.path, line: 1, why });
+      const why = `values of a Helm chart. Render it with them: helm template <chart> -f ${shellQuoted(file.path)} > rendered.yaml`;
+      if (!charts.has(shellQuoted(path.dirname(file.path)))) leftOut.push({ path: file.path, line: 1, why });
       continue;
     }
     const template = helm.exec(file.text);
@@ -104,5 +104,5 @@ export function sameNamespace(a: Pick<Resource, 'namespace'>, b: Pick<Resource, 
 function chartOf(file: string): string {
   const folders = path.dirname(file).split(path.sep);
   const templates = folders.lastIndexOf('templates');
-  return templates < 0 ? '<folder of Chart.yaml>' : quoted(folders.slice(0, templates).join(path.sep) || '.');
+  return templates < 0 ? '<folder of Chart.yaml>' : shellQuoted(folders.slice(0, templates).join(path.sep) || '.');
 }
