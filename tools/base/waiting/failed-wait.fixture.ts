@@ -4,14 +4,14 @@ import { failureDetails } from '../errors.ts';
 import type { FailureDetails } from '../failure.ts';
 
 /** A short deadline on a machine that is never busy. */
-export const briefly: Deadline = { deadlineMs: 20, pollMs: 5, machine: { stretch: () => 1, since: () => null } };
+export const shortDeadline: Deadline = { deadlineMs: 20, pollMs: 5, machine: { stretch: () => 1, since: () => null } };
 
 export async function failureOf(failing: Promise<unknown>): Promise<FailureDetails> {
   return await failing.then(() => assert.fail('It did not fail.'), failureDetails);
 }
 
 /** The failure of an `until` whose poll always returns `seen`. */
-export async function neverTrue<T>(
+export async function timeoutFailure<T>(
   what: string,
   seen: T,
   describe?: Describe<T>,
@@ -22,20 +22,20 @@ export async function neverTrue<T>(
       what,
       () => seen,
       () => false,
-      { ...briefly, expected },
+      { ...shortDeadline, expected },
       describe,
     ),
   );
 }
 
 /** The failure of a `throughout` whose poll always returns `seen`. */
-export async function noLongerTrue<T>(what: string, seen: T, describe?: Describe<T>): Promise<FailureDetails> {
+export async function lapseFailure<T>(what: string, seen: T, describe?: Describe<T>): Promise<FailureDetails> {
   return await failureOf(
     throughout(
       what,
       () => seen,
       () => false,
-      { ...briefly, deadlineMs: 60_000 },
+      { ...shortDeadline, deadlineMs: 60_000 },
       describe,
     ),
   );

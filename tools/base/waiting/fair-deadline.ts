@@ -3,7 +3,7 @@ import { type Starved, starvation } from './starvation.ts';
 import { secondsText } from '../text/units.ts';
 
 /** The source of load measurements. Tests substitute a fake. */
-export interface Machine {
+export interface MachineLoad {
   stretch(): number;
   since(fromMs: number): Starved | null;
 }
@@ -23,15 +23,15 @@ const reportedStretch = 1.1;
  * - If the wait took three times the deadline or more, it is inconclusive. Servers then keep missing
  *   heartbeats and elections for lack of CPU time, and a longer wait would not help.
  */
-export class FairDeadline {
-  readonly #machine: Machine;
+export class LoadAwareDeadline {
+  readonly #machine: MachineLoad;
   readonly #fromMs = Date.now();
   readonly #startMs = performance.now();
   #lastMs = this.#startMs;
   #usedMs = 0;
   #deadlineMs: number;
 
-  constructor(deadlineMs: number, machine: Machine = starvation) {
+  constructor(deadlineMs: number, machine: MachineLoad = starvation) {
     this.#deadlineMs = deadlineMs;
     this.#machine = machine;
   }

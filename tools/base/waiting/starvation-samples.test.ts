@@ -1,9 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Sample, samplesIn, starvedIn, stretchMax, stretchOf, windowSize } from './starvation-samples.ts';
+import {
+  type LoadSample,
+  samplesIn,
+  detectStarvation,
+  stretchMax,
+  stretchOf,
+  windowSize,
+} from './starvation-samples.ts';
 
-const quiet: Sample = { fromMs: 0, atMs: 250, lateMs: 0.4, crowd: 1, cpuStalled: 0.1, ioStalled: 0, startDelayMs: 0 };
-const span = (sample: Partial<Sample>, length = windowSize): Sample[] =>
+const quiet: LoadSample = {
+  fromMs: 0,
+  atMs: 250,
+  lateMs: 0.4,
+  crowd: 1,
+  cpuStalled: 0.1,
+  ioStalled: 0,
+  startDelayMs: 0,
+};
+const span = (sample: Partial<LoadSample>, length = windowSize): LoadSample[] =>
   Array.from({ length }, (_, i) => ({ ...quiet, ...sample, fromMs: i * 250, atMs: (i + 1) * 250 }));
 
 // As measured on two processors.
@@ -15,8 +30,8 @@ test('deadlines are not stretched on an idle machine, and only slightly with fou
   assert.equal(stretchOf([]), 1);
   assert.ok(stretchOf(span({})) < 1.05);
   assert.ok(stretchOf(fourLoops) < 1.2);
-  assert.equal(starvedIn(span({})), null);
-  assert.equal(starvedIn(fourLoops), null);
+  assert.equal(detectStarvation(span({})), null);
+  assert.equal(detectStarvation(fourLoops), null);
 });
 
 test('the stretch grows with the number of runnable threads, up to a limit', () => {
@@ -34,7 +49,7 @@ test('timer lateness alone measures load where the system reports nothing else',
   const blind = { crowd: null, cpuStalled: null, ioStalled: null };
   assert.ok(stretchOf(span(blind)) < 1.05);
   assert.equal(stretchOf(span({ ...blind, lateMs: 75 })), 4);
-  assert.deepEqual(starvedIn(span({ ...blind, lateMs: 1234 })), {
+  assert.deepEqual(detectStarvation(span({ ...blind, lateMs: 1234 })), {
     delayMs: 1234,
     text: "the machine was busy: Switchlab's timers were up to 1.2 s late",
   });
@@ -42,16 +57,16 @@ test('timer lateness alone measures load where the system reports nothing else',
 
 test('one long delay, a slow process start or a sustained run queue counts as starvation', () => {
   const once = [...span({}), { ...quiet, lateMs: 1200, cpuStalled: 0.5 }, ...span({})];
-  assert.equal(starvedIn(once)?.delayMs, 1200);
+  assert.equal(detectStarvation(once)?.delayMs, 1200);
   const crowdOnce = [...span({}), { ...quiet, crowd: 20, cpuStalled: 1 }, ...span({})];
-  assert.equal(starvedIn(crowdOnce), null);
-  assert.deepEqual(starvedIn(fortyLoops), {
+  assert.equal(detectStarvation(crowdOnce), null);
+  assert.deepEqual(detectStarvation(fortyLoops), {
     delayMs: 1150,
     text:
       "the machine was busy: Switchlab's timers were up to 0.09 s late, a process started 1.1 s later than usual, " +
       'processes waited for a processor 100 % of the time',
   });
-  assert.equal(starvedIn(sixteenLoops)?.delayMs, 25);
+  assert.equal(detectStarvation(sixteenLoops)?.delayMs, 25);
 });
 
 test('a delay counts only as far as it overlaps the time range', () => {

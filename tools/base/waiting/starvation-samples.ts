@@ -1,5 +1,5 @@
 /** One measurement of machine load. Times are Unix time in ms. A field is null if the system does not report it. */
-export interface Sample {
+export interface LoadSample {
   readonly fromMs: number;
   readonly atMs: number;
   /** How late the sampling timer fired, minus the CPU time that its own thread used meanwhile. */
@@ -15,7 +15,7 @@ export interface Sample {
 }
 
 /** Describes a period in which the machine was too busy for timings to be reliable. */
-export interface Starved {
+export interface StarvationReport {
   /** The longest delay of a timer or a process spawn. */
   readonly delayMs: number;
   /** A sentence without a full stop: `the machine was busy: …`. */
@@ -40,7 +40,7 @@ const starvedDelayMs = 500;
  * The factor by which load slows things down, from 1 to `stretchMax`. `cpuStalled` saturates as soon as one thread
  * waits, so it only weights `crowd`, which in a container can include the host's other threads.
  */
-export function stretchOf(samples: readonly Sample[]): number {
+export function stretchOf(samples: readonly LoadSample[]): number {
   if (samples.length === 0) return 1;
   const late = 1 + mean(samples, ({ lateMs }) => lateMs) / lateOnceMs;
   const crowd = mean(samples, ({ crowd, cpuStalled }) => (crowd ?? 0) * (cpuStalled ?? 1)) / crowdAllowed;
@@ -49,7 +49,7 @@ export function stretchOf(samples: readonly Sample[]): number {
 }
 
 /** The samples that overlap a time range, with their delays capped at the overlap. */
-export function samplesIn(samples: readonly Sample[], fromMs: number, toMs: number): Sample[] {
+export function samplesIn(samples: readonly LoadSample[], fromMs: number, toMs: number): LoadSample[] {
   return samples.flatMap((sample) => {
     const commonMs = Math.min(sample.atMs, toMs) - Math.max(sample.fromMs, fromMs);
     const { lateMs, startDelayMs } = sample;
@@ -59,8 +59,8 @@ export function samplesIn(samples: readonly Sample[], fromMs: number, toMs: numb
 }
 
 /** Returns null unless the samples show significant starvation. */
-export function starvedIn(samples: readonly Sample[]): Starved | null {
-  const most = (of: (sample: Sample) => number) => samples.reduce((max, sample) => Math.max(max, of(sample)), 0);
+export function detectStarvation(samples: readonly LoadSample[]): StarvationReport | null {
+  const most = (of: (sample: LoadSample) => number) => samples.reduce((max, sample) => Math.max(max, of(sample)), 0);
   const lateMs = most(({ lateMs }) => lateMs);
   const startDelayMs = most(({ startDelayMs }) => startDelayMs);
   const delayMs = Math.round(Math.max(lateMs, startDelayMs));
@@ -79,7 +79,7 @@ export function starvedIn(samples: readonly Sample[]): Starved | null {
   return { delayMs, text: `the machine was busy: ${parts.join(', ')}` };
 }
 
-function mean(samples: readonly Sample[], of: (sample: Sample) => number): number {
+function mean(samples: readonly LoadSample[], of: (sample: LoadSample) => number): number {
   return samples.reduce((sum, sample) => sum + of(sample), 0) / Math.max(1, samples.length);
 }
 

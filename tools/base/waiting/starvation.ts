@@ -1,8 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
-import { type Sample, samplesIn, type Starved, starvedIn, stretchOf, windowSize } from './starvation-samples.ts';
+import {
+  type LoadSample,
+  samplesIn,
+  type StarvationReport,
+  detectStarvation,
+  stretchOf,
+  windowSize,
+} from './starvation-samples.ts';
 
-export type { Starved };
+export type { StarvationReport as Starved };
 
 const periodMs = 250;
 /** One hour of samples, which is longer than any scenario. */
@@ -11,7 +18,7 @@ const startsMax = 50;
 
 /** Samples machine load, from the import of this module until its thread exits. */
 class Starvation {
-  readonly #samples: Sample[] = [];
+  readonly #samples: LoadSample[] = [];
   /** How long the most recent process spawns took. */
   readonly #starts: number[] = [];
   #startDelayMs = 0;
@@ -46,9 +53,9 @@ class Starvation {
    * Describes the starvation in a time range within the past hour, or returns null if there was none. Arguments are
    * Unix time in ms.
    */
-  since(fromMs: number, toMs = Date.now()): Starved | null {
+  since(fromMs: number, toMs = Date.now()): StarvationReport | null {
     this.stretch();
-    return starvedIn(samplesIn(this.#samples, fromMs, toMs));
+    return detectStarvation(samplesIn(this.#samples, fromMs, toMs));
   }
 
   /**

@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { throughout, until } from './until.ts';
 import { ConditionFailure, Inconclusive, ProcessExit } from '../errors.ts';
-import type { Machine } from './fair-deadline.ts';
+import type { MachineLoad } from './fair-deadline.ts';
 
-const machine = (stretch: number): Machine => ({
+const machine = (stretch: number): MachineLoad => ({
   stretch: () => stretch,
   since: () => (stretch === 1 ? null : { delayMs: 1200, text: 'the machine was busy: timers were 1.2 s late' }),
 });

@@ -12,18 +12,18 @@ import {
   Unsupported,
 } from '../errors.ts';
 import type { FailedWait, FailureFields } from '../failure.ts';
-import { FairDeadline, type Machine } from './fair-deadline.ts';
+import { LoadAwareDeadline, type MachineLoad } from './fair-deadline.ts';
 import { Late, within } from './within.ts';
 
 export interface Deadline {
-  /** The deadline on an idle machine. `FairDeadline` extends it under load. */
+  /** The deadline on an idle machine. `LoadAwareDeadline` extends it under load. */
   readonly deadlineMs: number;
   /** A longer deadline that applies if no poll has returned by `deadlineMs`. Default: `deadlineMs`. */
   readonly unseenDeadlineMs?: number;
   /** Default: 50, and up to 150 as the wait goes on. */
   readonly pollMs?: number;
   /** Default: the measured load of this machine. */
-  readonly machine?: Machine;
+  readonly machine?: MachineLoad;
   /** The condition as a clause for reports, if `what` is not a clause or contains addresses. */
   readonly expected?: string;
   /** Stable name by which known issues refer to this wait. */
@@ -76,7 +76,7 @@ export async function until<T>(
   { deadlineMs, unseenDeadlineMs = deadlineMs, pollMs: fixedPollMs, machine, expected, id }: Deadline,
   describe?: Describe<NoInfer<T>>,
 ): Promise<T> {
-  const deadline = new FairDeadline(deadlineMs, machine);
+  const deadline = new LoadAwareDeadline(deadlineMs, machine);
   let allowedMs = deadlineMs;
   let last: string | null = null;
   let rejected: { readonly seen: T } | null = null;
@@ -131,7 +131,7 @@ export async function throughout<T>(
   { deadlineMs, pollMs = 100, machine, needsHeartbeats = false, expected, id }: Span,
   describe?: Describe<NoInfer<T>>,
 ): Promise<void> {
-  const window = new FairDeadline(deadlineMs, machine);
+  const window = new LoadAwareDeadline(deadlineMs, machine);
   const endMs = performance.now() + deadlineMs;
   let polledMs = Number.NEGATIVE_INFINITY;
   let last = 'nothing';

@@ -3,7 +3,7 @@ import { allEndWith, conclusiveStreak, sentSince } from '../check/sends.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { jitterMs, slowFlushMs } from '../faults/faults.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../base/errors.ts';
-import { tooEarly } from '../../base/waiting/too-early.ts';
+import { tooEarlyFailure } from '../../base/waiting/too-early.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 import { describeKeys, describeSends } from '../traffic/descriptions.ts';
 import { drainBroker } from '../traffic/drain.ts';
@@ -132,7 +132,8 @@ export async function stallAsConfigured(trial: Trial): Promise<void> {
   const stallMs = seen!.answeredMs - atMs;
   const text = `no send was acknowledged for ${stallMs} ms after ${server.name} was paused or killed`;
   trial.observe('stall', stallMs, text);
-  if (stallMs < leastMs) throw tooEarly(`${text}: shorter than ${leastMs} ms`, leastMs - stallMs, atMs - leastMs);
+  if (stallMs < leastMs)
+    throw tooEarlyFailure(`${text}: shorter than ${leastMs} ms`, leastMs - stallMs, atMs - leastMs);
 }
 
 /** Asserts that sends after a server's fault are acknowledged sooner than it could be removed from the SyncStateSet. */

@@ -9,7 +9,7 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { faults } from '../faults/faults.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
-import { tooEarly } from '../../base/waiting/too-early.ts';
+import { tooEarlyFailure } from '../../base/waiting/too-early.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 import { assertNone } from '../run/violations.ts';
 import { describeSends } from '../traffic/descriptions.ts';
@@ -144,7 +144,7 @@ export async function isReplacedInTime(trial: Trial): Promise<void> {
   const afterMs = Date.now() - atMs;
   trial.observe('detected', afterMs, `the controllers elected another master ${afterMs} ms after the fault`);
   const text = `the master was replaced after ${afterMs} ms of silence, before the minimum of ${leastMs} ms`;
-  if (afterMs < leastMs) throw tooEarly(text, leastMs - afterMs, atMs - timeoutMs);
+  if (afterMs < leastMs) throw tooEarlyFailure(text, leastMs - afterMs, atMs - timeoutMs);
 }
 
 /** Asserts that no source ever reported two masters for one epoch, or a decreasing epoch. */

@@ -2,7 +2,7 @@ import type { ReplicaIdentity } from '../../../reference-impl/client/controller-
 import type { Hit } from '../cluster/fault-list.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';
-import { tooEarly } from '../../base/waiting/too-early.ts';
+import { tooEarlyFailure } from '../../base/waiting/too-early.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ControllerRecord } from './controller-record.ts';
@@ -74,7 +74,7 @@ export async function leaveInTime(trial: Trial, servers: Servers): Promise<void>
     const { atMs } = trial.faults.of(server);
     const afterMs = await leaves(trial, { server, atMs });
     const text = `${server.name} left the SyncStateSet after ${afterMs} ms, before the minimum of ${leastMs} ms`;
-    if (afterMs < leastMs) throw tooEarly(text, leastMs - afterMs, atMs - leastMs);
+    if (afterMs < leastMs) throw tooEarlyFailure(text, leastMs - afterMs, atMs - leastMs);
   }
 }
 
@@ -162,6 +162,6 @@ export async function countAsDeadInTime(trial: Trial, servers: Servers): Promise
     const text = `${server.name} counted as dead after ${afterMs} ms`;
     trial.observe('dead', afterMs, text);
     if (afterMs < leastMs)
-      throw tooEarly(`${text}, before the minimum of ${leastMs} ms`, leastMs - afterMs, atMs - limitMs);
+      throw tooEarlyFailure(`${text}, before the minimum of ${leastMs} ms`, leastMs - afterMs, atMs - limitMs);
   }
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ConditionFailure, failureDetails } from '../../base/errors.ts';
-import { briefly } from '../../base/waiting/failed-wait.fixture.ts';
+import { shortDeadline } from '../../base/waiting/failed-wait.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
 import { inAuditPhase } from '../../lab/audit/afterwards.ts';
 import { contentsKept } from '../../lab/check/contents.ts';
@@ -32,7 +32,7 @@ const timeout = (id: string, fields = {}) =>
       'it is so',
       () => false,
       Boolean,
-      { ...briefly, id },
+      { ...shortDeadline, id },
       () => ({ fields }),
     ),
   );

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { neverTrue, noLongerTrue } from '../../base/waiting/failed-wait.fixture.ts';
+import { timeoutFailure, lapseFailure } from '../../base/waiting/failed-wait.fixture.ts';
 import { fingerprint, causeOf } from './cause.ts';
 import { scenario } from './draft.fixture.ts';
 import { ConditionFailure } from '../../base/errors.ts';
@@ -30,11 +30,11 @@ test('the text of a cause stays compatible with existing campaign folders', asyn
   const keyOf = (failureDetails: FailureDetails) => causeOf({ ...scenario, failureDetails, broken: [] })!.text;
   const fields = { missing: 'broker-a-1 is not in the SyncStateSet of broker-a' };
   assert.equal(
-    keyOf(await neverTrue('the group is online', false, () => ({ seen: 'it was not', fields }), 'it is up')),
+    keyOf(await timeoutFailure('the group is online', false, () => ({ seen: 'it was not', fields }), 'it is up')),
     'This did not happen within … s: the group is online. a broker is not in the SyncStateSet of broker-a',
   );
   assert.equal(
-    keyOf(await noLongerTrue('no election takes place', 2, () => 'broker-a-1 was elected')),
+    keyOf(await lapseFailure('no election takes place', 2, () => 'broker-a-1 was elected')),
     'This was so for a while, and then no longer: no election takes place.',
   );
   assert.equal(

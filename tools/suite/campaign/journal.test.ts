@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { campaignName, CampaignJournal } from './journal.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import { writeMarker } from '../../lab/machine/results-marker.ts';
-import { neverTrue } from '../../base/waiting/failed-wait.fixture.ts';
+import { timeoutFailure } from '../../base/waiting/failed-wait.fixture.ts';
 import { fault } from './action.fixture.ts';
 import { stepText } from './action.ts';
 import { causeOf } from './cause.ts';
@@ -104,7 +104,7 @@ test('a campaign folder of a released version resumes without reporting its find
   assert.equal(journal.next?.check, 'no-acknowledged-loss');
 
   const fields = { missing: 'broker-a-0 is not in the SyncStateSet of broker-a' };
-  const offline = await neverTrue('the group is online', false, () => ({ fields }));
+  const offline = await timeoutFailure('the group is online', false, () => ({ fields }));
   const failureDetails = { ...offline, wait: { ...offline.wait!, deadlineMs: 30_000 } };
   const cause = causeOf({ ...scenario, broken: [], failureDetails });
   const again = { ...run, schedule: journal.entries[0]!.schedule, cause };

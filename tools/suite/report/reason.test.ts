@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { type SendAttempt, occurrencesOf, type Violation, violationsOf } from '../../lab/check/ledger.ts';
 import { inAuditPhase } from '../../lab/audit/afterwards.ts';
 import { ConditionFailure, failureDetails, NotYet, ProcessExit } from '../../base/errors.ts';
-import { briefly, failureOf, neverTrue, noLongerTrue } from '../../base/waiting/failed-wait.fixture.ts';
+import { shortDeadline, failureOf, timeoutFailure, lapseFailure } from '../../base/waiting/failed-wait.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
 import { describeSends } from '../../lab/traffic/descriptions.ts';
 import { plainFailure } from './plain-failure.ts';
@@ -53,7 +53,7 @@ function inStep(kind: string, scenario: ScenarioResult): ScenarioResult {
 
 test("a timeout's reason states what was expected and seen, and keeps the raw value separate", async () => {
   const refusal = { outcome: 'refused', code: 2, remark: 'in-sync replicas not enough' } as SendAttempt;
-  const failure = await neverTrue('sends end with SEND_OK', [refusal, refusal], describeSends);
+  const failure = await timeoutFailure('sends end with SEND_OK', [refusal, refusal], describeSends);
   const scenario = failing('sends are acknowledged', failure);
   assert.equal(
     reasonOf(scenario),
@@ -64,7 +64,7 @@ test("a timeout's reason states what was expected and seen, and keeps the raw va
 
 test('the reason for a condition that had to stay true quotes it without negation', async () => {
   const promise = 'no other replica becomes master';
-  const scenario = failing(promise, await noLongerTrue(promise, 'broker-a-1', (name) => `${name} did`));
+  const scenario = failing(promise, await lapseFailure(promise, 'broker-a-1', (name) => `${name} did`));
   assert.equal(reasonOf(scenario), `Expected that ${promise} when the master is killed, but broker-a-1 did.`);
   assert.equal(
     runSummary({ scenarios: [scenario] }),
@@ -73,7 +73,7 @@ test('the reason for a condition that had to stay true quotes it without negatio
 });
 
 test('a wait without a description shows its last value or error without JSON', async () => {
-  const seenOf = async (value: unknown) => plainFailure(await neverTrue('it is so', value)).seen;
+  const seenOf = async (value: unknown) => plainFailure(await timeoutFailure('it is so', value)).seen;
   assert.equal(await seenOf({ master: null, slaves: ['a', 'b'] }), 'the last poll returned master none, slaves [a, b]');
   assert.equal(await seenOf(3), 'the last poll returned 3');
   assert.equal(await seenOf(false), 'the condition was false at the last poll');
@@ -81,19 +81,19 @@ test('a wait without a description shows its last value or error without JSON', 
   assert.match(await seenOf(long), /^the last poll returned \[\(key k0\), [^"{]* …$/);
   const throwing = () => Promise.reject(new NotYet('No controller is running.'));
   assert.equal(
-    plainFailure(await failureOf(until('a master is elected', throwing, Boolean, briefly, () => 'unused'))).text,
+    plainFailure(await failureOf(until('a master is elected', throwing, Boolean, shortDeadline, () => 'unused'))).text,
     'Expected that a master is elected within 0.02 s, but the last poll reported: No controller is running.',
   );
 });
 
 test('a description that throws does not hide the failure', async () => {
-  const failure = await noLongerTrue('it is so', 3, () => assert.fail());
+  const failure = await lapseFailure('it is so', 3, () => assert.fail());
   assert.equal(plainFailure(failure).text, 'Expected that it is so, but the last poll returned 3.');
 });
 
 test("a wait can override its condition's wording, and machine load is mentioned last", async () => {
   const machine = { stretch: () => 2, since: () => null };
-  const deadline = { ...briefly, machine, expected: 'the set contains a' };
+  const deadline = { ...shortDeadline, machine, expected: 'the set contains a' };
   const failure = await failureOf(
     until(
       'a in the set',
@@ -164,7 +164,7 @@ test("a failure in the final audit names the audit's phase", async () => {
         'the group is online',
         () => 0,
         Boolean,
-        briefly,
+        shortDeadline,
         () => 'it has no master',
       ),
     ),
