@@ -43,7 +43,7 @@ export function withAccessControl<P extends Planned>(
   everywhere: boolean,
   later: readonly Target[],
 ): Secured<P> {
-  const checks = ({ role, config }: P) => role === 'broker' && (everywhere || asksForIt(config));
+  const checks = ({ role, config }: P) => role === 'broker' && (everywhere || hasAccessControl(config));
   const isSigned = (process: P) => checks(process) || (process.role === 'broker' && Boolean(process.target.account));
   const account = planned.some(isSigned) ? accountOf(planned.filter(isSigned)) : null;
   const processes = planned.map((process): P & { readonly homeFiles: HomeFiles } => {
@@ -70,7 +70,7 @@ export function withAccessControl<P extends Planned>(
 }
 
 /** Whether these settings enable either kind of access control. */
-export function asksForIt({ aclEnable, authenticationEnabled, authorizationEnabled }: Settings): boolean {
+export function hasAccessControl({ aclEnable, authenticationEnabled, authorizationEnabled }: Settings): boolean {
   return [aclEnable, authenticationEnabled, authorizationEnabled].some(isOn);
 }
 

@@ -25,7 +25,7 @@ export interface TlsOfProcesses<P> {
  * generated ones with a new CA. Throws `CONFIG_FILE_UNREADABLE`.
  * @param folder receives the certificates and settings files
  */
-export function settleTls<P>(given: ReadonlyMap<P, JavaProperties>, folder: string): TlsOfProcesses<P> {
+export function prepareTls<P>(given: ReadonlyMap<P, JavaProperties>, folder: string): TlsOfProcesses<P> {
   const settings = new Map([...given].map(([process, options]) => [process, readTlsSettings(options, 'new')]));
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const [unusable = null] = [...settings.values()].flatMap(faultsOf);

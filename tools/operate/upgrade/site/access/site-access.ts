@@ -1,4 +1,4 @@
-import { type HomeFiles, asksForIt } from '../../../../lab/access/access-control.ts';
+import { type HomeFiles, hasAccessControl } from '../../../../lab/access/access-control.ts';
 import { clientAddress, initialUser, innerUser, newAccount } from '../../../../lab/access/account.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { parseAddress } from '../../../../model/deployment/host.ts';
@@ -69,7 +69,7 @@ export function siteAccessOf({
 }: SiteAccessOptions): SiteAccess {
   const checking = servers.flatMap((server): Checking[] => {
     const settings = { ...settingsOf(server.file), ...overrides };
-    if (server.role !== 'broker' || !asksForIt(settings)) return [];
+    if (server.role !== 'broker' || !hasAccessControl(settings)) return [];
     const accounts = accountsFor(server, auxiliaryFiles, base);
     return [{ server, settings, accounts, hasStore: stores.has(server) }];
   });

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { settleTls, type TlsOfProcesses } from '../../../../lab/access/tls.ts';
+import { prepareTls, type TlsOfProcesses } from '../../../../lab/access/tls.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
 import { nearest } from '../../plan/nearest.ts';
 import type { Server } from '../server.ts';
@@ -22,7 +22,7 @@ export function siteTlsOf(servers: readonly Server[], base: string, folder: stri
   const options = servers.map((server) => [server, optionsHere(server, base, known)] as const);
   const given = new Map(options.filter(([, { size }]) => size > 0));
   if (given.size === 0) return plainSite;
-  const { client, optionsOf, unusable } = settleTls(given, folder);
+  const { client, optionsOf, unusable } = prepareTls(given, folder);
   const lacking = [...given.values()].map((own) => own.get(settingsFile)).find((file) => file && !existsSync(file));
   return {
     client,
