@@ -1,20 +1,20 @@
 import { Then, When } from '@cucumber/cucumber';
 import { healEverything } from '../tools/lab/actions/heal-everything.ts';
-import { acknowledges, comes } from '../tools/lab/actions/moments.ts';
+import { awaitAcknowledgements, awaitEvent } from '../tools/lab/actions/moments.ts';
 import { measureSpeed } from '../tools/lab/actions/sending-speed.ts';
 import { areKeptAsSet } from '../tools/lab/assertions/acknowledged-messages.ts';
 import { afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 When('as soon as {event}', async function (this: SwitchlabWorld, event: string) {
-  await comes(this.trial, event, this.previousStepMs);
+  await awaitEvent(this.trial, event, this.previousStepMs);
 });
 
 When(
   'as soon as {int} more messages are acknowledged',
   afterTraffic,
   async function (this: SwitchlabWorld, count: number) {
-    await acknowledges(this.trial, count);
+    await awaitAcknowledgements(this.trial, count);
   },
 );
 

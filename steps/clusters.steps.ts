@@ -1,5 +1,9 @@
 import { type DataTable, Given, When } from '@cucumber/cucumber';
-import { followTheFirst, letLead, type Party } from '../tools/lab/actions/mixed-cluster.ts';
+import {
+  startSlavesOfFirstReplica,
+  makeControllerLeader,
+  type MixedClusterParty,
+} from '../tools/lab/actions/mixed-cluster.ts';
 import { giveTopicToSlaves } from '../tools/lab/actions/operator.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import { onlySlavesAreConnected } from '../tools/lab/assertions/connections.ts';
@@ -72,10 +76,10 @@ When('servers start with the default settings', async function (this: SwitchlabW
 
 Given(
   'a slave of the {party} and a master of the {party}{traffic}',
-  async function (this: SwitchlabWorld, slave: Party, _master: Party, traffic: boolean) {
+  async function (this: SwitchlabWorld, slave: MixedClusterParty, _master: MixedClusterParty, traffic: boolean) {
     this.heldBack = ['broker-a-1'];
     await this.startTrial(['nameservers/new-with-controller', `brokers/${slave}-follows`]);
-    await followTheFirst(this.trial);
+    await startSlavesOfFirstReplica(this.trial);
     if (traffic) await trafficFlows(this.trial);
   },
 );
@@ -96,8 +100,8 @@ Given(
 Given(
   'a controller of the {party} leads the others',
   after('a group under two controllers of the implementation under test and one of the second'),
-  async function (this: SwitchlabWorld, party: Party) {
-    await letLead(this.trial, party);
+  async function (this: SwitchlabWorld, party: MixedClusterParty) {
+    await makeControllerLeader(this.trial, party);
   },
 );
 
@@ -107,7 +111,7 @@ const storeOfTheFirst = {
   storePathCommitLog: '../broker-a-0/store/commitlog',
 };
 
-Given('a DLedger broker of the {party}, with traffic', async function (this: SwitchlabWorld, party: Party) {
+Given('a DLedger broker of the {party}, with traffic', async function (this: SwitchlabWorld, party: MixedClusterParty) {
   this.configOf = { ...this.configOf, 'broker-b-0': storeOfTheFirst };
   this.heldBack = ['broker-b-0'];
   await startGroup(this, ['nameservers/old', `brokers/dledger-store-of-the-${party}`]);
@@ -116,7 +120,7 @@ Given('a DLedger broker of the {party}, with traffic', async function (this: Swi
 When(
   'that broker stops, and a broker of the {party} starts with its store',
   after('a DLedger broker of the …, with traffic'),
-  async function (this: SwitchlabWorld, _party: Party) {
-    await this.trial.with(StoreHandover).happens();
+  async function (this: SwitchlabWorld, _party: MixedClusterParty) {
+    await this.trial.with(StoreHandover).handOver();
   },
 );

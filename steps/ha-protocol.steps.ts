@@ -6,11 +6,11 @@ import type { SwitchlabWorld } from './support/world.ts';
 const afterCopy = after('a learner copies the log in the documented frames');
 
 When('a learner introduces itself with the documented handshake', async function (this: SwitchlabWorld) {
-  await this.trial.with(WireLearner).introduce();
+  await this.trial.with(WireLearner).handshake();
 });
 
 When('a learner copies the log in the documented frames', async function (this: SwitchlabWorld) {
-  await this.trial.with(WireLearner).introduce();
+  await this.trial.with(WireLearner).handshake();
   await this.trial.with(WireLearner).copy();
 });
 
@@ -18,30 +18,30 @@ Then(
   'the master answers with its log end, its epoch and its epoch list',
   after('a learner introduces itself with the documented handshake'),
   async function (this: SwitchlabWorld) {
-    await this.trial.with(WireLearner).wasTold();
+    await this.trial.with(WireLearner).assertHandshakeResponse();
   },
 );
 
 Then('the learner has the log of the master', afterCopy, function (this: SwitchlabWorld) {
-  this.trial.with(WireLearner).isTheLogOfTheMaster();
+  this.trial.with(WireLearner).assertSameLogAsMaster();
 });
 
 Then('each frame belongs to one epoch of the master', afterCopy, function (this: SwitchlabWorld) {
-  this.trial.with(WireLearner).staysWithinEpochs();
+  this.trial.with(WireLearner).assertFramesWithinEpochs();
 });
 
 Then(
   'no confirm offset is beyond the log end or smaller than the one before',
   afterCopy,
   function (this: SwitchlabWorld) {
-    this.trial.with(WireLearner).confirmsNothingUnwritten();
+    this.trial.with(WireLearner).assertValidConfirmOffsets();
   },
 );
 
 Then('the last confirm offset is the end of the log', afterCopy, function (this: SwitchlabWorld) {
-  this.trial.with(WireLearner).confirmsTheEnd();
+  this.trial.with(WireLearner).assertEndConfirmed();
 });
 
 Then('the master lists the learner with that log end', afterCopy, async function (this: SwitchlabWorld) {
-  await this.trial.with(WireLearner).acknowledges();
+  await this.trial.with(WireLearner).assertOffsetReportListed();
 });

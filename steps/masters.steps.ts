@@ -1,7 +1,7 @@
 import { Then, When } from '@cucumber/cucumber';
 import { MasterChanges } from '../tools/lab/actions/master-changes.ts';
-import { registerAgain } from '../tools/lab/actions/operator.ts';
-import { ReportedLogs } from '../tools/lab/actions/reported-logs.ts';
+import { assertOldMasterStaysUnlisted } from '../tools/lab/actions/operator.ts';
+import { FakeBrokerGroup } from '../tools/lab/actions/reported-logs.ts';
 import { WaitingSends } from '../tools/lab/actions/waiting-sends.ts';
 import { ControllerRecord } from '../tools/lab/assertions/controller-record.ts';
 import { cannotBeElected } from '../tools/lab/assertions/elect-master.ts';
@@ -61,7 +61,7 @@ Then(
   'the NameServers keep the new master when the old one registers again',
   afterLostMaster,
   async function (this: SwitchlabWorld) {
-    await registerAgain(this.trial, this.trial.faults.lostMaster.server);
+    await assertOldMasterStaysUnlisted(this.trial, this.trial.faults.lostMaster.server);
   },
 );
 
@@ -91,7 +91,7 @@ Then(
   'each new master has a larger epoch, which starts at its log end',
   after('the master changes … times'),
   async function (this: SwitchlabWorld) {
-    await this.trial.with(MasterChanges).haveGrown();
+    await this.trial.with(MasterChanges).assertEpochsGrew();
   },
 );
 
@@ -103,18 +103,18 @@ When(
   'an operator elects the slave, and then the old master again',
   after('sends wait for a slave that receives nothing'),
   async function (this: SwitchlabWorld) {
-    await this.trial.with(WaitingSends).switchThereAndBack();
+    await this.trial.with(WaitingSends).failOverAndBack();
   },
 );
 
 When('a second group whose slaves report logs of 1 GiB and 4 GiB', async function (this: SwitchlabWorld) {
-  await this.trial.with(ReportedLogs).begin();
+  await this.trial.with(FakeBrokerGroup).begin();
 });
 
 When('the master of the second group is killed', async function (this: SwitchlabWorld) {
-  await this.trial.with(ReportedLogs).loseMaster();
+  await this.trial.with(FakeBrokerGroup).loseMaster();
 });
 
 Then('the slave with 4 GiB is elected', async function (this: SwitchlabWorld) {
-  await this.trial.with(ReportedLogs).electsLongest();
+  await this.trial.with(FakeBrokerGroup).assertLongestLogElected();
 });

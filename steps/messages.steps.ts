@@ -1,7 +1,7 @@
 import { Given, Then, When } from '@cucumber/cucumber';
-import { hitAll } from '../tools/lab/actions/faults.ts';
+import { injectFaultIntoAll } from '../tools/lab/actions/faults.ts';
 import { LargeMessages } from '../tools/lab/actions/large-messages.ts';
-import { LonelyWrites } from '../tools/lab/actions/lonely-writes.ts';
+import { UnreplicatedWrites } from '../tools/lab/actions/lonely-writes.ts';
 import { deleteOldMessages } from '../tools/lab/actions/operator.ts';
 import { PendingMessages } from '../tools/lab/actions/pending-messages.ts';
 import { PinnedProducer } from '../tools/lab/actions/pinned-producer.ts';
@@ -44,7 +44,7 @@ Given('producers and consumers work for longer than replication may lag', async 
 
 Given('a producer that knows only {who}', afterTraffic, async function (this: SwitchlabWorld, who: string) {
   const [server] = await serversOf(this.trial, who);
-  await this.trial.with(PinnedProducer).follow(server!);
+  await this.trial.with(PinnedProducer).pinTo(server!);
 });
 
 Given('producers that send large messages as fast as they can', afterTraffic, async function (this: SwitchlabWorld) {
@@ -53,10 +53,10 @@ Given('producers that send large messages as fast as they can', afterTraffic, as
 
 Given('messages that only the master has', afterTraffic, async function (this: SwitchlabWorld) {
   await knowTheTopic(this.trial);
-  const slaves = await hitAll(this.trial, ['a slave'], 'killed');
+  const slaves = await injectFaultIntoAll(this.trial, ['a slave'], 'killed');
   await leave(this.trial, slaves);
   await this.trial.traffic.acknowledges();
-  await this.trial.with(LonelyWrites).grow(1);
+  await this.trial.with(UnreplicatedWrites).grow(1);
 });
 
 When('the large messages stop', afterLargeMessages, async function (this: SwitchlabWorld) {
@@ -163,12 +163,12 @@ Then(
   'that producer gets no acknowledgement, and no consumer gets its messages',
   afterOwnProducer,
   async function (this: SwitchlabWorld) {
-    await this.trial.with(PinnedProducer).getsNothingConfirmed(this.trial.faults.lostMaster.doneMs);
+    await this.trial.with(PinnedProducer).assertNothingConfirmed(this.trial.faults.lostMaster.doneMs);
   },
 );
 
 Then('sends of that producer are refused in the end', afterOwnProducer, async function (this: SwitchlabWorld) {
-  await this.trial.with(PinnedProducer).isRefused(this.trial.faults.lostMaster.doneMs);
+  await this.trial.with(PinnedProducer).assertRefused(this.trial.faults.lostMaster.doneMs);
   await this.trial.with(PinnedProducer).stop();
 });
 
@@ -176,7 +176,7 @@ Then(
   'the second broker returns the same messages',
   after('that broker stops, and a broker of the … starts with its store'),
   async function (this: SwitchlabWorld) {
-    await this.trial.with(StoreHandover).keepsEverything();
+    await this.trial.with(StoreHandover).assertSameMessages();
   },
 );
 

@@ -1,6 +1,6 @@
 import { When } from '@cucumber/cucumber';
-import { joinUnheard } from '../tools/lab/actions/lost-answer.ts';
-import { cutShortly, Partition, type PartitionShape } from '../tools/lab/actions/partition.ts';
+import { joinWithLostResponse } from '../tools/lab/actions/lost-answer.ts';
+import { freezeLinksBriefly, Partition, type PartitionShape } from '../tools/lab/actions/partition.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterFault } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
@@ -20,7 +20,7 @@ When('the network is restored', after('the network … is cut'), async function 
 When(
   'the network to the {peer} is cut for a moment',
   async function (this: SwitchlabWorld, peer: 'namesrv' | 'controller') {
-    await cutShortly(this.trial, peer);
+    await freezeLinksBriefly(this.trial, peer);
   },
 );
 
@@ -29,6 +29,6 @@ When(
   afterFault,
   async function (this: SwitchlabWorld, who: string) {
     const [slave] = await serversOf(this.trial, who);
-    await joinUnheard(this.trial, slave!);
+    await joinWithLostResponse(this.trial, slave!);
   },
 );

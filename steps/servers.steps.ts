@@ -1,11 +1,11 @@
 import { Then, When } from '@cucumber/cucumber';
 import { ArmedFaults, startIntoFailpoint } from '../tools/lab/actions/failpoints.ts';
-import { hitAll, hitFor } from '../tools/lab/actions/faults.ts';
-import { knock } from '../tools/lab/actions/health-check.ts';
-import { LonelyWrites, tearLog } from '../tools/lab/actions/lonely-writes.ts';
+import { injectFaultIntoAll, injectFaultFor } from '../tools/lab/actions/faults.ts';
+import { probeHaPort } from '../tools/lab/actions/health-check.ts';
+import { UnreplicatedWrites, tearLog } from '../tools/lab/actions/lonely-writes.ts';
 import { killInTurn } from '../tools/lab/actions/master-changes.ts';
 import { killBefore, type RegistrationMoment, startTogether } from '../tools/lab/actions/registration.ts';
-import { comeBack, restart, type Way } from '../tools/lab/actions/returns.ts';
+import { recoverServers, restartServers, type RecoveryVariant } from '../tools/lab/actions/returns.ts';
 import { ControllerRecord } from '../tools/lab/assertions/controller-record.ts';
 import { holds } from '../tools/lab/assertions/states.ts';
 import { areAloneInSync, hasNotChanged, staysTheSame } from '../tools/lab/assertions/sync-state-set.ts';
@@ -16,21 +16,21 @@ import { after, afterFault, afterLostMaster, afterTraffic } from './support/afte
 import type { SwitchlabWorld } from './support/world.ts';
 
 When('{who} {fault}', async function (this: SwitchlabWorld, who: string, fault: FaultName) {
-  await hitAll(this.trial, [who], fault);
+  await injectFaultIntoAll(this.trial, [who], fault);
 });
 
 When(
   '{who} and {who} {fault} together{period}',
   async function (this: SwitchlabWorld, one: string, other: string, fault: FaultName, durationMs: number | null) {
-    if (durationMs === null) await hitAll(this.trial, [one, other], fault);
-    else await hitFor(this.trial, [one, other], fault, durationMs);
+    if (durationMs === null) await injectFaultIntoAll(this.trial, [one, other], fault);
+    else await injectFaultFor(this.trial, [one, other], fault, durationMs);
   },
 );
 
 When(
   '{who} {fault} for {int} ms',
   async function (this: SwitchlabWorld, who: string, fault: FaultName, durationMs: number) {
-    await hitFor(this.trial, [who], fault, durationMs);
+    await injectFaultFor(this.trial, [who], fault, durationMs);
   },
 );
 
@@ -56,20 +56,20 @@ When('{who} is killed before {moment}', async function (this: SwitchlabWorld, wh
 
 When('{who} is killed right after it truncated its log', async function (this: SwitchlabWorld, who: string) {
   const [server] = await serversOf(this.trial, who);
-  await this.trial.with(LonelyWrites).killWhenCut(server!);
+  await this.trial.with(UnreplicatedWrites).killAfterTruncation(server!);
 });
 
-When('{who} come(s) back{way}', async function (this: SwitchlabWorld, who: string, way: Way) {
-  await comeBack(this.trial, who, way);
+When('{who} come(s) back{way}', async function (this: SwitchlabWorld, who: string, way: RecoveryVariant) {
+  await recoverServers(this.trial, who, way);
 });
 
-When('{who} restart(s){way}', async function (this: SwitchlabWorld, who: string, way: Way) {
-  await restart(this.trial, who, way);
+When('{who} restart(s){way}', async function (this: SwitchlabWorld, who: string, way: RecoveryVariant) {
+  await restartServers(this.trial, who, way);
 });
 
 When('{who} start(s)', async function (this: SwitchlabWorld, who: string) {
   await this.trial.with(ControllerRecord).note();
-  await comeBack(this.trial, who, {});
+  await recoverServers(this.trial, who, {});
 });
 
 When('{who} start together', async function (this: SwitchlabWorld, who: string) {
@@ -92,13 +92,13 @@ When('the last message in its log is only half written', afterLostMaster, functi
 });
 
 When('the master writes {int} KiB', afterTraffic, async function (this: SwitchlabWorld, size: number) {
-  await this.trial.with(LonelyWrites).grow(size * 1024);
+  await this.trial.with(UnreplicatedWrites).grow(size * 1024);
 });
 
 When(
   "{int} connections to the master's HA port open and close without a handshake",
   async function (this: SwitchlabWorld, times: number) {
-    await knock(this.trial, times);
+    await probeHaPort(this.trial, times);
   },
 );
 

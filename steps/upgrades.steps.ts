@@ -1,5 +1,5 @@
 import { Given, Then, When } from '@cucumber/cucumber';
-import { upgrade } from '../tools/lab/actions/upgrades.ts';
+import { upgradeServers } from '../tools/lab/actions/upgrades.ts';
 import type { SiteShape } from '../tools/lab/upgrade/cluster-site.ts';
 import { after, beforeCluster } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
@@ -71,5 +71,5 @@ Given('servers that begin on {string}', beforeCluster, async function (this: Swi
 });
 
 When('{who} is upgraded', after('servers that begin on "…"'), async function (this: SwitchlabWorld, who: string) {
-  await upgrade(this.trial, who);
+  await upgradeServers(this.trial, who);
 });

@@ -1,11 +1,11 @@
 import { defineParameterType } from '@cucumber/cucumber';
-import { idRequests, senders } from '../../tools/lab/actions/controller-requests.ts';
-import { events } from '../../tools/lab/actions/moments.ts';
-import { orders } from '../../tools/lab/actions/orders.ts';
-import { shapes } from '../../tools/lab/actions/partition.ts';
-import { pendingBeginnings, pendingEnds } from '../../tools/lab/actions/pending-messages.ts';
+import { idRequests, shrinkRequestSenders } from '../../tools/lab/actions/controller-requests.ts';
+import { awaitableEvents } from '../../tools/lab/actions/moments.ts';
+import { operatorCommands } from '../../tools/lab/actions/orders.ts';
+import { partitionShapes } from '../../tools/lab/actions/partition.ts';
+import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/pending-messages.ts';
 import { registrationMoments } from '../../tools/lab/actions/registration.ts';
-import { ways } from '../../tools/lab/actions/returns.ts';
+import { recoveryVariants } from '../../tools/lab/actions/returns.ts';
 import { states } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults } from '../../tools/lab/faults/faults.ts';
@@ -59,10 +59,10 @@ defineWords('failpoint', ofAnyNumber(failpointWords), oneFailpoint);
 const stateTexts = Object.values(states).flatMap((rows) => Object.keys(rows));
 const stateWords = asWritten(stateTexts);
 defineWords('state', ofAnyNumber(stateWords), stateTexts);
-defineWords('way', ways);
+defineWords('way', recoveryVariants);
 defineWords('moment', asWritten(registrationMoments));
-defineWords('event', asWritten(events));
-defineWords('shape', asWritten(Object.keys(shapes)));
+defineWords('event', asWritten(awaitableEvents));
+defineWords('shape', asWritten(Object.keys(partitionShapes)));
 
 defineWords('group', groups);
 defineWords('traffic', { ', with traffic': true, '': false });
@@ -95,18 +95,18 @@ defineWords('party', { 'implementation under test': 'target', 'second implementa
 
 defineWords('role', { NameServer: 'namesrv', controller: 'controller', broker: 'broker' });
 
-defineWords('sender', asWritten(Object.keys(senders)));
+defineWords('sender', asWritten(Object.keys(shrinkRequestSenders)));
 defineWords('idRequest', asWritten(idRequests));
 defineWords('step', { 'stays the same': 0, 'is higher by one': 1 });
 defineWords('age', asWritten(['old', 'present']));
-defineWords('order', orders);
+defineWords('order', operatorCommands);
 defineWords('stockClient', asWritten(stockClientNames));
 defineWords('recovery', {
   'goes on and loses no message': 'goes on',
   'finds the new master and loses no message': 'switches',
 });
-defineWords('pending', asWritten(pendingBeginnings));
-defineWords('pendingEnd', asWritten(pendingEnds));
+defineWords('pending', asWritten(pendingGivenSteps));
+defineWords('pendingEnd', asWritten(pendingThenSteps));
 
 /** Maps each phrase to a release range. */
 defineWords('releases', { 'up to 5.1.0': '<=5.1.0', 'from 5.1.1 on': '>=5.1.1' });

@@ -12,7 +12,7 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, ignoreUnlessLabDefect, Inconclusive, ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { raftLogOf } from '../assertions/raft-logs.ts';
-import { hit } from './faults.ts';
+import { injectFault } from './faults.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import type { Trial } from '../trial/trial.ts';
 import { followingControllers, leadingController } from '../trial/who.ts';
@@ -21,13 +21,13 @@ import { followingControllers, leadingController } from '../trial/who.ts';
  * The possible senders of an otherwise valid request to shrink the SyncStateSet, and the response code that the leader
  * must give each.
  */
-export const senders = {
+export const shrinkRequestSenders = {
   'the master': ResponseCode.SUCCESS,
   'a slave': ResponseCode.CONTROLLER_INVALID_MASTER,
   'a master of an older epoch': ResponseCode.CONTROLLER_FENCED_MASTER_EPOCH,
   'a master with an older SyncStateSet': ResponseCode.CONTROLLER_FENCED_SYNC_STATE_SET_EPOCH,
 } as const;
-export type Sender = keyof typeof senders;
+export type ShrinkRequestSender = keyof typeof shrinkRequestSenders;
 
 /** The step phrases for ways to request a broker id. */
 export const idRequests = [
@@ -53,12 +53,12 @@ export class ControllerRequests {
   }
 
   /** Sends `CONTROLLER_ALTER_SYNC_STATE_SET` (1001), asking that only the sender stay in the SyncStateSet. */
-  async shrinkSet(sender: Sender, controller: PlannedServer): Promise<void> {
+  async shrinkSet(sender: ShrinkRequestSender, controller: PlannedServer): Promise<void> {
     const isLeader = controller === (await leadingController(this.#trial));
     const record = this.#trial.with(ControllerRecord);
     await record.remember();
     const { code } = await this.#trial.ask(controller, shrinking(this.#trial.group, sender, record.remembered));
-    const due = isLeader ? senders[sender] : ResponseCode.CONTROLLER_NOT_LEADER;
+    const due = isLeader ? shrinkRequestSenders[sender] : ResponseCode.CONTROLLER_NOT_LEADER;
     this.#note(`${sender} requested a smaller SyncStateSet of ${controller.name}`, code, due);
   }
 
@@ -82,7 +82,7 @@ export class ControllerRequests {
     await trial.with(ControllerRecord).note();
     const [leader, followers] = [await leadingController(trial), await followingControllers(trial)];
     const request = await this.#applyRequest(await nextId(trial), checkCode(Date.now()));
-    await Promise.all(followers.map((server) => hit(trial, server, 'killed')));
+    await Promise.all(followers.map((server) => injectFault(trial, server, 'killed')));
     const { length } = raftLogOf(trial, leader);
     // Without a majority, the request times out or is refused.
     const asked = trial.ask(leader, request).catch(ignoreUnlessLabDefect);
@@ -90,7 +90,7 @@ export class ControllerRequests {
     const isLogged = await until('the leader logs the request', hasLogged, Boolean, trial.within('quiet')).catch(
       ignoreUnlessLabDefect,
     );
-    await hit(trial, leader, 'killed');
+    await injectFault(trial, leader, 'killed');
     await asked;
     if (isLogged === null) throw new Inconclusive(`${leader.name} stepped down before it had logged the request.`);
   }
@@ -116,7 +116,7 @@ export class ControllerRequests {
   }
 
   /** Asserts that the last request got the named response code or, with null, the documented one. */
-  isAnswered(name: string | null): void {
+  assertResponseCode(name: string | null): void {
     if (this.#answer === null)
       throw new ScenarioError(
         'This step requires an earlier step: "When the master requests a smaller SyncStateSet from the leading controller".',
@@ -127,7 +127,7 @@ export class ControllerRequests {
   }
 
   /** Asserts that the next broker id has advanced by `by` since before the request. */
-  async movesNextId(by: number): Promise<void> {
+  async assertNextIdAdvanced(by: number): Promise<void> {
     const next = await nextId(this.#trial);
     if (next !== this.#nextIdBefore + by)
       throw new ConditionFailure(`The next broker id should be ${this.#nextIdBefore + by}, but is ${next}.`);
@@ -157,13 +157,13 @@ function codeNamed(name: string): number {
   return ResponseCode[name as keyof typeof ResponseCode];
 }
 
-function shrinking(brokerName: string, sender: Sender, info: ReplicasInfo) {
+function shrinking(brokerName: string, sender: ShrinkRequestSender, info: ReplicasInfo) {
   const { masterBrokerId, masterEpoch, syncStateSetEpoch, inSyncReplicas } = info;
   const slave = inSyncReplicas.find(({ brokerId }) => brokerId !== masterBrokerId);
   if (masterBrokerId === null || slave === undefined)
     throw new ConditionFailure(`The SyncStateSet must have a master and a slave: ${JSON.stringify(info)}`);
   const { code, request } = controllerAlterSyncStateSet;
-  const older = (what: Sender) => (sender === what ? 1 : 0);
+  const older = (what: ShrinkRequestSender) => (sender === what ? 1 : 0);
   const header = {
     brokerName,
     masterBrokerId: sender === 'a slave' ? slave.brokerId : masterBrokerId,

@@ -11,7 +11,7 @@ import { readTopology } from '../settings/topology.ts';
 import { startBackgroundProducer } from '../traffic/background-producer.ts';
 import { deliveryOf } from '../traffic/deliveries.ts';
 import { createLedger } from '../traffic/ledger-files.ts';
-import { comesTwice, PendingDrill } from './pending-drill.ts';
+import { isDuplicateCheck, PendingDrill } from './pending-drill.ts';
 import { until } from '../../base/waiting/until.ts';
 
 export interface CrashDrillOptions extends ClusterOptions {
@@ -105,7 +105,7 @@ export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrill
   const deliversOnce = server!.target.capabilities.includes('no-redelivery');
   return {
     acknowledged: producer.acknowledged,
-    violations: violations.filter(({ check }) => deliversOnce || !comesTwice(check)),
+    violations: violations.filter(({ check }) => deliversOnce || !isDuplicateCheck(check)),
   };
 }
 

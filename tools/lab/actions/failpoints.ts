@@ -4,7 +4,7 @@ import { ControllerRecord } from '../assertions/controller-record.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { type FaultName, faults } from '../faults/faults.ts';
 import type { Trial } from '../trial/trial.ts';
-import { hit } from './faults.ts';
+import { injectFault } from './faults.ts';
 
 /**
  * Starts stopped servers with a failpoint armed, and resolves when they reach it, which can be before they are ready.
@@ -22,7 +22,7 @@ export async function startIntoFailpoint(
     // A server that is held or killed during startup never becomes ready. If it exits unexpectedly, the next step
     // reports that.
     trial.cluster.mend(server).catch(() => undefined);
-    await hit(trial, server, fault, false);
+    await injectFault(trial, server, fault, false);
     if (durationMs === null) return;
     await delay(durationMs);
     await trial.cluster.mend(server);
@@ -48,7 +48,7 @@ export class ArmedFaults {
   async awaitLast(): Promise<void> {
     const last = this.#armed.pop();
     if (last === undefined) throw new ScenarioError('No earlier step begins with "from now on".');
-    await Promise.all(last.servers.map((server) => hit(this.#trial, server, last.fault)));
+    await Promise.all(last.servers.map((server) => injectFault(this.#trial, server, last.fault)));
   }
 
   /** A scenario that does not wait for its failpoint could pass without having reached it. */

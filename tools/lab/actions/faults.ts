@@ -8,7 +8,12 @@ import type { Trial } from '../trial/trial.ts';
 import { isPresentMaster, serversOf } from '../trial/who.ts';
 
 /** Injects a fault into one server, and records an observation. */
-export async function hit(trial: Trial, server: PlannedServer, fault: FaultName, wasMaster?: boolean): Promise<void> {
+export async function injectFault(
+  trial: Trial,
+  server: PlannedServer,
+  fault: FaultName,
+  wasMaster?: boolean,
+): Promise<void> {
   await trial.cluster.hit(server, fault, wasMaster);
   const after = trial.hasTraffic ? `, after ${trial.traffic.acknowledged} acknowledgements` : '';
   trial.observe(fault, server.name, `${server.name} ${faults[fault].what}${after}`);
@@ -18,7 +23,7 @@ export async function hit(trial: Trial, server: PlannedServer, fault: FaultName,
  * Injects a fault simultaneously into all running servers that the phrases refer to. The controllers' record is saved
  * first, and all phrases are resolved before any fault.
  */
-export async function hitAll(
+export async function injectFaultIntoAll(
   trial: Trial,
   words: readonly string[],
   fault: FaultName,
@@ -35,18 +40,18 @@ export async function hitAll(
   const all = found.flat();
   if (all.length === 0)
     throw new ScenarioError(`This step refers to ${words.join(' and ')}, but none of them is running.`);
-  await Promise.all(all.map(({ server, wasMaster }) => hit(trial, server, fault, wasMaster)));
+  await Promise.all(all.map(({ server, wasMaster }) => injectFault(trial, server, fault, wasMaster)));
   return all.map(({ server }) => server);
 }
 
-/** Like `hitAll`, but clears the fault after `durationMs`. */
-export async function hitFor(
+/** Like `injectFaultIntoAll`, but clears the fault after `durationMs`. */
+export async function injectFaultFor(
   trial: Trial,
   words: readonly string[],
   fault: FaultName,
   durationMs: number,
 ): Promise<void> {
-  const servers = await hitAll(trial, words, fault);
+  const servers = await injectFaultIntoAll(trial, words, fault);
   // This sleep is the fault's duration, not a wait for its effect.
   await delay(durationMs);
   await Promise.all(servers.map((server) => trial.cluster.mend(server)));

@@ -5,10 +5,10 @@ import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { tearEnd } from '../traffic/commit-log.ts';
 import type { Trial } from '../trial/trial.ts';
-import { hit } from './faults.ts';
+import { injectFault } from './faults.ts';
 
 /** Tracks messages that only the master has, and their truncation after a failover. */
-export class LonelyWrites {
+export class UnreplicatedWrites {
   readonly #trial: Trial;
   #end = 0;
   #epoch = 0;
@@ -27,7 +27,7 @@ export class LonelyWrites {
   }
 
   /** Waits until the master of a pair has messages that its slave lacks. */
-  async areAhead(): Promise<void> {
+  async awaitMasterAhead(): Promise<void> {
     const servers = [await this.#trial.master(), ...(await this.#trial.slaves())];
     const isAhead = ([master, slave]: readonly ReplicaHistory[]) => master!.maxOffset > slave!.maxOffset;
     const look = () => historiesOf(this.#trial, servers);
@@ -37,7 +37,7 @@ export class LonelyWrites {
   }
 
   /** Asserts that the next epoch starts before the old master's log end, so that it had to truncate its log. */
-  async areCut(): Promise<void> {
+  async assertTruncated(): Promise<void> {
     const { startOffset } = await this.#nextEpoch();
     const text = `the old master truncated its log from ${this.#end} to ${startOffset}`;
     this.#trial.observe('cut', this.#end - startOffset, text);
@@ -46,14 +46,14 @@ export class LonelyWrites {
   /**
    * Kills the old master as soon as its epoch list has the new epoch, which means that it has just truncated its log.
    */
-  async killWhenCut(server: PlannedServer): Promise<void> {
+  async killAfterTruncation(server: PlannedServer): Promise<void> {
     const next = await this.#nextEpoch();
     const follows = ([history]: readonly ReplicaHistory[]) =>
       history!.epochList.some(({ epoch }) => epoch === next.epoch);
     const deadline = { ...this.#trial.within('online'), pollMs: 10 };
     const look = () => historiesOf(this.#trial, [server]);
     await until(`${server.name} is a slave in epoch ${next.epoch}`, look, follows, deadline);
-    await hit(this.#trial, server, 'killed');
+    await injectFault(this.#trial, server, 'killed');
     const text = `${server.name} truncated its log from ${this.#end} to ${next.startOffset}`;
     this.#trial.observe('cut', this.#end - next.startOffset, text);
   }

@@ -27,7 +27,7 @@ const triesMax = 8;
  * disconnected from its master, blocks the controllers' responses to the master, then lets the slave connect. Throws
  * `Inconclusive` if the slave never joins in time.
  */
-export async function joinUnheard(trial: Trial, slave: PlannedServer): Promise<void> {
+export async function joinWithLostResponse(trial: Trial, slave: PlannedServer): Promise<void> {
   const { cluster } = trial;
   const master = await trial.master();
   const link = cluster.link(slave.name, master.name);

@@ -6,7 +6,7 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import { hit } from './faults.ts';
+import { injectFault } from './faults.ts';
 
 /** One master change: the epoch that the controller assigned, and the elected replica's log end before and after. */
 interface MasterChange {
@@ -46,7 +46,7 @@ export class MasterChanges {
   }
 
   /** Asserts that each change increased the epoch, and that the epoch starts at the log end of its elected master. */
-  async haveGrown(): Promise<void> {
+  async assertEpochsGrew(): Promise<void> {
     const { epochList } = await this.#epochsOf(await this.#trial.master());
     let before = -1;
     for (const { server, masterEpoch, endBefore, endAfter } of this.#changes) {
@@ -83,7 +83,7 @@ export async function elect(trial: Trial, next: PlannedServer): Promise<number> 
 export async function killInTurn(trial: Trial, times: number): Promise<void> {
   for (let i = 0; i < times; i++) {
     const master = await trial.master();
-    await hit(trial, master, 'killed', true);
+    await injectFault(trial, master, 'killed', true);
     if (trial.hasTraffic) await anotherTakesOver(trial);
     else {
       const isOther = (now: PlannedServer) => now !== master;

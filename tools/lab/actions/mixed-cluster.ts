@@ -8,14 +8,14 @@ import type { Trial } from '../trial/trial.ts';
 import { leadingController } from '../trial/who.ts';
 
 /** The two implementations of a mixed cluster. */
-export type Party = 'target' | 'guest';
-const partyNames: Readonly<Record<Party, string>> = {
+export type MixedClusterParty = 'target' | 'guest';
+const partyNames: Readonly<Record<MixedClusterParty, string>> = {
   target: 'implementation under test',
   guest: 'second implementation',
 };
 
 /** Waits until the first replica is master, then starts the others as its slaves. */
-export async function followTheFirst(trial: Trial): Promise<void> {
+export async function startSlavesOfFirstReplica(trial: Trial): Promise<void> {
   const [first, ...others] = trial.replicas as [PlannedServer, ...PlannedServer[]];
   await isMaster(trial, first);
   await Promise.all(others.map((server) => trial.cluster.mend(server)));
@@ -26,7 +26,7 @@ export async function followTheFirst(trial: Trial): Promise<void> {
  * Makes a controller of this implementation the leader, by blocking the other controllers' outgoing connections until
  * it has won an election. Throws `Inconclusive` without a link server.
  */
-export async function letLead(trial: Trial, party: Party): Promise<void> {
+export async function makeControllerLeader(trial: Trial, party: MixedClusterParty): Promise<void> {
   const { cluster, controllers, observe } = trial;
   const isOfParty = ({ target }: PlannedServer) => (target === trial.options.targets.guest) === (party === 'guest');
   const wanted = controllers.find(isOfParty);

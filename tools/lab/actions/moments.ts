@@ -31,12 +31,16 @@ const eves: Readonly<Record<string, Eve>> = {
 };
 
 /** The values of `{event}` in the step "as soon as {event}". */
-export const events: readonly string[] = [...Object.keys(eves), ...Object.keys(ofRecords), ...Object.keys(ofRoutes)];
+export const awaitableEvents: readonly string[] = [
+  ...Object.keys(eves),
+  ...Object.keys(ofRecords),
+  ...Object.keys(ofRoutes),
+];
 
 /**
  * Waits until an event has occurred since `sinceMs`. On a timeout it records an observation and lets the next step run.
  */
-export async function comes(trial: Trial, what: string, sinceMs: number): Promise<void> {
+export async function awaitEvent(trial: Trial, what: string, sinceMs: number): Promise<void> {
   const { observer } = trial.cluster;
   const eve = eves[what];
   let isNow = false;
@@ -47,7 +51,7 @@ export async function comes(trial: Trial, what: string, sinceMs: number): Promis
       (is) => (isNow ||= is),
       () => undefined,
     );
-    return isNow || hasCome(observer.history, trial.group, eve?.before ?? what, sinceMs);
+    return isNow || hasEventOccurred(observer.history, trial.group, eve?.before ?? what, sinceMs);
   };
   try {
     await until(what, look, (isThere) => isThere, { ...trial.within('switch'), pollMs: 20 });
@@ -80,14 +84,14 @@ async function isNearlyInSync(trial: Trial): Promise<boolean> {
 }
 
 /** Waits for `count` more acknowledgements, sending in bursts meanwhile. */
-export async function acknowledges(trial: Trial, count: number): Promise<void> {
+export async function awaitAcknowledgements(trial: Trial, count: number): Promise<void> {
   const before = trial.traffic.acknowledged;
   const poll = () => trial.traffic.burst().then(() => trial.traffic.acknowledged - before);
   await until(`${count} more messages are acknowledged`, poll, (more) => more >= count, trial.within('switch'));
 }
 
 /** @param history the cluster's events, in order */
-export function hasCome(history: readonly Timed[], group: string, what: string, sinceMs: number): boolean {
+export function hasEventOccurred(history: readonly Timed[], group: string, what: string, sinceMs: number): boolean {
   const records = history.filter(
     (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group,
   );

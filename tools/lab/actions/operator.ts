@@ -19,7 +19,11 @@ const updateConfig: Readonly<Record<Role, number>> = {
 };
 
 /** Changes settings of running servers, with `updateBrokerConfig` or its equivalent for the role. */
-export async function setOn(trial: Trial, servers: readonly PlannedServer[], settings: Settings): Promise<void> {
+export async function updateLiveConfig(
+  trial: Trial,
+  servers: readonly PlannedServer[],
+  settings: Settings,
+): Promise<void> {
   for (const { role } of servers) assertKnownKeys(role, settings);
   for (const [given, value] of Object.entries(settings)) {
     const key = keyInFile(given);
@@ -38,7 +42,7 @@ export async function setTopicPermission(trial: Trial, perm: number): Promise<vo
 }
 
 /** Removes the group's write permission on every NameServer, like `wipeWritePerm`. */
-export async function wipeWrites({ cluster, operator, group }: Trial): Promise<void> {
+export async function wipeWritePermission({ cluster, operator, group }: Trial): Promise<void> {
   for (const address of cluster.addresses('namesrv')) await operator.wipeWritePerm(address, group);
 }
 
@@ -58,7 +62,7 @@ export async function giveTopicToSlaves(trial: Trial): Promise<void> {
 }
 
 /** Makes a replaced master register again as master, and asserts that no NameServer lists it as the master. */
-export async function registerAgain(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertOldMasterStaysUnlisted(trial: Trial, server: PlannedServer): Promise<void> {
   // Creating a topic makes a broker register.
   const newTopic = { topicName: `${topic}-of-the-old-master`, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
   await trial.operator.createTopic(addressOf(server), newTopic);

@@ -1,11 +1,11 @@
 import { GroupSetBack } from '../assertions/group-set-back.ts';
 import type { Trial } from '../trial/trial.ts';
-import { setTopicPermission, wipeWrites } from './operator.ts';
+import { setTopicPermission, wipeWritePermission } from './operator.ts';
 
 /** The operator commands that name no server, by their phrase in the step "an operator {order}". */
-export const orders: Readonly<Record<string, (trial: Trial) => Promise<void>>> = {
+export const operatorCommands: Readonly<Record<string, (trial: Trial) => Promise<void>>> = {
   'sets a consumer group back': (trial) => trial.with(GroupSetBack).setBack(),
-  'wipes the write permission of the group': wipeWrites,
+  'wipes the write permission of the group': wipeWritePermission,
   'makes the topic read-only': (trial) => setTopicPermission(trial, 4),
   'makes the topic writable again': (trial) => setTopicPermission(trial, 6),
 };

@@ -47,7 +47,7 @@ export class Partition {
 
   /** Partitions controllers and brokers in this shape, and waits longer than failure detection and an election take. */
   async form(shape: PartitionShape): Promise<void> {
-    const { servers, areJoined } = shapes[shape](this.#trial);
+    const { servers, areJoined } = partitionShapes[shape](this.#trial);
     for (const [i, one] of servers.entries())
       for (const other of servers.slice(i + 1))
         if (!areJoined(i, servers.indexOf(other))) {
@@ -102,7 +102,7 @@ interface Shape {
   readonly areJoined: (i: number, j: number) => boolean;
 }
 
-export const shapes = {
+export const partitionShapes = {
   'form a ring and reach only their neighbours': ({ controllers, replicas }) => {
     const servers = [...controllers, ...replicas];
     return { servers, areJoined: (i, j) => j - i === 1 || j - i === servers.length - 1 };
@@ -115,10 +115,13 @@ export const shapes = {
     return { servers: [first!, one!, bridge!, other, last], areJoined: (i, j) => i >= 2 || j <= 2 };
   },
 } satisfies Record<string, (trial: Trial) => Shape>;
-export type PartitionShape = keyof typeof shapes;
+export type PartitionShape = keyof typeof partitionShapes;
 
 /** Briefly freezes the links from the brokers to all servers of a role. A probe verifies each freeze. */
-export async function cutShortly({ cluster, replicas, observe }: Trial, role: 'namesrv' | 'controller'): Promise<void> {
+export async function freezeLinksBriefly(
+  { cluster, replicas, observe }: Trial,
+  role: 'namesrv' | 'controller',
+): Promise<void> {
   const peers = cluster.plan.servers.filter((server) => server.role === role);
   const links = replicas.flatMap((broker) => peers.map((peer) => cluster.link(broker.name, peer.name)));
   await Promise.all(links.map((link) => link.freeze()));

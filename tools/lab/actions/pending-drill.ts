@@ -70,6 +70,6 @@ export class PendingDrill implements AsyncDisposable {
 const duplicates: ReadonlySet<string> = new Set(['committed-once', 'timer-once', 'pop-invisible', 'pop-acknowledged']);
 
 /** Whether a check is about duplicate deliveries. */
-export function comesTwice(check: string): boolean {
+export function isDuplicateCheck(check: string): boolean {
   return duplicates.has(check);
 }

@@ -20,7 +20,7 @@ import type { PendingOptions } from '../traffic/pending-options.ts';
 import type { PendingTraffic } from '../traffic/pending-traffic.ts';
 import type { Trial } from '../trial/trial.ts';
 import { repeatToNewMaster } from './repeated-requests.ts';
-import { startDelayed, startForgetful } from './single-messages.ts';
+import { sendFirstDelayedMessage, startForgetfulPopConsumer } from './single-messages.ts';
 
 /** Running traffic of one kind. */
 interface Begun {
@@ -173,7 +173,7 @@ const kinds: readonly Kind[] = [
     begins: 'the first delayed message of a level',
     ends: 'every timer message is delivered once, not before its time',
     topic: 'SwitchlabDelayed',
-    ...single(startDelayed, 'the first message of a delay level was delivered'),
+    ...single(sendFirstDelayedMessage, 'the first message of a delay level was delivered'),
     waits: () => ({ waitMs: 10_000, quietMs: 500 }),
   },
   {
@@ -181,7 +181,7 @@ const kinds: readonly Kind[] = [
     ends: 'every message is consumed once, and comes again only when it was not acknowledged',
     topic: 'SwitchlabForgotten',
     since5: 'POP consumers',
-    ...single(startForgetful, 'a message that was never acknowledged was redelivered'),
+    ...single(startForgetfulPopConsumer, 'a message that was never acknowledged was redelivered'),
     waits: () => ({ ...popWaits, quietMs: 500 }),
   },
 ];
@@ -206,11 +206,11 @@ function single(
  * The kinds of traffic that can continue through any fault: the text of each `Given` step, mapped to that of its `Then`
  * step.
  */
-export const steadyPending: Readonly<Record<string, string>> = Object.fromEntries(
+export const campaignPendingSteps: Readonly<Record<string, string>> = Object.fromEntries(
   kinds.filter(({ least }) => least === undefined).map(({ begins, ends }) => [begins, ends]),
 );
-export const pendingBeginnings = kinds.map(({ begins }) => begins);
-export const pendingEnds = [...new Set(kinds.map(({ ends }) => ends))];
+export const pendingGivenSteps = kinds.map(({ begins }) => begins);
+export const pendingThenSteps = [...new Set(kinds.map(({ ends }) => ends))];
 
 /** Traffic of messages that brokers hold back, such as transactions and timers. Each kind has its own topic. */
 export class PendingMessages implements AsyncDisposable {

@@ -27,7 +27,7 @@ export class PinnedProducer implements AsyncDisposable {
   }
 
   /** Starts sending to this replica, and resolves when it has acknowledged some messages. */
-  async follow(server: PlannedServer): Promise<void> {
+  async pinTo(server: PlannedServer): Promise<void> {
     const { cluster, traffic, group } = this.#trial;
     this.#server = server;
     // Map every replica's address to the same server.
@@ -52,7 +52,7 @@ export class PinnedProducer implements AsyncDisposable {
    * Asserts that the replica neither acknowledges nor delivers messages sent after `sinceMs`. It may store or refuse
    * them.
    */
-  async getsNothingConfirmed(sinceMs: number): Promise<void> {
+  async assertNothingConfirmed(sinceMs: number): Promise<void> {
     const answered = () => this.#since(sinceMs).filter(({ outcome }) => outcome !== 'SEND_OK');
     const enough = (rows: readonly SendAttempt[]) => rows.length >= conclusiveStreak;
     const deadline = { ...this.#trial.within('switch'), id: 'old-master-withholds-acknowledgement' };
@@ -74,7 +74,7 @@ export class PinnedProducer implements AsyncDisposable {
   }
 
   /** Asserts that the replica eventually refuses every send. */
-  async isRefused(sinceMs: number): Promise<void> {
+  async assertRefused(sinceMs: number): Promise<void> {
     const look = () => this.#since(sinceMs).slice(-conclusiveStreak);
     const all = (rows: readonly SendAttempt[]) => allEndWith(rows, 'refused');
     const [row] = await until('the old master refuses sends', look, all, this.#trial.within('switch'));

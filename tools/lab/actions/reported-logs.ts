@@ -33,7 +33,7 @@ const heartbeatTimeoutMills = 60_000;
  * A fake broker group that only registers and sends heartbeats, so that it can report logs of several GiB without
  * storing them.
  */
-export class ReportedLogs implements AsyncDisposable {
+export class FakeBrokerGroup implements AsyncDisposable {
   readonly #trial: Trial;
   readonly #clients = new Map<number, RemotingClient>();
   #listener: Server | null = null;
@@ -80,7 +80,7 @@ export class ReportedLogs implements AsyncDisposable {
   }
 
   /** Asserts that the slave with the longest log is elected. */
-  async electsLongest(): Promise<void> {
+  async assertLongestLogElected(): Promise<void> {
     const { observe, operator } = this.#trial;
     const look = async () => (await operator.syncStateSet(this.#controller, [brokerName])).get(brokerName);
     const isAnother = (info: Awaited<ReturnType<typeof look>>) =>

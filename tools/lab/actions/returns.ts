@@ -14,8 +14,8 @@ import { reserveBrokerPort } from '../machine/ports.ts';
 import type { Trial } from '../trial/trial.ts';
 import { followingControllers, serversOf } from '../trial/who.ts';
 import { addEmptyLogFile, addUnwrittenQueueFile, raiseTopicVersion } from './damaged-store.ts';
-import { hit, isAlive } from './faults.ts';
-import { LonelyWrites } from './lonely-writes.ts';
+import { injectFault, isAlive } from './faults.ts';
+import { UnreplicatedWrites } from './lonely-writes.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
 
 type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promise<void> | void;
@@ -24,23 +24,23 @@ type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promis
  * A variation of a server's recovery. `change` is applied while the server is stopped, and `outcome` is awaited once it
  * is ready.
  */
-export interface Way {
+export interface RecoveryVariant {
   readonly change?: OfServer;
   readonly outcome?: OfServer;
 }
 
 /** A recovery without any change. */
-export const plain: Way = {};
+export const plainRecovery: RecoveryVariant = {};
 
 /** The variations of "comes back" and "restarts", by their phrase in the step. */
-export const ways: Readonly<Record<string, Way>> = {
-  '': plain,
+export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
+  '': plainRecovery,
   ' as a slave': { outcome: followsAnother },
   ' as master': { outcome: isMaster },
   ' and truncates its log to match the new master': {
     async outcome(trial, server, sinceMs) {
       await followsAnother(trial, server, sinceMs);
-      await trial.with(LonelyWrites).areCut();
+      await trial.with(UnreplicatedWrites).assertTruncated();
       await becomeEqual(trial);
     },
   },
@@ -57,7 +57,7 @@ export const ways: Readonly<Record<string, Way>> = {
 };
 
 /** Clears the servers' faults and restarts stopped ones with their data. Resolves when all are ready. */
-export async function comeBack(trial: Trial, who: string, way: Way): Promise<void> {
+export async function recoverServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
   const servers = await serversOf(trial, who);
   if (way.change !== undefined) await end(trial, servers);
   // Check first, because the restarted broker's registration would hide a stale entry.
@@ -66,12 +66,12 @@ export async function comeBack(trial: Trial, who: string, way: Way): Promise<voi
   await mendAll(trial, servers, way);
   // Wait until the old master can be elected again, in case the next step takes down the new one. Campaigns skip the
   // wait on purpose.
-  if (who === 'the old master' && way === plain && trial.isElected && !trial.hurries)
+  if (who === 'the old master' && way === plainRecovery && trial.isElected && !trial.hurries)
     await areInSync(trial, trial.replicas);
 }
 
 /** Kills the servers if they are running, and starts them again. */
-export async function restart(trial: Trial, who: string, way: Way): Promise<void> {
+export async function restartServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
   const servers = await serversOf(trial, who);
   await end(trial, servers);
   await mendAll(trial, servers, way);
@@ -79,10 +79,16 @@ export async function restart(trial: Trial, who: string, way: Way): Promise<void
 
 async function end(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   await trial.with(ControllerRecord).note();
-  await Promise.all(servers.filter((server) => isAlive(trial, server)).map((server) => hit(trial, server, 'killed')));
+  await Promise.all(
+    servers.filter((server) => isAlive(trial, server)).map((server) => injectFault(trial, server, 'killed')),
+  );
 }
 
-async function mendAll(trial: Trial, servers: readonly PlannedServer[], { change, outcome }: Way): Promise<void> {
+async function mendAll(
+  trial: Trial,
+  servers: readonly PlannedServer[],
+  { change, outcome }: RecoveryVariant,
+): Promise<void> {
   const sinceMs = Date.now();
   for (const server of servers) await change?.(trial, server, sinceMs);
   await Promise.all(servers.map((server) => trial.cluster.mend(server)));

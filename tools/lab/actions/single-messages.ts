@@ -19,7 +19,7 @@ import type { Trial } from '../trial/trial.ts';
 const level = { number: 2, delayMs: 5_000 };
 
 /** Sends one message with a delay level, the first of that level. */
-export async function startDelayed(options: PendingOptions): Promise<PendingTraffic> {
+export async function sendFirstDelayedMessage(options: PendingOptions): Promise<PendingTraffic> {
   const producer = createProducer({ ...options.client, ...pendingIntervals, producerGroup: `PG_${options.topic}` });
   const key = `${options.run}-0`;
   const dueMs = Date.now() + level.delayMs;
@@ -41,7 +41,7 @@ const invisibleTime = 2_000;
  * A POP consumer pops and acknowledges one message. Once the slaves have copied that progress, it pops a second one,
  * and acknowledges it only when it is redelivered.
  */
-export async function startForgetful(options: PendingOptions, trial: Trial): Promise<PendingTraffic> {
+export async function startForgetfulPopConsumer(options: PendingOptions, trial: Trial): Promise<PendingTraffic> {
   const { client, topic, run } = options;
   await using resources = new AsyncDisposableStack();
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));

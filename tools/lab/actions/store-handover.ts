@@ -14,7 +14,7 @@ export class StoreHandover {
   }
 
   /** Stops the first broker cleanly, and starts the second one on its store. */
-  async happens(): Promise<void> {
+  async handOver(): Promise<void> {
     const { cluster, options, replicas, traffic } = this.#trial;
     const [writer] = replicas as [PlannedServer];
     await traffic.stopProducing();
@@ -25,7 +25,7 @@ export class StoreHandover {
   }
 
   /** Asserts that the second broker returns the same messages as the first. */
-  async keepsEverything(): Promise<void> {
+  async assertSameMessages(): Promise<void> {
     const same = (places: readonly string[]) => JSON.stringify(places) === JSON.stringify(this.#written);
     const look = () => messagePlaces(this.#trial, this.#reader);
     const what = 'the second broker returns the messages of the store';

@@ -2,14 +2,14 @@ import { areInSync, areListed } from '../assertions/sync-state-set.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
-import { hit } from './faults.ts';
+import { injectFault } from './faults.ts';
 
 /**
  * Upgrades servers to the release under test by a rolling restart. Before the next one stops, a broker must be back in
  * sync, or the NameServers must list the group. A server with an active fault keeps it, and gets the release at its
  * next start. Servers that are already upgraded are skipped.
  */
-export async function upgrade(trial: Trial, who: string): Promise<void> {
+export async function upgradeServers(trial: Trial, who: string): Promise<void> {
   const { cluster, faults, options, observe } = trial;
   if (!options.beginsOn)
     throw new ScenarioError(
@@ -20,7 +20,7 @@ export async function upgrade(trial: Trial, who: string): Promise<void> {
     if (prepared.target === server.target) continue;
     const isWell =
       prepared.process.state === 'running' && faults.open.every(({ process }) => process !== server.process);
-    if (isWell) await hit(trial, server, 'terminated');
+    if (isWell) await injectFault(trial, server, 'terminated');
     prepared.reconfigure({ target: server.target });
     observe('upgraded', server.name, `${server.name} runs ${server.target.name} after its next start`);
     if (!isWell) continue;

@@ -3,7 +3,7 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import type { BackgroundProducer } from '../traffic/background-producer.ts';
 import type { Trial } from '../trial/trial.ts';
-import { LonelyWrites } from './lonely-writes.ts';
+import { UnreplicatedWrites } from './lonely-writes.ts';
 import { elect, MasterChanges } from './master-changes.ts';
 import { Partition } from './partition.ts';
 
@@ -27,20 +27,20 @@ export class WaitingSends implements AsyncDisposable {
     await trial.traffic.acknowledges();
     this.#sinceMs = Date.now();
     await trial.with(Partition).oneWay([await trial.master()], await trial.slaves());
-    await trial.with(LonelyWrites).areAhead();
+    await trial.with(UnreplicatedWrites).awaitMasterAhead();
   }
 
   /**
    * Elects the slave, lets the old master rejoin and truncate its log, then elects the old master again. Throws
    * `Inconclusive` if the sends have timed out by then.
    */
-  async switchThereAndBack(): Promise<void> {
+  async failOverAndBack(): Promise<void> {
     const trial = this.#trial;
     const [slave] = (await trial.slaves()) as [PlannedServer];
     await elect(trial, slave);
     await trial.with(Partition).heal();
     await areInSync(trial, trial.replicas);
-    await trial.with(LonelyWrites).areCut();
+    await trial.with(UnreplicatedWrites).assertTruncated();
     await trial.with(MasterChanges).electIdle(1);
     const tookMs = Date.now() - this.#sinceMs;
     if (tookMs > sendMsgTimeout)

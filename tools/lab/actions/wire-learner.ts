@@ -66,7 +66,7 @@ export class WireLearner implements AsyncDisposable {
    * Connects to the master's HA port and completes the handshake. Throws `Unsupported` for releases up to 5.1.0, whose
    * handshake has an address in place of an id.
    */
-  async introduce(): Promise<void> {
+  async handshake(): Promise<void> {
     assertBrokerIds(this.#trial.options.targets, 'This learner');
     this.#master = await this.#trial.master();
     this.#endBefore = (await this.#trial.operator.brokerEpoch(addressOf(this.#master))).maxOffset;
@@ -85,7 +85,7 @@ export class WireLearner implements AsyncDisposable {
   }
 
   /** Asserts that the handshake had the master's log end, its epoch and all its non-empty epochs. */
-  async wasTold(): Promise<void> {
+  async assertHandshakeResponse(): Promise<void> {
     const { maxOffset, epoch, epochs } = this.#introduction!;
     const listed = await this.#trial.operator.brokerEpoch(addressOf(this.#master!));
     const starts = withBytes(listed.epochList);
@@ -108,7 +108,7 @@ export class WireLearner implements AsyncDisposable {
   }
 
   /** Asserts that the frames are contiguous and equal the master's log. */
-  isTheLogOfTheMaster(): void {
+  assertSameLogAsMaster(): void {
     const gap = this.#frames.find((frame, i) => i > 0 && frame.offset !== endOf(this.#frames[i - 1]!));
     if (gap !== undefined)
       throw new BrokenPromise(`A frame begins at ${gap.offset}, not at the end of the previous frame.`);
@@ -125,7 +125,7 @@ export class WireLearner implements AsyncDisposable {
    * Asserts that no frame crosses an epoch boundary, and that each names an epoch and start offset that the master
    * lists.
    */
-  staysWithinEpochs(): void {
+  assertFramesWithinEpochs(): void {
     const { epochs } = this.#introduction!;
     const starts = epochs.map(({ startOffset }) => startOffset);
     const listed = new Set(epochs.map(({ epoch, startOffset }) => `${epoch} from ${startOffset}`));
@@ -142,7 +142,7 @@ export class WireLearner implements AsyncDisposable {
   }
 
   /** Asserts that no confirm offset is beyond the log end, or lower than the previous one. */
-  confirmsNothingUnwritten(): void {
+  assertValidConfirmOffsets(): void {
     const beyond = this.#confirmed.find((confirmOffset) => confirmOffset < 0 || confirmOffset > this.#end);
     if (beyond !== undefined)
       throw new BrokenPromise(`A frame has confirm offset ${beyond}, but the log ends at ${this.#end}.`);
@@ -153,14 +153,14 @@ export class WireLearner implements AsyncDisposable {
   }
 
   /** Asserts that the last frame's confirm offset is the end of the log. */
-  confirmsTheEnd(): void {
+  assertEndConfirmed(): void {
     const last = this.#confirmed.at(-1);
     if (last !== this.#end)
       throw new ConditionFailure(`The last frame has confirm offset ${last}, but the log ends at ${this.#end}.`);
   }
 
   /** Reports the learner's log end, and asserts that the master lists this connection with that offset. */
-  async acknowledges(): Promise<void> {
+  async assertOffsetReportListed(): Promise<void> {
     const end = this.#end;
     this.#report(end);
     const port = this.#socket!.localPort;

@@ -17,7 +17,7 @@ test('steps that need broker ids are unsupported on releases that identify broke
     listing: () => new ControllerRecord(trial).everyControllerListsEveryReplica(),
     election: () => electMaster(trial, server),
     refusal: () => cannotBeElected(trial, server),
-    learner: () => new WireLearner(trial).introduce(),
+    learner: () => new WireLearner(trial).handshake(),
   };
   for (const [name, attempt] of Object.entries(attempts)) await assert.rejects(attempt, Unsupported, name);
 });

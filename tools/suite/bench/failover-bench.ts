@@ -1,5 +1,5 @@
-import { hitAll } from '../../lab/actions/faults.ts';
-import { comeBack, ways } from '../../lab/actions/returns.ts';
+import { injectFaultIntoAll } from '../../lab/actions/faults.ts';
+import { recoverServers, recoveryVariants } from '../../lab/actions/returns.ts';
 import { areKept } from '../../lab/assertions/acknowledged-messages.ts';
 import { areOneGroup } from '../../lab/assertions/controllers.ts';
 import { isOnline } from '../../lab/assertions/group.ts';
@@ -79,11 +79,11 @@ async function measure(targets: Targets, profile: string, runs: number, { who, f
   const times: number[] = [];
   for (let run = 0; run < runs; run++) {
     await trial.traffic.acknowledges();
-    await hitAll(trial, who, fault);
+    await injectFaultIntoAll(trial, who, fault);
     times.push(await anotherTakesOver(trial));
-    await comeBack(trial, 'every controller', {});
+    await recoverServers(trial, 'every controller', {});
     await areOneGroup(trial);
-    await comeBack(trial, 'the old master', ways[' as a slave']!);
+    await recoverServers(trial, 'the old master', recoveryVariants[' as a slave']!);
   }
   await areKept(trial);
   return times;

@@ -1,5 +1,5 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
-import { steadyPending } from '../../lab/actions/pending-messages.ts';
+import { campaignPendingSteps } from '../../lab/actions/pending-messages.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
 import { type FaultName, faultNamed, faultNames, faults } from '../../lab/faults/faults.ts';
 import { type Action, allFaultedServers, faultOf, killedControllers, type Operation } from './action.ts';
@@ -168,7 +168,7 @@ export function generateSchedule(
     ...given,
     group,
     settings,
-    ...(hasPending ? { pending: pick(Object.keys(steadyPending), trait('pending')) } : {}),
+    ...(hasPending ? { pending: pick(Object.keys(campaignPendingSteps), trait('pending')) } : {}),
     actions: given.from === undefined ? actions : withUpgrade(actions, random),
   };
 }

@@ -1,4 +1,4 @@
-import { steadyPending } from '../../lab/actions/pending-messages.ts';
+import { campaignPendingSteps } from '../../lab/actions/pending-messages.ts';
 import { type Action, stepText } from './action.ts';
 
 /** A generated test case: a cluster and a sequence of actions. Actions are triggered by events, not by the clock. */
@@ -47,7 +47,7 @@ export function scenarioOf(
   const lines = [
     ...steps('Given', [...given, ...ofControllers, ...begins, `${group}, with traffic`, settled, ...waiting]),
     ...steps('When', when),
-    ...steps('Then', [...must, ...waiting.map((words) => steadyPending[words]!)]),
+    ...steps('Then', [...must, ...waiting.map((words) => campaignPendingSteps[words]!)]),
   ];
   return ['  @as-far-as-possible', `  Scenario: ${title}`, ...lines].join('\n');
 }
