@@ -2,7 +2,7 @@ import { Then, When } from '@cucumber/cucumber';
 import { healEverything } from '../tools/lab/actions/heal-everything.ts';
 import { awaitAcknowledgements, awaitEvent } from '../tools/lab/actions/moments.ts';
 import { measureSpeed } from '../tools/lab/actions/sending-speed.ts';
-import { areKeptAsSet } from '../tools/lab/assertions/acknowledged-messages.ts';
+import { assertProtectedMessagesKept } from '../tools/lab/assertions/acknowledged-messages.ts';
 import { afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -23,7 +23,7 @@ Then('everything can be mended', afterTraffic, async function (this: SwitchlabWo
 });
 
 Then('no message is lost that the settings protect', afterTraffic, async function (this: SwitchlabWorld) {
-  await areKeptAsSet(this.trial);
+  await assertProtectedMessagesKept(this.trial);
 });
 
 Then('the speed of sending is measured', async function (this: SwitchlabWorld) {

@@ -6,9 +6,9 @@ import {
 } from '../tools/lab/actions/mixed-cluster.ts';
 import { giveTopicToSlaves } from '../tools/lab/actions/operator.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
-import { onlySlavesAreConnected } from '../tools/lab/assertions/connections.ts';
-import { areOneGroup } from '../tools/lab/assertions/controllers.ts';
-import { trafficFlows } from '../tools/lab/assertions/group.ts';
+import { assertOnlySlavesConnected } from '../tools/lab/assertions/connections.ts';
+import { assertOneControllerGroup } from '../tools/lab/assertions/controllers.ts';
+import { awaitTraffic } from '../tools/lab/assertions/group.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { Setting } from './support/params.ts';
@@ -64,7 +64,7 @@ Given(
     if (release === 'old') return await startGroup(this, ['nameservers/old', 'brokers/old']);
     await startGroup(this, ['nameservers/new-without-controller', 'brokers/fixed-role']);
     await giveTopicToSlaves(this.trial);
-    await onlySlavesAreConnected(this.trial);
+    await assertOnlySlavesConnected(this.trial);
   },
 );
 
@@ -80,7 +80,7 @@ Given(
     this.heldBack = ['broker-a-1'];
     await this.startTrial(['nameservers/new-with-controller', `brokers/${slave}-follows`]);
     await startSlavesOfFirstReplica(this.trial);
-    if (traffic) await trafficFlows(this.trial);
+    if (traffic) await awaitTraffic(this.trial);
   },
 );
 
@@ -93,7 +93,7 @@ Given(
     this.heldBack = [last];
     await startGroup(this, ['nameservers/two-controllers-and-a-guest', 'brokers/controller-mode']);
     await this.trial.cluster.mend(this.trial.cluster.server(last));
-    await areOneGroup(this.trial);
+    await assertOneControllerGroup(this.trial);
   },
 );
 

@@ -4,57 +4,57 @@ import { assertOldMasterStaysUnlisted } from '../tools/lab/actions/operator.ts';
 import { FakeBrokerGroup } from '../tools/lab/actions/reported-logs.ts';
 import { WaitingSends } from '../tools/lab/actions/waiting-sends.ts';
 import { ControllerRecord } from '../tools/lab/assertions/controller-record.ts';
-import { cannotBeElected } from '../tools/lab/assertions/elect-master.ts';
-import { isOnline, staysOffline } from '../tools/lab/assertions/group.ts';
+import { assertElectionRefused } from '../tools/lab/assertions/elect-master.ts';
+import { awaitGroupOnline, assertStaysOffline } from '../tools/lab/assertions/group.ts';
 import {
-  anotherTakesOver,
-  areUniqueByEpoch,
-  isReplacedInTime,
-  nobodyTakesOver,
+  awaitFailover,
+  assertOneMasterPerEpoch,
+  assertReplacedInTime,
+  assertNoFailover,
 } from '../tools/lab/assertions/masters.ts';
-import { memberTakesOver } from '../tools/lab/assertions/successor.ts';
+import { awaitFailoverIfPossible } from '../tools/lab/assertions/successor.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterLostMaster, afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 Then('the group is online', async function (this: SwitchlabWorld) {
-  await isOnline(this.trial);
+  await awaitGroupOnline(this.trial);
 });
 
 Then('the group stays offline', async function (this: SwitchlabWorld) {
-  await staysOffline(this.trial);
+  await assertStaysOffline(this.trial);
 });
 
 Then('another replica becomes master and accepts writes', afterLostMaster, async function (this: SwitchlabWorld) {
-  await anotherTakesOver(this.trial);
+  await awaitFailover(this.trial);
 });
 
 Then(
   'another replica becomes master if it is in the SyncStateSet',
   afterLostMaster,
   async function (this: SwitchlabWorld) {
-    await memberTakesOver(this.trial);
+    await awaitFailoverIfPossible(this.trial);
   },
 );
 
 Then('no other replica becomes master', afterLostMaster, async function (this: SwitchlabWorld) {
-  await nobodyTakesOver(this.trial);
+  await assertNoFailover(this.trial);
 });
 
 Then(
   'another replica is elected after controllerHeartBeatTimeoutMills, within one scan',
   after('the master is paused'),
   async function (this: SwitchlabWorld) {
-    await isReplacedInTime(this.trial);
+    await assertReplacedInTime(this.trial);
   },
 );
 
 Then('the same replica is master with a newer epoch', after('a fault'), async function (this: SwitchlabWorld) {
-  await this.trial.with(ControllerRecord).namesTheSameAnew();
+  await this.trial.with(ControllerRecord).awaitSameMasterReelected();
 });
 
 Then('at most one broker was master in each epoch', function (this: SwitchlabWorld) {
-  areUniqueByEpoch(this.trial);
+  assertOneMasterPerEpoch(this.trial);
 });
 
 Then(
@@ -72,7 +72,7 @@ When('an operator elects {who}', async function (this: SwitchlabWorld, who: stri
 
 Then('an operator cannot elect {who}', async function (this: SwitchlabWorld, who: string) {
   const [server] = await serversOf(this.trial, who);
-  await cannotBeElected(this.trial, server!);
+  await assertElectionRefused(this.trial, server!);
 });
 
 When(

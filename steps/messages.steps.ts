@@ -7,11 +7,20 @@ import { PendingMessages } from '../tools/lab/actions/pending-messages.ts';
 import { PinnedProducer } from '../tools/lab/actions/pinned-producer.ts';
 import { sendInPieces } from '../tools/lab/actions/sliced-producer.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
-import { areKept, areLostAtTheTailOnly, areLostWhileAway } from '../tools/lab/assertions/acknowledged-messages.ts';
+import {
+  assertMessagesKept,
+  assertOnlyTailLost,
+  assertOnlyUnreplicatedLost,
+} from '../tools/lab/assertions/acknowledged-messages.ts';
 import * as answers from '../tools/lab/assertions/answers.ts';
-import { findsNoRoute, isOnline, trafficFlows, trafficOutlivesTheTail } from '../tools/lab/assertions/group.ts';
-import { knowTheTopic } from '../tools/lab/assertions/replica-logs.ts';
-import { leave } from '../tools/lab/assertions/sync-state-set.ts';
+import {
+  assertNoRoute,
+  awaitGroupOnline,
+  awaitTraffic,
+  awaitTrafficOlderThanLag,
+} from '../tools/lab/assertions/group.ts';
+import { awaitTopicOnReplicas } from '../tools/lab/assertions/replica-logs.ts';
+import { awaitLeaveSet } from '../tools/lab/assertions/sync-state-set.ts';
 import type { OutcomeKind } from '../tools/lab/check/ledger.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { assertDeliveredWereFlushed, assertUnflushed } from '../tools/lab/assertions/flushed-messages.ts';
@@ -22,8 +31,8 @@ const afterOwnProducer = after('a producer that knows only the master');
 const afterLargeMessages = after('producers that send large messages as fast as they can');
 
 Given('producers and consumers work', async function (this: SwitchlabWorld) {
-  if (!this.trial.hasTraffic) await isOnline(this.trial);
-  await trafficFlows(this.trial);
+  if (!this.trial.hasTraffic) await awaitGroupOnline(this.trial);
+  await awaitTraffic(this.trial);
 });
 
 Given('producers and consumers start', async function (this: SwitchlabWorld) {
@@ -32,14 +41,14 @@ Given('producers and consumers start', async function (this: SwitchlabWorld) {
 });
 
 Given('an old producer and an old consumer at work', async function (this: SwitchlabWorld) {
-  await isOnline(this.trial);
+  await awaitGroupOnline(this.trial);
   await this.trial.startTraffic(['old']);
-  await trafficFlows(this.trial);
+  await awaitTraffic(this.trial);
 });
 
 Given('producers and consumers work for longer than replication may lag', async function (this: SwitchlabWorld) {
-  if (!this.trial.hasTraffic) await isOnline(this.trial);
-  await trafficOutlivesTheTail(this.trial);
+  if (!this.trial.hasTraffic) await awaitGroupOnline(this.trial);
+  await awaitTrafficOlderThanLag(this.trial);
 });
 
 Given('a producer that knows only {who}', afterTraffic, async function (this: SwitchlabWorld, who: string) {
@@ -52,9 +61,9 @@ Given('producers that send large messages as fast as they can', afterTraffic, as
 });
 
 Given('messages that only the master has', afterTraffic, async function (this: SwitchlabWorld) {
-  await knowTheTopic(this.trial);
+  await awaitTopicOnReplicas(this.trial);
   const slaves = await injectFaultIntoAll(this.trial, ['a slave'], 'killed');
-  await leave(this.trial, slaves);
+  await awaitLeaveSet(this.trial, slaves);
   await this.trial.traffic.acknowledges();
   await this.trial.with(UnreplicatedWrites).grow(1);
 });
@@ -65,7 +74,7 @@ When('the large messages stop', afterLargeMessages, async function (this: Switch
 
 When('producers stop', afterTraffic, async function (this: SwitchlabWorld) {
   // Later steps query the slaves, and must not fail merely because a slave has not copied the topic yet.
-  if (this.trial.isElected) await knowTheTopic(this.trial);
+  if (this.trial.isElected) await awaitTopicOnReplicas(this.trial);
   await this.trial.traffic.stopProducing();
 });
 
@@ -74,15 +83,15 @@ When('the master deletes old messages', async function (this: SwitchlabWorld) {
 });
 
 Then('producers find no route', async function (this: SwitchlabWorld) {
-  await findsNoRoute(this.trial);
+  await assertNoRoute(this.trial);
 });
 
 Then('sends {outcome}', afterTraffic, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-  await answers.become(this.trial, outcome);
+  await answers.awaitSendOutcome(this.trial, outcome);
 });
 
 Then('sends go on to end with {word}', afterTraffic, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-  await answers.stay(this.trial, outcome);
+  await answers.assertSendOutcomeStays(this.trial, outcome);
 });
 
 Then('sends that arrive in small pieces are acknowledged', afterTraffic, async function (this: SwitchlabWorld) {
@@ -90,41 +99,41 @@ Then('sends that arrive in small pieces are acknowledged', afterTraffic, async f
 });
 
 Then('no send is acknowledged', afterTraffic, async function (this: SwitchlabWorld) {
-  await answers.acknowledgeNothing(this.trial);
+  await answers.assertNoSendAcknowledged(this.trial);
 });
 
 Then('sends stall for haMaxTimeSlaveNotCatchup and one check', afterFault, async function (this: SwitchlabWorld) {
-  await answers.stallAsConfigured(this.trial);
+  await answers.assertSendsStallAsConfigured(this.trial);
 });
 
 Then('sends do not wait for {who}', afterFault, async function (this: SwitchlabWorld, who: string) {
   const [server] = await serversOf(this.trial, who);
-  await answers.doNotWaitFor(this.trial, server!);
+  await answers.assertSendsDoNotWaitFor(this.trial, server!);
 });
 
 Then(
   'sends are refused with code {int} and {string}',
   afterTraffic,
   async function (this: SwitchlabWorld, code: number, text: string) {
-    await answers.areRefused(this.trial, code, text);
+    await answers.assertSendsRefused(this.trial, code, text);
   },
 );
 
 Then('no refused message is stored', afterTraffic, async function (this: SwitchlabWorld) {
-  await answers.areNotStored(this.trial, 'refused');
+  await answers.assertNotStored(this.trial, 'refused');
 });
 
 Then(
   'messages that ended with {word} are delivered',
   afterTraffic,
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-    await answers.areDelivered(this.trial, outcome);
+    await answers.assertDelivered(this.trial, outcome);
   },
 );
 
 Then('consumers get no message that {who} lacks', afterFault, async function (this: SwitchlabWorld, who: string) {
   const [server] = await serversOf(this.trial, who);
-  await answers.areHiddenWhileInSet(this.trial, server!);
+  await answers.assertUndeliveredWhileInSet(this.trial, server!);
 });
 
 Then('its commit log has every message that it acknowledged', afterLostMaster, function (this: SwitchlabWorld) {
@@ -140,14 +149,14 @@ Then('its commit log has every message that it gave to a consumer', afterLostMas
 });
 
 Then('no acknowledged message is lost', afterTraffic, async function (this: SwitchlabWorld) {
-  await areKept(this.trial);
+  await assertMessagesKept(this.trial);
 });
 
 Then(
   'only messages acknowledged just before the kill are lost, and they are counted',
   afterLostMaster,
   async function (this: SwitchlabWorld) {
-    await areLostAtTheTailOnly(this.trial);
+    await assertOnlyTailLost(this.trial);
   },
 );
 
@@ -155,7 +164,7 @@ Then(
   'only messages that the new master lacked are lost, and they are counted',
   afterLostMaster,
   async function (this: SwitchlabWorld) {
-    await areLostWhileAway(this.trial);
+    await assertOnlyUnreplicatedLost(this.trial);
   },
 );
 

@@ -7,9 +7,9 @@ import { killInTurn } from '../tools/lab/actions/master-changes.ts';
 import { killBefore, type RegistrationMoment, startTogether } from '../tools/lab/actions/registration.ts';
 import { recoverServers, restartServers, type RecoveryVariant } from '../tools/lab/actions/returns.ts';
 import { ControllerRecord } from '../tools/lab/assertions/controller-record.ts';
-import { holds } from '../tools/lab/assertions/states.ts';
-import { areAloneInSync, hasNotChanged, staysTheSame } from '../tools/lab/assertions/sync-state-set.ts';
-import { masterHasWhatFollows } from '../tools/lab/assertions/log-files.ts';
+import { assertState } from '../tools/lab/assertions/states.ts';
+import { awaitOnlyInSync, assertSetUnchanged, assertSetStaysTheSame } from '../tools/lab/assertions/sync-state-set.ts';
+import { assertMasterCoversLogEnd } from '../tools/lab/assertions/log-files.ts';
 import type { FaultName } from '../tools/lab/faults/faults.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterFault, afterLostMaster, afterTraffic } from './support/after.ts';
@@ -68,7 +68,7 @@ When('{who} restart(s){way}', async function (this: SwitchlabWorld, who: string,
 });
 
 When('{who} start(s)', async function (this: SwitchlabWorld, who: string) {
-  await this.trial.with(ControllerRecord).note();
+  await this.trial.with(ControllerRecord).rememberBeforeFault();
   await recoverServers(this.trial, who, {});
 });
 
@@ -103,19 +103,19 @@ When(
 );
 
 Then('{who} {state}', async function (this: SwitchlabWorld, who: string, state: string) {
-  await holds(this.trial, who, state);
+  await assertState(this.trial, who, state);
 });
 
 Then('only {who} is in the SyncStateSet', async function (this: SwitchlabWorld, who: string) {
-  await areAloneInSync(this.trial, await serversOf(this.trial, who));
+  await awaitOnlyInSync(this.trial, await serversOf(this.trial, who));
 });
 
 Then('the SyncStateSet stays the same{period}', async function (this: SwitchlabWorld, durationMs: number | null) {
-  await staysTheSame(this.trial, durationMs);
+  await assertSetStaysTheSame(this.trial, durationMs);
 });
 
 Then('no replica left the SyncStateSet meanwhile', afterFault, async function (this: SwitchlabWorld) {
-  await hasNotChanged(this.trial);
+  await assertSetUnchanged(this.trial);
 });
 
 Then(
@@ -123,6 +123,6 @@ Then(
   afterFault,
   async function (this: SwitchlabWorld, who: string) {
     const [server] = await serversOf(this.trial, who);
-    await masterHasWhatFollows(this.trial, server!);
+    await assertMasterCoversLogEnd(this.trial, server!);
   },
 );

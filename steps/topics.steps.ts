@@ -1,17 +1,17 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { CopiedTables } from '../tools/lab/assertions/copied-tables.ts';
-import { GivenUser } from '../tools/lab/assertions/given-user.ts';
-import { isCopied, isKept } from '../tools/lab/assertions/group-progress.ts';
+import { ReadOnlyUser } from '../tools/lab/assertions/given-user.ts';
+import { awaitOffsetsCopied, assertCommittedOffsetsKept } from '../tools/lab/assertions/group-progress.ts';
 import { NewTopics } from '../tools/lab/assertions/new-topics.ts';
 import { after, afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 When('topics and consumer groups are created', async function (this: SwitchlabWorld) {
-  await this.trial.with(CopiedTables).make();
+  await this.trial.with(CopiedTables).create();
 });
 
 When('topics with a message type and consumer groups are created', async function (this: SwitchlabWorld) {
-  await this.trial.with(CopiedTables).make('+message.type=NORMAL');
+  await this.trial.with(CopiedTables).create('+message.type=NORMAL');
 });
 
 When(
@@ -26,7 +26,7 @@ Then(
   'no replica dropped a topic or consumer group meanwhile',
   after('more topics and consumer groups are created'),
   function (this: SwitchlabWorld) {
-    this.trial.with(CopiedTables).wereNeverMissing();
+    this.trial.with(CopiedTables).assertNeverMissing();
   },
 );
 
@@ -35,14 +35,14 @@ When('topics are created and get a message each', async function (this: Switchla
 });
 
 Given('a user on every broker who can read the topic but not send to it', async function (this: SwitchlabWorld) {
-  await this.trial.with(GivenUser).give();
+  await this.trial.with(ReadOnlyUser).create();
 });
 
 Given(
   'a consumer group whose committed offsets the slaves had time to copy',
   afterTraffic,
   async function (this: SwitchlabWorld) {
-    await isCopied(this.trial);
+    await awaitOffsetsCopied(this.trial);
   },
 );
 
@@ -50,6 +50,6 @@ Then(
   'the new master has the committed offsets of the consumer group',
   after('a consumer group whose committed offsets the slaves had time to copy'),
   async function (this: SwitchlabWorld) {
-    await isKept(this.trial);
+    await assertCommittedOffsetsKept(this.trial);
   },
 );

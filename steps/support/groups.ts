@@ -1,4 +1,4 @@
-import { isOnline, trafficFlows } from '../../tools/lab/assertions/group.ts';
+import { awaitGroupOnline, awaitTraffic } from '../../tools/lab/assertions/group.ts';
 import type { SwitchlabWorld } from './world.ts';
 
 const old = 'nameservers/old';
@@ -35,6 +35,6 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
  */
 export async function startGroup(world: SwitchlabWorld, parts: readonly string[], traffic = true): Promise<void> {
   await world.startTrial(parts);
-  await isOnline(world.trial);
-  if (traffic) await trafficFlows(world.trial);
+  await awaitGroupOnline(world.trial);
+  if (traffic) await awaitTraffic(world.trial);
 }

@@ -6,7 +6,7 @@ import { partitionShapes } from '../../tools/lab/actions/partition.ts';
 import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/pending-messages.ts';
 import { registrationMoments } from '../../tools/lab/actions/registration.ts';
 import { recoveryVariants } from '../../tools/lab/actions/returns.ts';
-import { states } from '../../tools/lab/assertions/states.ts';
+import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults } from '../../tools/lab/faults/faults.ts';
 import { formerValues } from '../../tools/lab/settings/former-steps.ts';
@@ -56,7 +56,7 @@ const [faultWords, failpointWords] = [wordsOf(faultNames), wordsOf(failpointFaul
 const oneFailpoint = Object.keys(failpointWords).slice(0, 4);
 defineWords('fault', ofAnyNumber({ ...faultWords, ...failpointWords }), [...Object.keys(faultWords), oneFailpoint[0]!]);
 defineWords('failpoint', ofAnyNumber(failpointWords), oneFailpoint);
-const stateTexts = Object.values(states).flatMap((rows) => Object.keys(rows));
+const stateTexts = Object.values(serverStates).flatMap((rows) => Object.keys(rows));
 const stateWords = asWritten(stateTexts);
 defineWords('state', ofAnyNumber(stateWords), stateTexts);
 defineWords('way', recoveryVariants);

@@ -79,7 +79,7 @@ export class ControllerRequests {
   /** Kills the followers, and lets the leader log a request that can never be committed. Kills the leader too. */
   async leaveUncommittedEntry(): Promise<void> {
     const trial = this.#trial;
-    await trial.with(ControllerRecord).note();
+    await trial.with(ControllerRecord).rememberBeforeFault();
     const [leader, followers] = [await leadingController(trial), await followingControllers(trial)];
     const request = await this.#applyRequest(await nextId(trial), checkCode(Date.now()));
     await Promise.all(followers.map((server) => injectFault(trial, server, 'killed')));

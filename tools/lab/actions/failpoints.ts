@@ -16,7 +16,7 @@ export async function startIntoFailpoint(
   fault: FaultName,
   durationMs: number | null,
 ): Promise<void> {
-  await trial.with(ControllerRecord).note();
+  await trial.with(ControllerRecord).rememberBeforeFault();
   const start = async (server: PlannedServer) => {
     trial.cluster.arm(server, fault);
     // A server that is held or killed during startup never becomes ready. If it exits unexpectedly, the next step

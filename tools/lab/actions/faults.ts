@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ControllerRecord } from '../assertions/controller-record.ts';
-import { knowTheTopic } from '../assertions/replica-logs.ts';
+import { awaitTopicOnReplicas } from '../assertions/replica-logs.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { type FaultName, faults } from '../faults/faults.ts';
 import { ScenarioError } from '../../base/errors.ts';
@@ -28,12 +28,13 @@ export async function injectFaultIntoAll(
   words: readonly string[],
   fault: FaultName,
 ): Promise<readonly PlannedServer[]> {
-  await trial.with(ControllerRecord).note();
+  await trial.with(ControllerRecord).rememberBeforeFault();
   const found = await Promise.all(
     words.map(async (who) => {
       const living = (await serversOf(trial, who)).filter((server) => isAlive(trial, server));
       // Topics are not in the DLedger log, so a replica can take over only after it has copied them.
-      if (isPresentMaster(who) && trial.options.topology.brokers[0]!.roles === 'dledger') await knowTheTopic(trial);
+      if (isPresentMaster(who) && trial.options.topology.brokers[0]!.roles === 'dledger')
+        await awaitTopicOnReplicas(trial);
       return living.map((server) => ({ server, wasMaster: isPresentMaster(who) || undefined }));
     }),
   );

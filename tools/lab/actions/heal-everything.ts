@@ -1,4 +1,4 @@
-import { isOnline } from '../assertions/group.ts';
+import { awaitGroupOnline } from '../assertions/group.ts';
 import type { Trial } from '../trial/trial.ts';
 import { Partition } from './partition.ts';
 
@@ -13,7 +13,7 @@ export async function healEverything(trial: Trial): Promise<void> {
       for (const server of servers) await cluster.mend(server);
     }),
   );
-  await isOnline(trial);
+  await awaitGroupOnline(trial);
   // Wait for acknowledgements, not deliveries: lost messages are never delivered, and the next step checks for them.
   await trial.traffic.acknowledges();
 }

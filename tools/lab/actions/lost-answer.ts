@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { areAloneInSync, inSync } from '../assertions/sync-state-set.ts';
+import { awaitOnlyInSync, syncStateSetNames } from '../assertions/sync-state-set.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -35,7 +35,7 @@ export async function joinWithLostResponse(trial: Trial, slave: PlannedServer): 
   await cluster.mend(slave);
   for (let tried = 0; tried < triesMax; tried++) {
     const apartMs = Date.now();
-    await areAloneInSync(trial, [master]);
+    await awaitOnlyInSync(trial, [master]);
     if (tried > 0) await delay(untilNextDial(apartMs, tried * earlierMs));
     await cluster.hit(master, 'no-answers', true);
     await link.heal();
@@ -52,7 +52,7 @@ async function joins(trial: Trial, slave: PlannedServer): Promise<boolean> {
   const isIn = (names: readonly string[]) => names.includes(slave.name);
   const deadline = { deadlineMs: unheardMs };
   try {
-    await until(`${slave.name} joins the SyncStateSet`, () => inSync(trial), isIn, deadline);
+    await until(`${slave.name} joins the SyncStateSet`, () => syncStateSetNames(trial), isIn, deadline);
     return true;
   } catch (thrown) {
     // Retry after a timeout, including an inconclusive one on a busy machine.

@@ -1,7 +1,7 @@
 import type { BrokerEpochs } from '../../../reference-impl/client/broker-calls.ts';
 import { electMaster } from '../assertions/elect-master.ts';
-import { anotherTakesOver, isMaster } from '../assertions/masters.ts';
-import { areInSync } from '../assertions/sync-state-set.ts';
+import { awaitFailover, awaitListedAsMaster } from '../assertions/masters.ts';
+import { awaitInSync } from '../assertions/sync-state-set.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -40,7 +40,7 @@ export class MasterChanges {
       const [next] = (await this.#trial.slaves()) as [PlannedServer];
       const endBefore = (await this.#epochsOf(next)).maxOffset;
       const masterEpoch = await elect(this.#trial, next);
-      await areInSync(this.#trial, this.#trial.replicas);
+      await awaitInSync(this.#trial, this.#trial.replicas);
       this.#changes.push({ server: next, masterEpoch, endBefore, endAfter: (await this.#epochsOf(next)).maxOffset });
     }
   }
@@ -75,7 +75,7 @@ export async function elect(trial: Trial, next: PlannedServer): Promise<number> 
   // Retry, because there may be no leader right after a controller has failed.
   const ask = () => electMaster(trial, next);
   const { masterEpoch } = await until(`${next.name} is elected`, ask, () => true, trial.within('switch'));
-  await isMaster(trial, next);
+  await awaitListedAsMaster(trial, next);
   return masterEpoch;
 }
 
@@ -84,12 +84,12 @@ export async function killInTurn(trial: Trial, times: number): Promise<void> {
   for (let i = 0; i < times; i++) {
     const master = await trial.master();
     await injectFault(trial, master, 'killed', true);
-    if (trial.hasTraffic) await anotherTakesOver(trial);
+    if (trial.hasTraffic) await awaitFailover(trial);
     else {
       const isOther = (now: PlannedServer) => now !== master;
       await until('another replica is master', () => trial.master(), isOther, trial.within('switch'));
     }
     await trial.cluster.mend(master);
-    await areInSync(trial, trial.replicas);
+    await awaitInSync(trial, trial.replicas);
   }
 }

@@ -1,6 +1,6 @@
-import { areOneGroup } from '../assertions/controllers.ts';
-import { isOnline } from '../assertions/group.ts';
-import { isMaster } from '../assertions/masters.ts';
+import { assertOneControllerGroup } from '../assertions/controllers.ts';
+import { awaitGroupOnline } from '../assertions/group.ts';
+import { awaitListedAsMaster } from '../assertions/masters.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -17,9 +17,9 @@ const partyNames: Readonly<Record<MixedClusterParty, string>> = {
 /** Waits until the first replica is master, then starts the others as its slaves. */
 export async function startSlavesOfFirstReplica(trial: Trial): Promise<void> {
   const [first, ...others] = trial.replicas as [PlannedServer, ...PlannedServer[]];
-  await isMaster(trial, first);
+  await awaitListedAsMaster(trial, first);
   await Promise.all(others.map((server) => trial.cluster.mend(server)));
-  await isOnline(trial);
+  await awaitGroupOnline(trial);
 }
 
 /**
@@ -44,7 +44,7 @@ export async function makeControllerLeader(trial: Trial, party: MixedClusterPart
     };
     await until(`${wanted.name} leads the controllers`, look, leads, trial.within('switch'));
     await Promise.all(links.map((link) => link.heal()));
-    await areOneGroup(trial);
+    await assertOneControllerGroup(trial);
   }
   const leader = await leadingController(trial);
   if (!isOfParty(leader))

@@ -1,5 +1,5 @@
 import { ControllerRecord } from '../assertions/controller-record.ts';
-import { stayUniqueByEpoch } from '../assertions/masters.ts';
+import { assertEpochsStayUnique } from '../assertions/masters.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Link } from '../network/link.ts';
 import type { Stream } from '../network/proxy.ts';
@@ -34,10 +34,10 @@ export class Partition {
    * from the controllers is noticed late, so the step then waits for the profile's quiet period.
    */
   async cut(from: string, to: string): Promise<void> {
-    await this.#trial.with(ControllerRecord).note();
+    await this.#trial.with(ControllerRecord).rememberBeforeFault();
     const senders = await serversOf(this.#trial, from);
     await this.oneWay(senders, await serversOf(this.#trial, to));
-    if (senders.some(({ role }) => role === 'controller')) await stayUniqueByEpoch(this.#trial);
+    if (senders.some(({ role }) => role === 'controller')) await assertEpochsStayUnique(this.#trial);
   }
 
   async oneWay(from: Servers, to: Servers): Promise<void> {
@@ -55,7 +55,7 @@ export class Partition {
           this.#hold(other, one);
         }
     await this.#inject();
-    await stayUniqueByEpoch(this.#trial);
+    await assertEpochsStayUnique(this.#trial);
   }
 
   async heal(): Promise<void> {

@@ -1,8 +1,8 @@
 import { wantedTimers } from '../check/timers.ts';
 import type { Violation } from '../check/ledger.ts';
-import { askedTooEarly, type BornDelivery, bornDeliveryOf } from '../assertions/early-check-backs.ts';
-import { intervalMs } from '../assertions/intervals.ts';
-import { RevocableAnswers } from '../assertions/revocable-answers.ts';
+import { earlyTransactionChecks, type BornDelivery, bornDeliveryOf } from '../assertions/early-check-backs.ts';
+import { brokerIntervalMs } from '../assertions/intervals.ts';
+import { RevocableResponses } from '../assertions/revocable-answers.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
@@ -70,12 +70,12 @@ const kinds: readonly Kind[] = [
     topic: 'SwitchlabTransactions',
     async start(options, trial) {
       const sent = await startBackgroundTransactions(options);
-      const timeOutMs = intervalMs(trial, 'transactionTimeOut');
+      const timeOutMs = brokerIntervalMs(trial, 'transactionTimeOut');
       const traffic = {
         ...sent,
         violations: (log: readonly BornDelivery[]) => [
           ...sent.violations(log),
-          ...askedTooEarly(sent.steps, log, timeOutMs),
+          ...earlyTransactionChecks(sent.steps, log, timeOutMs),
         ],
       };
       const number = (kind: string) => numberOf(traffic.steps)(kind);
@@ -91,7 +91,8 @@ const kinds: readonly Kind[] = [
     },
     waits(trial) {
       // A broker that forgot that a transaction ended checks it again in the next round.
-      const roundMs = intervalMs(trial, 'transactionCheckInterval') + intervalMs(trial, 'transactionTimeOut');
+      const roundMs =
+        brokerIntervalMs(trial, 'transactionCheckInterval') + brokerIntervalMs(trial, 'transactionTimeOut');
       return { waitMs: 2 * roundMs, quietMs: roundMs + 500 };
     },
   },
@@ -104,7 +105,7 @@ const kinds: readonly Kind[] = [
       const { cluster, replicas } = trial;
       const traffic = startBackgroundTimers(
         options,
-        trial.with(RevocableAnswers).arePossible ? twoFailoversMs : undefined,
+        trial.with(RevocableResponses).arePossible ? twoFailoversMs : undefined,
       );
       const mayRecall = replicas.every((one) => isOn(cluster.configOf(one).recallMessageEnable));
       const done = (kind: string) =>
@@ -230,7 +231,7 @@ export class PendingMessages implements AsyncDisposable {
     const isEnough = ({ ended, waiting, recalled }: ReturnType<Begun['count']>) =>
       ended >= least.ended && waiting >= least.waiting && recalled !== 0;
     await until(text, begun.count, isEnough, this.#trial.within('switch'));
-    await this.#trial.with(RevocableAnswers).settle();
+    await this.#trial.with(RevocableResponses).settle();
   }
 
   /** Repeats all requests that have succeeded so far against the new master. */
@@ -295,7 +296,7 @@ export class PendingMessages implements AsyncDisposable {
       seed: options.seed,
       perSecond,
       file: `${options.evidenceFolder}/${topic}.jsonl`,
-      isRevocable: (address, atMs) => this.#trial.with(RevocableAnswers).includes(address, atMs),
+      isRevocable: (address, atMs) => this.#trial.with(RevocableResponses).includes(address, atMs),
     };
   }
 

@@ -4,10 +4,10 @@ import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { ControllerRecord } from '../assertions/controller-record.ts';
 import { IdentityFile } from '../assertions/identity-file.ts';
-import { isMaster } from '../assertions/masters.ts';
-import { becomeEqual } from '../assertions/replica-logs.ts';
+import { awaitListedAsMaster } from '../assertions/masters.ts';
+import { assertLogsConverge } from '../assertions/replica-logs.ts';
 import { assertNoStaleRoutes } from '../assertions/stale-routes.ts';
-import { areInSync, areListed } from '../assertions/sync-state-set.ts';
+import { awaitInSync, awaitListed } from '../assertions/sync-state-set.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { reserveBrokerPort } from '../machine/ports.ts';
@@ -36,12 +36,12 @@ export const plainRecovery: RecoveryVariant = {};
 export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
   '': plainRecovery,
   ' as a slave': { outcome: followsAnother },
-  ' as master': { outcome: isMaster },
+  ' as master': { outcome: awaitListedAsMaster },
   ' and truncates its log to match the new master': {
     async outcome(trial, server, sinceMs) {
       await followsAnother(trial, server, sinceMs);
       await trial.with(UnreplicatedWrites).assertTruncated();
-      await becomeEqual(trial);
+      await assertLogsConverge(trial);
     },
   },
   ' at another address': { change: move },
@@ -67,7 +67,7 @@ export async function recoverServers(trial: Trial, who: string, way: RecoveryVar
   // Wait until the old master can be elected again, in case the next step takes down the new one. Campaigns skip the
   // wait on purpose.
   if (who === 'the old master' && way === plainRecovery && trial.isElected && !trial.hurries)
-    await areInSync(trial, trial.replicas);
+    await awaitInSync(trial, trial.replicas);
 }
 
 /** Kills the servers if they are running, and starts them again. */
@@ -78,7 +78,7 @@ export async function restartServers(trial: Trial, who: string, way: RecoveryVar
 }
 
 async function end(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
-  await trial.with(ControllerRecord).note();
+  await trial.with(ControllerRecord).rememberBeforeFault();
   await Promise.all(
     servers.filter((server) => isAlive(trial, server)).map((server) => injectFault(trial, server, 'killed')),
   );
@@ -97,7 +97,7 @@ async function mendAll(
 
 /** Asserts that the server is a slave and, in controller mode, that all replicas are in the SyncStateSet. */
 async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
-  await (trial.isElected ? areInSync : areListed)(trial, trial.replicas);
+  await (trial.isElected ? awaitInSync : awaitListed)(trial, trial.replicas);
   if ((await trial.master()) === server)
     throw new ConditionFailure(`${server.name} should be a slave of the new master, but is master again.`);
   const afterMs = Date.now() - sinceMs;

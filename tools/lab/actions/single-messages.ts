@@ -6,7 +6,7 @@ import { PropertyName } from '../../../reference-impl/message/properties.ts';
 import { contentsOf, keyOf } from '../check/contents.ts';
 import { checkPop, type PopStep, unacknowledgedPopKeys } from '../check/pop.ts';
 import { checkTimers, type TimerStep, wantedTimers } from '../check/timers.ts';
-import { everySlaveHas } from '../assertions/consumer-offsets.ts';
+import { awaitOffsetsOnSlaves } from '../assertions/consumer-offsets.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -86,7 +86,9 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
     trial.within('switch'),
   );
   const isDone = (name: string) => name.endsWith(`@${reviveGroup}`);
-  await everySlaveHas(trial, "the master's progress with POP messages", (offsets) => Object.keys(offsets).some(isDone));
+  await awaitOffsetsOnSlaves(trial, "the master's progress with POP messages", (offsets) =>
+    Object.keys(offsets).some(isDone),
+  );
   await sent(forgotten);
   await until('a POP consumer receives another message', has('given', forgotten), Boolean, trial.within('switch'));
   const ending = resources.move();

@@ -1,4 +1,4 @@
-import { messagePlaces } from '../assertions/replica-logs.ts';
+import { messagesWithOffsets } from '../assertions/replica-logs.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -18,7 +18,7 @@ export class StoreHandover {
     const { cluster, options, replicas, traffic } = this.#trial;
     const [writer] = replicas as [PlannedServer];
     await traffic.stopProducing();
-    this.#written = await messagePlaces(this.#trial, writer);
+    this.#written = await messagesWithOffsets(this.#trial, writer);
     await traffic.stop();
     await cluster.process(writer.name).stop(options.profile.deadlines.stop);
     await cluster.mend(this.#reader);
@@ -27,7 +27,7 @@ export class StoreHandover {
   /** Asserts that the second broker returns the same messages as the first. */
   async assertSameMessages(): Promise<void> {
     const same = (places: readonly string[]) => JSON.stringify(places) === JSON.stringify(this.#written);
-    const look = () => messagePlaces(this.#trial, this.#reader);
+    const look = () => messagesWithOffsets(this.#trial, this.#reader);
     const what = 'the second broker returns the messages of the store';
     const { length } = await until(what, look, same, this.#trial.within('online'));
     this.#trial.observe('read', length, `${this.#reader.target.name} returns the same ${length} messages`);

@@ -3,7 +3,7 @@ import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
 import { LedgerCheck } from './ledger-check.ts';
-import { unprotectedTimes } from './loss-windows.ts';
+import { allowedLossWindows } from './loss-windows.ts';
 import { reportLostMasters } from './lost-masters.ts';
 
 /**
@@ -11,7 +11,7 @@ import { reportLostMasters } from './lost-masters.ts';
  * order.
  * @param mayLose the periods in which the settings allow messages to be lost
  */
-export async function areKept(trial: Trial, mayLose: readonly LossWindow[] = []): Promise<void> {
+export async function assertMessagesKept(trial: Trial, mayLose: readonly LossWindow[] = []): Promise<void> {
   const { traffic } = trial;
   await traffic.stopProducing();
   const mayMiss = mayLose.length > 0;
@@ -26,13 +26,13 @@ export async function areKept(trial: Trial, mayLose: readonly LossWindow[] = [])
   if (undelivered !== undefined) throw undelivered;
 }
 
-/** Like `areKept`, but allows the losses that the group's settings permit. */
-export async function areKeptAsSet(trial: Trial): Promise<void> {
-  await areKept(trial, unprotectedTimes(trial));
+/** Like `assertMessagesKept`, but allows the losses that the group's settings permit. */
+export async function assertProtectedMessagesKept(trial: Trial): Promise<void> {
+  await assertMessagesKept(trial, allowedLossWindows(trial));
 }
 
 /** Counts the lost messages, and asserts that all were acknowledged just before the kill. */
-export async function areLostAtTheTailOnly(trial: Trial): Promise<void> {
+export async function assertOnlyTailLost(trial: Trial): Promise<void> {
   const { doneMs } = trial.faults.lostMaster;
   if (trial.traffic.firstAcknowledgedMs > doneMs - replicationLagMs)
     throw new Inconclusive('No message was acknowledged early enough before the kill to be safe.');
@@ -43,7 +43,7 @@ export async function areLostAtTheTailOnly(trial: Trial): Promise<void> {
  * Counts the messages lost in an unclean election. Asserts that some were, and that all were acknowledged between the
  * new master's fault and the old master's kill.
  */
-export async function areLostWhileAway(trial: Trial): Promise<void> {
+export async function assertOnlyUnreplicatedLost(trial: Trial): Promise<void> {
   const { hitSlave, lostMaster } = trial.faults;
   const lost = await countLost(trial, uncleanElectionWindow((hitSlave ?? lostMaster).atMs, lostMaster.doneMs));
   if (lost === 0)

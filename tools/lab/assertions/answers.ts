@@ -8,8 +8,8 @@ import { throughout, until } from '../../base/waiting/until.ts';
 import { describeKeys, describeSends } from '../traffic/descriptions.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
-import { removalMs } from './intervals.ts';
-import { inSync } from './sync-state-set.ts';
+import { syncRemovalRangeMs } from './intervals.ts';
+import { syncStateSetNames } from './sync-state-set.ts';
 
 /** Tolerance for rounding: client and broker each measure in whole ms, with separate clocks. */
 const roundingMs = 5;
@@ -27,7 +27,7 @@ function lastSends(trial: Trial, sinceMs?: number): () => string {
 const describeSend = (row: SendAttempt | null) => describeSends(row === null ? [] : [row]);
 
 /** Waits until `conclusiveStreak` consecutive sends have this outcome, and returns them. */
-export async function become(trial: Trial, outcome: OutcomeKind): Promise<readonly SendAttempt[]> {
+export async function awaitSendOutcome(trial: Trial, outcome: OutcomeKind): Promise<readonly SendAttempt[]> {
   const poll = () => since(trial).slice(-conclusiveStreak);
   const all = (rows: readonly SendAttempt[]) => allEndWith(rows, outcome);
   return await until(
@@ -47,7 +47,7 @@ export async function become(trial: Trial, outcome: OutcomeKind): Promise<readon
 }
 
 /** Asserts that every send has this outcome during the profile's quiet period, and that at least one completes. */
-export async function stay(trial: Trial, outcome: OutcomeKind): Promise<void> {
+export async function assertSendOutcomeStays(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const sinceMs = Date.now();
   const strange = () => since(trial, sinceMs).find((row) => row.outcome !== outcome) ?? null;
   const span = { ...trial.within('quiet'), needsHeartbeats: true };
@@ -59,7 +59,7 @@ export async function stay(trial: Trial, outcome: OutcomeKind): Promise<void> {
  * Asserts that no send since the last fault is acknowledged during the profile's quiet period, and that at least one
  * completes.
  */
-export async function acknowledgeNothing(trial: Trial): Promise<void> {
+export async function assertNoSendAcknowledged(trial: Trial): Promise<void> {
   const acknowledged = () => since(trial).find((row) => row.outcome === 'SEND_OK') ?? null;
   await throughout('no send is acknowledged', acknowledged, (row) => row === null, trial.within('quiet'), describeSend);
   const tried = () => since(trial).length;
@@ -73,8 +73,8 @@ export async function acknowledgeNothing(trial: Trial): Promise<void> {
 }
 
 /** Waits until sends are refused, and asserts that they have this code and text. */
-export async function areRefused(trial: Trial, code: number, text: string): Promise<void> {
-  const rows = await become(trial, 'refused');
+export async function assertSendsRefused(trial: Trial, code: number, text: string): Promise<void> {
+  const rows = await awaitSendOutcome(trial, 'refused');
   const other = rows.find((row) => row.code !== code || !row.remark?.includes(text));
   if (other)
     throw new ConditionFailure(
@@ -86,7 +86,7 @@ export async function areRefused(trial: Trial, code: number, text: string): Prom
 }
 
 /** Asserts that no message with this outcome is in the master's log. */
-export async function areNotStored(trial: Trial, outcome: OutcomeKind): Promise<void> {
+export async function assertNotStored(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const { operator, traffic, group } = trial;
   const [view] = await trial.routes();
   const address = view?.master;
@@ -98,7 +98,7 @@ export async function areNotStored(trial: Trial, outcome: OutcomeKind): Promise<
 }
 
 /** Waits until this replica serves every message acknowledged so far. */
-export async function areReadableFrom(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertReadableFrom(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group } = trial;
   const acknowledged = traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key);
   const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
@@ -117,9 +117,9 @@ export async function areReadableFrom(trial: Trial, server: PlannedServer): Prom
 }
 
 /** Asserts that sends stall until the faulty replica can be removed from the SyncStateSet, and resume soon after. */
-export async function stallAsConfigured(trial: Trial): Promise<void> {
+export async function assertSendsStallAsConfigured(trial: Trial): Promise<void> {
   const { server, atMs } = lastFault(trial);
-  const [leastMs, mostMs] = removalMs(trial);
+  const [leastMs, mostMs] = syncRemovalRangeMs(trial);
   const first = () => since(trial, atMs).find(({ outcome }) => outcome === 'SEND_OK') ?? null;
   const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
   const seen = await until(
@@ -137,10 +137,10 @@ export async function stallAsConfigured(trial: Trial): Promise<void> {
 }
 
 /** Asserts that sends after a server's fault are acknowledged sooner than it could be removed from the SyncStateSet. */
-export async function doNotWaitFor(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertSendsDoNotWaitFor(trial: Trial, server: PlannedServer): Promise<void> {
   const { atMs } = trial.faults.of(server);
   const acknowledged = () => since(trial, atMs).filter(({ outcome }) => outcome === 'SEND_OK').length;
-  const deadlineMs = Math.max(1, atMs + removalMs(trial)[0] - Date.now());
+  const deadlineMs = Math.max(1, atMs + syncRemovalRangeMs(trial)[0] - Date.now());
   const enough = (count: number) => count >= conclusiveStreak;
   await until(
     `sends are acknowledged without ${server.name}`,
@@ -152,7 +152,7 @@ export async function doNotWaitFor(trial: Trial, server: PlannedServer): Promise
 }
 
 /** Asserts that, with a slow disk on this broker, no send is acknowledged sooner than one flush takes. */
-export async function comeAfterAFlush(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertAcksWaitForFlush(trial: Trial, server: PlannedServer): Promise<void> {
   const enough = (times: readonly number[]) => times.length >= conclusiveStreak;
   const times = await until(
     'sends are acknowledged',
@@ -168,7 +168,7 @@ export async function comeAfterAFlush(trial: Trial, server: PlannedServer): Prom
 }
 
 /** Asserts that network jitter delays acknowledgements: none is immediate, and their latencies vary. */
-export async function comeUnevenly(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertAckJitter(trial: Trial, server: PlannedServer): Promise<void> {
   const spread = (times: readonly number[]) => Math.max(...times) - Math.min(...times);
   // Keep polling, because the first latencies may be similar by chance.
   const uneven = (times: readonly number[]) => times.length >= conclusiveStreak && spread(times) >= jitterMs.least;
@@ -198,7 +198,7 @@ function answerTimes(trial: Trial, server: PlannedServer): number[] {
 }
 
 /** Asserts that consumers get no message sent since a replica's fault while that replica is in the SyncStateSet. */
-export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertUndeliveredWhileInSet(trial: Trial, server: PlannedServer): Promise<void> {
   const { atMs } = trial.faults.of(server);
   const stored = () => since(trial, atMs).filter(({ outcome }) => outcome === 'FLUSH_SLAVE_TIMEOUT');
   const enough = (rows: readonly SendAttempt[]) => rows.length >= conclusiveStreak;
@@ -206,7 +206,7 @@ export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): 
   await until(`sends wait for ${server.name}`, stored, enough, deadline, lastSends(trial, atMs));
   const keys = new Set(since(trial, atMs).map(({ key }) => key));
   const seen = trial.traffic.given.find(({ key }) => keys.has(key));
-  if (!(await inSync(trial)).includes(server.name))
+  if (!(await syncStateSetNames(trial)).includes(server.name))
     throw new Inconclusive(`${server.name} left the SyncStateSet before sends could wait for it.`);
   const giver = seen?.isFromSlave === true ? 'a slave' : 'the master';
   if (seen)
@@ -218,7 +218,7 @@ export async function areHiddenWhileInSet(trial: Trial, server: PlannedServer): 
 /**
  * Asserts that this replica delivers no message sent since its slaves went down, because the next master may lack it.
  */
-export async function areKeptBack(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group, faults } = trial;
   const alone = faults.hitSlave;
   if (alone === undefined)
@@ -231,7 +231,7 @@ export async function areKeptBack(trial: Trial, server: PlannedServer): Promise<
 }
 
 /** Waits until every message with this outcome since the last fault has been delivered. */
-export async function areDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {
+export async function assertDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const wanted = since(trial).filter((row) => row.outcome === outcome);
   if (wanted.length === 0) throw new ConditionFailure(`No send ended with ${outcome}.`);
   const missing = () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ControllerRecord } from './controller-record.ts';
-import { cannotBeElected, electMaster } from './elect-master.ts';
+import { assertElectionRefused, electMaster } from './elect-master.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { parseTargets } from '../targets/targets.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -16,7 +16,7 @@ test('steps that need broker ids are unsupported on releases that identify broke
     record: () => new ControllerRecord(trial).remember(),
     listing: () => new ControllerRecord(trial).everyControllerListsEveryReplica(),
     election: () => electMaster(trial, server),
-    refusal: () => cannotBeElected(trial, server),
+    refusal: () => assertElectionRefused(trial, server),
     learner: () => new WireLearner(trial).handshake(),
   };
   for (const [name, attempt] of Object.entries(attempts)) await assert.rejects(attempt, Unsupported, name);

@@ -9,7 +9,7 @@ import { withNames } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
 import { leadingController } from '../trial/who.ts';
 import { ControllerRecord } from './controller-record.ts';
-import { areInSync } from './sync-state-set.ts';
+import { awaitInSync } from './sync-state-set.ts';
 import { TrialCondition } from './trial-condition.ts';
 import { replicasAt, replicasIn } from '../../model/cluster/conditions/record-conditions.ts';
 
@@ -42,8 +42,8 @@ export async function clusterNameOf({ operator }: Trial): Promise<string> {
 }
 
 /** Asserts that the n running replicas have the ids 1 to n, and that the next id is n + 1. */
-export async function countFromOne(trial: Trial): Promise<void> {
-  await areInSync(trial, trial.replicas);
+export async function assertIdsStartAtOne(trial: Trial): Promise<void> {
+  await awaitInSync(trial, trial.replicas);
   const ids = (await knownIds(trial)).map(({ brokerId }) => brokerId);
   const next = await nextId(trial);
   trial.observe('ids', ids.join(', '), `ids ${ids.join(', ')}, the next one is ${next}`);
@@ -55,8 +55,8 @@ export async function countFromOne(trial: Trial): Promise<void> {
 }
 
 /** Waits until the NameServers list the master under id 0 and each slave under its own id. */
-export async function idsAreListed(trial: Trial): Promise<void> {
-  await areInSync(trial, trial.replicas);
+export async function assertIdsListed(trial: Trial): Promise<void> {
+  await awaitInSync(trial, trial.replicas);
   const master = addressOf(await trial.master());
   const entries = (await knownIds(trial)).map(({ brokerId, brokerAddress }) =>
     brokerAddress === master ? `${masterRoleId} ${master}` : `${brokerId} ${brokerAddress}`,
@@ -80,7 +80,7 @@ export async function idsAreListed(trial: Trial): Promise<void> {
 /**
  * Waits until a moved replica is in sync under its previous id at its new address, and the NameServers list it there.
  */
-export async function keptItsId(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertKeptId(trial: Trial, server: PlannedServer): Promise<void> {
   const address = trial.cluster.addressOf(server);
   const { inSyncReplicas, notInSyncReplicas } = trial.with(ControllerRecord).remembered;
   const before = [...inSyncReplicas, ...notInSyncReplicas].find((one) => one.brokerAddress === addressOf(server));
@@ -101,7 +101,7 @@ export async function keptItsId(trial: Trial, server: PlannedServer): Promise<vo
 /**
  * Waits until the replica is in the SyncStateSet under the next id, and its old id at the same address counts as dead.
  */
-export async function hasNewId(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertNewId(trial: Trial, server: PlannedServer): Promise<void> {
   const what = `${server.name} has a new broker id, and its old one counts as dead`;
   const { records } = await new TrialCondition(trial, 'new broker id', [server]).until(what, trial.within('online'));
   const own = replicasAt(records!.get(trial.group)!, trial.cluster.addressOf(server));
@@ -110,12 +110,12 @@ export async function hasNewId(trial: Trial, server: PlannedServer): Promise<voi
 }
 
 /** Asserts that the controllers know the replica under exactly one id. */
-export async function hasOneId(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertSingleId(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'one broker id', [server]).assert(`${server.name} should have one broker id`);
 }
 
 /** Records the replicas' ids, the next id, and the master with its epoch, for a later comparison. */
-export class NotedIds {
+export class BrokerIdSnapshot {
   readonly #trial: Trial;
   #noted = '';
 
@@ -127,8 +127,8 @@ export class NotedIds {
     this.#noted = await this.#text();
   }
 
-  async areTheSame(): Promise<void> {
-    await areInSync(this.#trial, this.#trial.replicas);
+  async assertUnchanged(): Promise<void> {
+    await awaitInSync(this.#trial, this.#trial.replicas);
     const now = await this.#text();
     if (now !== this.#noted)
       throw new BrokenPromise('The broker ids should stay the same.', {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { calmTimes } from './calm-times.ts';
+import { faultFreePeriods } from './calm-times.ts';
 
 const [one, two] = ['broker-a-0', 'broker-a-1'] as const;
 const link = [one, two] as const;
@@ -30,9 +30,9 @@ test('a group is fault-free while all its brokers are running, listed and connec
     { fromMs: 15, untilMs: 20 },
     { fromMs: 40, untilMs: 50 },
   ];
-  assert.deepEqual(calmTimes(timeline, brokers), times);
+  assert.deepEqual(faultFreePeriods(timeline, brokers), times);
   const back = [...timeline, { kind: 'process' as const, atMs: 60, process: two, what: 'started' }];
-  assert.deepEqual(calmTimes(back, brokers), times);
+  assert.deepEqual(faultFreePeriods(back, brokers), times);
   const joined = [...back, { atMs: 90, ...route, slaves: [two] }];
-  assert.deepEqual(calmTimes(joined, brokers), [...times, { fromMs: 90, untilMs: Infinity }]);
+  assert.deepEqual(faultFreePeriods(joined, brokers), [...times, { fromMs: 90, untilMs: Infinity }]);
 });

@@ -4,8 +4,8 @@ import { isOfProcess, type Timed } from '../run/timeline.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** The periods in which all started brokers of a trial's group were running, listed and connected to each other. */
-export function calmTimesOf({ cluster, group }: Trial): FaultFreePeriod[] {
-  const times = calmTimes(cluster.observer.history, new Set(cluster.replicas(group).map(({ name }) => name)));
+export function faultFreePeriodsOf({ cluster, group }: Trial): FaultFreePeriod[] {
+  const times = faultFreePeriods(cluster.observer.history, new Set(cluster.replicas(group).map(({ name }) => name)));
   return times.map(({ fromMs, untilMs }) => ({ fromMs, untilMs, stretch: starvation.stretchIn(fromMs, untilMs) }));
 }
 
@@ -13,7 +13,7 @@ export function calmTimesOf({ cluster, group }: Trial): FaultFreePeriod[] {
  * Computes the fault-free periods from a timeline. Any fault of these brokers, or of a link between two of them, ends a
  * period.
  */
-export function calmTimes(timeline: readonly Timed[], brokers: ReadonlySet<string>): FaultFreePeriod[] {
+export function faultFreePeriods(timeline: readonly Timed[], brokers: ReadonlySet<string>): FaultFreePeriod[] {
   const broken = new Set<string>();
   const times: FaultFreePeriod[] = [];
   let fromMs: number | null = null;

@@ -5,7 +5,7 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** Waits until the master has exactly one replication connection for each running slave. */
-export async function onlySlavesAreConnected(trial: Trial): Promise<void> {
+export async function assertOnlySlavesConnected(trial: Trial): Promise<void> {
   const slaves = (await trial.slaves()).length;
   const master = addressOf(await trial.master());
   const only = ({ haConnectionInfo }: HaStatus) => haConnectionInfo.length === slaves;
@@ -23,7 +23,7 @@ export async function onlySlavesAreConnected(trial: Trial): Promise<void> {
 }
 
 /** Asserts that each of these brokers refuses a message sent directly to it. */
-export async function refuseMessages(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
+export async function assertBrokersRefuseSends(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   // Every broker has this topic from the start, so a refusal cannot be due to a missing topic.
   const queue = { topic: 'BenchmarkTest', brokerName: trial.group, queueId: 0 };
   for (const server of servers) {

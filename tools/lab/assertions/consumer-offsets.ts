@@ -6,7 +6,7 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** Waits until `accept` holds for every slave's consumer offsets, which slaves copy every few seconds. */
-export async function everySlaveHas(
+export async function awaitOffsetsOnSlaves(
   trial: Trial,
   what: string,
   accept: (offsets: OffsetTable) => boolean,

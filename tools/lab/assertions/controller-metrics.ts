@@ -13,7 +13,7 @@ export async function metricsSettings(): Promise<Settings> {
   };
 }
 
-export async function metricsCountEveryReplica(trial: Trial, controller: PlannedServer): Promise<void> {
+export async function assertActiveBrokerMetric(trial: Trial, controller: PlannedServer): Promise<void> {
   const { metricsPromExporterPort } = trial.cluster.configOf(controller);
   const { length } = trial.running;
   const poll = async () => {

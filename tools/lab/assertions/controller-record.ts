@@ -47,7 +47,7 @@ export class ControllerRecord {
    * Saves the record before a fault, which may follow other faults. Waits only briefly for the running replicas to be
    * in sync. Keeps the previous record if no controller responds, or if the trial `hurries`.
    */
-  async note(): Promise<void> {
+  async rememberBeforeFault(): Promise<void> {
     const { cluster, isElected, running, hurries } = this.#trial;
     if (hurries || !isElected || cluster.running('controller').length === 0) return;
     this.#masterBefore = (await this.#askMaster().catch(() => null)) ?? this.#masterBefore;
@@ -72,19 +72,19 @@ export class ControllerRecord {
    * Waits until the record has the saved master and epoch, and either the saved SyncStateSet or one with a larger
    * epoch.
    */
-  async isKept(): Promise<void> {
+  async assertKept(): Promise<void> {
     const info = await this.#until('record kept', `the controllers still have ${text(this.remembered)}`);
     this.#trial.observe('record', text(info), `the controllers have ${text(info)}`);
   }
 
   /** Asserts that the master and its epoch do not change during the profile's quiet period. */
-  async keepsTheMaster(): Promise<void> {
+  async assertNoElection(): Promise<void> {
     const span = { ...this.#trial.within('quiet'), needsHeartbeats: true };
     await this.#sinceFault('same master').throughout('no election takes place', span);
   }
 
   /** Waits until the record has no master. */
-  async namesNobody(): Promise<void> {
+  async awaitNoMaster(): Promise<void> {
     const isGone = ({ masterBrokerId }: ReplicasInfo) => masterBrokerId === null;
     await until(
       'the controllers count the master as dead',
@@ -96,7 +96,7 @@ export class ControllerRecord {
   }
 
   /** Waits until the saved master has been elected again, with a larger epoch. */
-  async namesTheSameAnew(): Promise<void> {
+  async awaitSameMasterReelected(): Promise<void> {
     const { masterBrokerId, masterEpoch } = this.remembered;
     const isAgain = (info: ReplicasInfo) => info.masterBrokerId === masterBrokerId && info.masterEpoch > masterEpoch;
     const info = await until(
@@ -111,7 +111,7 @@ export class ControllerRecord {
   }
 
   /** Waits for another master, and asserts that it is alive, was in the saved SyncStateSet and has a larger epoch. */
-  async namesAnotherMaster(): Promise<void> {
+  async awaitAnotherMaster(): Promise<void> {
     const { masterEpoch } = this.remembered;
     const startedMs = Date.now();
     const now = await this.#until('master changed', 'the controllers elect another master');
@@ -177,7 +177,7 @@ export class ControllerRecord {
   }
 
   /** Asserts that the record has the master and epoch from `moveMaster`, and saves it. */
-  async followsTheOperator(): Promise<void> {
+  async assertRequestedMaster(): Promise<void> {
     const named = this.#named;
     if (named === null)
       throw new ScenarioError('This step requires an earlier step: "When an operator elects another replica".');

@@ -7,7 +7,7 @@ import { TrialCondition } from './trial-condition.ts';
 /**
  * Waits until every running controller reports the same Raft group, the same running leader, and all members as peers.
  */
-export async function areOneGroup(trial: Trial): Promise<void> {
+export async function assertOneControllerGroup(trial: Trial): Promise<void> {
   const { controllers } = await new TrialCondition(trial, 'one group').until(
     'every controller reports the same leader',
     trial.within('switch'),
@@ -19,7 +19,7 @@ export async function areOneGroup(trial: Trial): Promise<void> {
 }
 
 /** Waits until no running controller reports a leader, and asserts that this lasts for the profile's quiet period. */
-export async function haveNoLeader(trial: Trial): Promise<void> {
+export async function assertNoControllerLeader(trial: Trial): Promise<void> {
   const leaderless = new TrialCondition(trial, 'no leader');
   // A follower notices the loss of its leader only after its election timeout.
   await leaderless.until('the controllers have lost their leader', trial.within('switch'));
@@ -27,7 +27,7 @@ export async function haveNoLeader(trial: Trial): Promise<void> {
 }
 
 /** Asserts that this controller neither reports a leader nor is reported as one during the profile's quiet period. */
-export async function staysAlone(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertControllerStaysOut(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'outside the group', [server]).throughout(
     `${server.name} out of the group of controllers`,
     { ...trial.within('quiet'), expected: `${server.name} stays out of the group of controllers` },
@@ -35,7 +35,10 @@ export async function staysAlone(trial: Trial, server: PlannedServer): Promise<v
 }
 
 /** Starts a server that has not run yet, and asserts that it exits. */
-export async function refusesToStart({ cluster, options, observe }: Trial, { name }: PlannedServer): Promise<void> {
+export async function assertRefusesToStart(
+  { cluster, options, observe }: Trial,
+  { name }: PlannedServer,
+): Promise<void> {
   const process = cluster.process(name);
   await process.start();
   const lastLines = await process.endsByItself(options.profile.deadlines.ready);
@@ -46,14 +49,14 @@ export async function refusesToStart({ cluster, options, observe }: Trial, { nam
  * Asserts that the group keeps its master while the controllers are down for the profile's quiet period, which is
  * longer than a heartbeat timeout plus a scan.
  */
-export async function staysWithoutControllers(trial: Trial): Promise<void> {
+export async function assertMasterStaysWithoutControllers(trial: Trial): Promise<void> {
   const master = await trial.master();
   const what = `${master.name} stays master without controllers`;
   await new TrialCondition(trial, 'listed as master', [master]).throughout(what, trial.within('quiet'));
 }
 
 /** Waits until exactly one controller reports one peer fewer than the others. */
-export async function reportDifferentPeers(trial: Trial): Promise<void> {
+export async function assertOneControllerLacksPeer(trial: Trial): Promise<void> {
   const poll = async () => (await trial.cluster.observer.controllers()).map(({ metadata }) => metadata.peers.length);
   const size = trial.controllers.length;
   const differ = (counts: readonly number[]) =>
@@ -69,7 +72,7 @@ export async function reportDifferentPeers(trial: Trial): Promise<void> {
 }
 
 /** Asserts that the controllers know no broker of the group. */
-export async function knowNobody(trial: Trial): Promise<void> {
+export async function assertGroupUnknown(trial: Trial): Promise<void> {
   const wait = { what: 'a controller answers', deadline: trial.within('switch') };
   await new TrialCondition(trial, 'group unknown').assert('The controller should know no broker of the group', wait);
 }

@@ -52,7 +52,7 @@ export async function fillSingleQueue(trial: Trial): Promise<void> {
   );
 }
 
-export async function appendsToSingleQueue(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertAppendsToSingleQueue(trial: Trial, server: PlannedServer): Promise<void> {
   const offset = await sendToSingleQueue(trial, server);
   if (offset !== copiedMessages)
     throw new ConditionFailure(

@@ -4,7 +4,7 @@ import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
 import { until } from '../../base/waiting/until.ts';
-import { brokerAccount, refusedCopy, withRefusedCopy } from './copying-right.ts';
+import { brokerAccountKey, whyCopyIsRefused, explainRefusedCopy } from './copying-right.ts';
 
 /** Enough entries that a poll catches a table that is cleared and refilled. */
 const count = 40;
@@ -14,7 +14,7 @@ const topics = Array.from({ length: count }, (_, i) => `Copied-${i}`);
 const groups = Array.from({ length: count }, (_, i) => `GID_copied_${i}`);
 
 /** Apache RocketMQ's defaults for a consumer group. */
-export const groupDefaults: Omit<SubscriptionGroup, 'groupName'> = {
+export const subscriptionGroupDefaults: Omit<SubscriptionGroup, 'groupName'> = {
   consumeEnable: true,
   consumeFromMinEnable: true,
   consumeBroadcastEnable: true,
@@ -35,17 +35,18 @@ export class CopiedTables {
   }
 
   /** Creates the topics, with optional attributes, and the consumer groups on the master. */
-  async make(attributes?: string): Promise<void> {
+  async create(attributes?: string): Promise<void> {
     const master = addressOf(await this.#trial.master());
     const { operator } = this.#trial;
     for (const topicName of topics)
       await operator.createTopic(master, { topicName, readQueueNums: 1, writeQueueNums: 1, perm: 6, attributes });
-    for (const groupName of groups) await operator.createSubscriptionGroup(master, { ...groupDefaults, groupName });
+    for (const groupName of groups)
+      await operator.createSubscriptionGroup(master, { ...subscriptionGroupDefaults, groupName });
     this.#trial.observe('made', count, `${count} topics (${attributes ?? 'no attributes'}) and ${count} groups`);
   }
 
   /** Waits until these replicas have all of them. A master copies from no one, so it is checked without waiting. */
-  async areOn(servers: readonly PlannedServer[]): Promise<void> {
+  async assertOn(servers: readonly PlannedServer[]): Promise<void> {
     const poll = async () => (await Promise.all(servers.map((server) => this.#missingFrom(server)))).flat();
     const none = (missing: readonly string[]) => missing.length === 0;
     const isMaster = servers.length === 1 && servers[0] === (await this.#trial.master());
@@ -64,7 +65,7 @@ export class CopiedTables {
           `${missing.length} of ${2 * count} topics and consumer groups are missing: ${missing.join(', ')}.`,
         );
     } catch (thrown) {
-      throw await withRefusedCopy(this.#trial, thrown);
+      throw await explainRefusedCopy(this.#trial, thrown);
     }
   }
 
@@ -98,7 +99,7 @@ export class CopiedTables {
   }
 
   /** Asserts that no replica ever lacked an entry while it was watched. */
-  wereNeverMissing(): void {
+  assertNeverMissing(): void {
     if (this.#missed.length === 0) return;
     throw new ConditionFailure(
       `Replicas dropped topics or consumer groups ${this.#missed.length} times: ${this.#missed.slice(0, 5).join(', ')} …`,
@@ -107,21 +108,21 @@ export class CopiedTables {
   }
 
   /** Asserts that these replicas have all topics and groups right now. */
-  async areStillOn(servers: readonly PlannedServer[]): Promise<void> {
+  async assertStillOn(servers: readonly PlannedServer[]): Promise<void> {
     for (const server of servers) this.#missed.push(...(await this.#missingFrom(server)));
-    this.wereNeverMissing();
+    this.assertNeverMissing();
   }
 
   /**
    * Asserts that the new master has none of them, and that the lab diagnoses the missing broker account as the cause.
    */
-  async areMissingWithoutAccount(master: PlannedServer): Promise<void> {
+  async assertMissingWithoutAccount(master: PlannedServer): Promise<void> {
     const missing = await this.#missingFrom(master);
-    const refused = await refusedCopy(this.#trial);
+    const refused = await whyCopyIsRefused(this.#trial);
     const text = `${master.name} lacks ${missing.length} of ${2 * count} topics and consumer groups; ${refused ?? 'nothing keeps slaves from copying them'}`;
     this.#trial.observe('missing', missing.length, text);
-    if (missing.length < 2 * count || !refused?.includes(`${brokerAccount} is missing`))
-      throw new ConditionFailure(`The new master should have none of them without ${brokerAccount}, but ${text}.`);
+    if (missing.length < 2 * count || !refused?.includes(`${brokerAccountKey} is missing`))
+      throw new ConditionFailure(`The new master should have none of them without ${brokerAccountKey}, but ${text}.`);
   }
 
   async #missingFrom(server: PlannedServer): Promise<readonly string[]> {

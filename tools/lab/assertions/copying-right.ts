@@ -11,13 +11,13 @@ const timeoutMs = 5_000;
  * The key of a broker's own credentials. Without it, a master with access control refuses to let its slaves copy its
  * tables.
  */
-export const brokerAccount = 'innerClientAuthenticationCredentials';
+export const brokerAccountKey = 'innerClientAuthenticationCredentials';
 
 /**
  * Requests each running broker's topics with the credentials of each other replica. Returns the first refusal, or null
  * if access control does not block copying.
  */
-export async function refusedCopy(trial: Trial): Promise<string | null> {
+export async function whyCopyIsRefused(trial: Trial): Promise<string | null> {
   for (const master of trial.running)
     for (const slave of trial.replicas.filter((replica) => replica !== master)) {
       const refusal = await refusalOf(trial, master, slave);
@@ -27,9 +27,9 @@ export async function refusedCopy(trial: Trial): Promise<string | null> {
 }
 
 /** Adds the cause to a failure about missing tables, if access control blocks copying. */
-export async function withRefusedCopy(trial: Trial, thrown: unknown): Promise<unknown> {
+export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise<unknown> {
   if (!(thrown instanceof ConditionFailure)) return thrown;
-  const refused = await refusedCopy(trial).catch(() => null);
+  const refused = await whyCopyIsRefused(trial).catch(() => null);
   return refused === null
     ? thrown
     : new ConditionFailure(`${refused}.\n${thrown.message}`, {
@@ -54,7 +54,7 @@ async function refusalOf(trial: Trial, master: PlannedServer, slave: PlannedServ
       timeoutMs,
     );
     if (code === ResponseCode.SUCCESS) return null;
-    const signer = account === null ? `${brokerAccount} is missing` : `it signs as ${account.accessKey}`;
+    const signer = account === null ? `${brokerAccountKey} is missing` : `it signs as ${account.accessKey}`;
     return `${master.name} does not allow ${slave.name} to copy topics, groups and offsets (${code}, ${remark}): ${signer}`;
   } finally {
     await client.close();

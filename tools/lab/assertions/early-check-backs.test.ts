@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TransactionStep } from '../check/transactions.ts';
-import { askedTooEarly, type BornDelivery } from './early-check-backs.ts';
+import { earlyTransactionChecks, type BornDelivery } from './early-check-backs.ts';
 
 const bornMs = 5_000;
 const log = [{ key: 'a', bornMs }] as BornDelivery[];
@@ -13,11 +13,11 @@ const asked = (key: string, atMs: number): TransactionStep => ({
 });
 
 test('a transaction check is too early only before transactionTimeOut has elapsed', () => {
-  assert.deepEqual(askedTooEarly([asked('a', bornMs + 1_000)], log, 1_000), []);
-  const [early] = askedTooEarly([asked('a', bornMs + 999)], log, 1_000);
+  assert.deepEqual(earlyTransactionChecks([asked('a', bornMs + 1_000)], log, 1_000), []);
+  const [early] = earlyTransactionChecks([asked('a', bornMs + 999)], log, 1_000);
   assert.deepEqual(early?.rows, [{ key: 'a', ageMs: 999 }]);
 });
 
 test('a transaction check is ignored if its message is not in the log', () => {
-  assert.deepEqual(askedTooEarly([asked('b', bornMs)], log, 1_000), []);
+  assert.deepEqual(earlyTransactionChecks([asked('b', bornMs)], log, 1_000), []);
 });

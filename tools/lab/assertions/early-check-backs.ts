@@ -18,7 +18,7 @@ export function bornDeliveryOf(message: StoredMessage, from: ReadFrom): BornDeli
  * the producer might roll it back.
  * @param log the committed messages, which keep the born timestamp of their half message
  */
-export function askedTooEarly(
+export function earlyTransactionChecks(
   steps: readonly TransactionStep[],
   log: readonly BornDelivery[],
   timeOutMs: number,

@@ -27,7 +27,7 @@ export async function electMaster(trial: Trial, next: PlannedServer): Promise<El
 }
 
 /** Asserts that the controllers refuse a request to elect this replica. */
-export async function cannotBeElected(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertElectionRefused(trial: Trial, server: PlannedServer): Promise<void> {
   const ask = async () => {
     try {
       await electMaster(trial, server);

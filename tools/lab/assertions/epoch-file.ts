@@ -6,7 +6,7 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** Waits until the file at `storePathEpochFile`, or at its default path, has the epochs that the broker reports. */
-export async function keepsEpochsInItsFile(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertEpochFile(trial: Trial, server: PlannedServer): Promise<void> {
   const { folder, config } = trial.cluster.prepared(server.name);
   const byDefault = path.join(String(config.storePathRootDir), 'epochFileCheckpoint');
   const file = path.resolve(folder, String(config.storePathEpochFile ?? byDefault));

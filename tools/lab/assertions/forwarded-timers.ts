@@ -38,7 +38,7 @@ export class ForwardedTimers {
     await until('the timer messages are overdue', Date.now, isOverdue, { deadlineMs: 2 * (delayMs + overdueMs) });
   }
 
-  async arriveOnceAt(other: PlannedServer): Promise<void> {
+  async assertArriveOnceAt(other: PlannedServer): Promise<void> {
     const { operator } = this.#trial;
     const from = {
       topic: singleQueueTopic,

@@ -8,7 +8,7 @@ import { contentsOf } from '../check/contents.ts';
 import type { Delivery } from '../check/ledger.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
-import { unfoundKeys } from './found-by-key.ts';
+import { checkLookupByKey } from './found-by-key.ts';
 
 test('the key lookup check covers the newest message, and skips messages that were overwritten', async () => {
   await using broker = await brokerLab('new');
@@ -23,7 +23,7 @@ test('the key lookup check covers the newest message, and skips messages that we
   const unfound = async (deliveries: readonly Delivery[], own = operator) => {
     const listedMaster = () => Promise.resolve({ name: 'broker-a-0', address });
     const trial = { traffic: { topic, ledger: { deliveries } }, group, operator: own, listedMaster };
-    return await unfoundKeys(trial as unknown as Trial);
+    return await checkLookupByKey(trial as unknown as Trial);
   };
   assert.deepEqual(await unfound(given), []);
   const cut = given.map((row) => Object.assign({}, row, { key: `${row.key}9` }));

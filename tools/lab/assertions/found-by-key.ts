@@ -6,7 +6,7 @@ import { type Delivery, type Violation, violationsOf } from '../check/ledger.ts'
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
-import { isMaster } from './masters.ts';
+import { awaitListedAsMaster } from './masters.ts';
 
 /** Maximum number of messages that are looked up besides the first. */
 const pollsMax = 40;
@@ -15,7 +15,7 @@ const pollsMax = 40;
  * Checks that the master finds delivered messages by key, as operators look them up. Tests the first message that still
  * exists, and a sample of the others up to the newest.
  */
-export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
+export async function checkLookupByKey(trial: Trial): Promise<Violation[]> {
   const { traffic, group, operator } = trial;
   const { address } = await trial.listedMaster();
   const queues = await operator.topicStats(address, traffic.topic);
@@ -54,9 +54,9 @@ export async function unfoundKeys(trial: Trial): Promise<Violation[]> {
 }
 
 /** Waits until the server is master, and asserts that it finds messages by key. */
-export async function findsByKeys(trial: Trial, server: PlannedServer): Promise<void> {
-  await isMaster(trial, server);
-  assertNone(await unfoundKeys(trial), trial.options.evidenceFolder);
+export async function assertLookupByKey(trial: Trial, server: PlannedServer): Promise<void> {
+  await awaitListedAsMaster(trial, server);
+  assertNone(await checkLookupByKey(trial), trial.options.evidenceFolder);
 }
 
 /** An evenly spaced sample that includes the newest delivery. */

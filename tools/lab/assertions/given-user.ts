@@ -17,7 +17,7 @@ const groupOfOthers = 'GID_of_others';
  * A user who may read the topic but not send to it. It is created on every broker, because brokers do not replicate
  * users.
  */
-export class GivenUser {
+export class ReadOnlyUser {
   readonly #trial: Trial;
   readonly #account = { ...newAccount(), accessKey: 'reader' };
 
@@ -25,7 +25,7 @@ export class GivenUser {
     this.#trial = trial;
   }
 
-  async give(): Promise<void> {
+  async create(): Promise<void> {
     const { operator } = this.#trial;
     const { accessKey: username, secretKey: password } = this.#account;
     const entries = [
@@ -39,7 +39,7 @@ export class GivenUser {
   }
 
   /** Asserts that this master enforces the user's permissions. */
-  async isKnownTo(server: PlannedServer): Promise<void> {
+  async assertKnownTo(server: PlannedServer): Promise<void> {
     const address = addressOf(server);
     await using reader = createOperator({ ...clientOptions(this.#trial.cluster, [], 'new'), account: this.#account });
     const from = { topic, brokerName: this.#trial.group, address, consumer: 'reader' };

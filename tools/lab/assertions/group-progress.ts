@@ -4,7 +4,7 @@ import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertNone } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
-import { calmTimesOf } from './calm-times.ts';
+import { faultFreePeriodsOf } from './calm-times.ts';
 
 /** Commits come twice a second, and the last one before a fault is a little older than the fault. */
 const commitSlackMs = 2_000;
@@ -12,10 +12,10 @@ const commitSlackMs = 2_000;
 /**
  * Waits until the consumer group has been committing for long enough that every slave must have copied some offsets.
  */
-export async function isCopied(trial: Trial): Promise<void> {
+export async function awaitOffsetsCopied(trial: Trial): Promise<void> {
   const { traffic, options } = trial;
   const first = () => traffic.ledger.progress.find(({ what }) => what === 'committed')?.atMs ?? Infinity;
-  const enough = (ageMs: number) => ageMs > offsetCopyMs(calmTimesOf(trial).at(-1)?.stretch) + commitSlackMs;
+  const enough = (ageMs: number) => ageMs > offsetCopyMs(faultFreePeriodsOf(trial).at(-1)?.stretch) + commitSlackMs;
   const deadlineMs = offsetCopyMs() + commitSlackMs + options.profile.deadlines.switch;
   await until(
     'a consumer group has committed for long enough',
@@ -27,7 +27,7 @@ export async function isCopied(trial: Trial): Promise<void> {
 }
 
 /** Asserts that a new master has the committed offsets that slaves had time to copy. */
-export async function isKept(trial: Trial): Promise<void> {
+export async function assertCommittedOffsetsKept(trial: Trial): Promise<void> {
   const { traffic, options, observe } = trial;
   // The consumer group moves to a new master queue by queue, with its next polls.
   const queues = () => [...groupBy(traffic.ledger.progress, queueName).values()];
@@ -41,7 +41,7 @@ export async function isKept(trial: Trial): Promise<void> {
     (masters) => `they did so for ${masters.filter((count) => count > 1).length} of ${masters.length} queues`,
   );
   const { progress } = traffic.ledger;
-  const calm = calmTimesOf(trial);
+  const calm = faultFreePeriodsOf(trial);
   const violations = checkConsumerOffsets(progress, calm);
   const text = violations[0]?.text ?? 'consumer groups resume at their committed offsets';
   observe('progress', violations.length === 0, text);

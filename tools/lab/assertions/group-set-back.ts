@@ -2,8 +2,8 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import { everySlaveHas } from './consumer-offsets.ts';
-import { groupDefaults } from './copied-tables.ts';
+import { awaitOffsetsOnSlaves } from './consumer-offsets.ts';
+import { subscriptionGroupDefaults } from './copied-tables.ts';
 
 const consumerGroup = 'GID_set_back';
 const [queueId, otherQueueId] = [0, 1];
@@ -11,7 +11,7 @@ const [queueId, otherQueueId] = [0, 1];
 const [readTo, setTo] = [2, 1];
 
 /** Resets the offset of an idle consumer group, as an operator would, and checks that replicas keep the reset. */
-export class GroupSetBack {
+export class OffsetReset {
   readonly #trial: Trial;
 
   constructor(trial: Trial) {
@@ -19,7 +19,7 @@ export class GroupSetBack {
   }
 
   /** Rewinds one queue's offset, like `resetOffsetByTime`, and resolves when every slave has copied offsets since. */
-  async setBack(): Promise<void> {
+  async reset(): Promise<void> {
     const { operator, traffic } = this.#trial;
     const master = addressOf(await this.#trial.master());
     const poll = () => operator.maxOffset(master, traffic.topic, queueId);
@@ -31,11 +31,15 @@ export class GroupSetBack {
       this.#trial.within('switch'),
       (messages) => `it had ${messages} of the ${readTo} that are needed`,
     );
-    await operator.createSubscriptionGroup(master, { ...groupDefaults, groupName: consumerGroup });
+    await operator.createSubscriptionGroup(master, { ...subscriptionGroupDefaults, groupName: consumerGroup });
     const commit = (id: number, offset: number) =>
       operator.commitOffset(master, { topic: traffic.topic, consumerGroup, queueId: id, offset });
     const isCopied = (id: number) =>
-      everySlaveHas(this.#trial, 'the last offset of the group', (offsets) => offsets[this.#key]?.[id] === readTo);
+      awaitOffsetsOnSlaves(
+        this.#trial,
+        'the last offset of the group',
+        (offsets) => offsets[this.#key]?.[id] === readTo,
+      );
     await commit(queueId, readTo);
     await isCopied(queueId);
     await commit(queueId, setTo);
@@ -45,7 +49,7 @@ export class GroupSetBack {
   }
 
   /** Asserts that this replica has the reset offset. */
-  async isKeptBy(server: PlannedServer): Promise<void> {
+  async assertKeptBy(server: PlannedServer): Promise<void> {
     const offset = (await this.#trial.operator.consumerOffsets(addressOf(server)))[this.#key]?.[queueId] ?? null;
     const text = `${server.name} starts the consumer group at offset ${offset}, but an operator had reset it to ${setTo}`;
     this.#trial.observe('set back', offset ?? 'nowhere', text);

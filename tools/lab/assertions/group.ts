@@ -10,14 +10,14 @@ import { listText } from '../../base/text/list.ts';
 import { until } from '../../base/waiting/until.ts';
 import { describeViews, withNames } from '../trial/descriptions.ts';
 import { topic, type Trial } from '../trial/trial.ts';
-import { intervalMs } from './intervals.ts';
+import { brokerIntervalMs } from './intervals.ts';
 import { TrialCondition } from './trial-condition.ts';
 
 /**
  * Waits until every replica that was ever started is listed by the NameServers and, in controller mode, is in the
  * SyncStateSet.
  */
-export async function isOnline(trial: Trial): Promise<void> {
+export async function awaitGroupOnline(trial: Trial): Promise<void> {
   const { cluster, group, observe } = trial;
   const startedMs = Date.now();
   const isLate = (name: string) => cluster.process(name).state === 'ready to start';
@@ -76,7 +76,7 @@ async function leaderSeenBy(trial: Trial, server: PlannedServer, remoteId: strin
 }
 
 /** Asserts that no NameServer lists a broker of the group during the profile's quiet period. */
-export async function staysOffline(trial: Trial): Promise<void> {
+export async function assertStaysOffline(trial: Trial): Promise<void> {
   try {
     await new TrialCondition(trial, 'not online').throughout('no broker comes online', trial.within('quiet'));
   } catch (thrown) {
@@ -91,11 +91,11 @@ const secondRegistrationMs = 10_000;
 
 /** The time within which every broker registers again, in ms. */
 function registrationMs(trial: Trial): number {
-  return secondRegistrationMs + intervalMs(trial, 'registerNameServerPeriod');
+  return secondRegistrationMs + brokerIntervalMs(trial, 'registerNameServerPeriod');
 }
 
 /** Asserts that every NameServer lists these brokers continuously, for at least one registration period. */
-export async function stayListed(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
+export async function assertStayListed(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   const span = { deadlineMs: registrationMs(trial), pollMs: 500 };
   await new TrialCondition(trial, 'listed', servers).throughout('no broker is missing from the routes', span);
 }
@@ -103,19 +103,19 @@ export async function stayListed(trial: Trial, servers: readonly PlannedServer[]
 const noWritableQueue = (trial: Trial) => new TrialCondition(trial, 'writes forbidden', [], { groups: undefined });
 
 /** Waits until no NameServer's route has a writable queue. */
-export async function offerNoQueue(trial: Trial): Promise<void> {
+export async function awaitNoWritableQueue(trial: Trial): Promise<void> {
   await noWritableQueue(trial).until('routes have no queue for producers', trial.within('switch'));
 }
 
-/** Like `offerNoQueue`, and asserts that this still holds after the brokers have registered again. */
-export async function keepOfferingNoQueue(trial: Trial): Promise<void> {
-  await offerNoQueue(trial);
+/** Like `awaitNoWritableQueue`, and asserts that this still holds after the brokers have registered again. */
+export async function assertStaysUnwritable(trial: Trial): Promise<void> {
+  await awaitNoWritableQueue(trial);
   const span = { deadlineMs: registrationMs(trial), pollMs: 500 };
   await noWritableQueue(trial).throughout('routes get no queue for producers', span);
 }
 
 /** Waits until every NameServer's route of the traffic's topic shows this slave as the acting master. */
-export async function standsIn(trial: Trial, server: PlannedServer): Promise<void> {
+export async function awaitActingMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'routed as master', [server]).until(
     `routes have ${server.name} as master`,
     trial.within('switch'),
@@ -123,7 +123,7 @@ export async function standsIn(trial: Trial, server: PlannedServer): Promise<voi
 }
 
 /** Waits until sends are acknowledged and delivered. Starts the traffic if there is none. */
-export async function trafficFlows(trial: Trial): Promise<void> {
+export async function awaitTraffic(trial: Trial): Promise<void> {
   if (!trial.hasTraffic) await trial.startTraffic();
   try {
     await trial.traffic.flows();
@@ -137,8 +137,8 @@ export async function trafficFlows(trial: Trial): Promise<void> {
 /**
  * Waits until traffic flows, and some acknowledged messages are older than the default settings may lose in a failover.
  */
-export async function trafficOutlivesTheTail(trial: Trial): Promise<void> {
-  await trafficFlows(trial);
+export async function awaitTrafficOlderThanLag(trial: Trial): Promise<void> {
+  await awaitTraffic(trial);
   const ageMs = () => Date.now() - trial.traffic.firstAcknowledgedMs;
   const isOld = (age: number) => age > 2 * replicationLagMs;
   await until(
@@ -151,7 +151,7 @@ export async function trafficOutlivesTheTail(trial: Trial): Promise<void> {
 }
 
 /** Asserts that no NameServer has a route for the topic, and that no send is acknowledged. */
-export async function findsNoRoute(trial: Trial): Promise<void> {
+export async function assertNoRoute(trial: Trial): Promise<void> {
   const routed = (await trial.routes()).find(({ master, slaves }) => master !== null || slaves.length > 0);
   if (routed)
     throw new ConditionFailure(`${routed.namesrv} has a route of ${topic}: ${JSON.stringify(routed)}`, {
@@ -173,7 +173,7 @@ export async function findsNoRoute(trial: Trial): Promise<void> {
 }
 
 /** Waits until every NameServer returns the same brokers and queues, ignoring format differences between releases. */
-export async function sameRoutesEverywhere(trial: Trial): Promise<void> {
+export async function awaitSameRoutes(trial: Trial): Promise<void> {
   await new TrialCondition(trial, 'same routes').until(
     'every NameServer returns the same routes',
     trial.within('switch'),
@@ -181,7 +181,7 @@ export async function sameRoutesEverywhere(trial: Trial): Promise<void> {
 }
 
 /** Asserts that controllers refuse route requests from a client that uses them as NameServers. */
-export async function refuseRoutes({ cluster, controllers, observe }: Trial): Promise<void> {
+export async function assertControllersRefuseRoutes({ cluster, controllers, observe }: Trial): Promise<void> {
   for (const controller of controllers) {
     await using operator = createOperator(clientOptions(cluster, [addressOf(controller)], 'new'));
     const answer = await operator.topicRoute(topic).catch((thrown: unknown) => {

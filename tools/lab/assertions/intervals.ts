@@ -21,7 +21,7 @@ type BrokerInterval =
 const earliestPart = 0.8;
 
 /** The configured value of a broker interval, or its documented default, in ms. */
-export function intervalMs({ cluster, replicas }: Trial, key: BrokerInterval): number {
+export function brokerIntervalMs({ cluster, replicas }: Trial, key: BrokerInterval): number {
   return Number(cluster.configOf(replicas[0]!)[key] ?? brokerConfig('new', {})[key]);
 }
 
@@ -29,15 +29,18 @@ export function intervalMs({ cluster, replicas }: Trial, key: BrokerInterval): n
  * The range of time from a broker's fault until a controller counts it as dead. Its last heartbeat can precede the
  * fault.
  */
-export function silenceMs(trial: Trial): readonly [least: number, most: number] {
-  const limitMs = intervalMs(trial, 'controllerHeartBeatTimeoutMills');
-  return [limitMs - intervalMs(trial, 'brokerHeartbeatInterval') - trial.options.profile.slack.heartbeat, limitMs];
+export function deadDetectionRangeMs(trial: Trial): readonly [least: number, most: number] {
+  const limitMs = brokerIntervalMs(trial, 'controllerHeartBeatTimeoutMills');
+  return [
+    limitMs - brokerIntervalMs(trial, 'brokerHeartbeatInterval') - trial.options.profile.slack.heartbeat,
+    limitMs,
+  ];
 }
 
 /** The range of time after which a replica that does not catch up is removed from the SyncStateSet. */
-export function removalMs(trial: Trial): readonly [least: number, most: number] {
-  const limitMs = intervalMs(trial, 'haMaxTimeSlaveNotCatchup');
-  const checkMs = intervalMs(trial, 'checkSyncStateSetPeriod');
+export function syncRemovalRangeMs(trial: Trial): readonly [least: number, most: number] {
+  const limitMs = brokerIntervalMs(trial, 'haMaxTimeSlaveNotCatchup');
+  const checkMs = brokerIntervalMs(trial, 'checkSyncStateSetPeriod');
   return [limitMs * earliestPart, limitMs + 2 * checkMs + trial.options.profile.slack.notice];
 }
 

@@ -3,8 +3,8 @@ import type { Violation } from '../check/ledger.ts';
 import type { Inconclusive } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
 import { isCurrentMaster } from './certain-loss.ts';
-import { unprotectedUnderAnyTiming } from './loss-windows.ts';
-import { fullEvidence, ledgerEvidence, type Reading, readUntilComplete } from './message-evidence.ts';
+import { lossWindowsUnderAnyTiming } from './loss-windows.ts';
+import { fullEvidence, ledgerEvidence, type MasterReadResult, readUntilComplete } from './message-evidence.ts';
 import { withLossContext, withOrigins } from './when-lost.ts';
 
 export interface LedgerResult extends CheckResult {
@@ -46,7 +46,7 @@ export class LedgerCheck {
   }
 
   /** Runs the checker, and marks the violations that unusual timing could have caused. */
-  async evaluate(ledger: MessageEvidence, reading: Reading): Promise<LedgerResult> {
+  async evaluate(ledger: MessageEvidence, reading: MasterReadResult): Promise<LedgerResult> {
     const { cluster, traffic } = this.#trial;
     const evidence = { ...ledger, readable: reading.readable };
     const { lost, violations } = checkHistory(evidence);
@@ -76,13 +76,13 @@ export class LedgerCheck {
    */
   async #certainViolations(
     evidence: MessageEvidence,
-    { master, gone, readable }: Reading,
+    { master, gone, readable }: MasterReadResult,
   ): Promise<readonly Violation[]> {
     const found = new Set(readable.map(({ key }) => key));
     const isDecided = ({ key }: { readonly key: string }) => found.has(key) || gone.has(key);
     const { violations } = checkHistory({
       ...evidence,
-      mayLose: [...evidence.mayLose, ...unprotectedUnderAnyTiming(this.#trial)],
+      mayLose: [...evidence.mayLose, ...lossWindowsUnderAnyTiming(this.#trial)],
       attempts: evidence.attempts.map((one) =>
         one.outcome !== 'SEND_OK' || isDecided(one) ? one : { ...one, outcome: 'unknown' },
       ),

@@ -8,10 +8,10 @@ const committed = { topic: '%LMQ%queue', consumerGroup: '%LMQ%group', queueId: 0
 export async function commitLightOffset(trial: Trial): Promise<void> {
   const master = await trial.master();
   await trial.operator.commitOffset(addressOf(master), committed);
-  await hasLightOffset(trial, master);
+  await awaitLightOffset(trial, master);
 }
 
-export async function hasLightOffset(trial: Trial, server: PlannedServer): Promise<void> {
+export async function awaitLightOffset(trial: Trial, server: PlannedServer): Promise<void> {
   const { topic, consumerGroup, queueId, offset } = committed;
   const request = {
     code: RequestCode.QUERY_CONSUMER_OFFSET,

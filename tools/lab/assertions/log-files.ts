@@ -10,7 +10,7 @@ interface LogEnds {
 }
 
 /** Asserts that a new replica's log starts at the master's first file, or at a file that was the master's last. */
-export async function beginsAt(trial: Trial, server: PlannedServer, file: 'first' | 'last'): Promise<void> {
+export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, file: 'first' | 'last'): Promise<void> {
   const hasLog = ({ maxOffset }: LogEnds) => maxOffset > 0;
   const poll = () => logEnds(trial, server);
   const { minOffset } = await until(
@@ -37,7 +37,7 @@ export async function beginsAt(trial: Trial, server: PlannedServer, file: 'first
  * Asserts that the master's log starts no later than this replica's ends, so that the replica can continue without a
  * gap.
  */
-export async function masterHasWhatFollows(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertMasterCoversLogEnd(trial: Trial, server: PlannedServer): Promise<void> {
   const { maxOffset } = await answered(trial, server);
   const { minOffset } = await answered(trial, await trial.master());
   const text = `the log of ${server.name} ends at ${maxOffset}, and the master's log begins at ${minOffset}`;

@@ -5,7 +5,7 @@ import { type FaultName, faults } from '../faults/faults.ts';
 import type { Timed } from '../run/timeline.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
-import { removalMs } from './intervals.ts';
+import { syncRemovalRangeMs } from './intervals.ts';
 import { type MasterTerm, masterTerms } from './master-terms.ts';
 
 /** With ASYNC_FLUSH, a message is on the disk at most this long after its acknowledgement (flushCommitLogThoroughInterval). */
@@ -32,17 +32,17 @@ function durabilityOf(trial: Trial): Durability {
     group,
     brokers: new Map(replicas.map((server) => [server.name, cluster.settingsOverTime(server)])),
     controllers: controllers.flatMap((server) => cluster.settingsOverTime(server)),
-    lagMs: removalMs(trial)[1],
+    lagMs: syncRemovalRangeMs(trial)[1],
   };
 }
 
 /** The loss windows if the servers meet their timeouts. */
-export function unprotectedTimes(trial: Trial): LossWindow[] {
+export function allowedLossWindows(trial: Trial): LossWindow[] {
   return lossWindows(trial.cluster.observer.history, durabilityOf(trial));
 }
 
 /** The loss windows if replication and flushes can be arbitrarily late. No overload excuses a loss outside them. */
-export function unprotectedUnderAnyTiming(trial: Trial): LossWindow[] {
+export function lossWindowsUnderAnyTiming(trial: Trial): LossWindow[] {
   return lossWindows(trial.cluster.observer.history, { ...durabilityOf(trial), lagMs: Infinity });
 }
 

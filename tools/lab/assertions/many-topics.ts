@@ -24,7 +24,7 @@ export class ManyTopics {
     await Promise.all(Array.from({ length: inFlight }, createRemaining));
   }
 
-  async areOn(server: PlannedServer): Promise<void> {
+  async assertOn(server: PlannedServer): Promise<void> {
     const total = this.#names.length;
     const poll = async () => {
       const topics = await this.#trial.operator.topicConfigs(addressOf(server));

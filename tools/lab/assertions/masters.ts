@@ -15,18 +15,18 @@ import { assertNone } from '../run/violations.ts';
 import { describeSends } from '../traffic/descriptions.ts';
 import { describeViews, nameAt } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
-import { scanIntervalMs, silenceMs } from './intervals.ts';
+import { scanIntervalMs, deadDetectionRangeMs } from './intervals.ts';
 import { TrialCondition } from './trial-condition.ts';
 
 /** Waits until every NameServer lists this replica as master. */
-export async function isMaster(trial: Trial, server: PlannedServer): Promise<void> {
+export async function awaitListedAsMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [server]).until(`the NameServers list ${server.name} as master`, {
     ...trial.within('switch'),
     id: 'listed-as-master',
   });
 }
 
-export async function staysListedAsMaster(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertStaysListedAsMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [server]).throughout(
     `the NameServers list ${server.name} as master`,
     { ...trial.within('quiet'), id: 'master-still-listed' },
@@ -34,7 +34,7 @@ export async function staysListedAsMaster(trial: Trial, server: PlannedServer): 
 }
 
 /** Waits until every NameServer lists this replica as a slave. */
-export async function isSlave(trial: Trial, server: PlannedServer): Promise<void> {
+export async function awaitListedAsSlave(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as slave', [server]).until(
     `the NameServers list ${server.name} as a slave`,
     trial.within('switch'),
@@ -45,7 +45,7 @@ export async function isSlave(trial: Trial, server: PlannedServer): Promise<void
  * Waits until every NameServer lists a new master and it accepts writes. Records both times.
  * @returns the ms from the fault to the first acknowledgement by another replica, as seen by the producer
  */
-export async function anotherTakesOver(trial: Trial): Promise<number> {
+export async function awaitFailover(trial: Trial): Promise<number> {
   const { server, name, atMs } = trial.faults.lostMaster;
   const isOther = ({ master }: GroupView) => master !== null && master !== addressOf(server);
   const all = (views: readonly GroupView[]) => views.every(isOther);
@@ -91,7 +91,7 @@ export function storedAt({ outcome, offsetMsgId }: SendAttempt): string | null {
 }
 
 /** Asserts that no NameServer lists another master, and no send is acknowledged, during the profile's quiet period. */
-export async function nobodyTakesOver(trial: Trial): Promise<void> {
+export async function assertNoFailover(trial: Trial): Promise<void> {
   const { server, doneMs } = trial.faults.lostMaster;
   const isAcknowledged = ({ sentMs, outcome }: SendAttempt) => sentMs > doneMs && outcome === 'SEND_OK';
   const poll = async () => ({
@@ -116,7 +116,7 @@ export async function nobodyTakesOver(trial: Trial): Promise<void> {
 }
 
 /** Asserts that the controllers elect this replica after the master's failure, and that the NameServers list it. */
-export async function isElected(trial: Trial, winner: PlannedServer): Promise<void> {
+export async function assertElected(trial: Trial, winner: PlannedServer): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
   const { records } = await new TrialCondition(trial, 'another elected', [lost]).until('a master is elected', {
     ...trial.within('switch'),
@@ -126,16 +126,16 @@ export async function isElected(trial: Trial, winner: PlannedServer): Promise<vo
   const text = `${trial.replicas.find((replica) => addressOf(replica) === master)?.name} was elected`;
   trial.observe('elected', master!, text);
   if (master !== addressOf(winner)) throw new ConditionFailure(`${winner.name} should have been elected, but ${text}.`);
-  await isMaster(trial, winner);
+  await awaitListedAsMaster(trial, winner);
 }
 
 /**
  * Asserts that a silent master is replaced no earlier than `controllerHeartBeatTimeoutMills` after its last heartbeat,
  * and at most one `scanNotActiveBrokerInterval` and an election later. Records the time.
  */
-export async function isReplacedInTime(trial: Trial): Promise<void> {
+export async function assertReplacedInTime(trial: Trial): Promise<void> {
   const { server, atMs } = trial.faults.lostMaster;
-  const [leastMs, timeoutMs] = silenceMs(trial);
+  const [leastMs, timeoutMs] = deadDetectionRangeMs(trial);
   const mostMs = timeoutMs + scanIntervalMs(trial) + trial.options.profile.slack.election;
   const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
   await new TrialCondition(trial, 'another elected', [server]).until('the controllers elect another master', {
@@ -148,8 +148,8 @@ export async function isReplacedInTime(trial: Trial): Promise<void> {
 }
 
 /** Asserts that no source ever reported two masters for one epoch, or a decreasing epoch. */
-export function areUniqueByEpoch(trial: Trial): void {
-  assertNone(brokenEpochs(trial), trial.options.evidenceFolder);
+export function assertOneMasterPerEpoch(trial: Trial): void {
+  assertNone(epochViolations(trial), trial.options.evidenceFolder);
   const observations = observationsOf(trial);
   const epochs = groupBy(observations, ({ masterEpoch }) => String(masterEpoch));
   const sources = (rows: typeof observations) => new Set(rows.map(({ source }) => source)).size;
@@ -159,7 +159,7 @@ export function areUniqueByEpoch(trial: Trial): void {
 }
 
 /** Finds epochs with two masters, and sources whose reported epoch decreased. */
-export function brokenEpochs(trial: Trial): Violation[] {
+export function epochViolations(trial: Trial): Violation[] {
   const observations = observationsOf(trial);
   return [...oneMasterPerEpoch(observations), ...masterEpochMonotone(observations)];
 }
@@ -169,7 +169,7 @@ function observationsOf({ cluster, group, epochsSinceMs }: Trial): readonly Mast
 }
 
 /** Polls all servers during the profile's quiet period, and asserts that no epoch gets two masters. */
-export async function stayUniqueByEpoch(trial: Trial): Promise<void> {
+export async function assertEpochsStayUnique(trial: Trial): Promise<void> {
   const { observer } = trial.cluster;
   const poll = async () => {
     await observer.pollAll();

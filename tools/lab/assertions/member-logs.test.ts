@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { correctRun } from '../check/honest-run.fixture.ts';
 import type { ReplicaLog } from '../check/ledger.ts';
-import { beginOf, caughtUpLogs } from './member-logs.ts';
+import { firstPhysicalOffset, caughtUpLogs } from './member-logs.ts';
 
 test('caughtUpLogs waits until each replica has the acknowledged messages or has left the set', async () => {
   const { log } = correctRun(1, 30);
@@ -20,6 +20,6 @@ test('caughtUpLogs waits until each replica has the acknowledged messages or has
 
 test("logs are read from the offset of the run's first message", () => {
   const { log } = correctRun(2, 30);
-  assert.equal(beginOf(log), 0);
-  assert.equal(beginOf(log.filter(({ physicalOffset }) => physicalOffset >= 500)), 500);
+  assert.equal(firstPhysicalOffset(log), 0);
+  assert.equal(firstPhysicalOffset(log.filter(({ physicalOffset }) => physicalOffset >= 500)), 500);
 });

@@ -15,10 +15,10 @@ import type { Trial } from '../trial/trial.ts';
  * Reads the logs of the replicas in a trial's SyncStateSet. Empty if the controllers cannot report the set.
  * @param confirmed the acknowledged messages that the master serves
  */
-export async function memberLogs(trial: Trial, confirmed: readonly Delivery[]): Promise<readonly ReplicaLog[]> {
+export async function inSyncReplicaLogs(trial: Trial, confirmed: readonly Delivery[]): Promise<readonly ReplicaLog[]> {
   const { cluster, controllers, options } = trial;
   if (!trial.isElected || cluster.running('controller').length * 2 <= controllers.length) return [];
-  const fromOffset = beginOf(confirmed);
+  const fromOffset = firstPhysicalOffset(confirmed);
   const poll = async () => {
     // Controllers that lost their data know no member.
     const members = (await cluster.observer.record(trial.group))?.inSyncReplicas ?? [];
@@ -58,7 +58,7 @@ export async function caughtUpLogs(
 }
 
 /** The lowest physical offset of these messages. The log before it need not be read. */
-export function beginOf(confirmed: readonly Delivery[]): number {
+export function firstPhysicalOffset(confirmed: readonly Delivery[]): number {
   return confirmed.reduce((first, { physicalOffset }) => Math.min(first, physicalOffset), Infinity);
 }
 

@@ -8,9 +8,9 @@ import { until } from '../../base/waiting/until.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
-import { calmTimesOf } from './calm-times.ts';
+import { faultFreePeriodsOf } from './calm-times.ts';
 import { certainlyMissing } from './certain-loss.ts';
-import { memberLogs } from './member-logs.ts';
+import { inSyncReplicaLogs } from './member-logs.ts';
 
 /** One complete read of the traffic's topic from the master. */
 export interface MasterRead {
@@ -19,7 +19,7 @@ export interface MasterRead {
   readonly readable: readonly Delivery[];
 }
 
-export interface Reading extends MasterRead {
+export interface MasterReadResult extends MasterRead {
   /** Keys of protected messages that are not readable and never will be. */
   readonly gone: ReadonlySet<string>;
   /** Present if the wait for missing messages ended because the machine was overloaded. */
@@ -46,10 +46,10 @@ export async function fullEvidence(
     ...ledger,
     readable,
     progress: traffic.ledger.progress,
-    calm: calmTimesOf(trial),
+    calm: faultFreePeriodsOf(trial),
     filtered: traffic.filtered,
     filteredNow: await traffic.filteredBy({ operator, brokerName: group, brokerId: MASTER_ID, address }),
-    replicas: await memberLogs(trial, acknowledgedOf(ledger.attempts, readable)),
+    replicas: await inSyncReplicaLogs(trial, acknowledgedOf(ledger.attempts, readable)),
   };
 }
 
@@ -57,8 +57,8 @@ export async function fullEvidence(
  * Reads the master until it returns every protected message, a loss is certain, or the deadline has passed. Throws if the master could
  * never be read.
  */
-export async function readUntilComplete(trial: Trial, ledger: MessageEvidence): Promise<Reading> {
-  const seen: { last: Reading | null } = { last: null };
+export async function readUntilComplete(trial: Trial, ledger: MessageEvidence): Promise<MasterReadResult> {
+  const seen: { last: MasterReadResult | null } = { last: null };
   // A master serves only what is confirmed, so the last messages may become readable a moment later.
   const countPending = async () => {
     const read = await readMaster(trial);

@@ -4,7 +4,7 @@ import { drainBroker } from '../traffic/drain.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
 import { until } from '../../base/waiting/until.ts';
-import { withRefusedCopy } from './copying-right.ts';
+import { explainRefusedCopy } from './copying-right.ts';
 
 const topics = Array.from({ length: 5 }, (_, i) => `New-${i}`);
 
@@ -36,7 +36,7 @@ export class NewTopics {
   }
 
   /** Waits until these replicas have all the topics. */
-  async areOn(servers: readonly PlannedServer[]): Promise<void> {
+  async assertOn(servers: readonly PlannedServer[]): Promise<void> {
     const { operator } = this.#trial;
     const addresses = servers.map(addressOf);
     const poll = () =>
@@ -49,14 +49,14 @@ export class NewTopics {
         this.#trial.within('online'),
       );
     } catch (thrown) {
-      throw await withRefusedCopy(this.#trial, thrown);
+      throw await explainRefusedCopy(this.#trial, thrown);
     }
   }
 
   /**
    * Waits until each topic with an acknowledged message is routed to this master, and the master serves that message.
    */
-  async areReadableFrom(server: PlannedServer): Promise<void> {
+  async assertReadableFrom(server: PlannedServer): Promise<void> {
     const { group, operator } = this.#trial;
     const address = addressOf(server);
     const lacks = async (topic: string) => {

@@ -2,7 +2,7 @@ import { BrokenPromise } from '../../base/errors.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
-export async function refusesOversizedMessage(
+export async function assertOversizedMessageRefused(
   { cluster, operator, group }: Trial,
   server: PlannedServer,
 ): Promise<void> {

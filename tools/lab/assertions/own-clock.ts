@@ -6,7 +6,7 @@ import { drainAs } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** Waits until a broker whose clock has jumped ahead stores messages with future timestamps. */
-export async function haveItsTime(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertStoreTimeAhead(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group } = trial;
   const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: 'clock' };
   const aheadMs = async () => {

@@ -20,7 +20,7 @@ interface VoteRequest {
  * Asserts that a candidate, which has voted for itself, grants no second vote in its term. The lab impersonates a
  * stopped controller, captures the candidate's vote request, and requests its vote in the same term.
  */
-export async function votesForItselfAlone(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer): Promise<void> {
   const absent = trial.controllers.find(({ process }) => trial.cluster.process(process).state !== 'running');
   if (absent === undefined)
     throw new ScenarioError('This step needs a controller that is down: add "And 2 controllers are killed".');

@@ -9,7 +9,7 @@ import { segmentsUpTo, wholeRecordsEnd } from '../traffic/commit-log.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ControllerRecord } from './controller-record.ts';
-import { intervalMs } from './intervals.ts';
+import { brokerIntervalMs } from './intervals.ts';
 import { describeEnds, describeHistories, describePlaces, epochsText } from './replica-descriptions.ts';
 
 type Servers = readonly PlannedServer[];
@@ -34,13 +34,13 @@ export function logFolder({ cluster }: Trial, server: PlannedServer): string {
 }
 
 /** Waits until these replicas have the traffic's topic, which slaves copy every few seconds. */
-export async function knowTheTopic(trial: Trial, servers: Servers = trial.running): Promise<void> {
+export async function awaitTopicOnReplicas(trial: Trial, servers: Servers = trial.running): Promise<void> {
   const poll = () => Promise.all(servers.map((one) => trial.operator.topicStats(addressOf(one), trial.traffic.topic)));
   await until('every replica has the topic', poll, () => true, trial.within('online'));
 }
 
 /** Stops the producers, and asserts that the running replicas converge on the same epochs and byte-identical logs. */
-export async function becomeEqual(
+export async function assertLogsConverge(
   trial: Trial,
   servers: Servers = trial.replicas,
   counts: (epoch: EpochEntry, history: ReplicaHistory) => boolean = () => true,
@@ -99,7 +99,7 @@ function firstDifference(one: string, other: string, maxOffset: number): number 
  * Waits until every running replica has reached the currently longest log, so that a failover loses none of it,
  * whatever the settings.
  */
-export async function haveCaughtUp(trial: Trial): Promise<void> {
+export async function awaitCaughtUp(trial: Trial): Promise<void> {
   const poll = async () => (await historiesOf(trial, trial.running)).map(({ maxOffset }) => maxOffset);
   const wanted = Math.max(...(await poll()));
   const all = (ends: readonly number[]) => ends.every((end) => end >= wanted);
@@ -111,17 +111,17 @@ export async function haveCaughtUp(trial: Trial): Promise<void> {
 /**
  * Waits until all logs are equal and the controllers know it, so that only election priority decides the next election.
  */
-export async function reportTheSameEnd(trial: Trial, servers: Servers): Promise<void> {
-  await knowTheTopic(trial);
-  await becomeEqual(trial, servers);
+export async function assertSameLogEndReported(trial: Trial, servers: Servers): Promise<void> {
+  await awaitTopicOnReplicas(trial);
+  await assertLogsConverge(trial, servers);
   const ends = async () => (await historiesOf(trial, servers)).map(({ maxOffset }) => maxOffset);
   const equal = (offsets: readonly number[]) => new Set(offsets).size === 1;
-  const deadlineMs = reports * intervalMs(trial, 'brokerHeartbeatInterval');
+  const deadlineMs = reports * brokerIntervalMs(trial, 'brokerHeartbeatInterval');
   await throughout('every replica keeps the same log end', ends, equal, { deadlineMs }, describeEnds(servers));
 }
 
 /** Asserts that each replica's log ends at a message boundary. */
-export async function areWhole(trial: Trial, servers: Servers): Promise<void> {
+export async function assertOnlyWholeMessages(trial: Trial, servers: Servers): Promise<void> {
   for (const { server, maxOffset } of await historiesOf(trial, servers)) {
     const end = wholeRecordsEnd(logFolder(trial, server), maxOffset);
     if (end !== maxOffset)
@@ -135,7 +135,7 @@ export async function areWhole(trial: Trial, servers: Servers): Promise<void> {
  * Asserts that each replica's epoch list begins with the master's list from before the last fault. End offsets are
  * ignored.
  */
-export async function keepTheirEpochs(trial: Trial, servers: Servers): Promise<void> {
+export async function assertEpochsKept(trial: Trial, servers: Servers): Promise<void> {
   const before = trial.with(ControllerRecord).masterBefore.epochList;
   const starts = (epochs: readonly EpochEntry[]) =>
     JSON.stringify(epochs.map(({ epoch, startOffset }) => [epoch, startOffset]));
@@ -152,7 +152,7 @@ export async function keepTheirEpochs(trial: Trial, servers: Servers): Promise<v
 }
 
 /** Waits until each replica's epoch list ends with the current master's epoch. */
-export async function knowThePresentEpoch(trial: Trial, servers: Servers): Promise<void> {
+export async function awaitCurrentEpoch(trial: Trial, servers: Servers): Promise<void> {
   const poll = async () => ({
     masterEpoch: (await trial.record()).masterEpoch,
     last: (await historiesOf(trial, servers)).map(({ epochList }) => epochList.at(-1)?.epoch ?? null),
@@ -169,10 +169,10 @@ export async function knowThePresentEpoch(trial: Trial, servers: Servers): Promi
 }
 
 /** Stops the producers, and waits until the running replicas serve the same messages at the same offsets. */
-export async function returnTheSame(trial: Trial, servers: Servers): Promise<void> {
+export async function assertSameMessagesServed(trial: Trial, servers: Servers): Promise<void> {
   await trial.traffic.stopProducing();
   const running = trial.running.filter((server) => servers.includes(server));
-  const poll = async () => await Promise.all(running.map((server) => messagePlaces(trial, server)));
+  const poll = async () => await Promise.all(running.map((server) => messagesWithOffsets(trial, server)));
   const equal = (logs: readonly string[][]) => logs.every((log) => JSON.stringify(log) === JSON.stringify(logs[0]));
   const logs = await until(
     'every replica returns the same messages',
@@ -190,7 +190,7 @@ export async function returnTheSame(trial: Trial, servers: Servers): Promise<voi
 }
 
 /** Every message of the traffic that a broker serves, as `queueId/queueOffset key`. */
-export async function messagePlaces(trial: Trial, server: PlannedServer): Promise<string[]> {
+export async function messagesWithOffsets(trial: Trial, server: PlannedServer): Promise<string[]> {
   const from = {
     topic: trial.traffic.topic,
     brokerName: trial.group,

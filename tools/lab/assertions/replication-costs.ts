@@ -15,7 +15,7 @@ const connections = 100;
  * Opens and closes connections to the master's HA port, like reconnecting slaves, and asserts that they leak no
  * threads.
  */
-export async function closedConnectionsLeaveNoThreads(trial: Trial, master: PlannedServer): Promise<void> {
+export async function assertNoHaThreadLeak(trial: Trial, master: PlannedServer): Promise<void> {
   const tasks = `/proc/${trial.cluster.process(master.name).pid}/task`;
   if (!existsSync(tasks)) throw new Unsupported('Threads are counted in /proc, which this system does not have.');
   const before = readdirSync(tasks).length;
@@ -46,7 +46,7 @@ const sendsInRow = 3;
  * Asserts that sequential sends do not wait for `recheckMs`. One quick series is enough, so machine load only delays
  * the result.
  */
-export async function sendsNeedNoRecheck(trial: Trial, master: PlannedServer): Promise<void> {
+export async function assertSingleSendsQuick(trial: Trial, master: PlannedServer): Promise<void> {
   await createSingleQueue(trial, [master]);
   const slowestOfSeries = async () => {
     let slowestMs = 0;

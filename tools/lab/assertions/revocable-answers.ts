@@ -1,13 +1,13 @@
 import { replicationLagMs } from '../check/checker.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
-import { haveCaughtUp } from './replica-logs.ts';
+import { awaitCaughtUp } from './replica-logs.ts';
 
 /**
  * Decides which responses a failover may undo: those of a failed master without `allAckInSyncStateSet` that no other
  * replica is known to have.
  */
-export class RevocableAnswers {
+export class RevocableResponses {
   readonly #trial: Trial;
   /** Every replica has the effects of the responses before this time. */
   #replicatedMs = 0;
@@ -26,7 +26,7 @@ export class RevocableAnswers {
   async settle(): Promise<void> {
     if (!this.arePossible || this.#trial.faults.all.length > 0) return;
     const nowMs = Date.now();
-    await haveCaughtUp(this.#trial);
+    await awaitCaughtUp(this.#trial);
     this.#replicatedMs = nowMs;
   }
 

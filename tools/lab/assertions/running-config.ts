@@ -11,7 +11,7 @@ const getConfig: Record<Role, number> = {
 };
 
 /** Asserts that every running server of a role reports this value for the key. */
-export async function everyoneHas(trial: Trial, role: Role, key: string, value: string): Promise<void> {
+export async function assertRunningSetting(trial: Trial, role: Role, key: string, value: string): Promise<void> {
   const servers = trial.cluster.running(role);
   for (const server of servers) {
     const actual = (await reportedConfig(trial, server)).get(key);

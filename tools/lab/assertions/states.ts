@@ -3,32 +3,44 @@ import { ScenarioError } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
-import { areKeptBack, areReadableFrom, comeAfterAFlush, comeUnevenly } from './answers.ts';
-import { hasNewId, hasOneId, keptItsId } from './broker-ids.ts';
-import { onlySlavesAreConnected, refuseMessages } from './connections.ts';
+import { assertUnreplicatedWithheld, assertReadableFrom, assertAcksWaitForFlush, assertAckJitter } from './answers.ts';
+import { assertNewId, assertSingleId, assertKeptId } from './broker-ids.ts';
+import { assertOnlySlavesConnected, assertBrokersRefuseSends } from './connections.ts';
 import { ControllerRecord } from './controller-record.ts';
-import { areOneGroup, haveNoLeader, knowNobody, refusesToStart, staysAlone } from './controllers.ts';
-import { metricsCountEveryReplica } from './controller-metrics.ts';
-import { appendsToSingleQueue } from './copied-queue.ts';
+import {
+  assertOneControllerGroup,
+  assertNoControllerLeader,
+  assertGroupUnknown,
+  assertRefusesToStart,
+  assertControllerStaysOut,
+} from './controllers.ts';
+import { assertActiveBrokerMetric } from './controller-metrics.ts';
+import { assertAppendsToSingleQueue } from './copied-queue.ts';
 import { CopiedTables } from './copied-tables.ts';
-import { keepsEpochsInItsFile } from './epoch-file.ts';
+import { assertEpochFile } from './epoch-file.ts';
 import { ForwardedTimers } from './forwarded-timers.ts';
-import { findsByKeys } from './found-by-key.ts';
-import { GivenUser } from './given-user.ts';
-import { GroupSetBack } from './group-set-back.ts';
-import { keepOfferingNoQueue, offerNoQueue, sameRoutesEverywhere, standsIn, stayListed } from './group.ts';
-import { hasLightOffset } from './light-queue-offset.ts';
-import { beginsAt } from './log-files.ts';
+import { assertLookupByKey } from './found-by-key.ts';
+import { ReadOnlyUser } from './given-user.ts';
+import { OffsetReset } from './group-set-back.ts';
+import {
+  assertStaysUnwritable,
+  awaitNoWritableQueue,
+  awaitSameRoutes,
+  awaitActingMaster,
+  assertStayListed,
+} from './group.ts';
+import { awaitLightOffset } from './light-queue-offset.ts';
+import { assertLogBeginsAt } from './log-files.ts';
 import { ManyTopics } from './many-topics.ts';
-import { isElected, isMaster, isSlave, staysListedAsMaster } from './masters.ts';
+import { assertElected, awaitListedAsMaster, awaitListedAsSlave, assertStaysListedAsMaster } from './masters.ts';
 import { NewTopics } from './new-topics.ts';
-import { refusesOversizedMessage } from './oversized-message.ts';
-import { haveItsTime } from './own-clock.ts';
-import { votesForItselfAlone } from './own-vote.ts';
+import { assertOversizedMessageRefused } from './oversized-message.ts';
+import { assertStoreTimeAhead } from './own-clock.ts';
+import { assertOneVotePerTerm } from './own-vote.ts';
 import { divergentControllers } from './raft-logs.ts';
 import { assertNone } from '../run/violations.ts';
 import * as logs from './replica-logs.ts';
-import { closedConnectionsLeaveNoThreads, sendsNeedNoRecheck } from './replication-costs.ts';
+import { assertNoHaThreadLeak, assertSingleSendsQuick } from './replication-costs.ts';
 import * as set from './sync-state-set.ts';
 
 type Servers = readonly PlannedServer[];
@@ -42,96 +54,102 @@ const each =
   };
 
 const ofBrokers: Readonly<Record<string, Holds>> = {
-  'is the master': each(isMaster),
-  'is a slave': each(isSlave),
-  'is elected': each(isElected),
-  'stands in for the master': each(standsIn),
-  'stays listed as master': each(staysListedAsMaster),
-  'stays registered': stayListed,
-  'stays master': (trial) => trial.with(ControllerRecord).keepsTheMaster(),
-  'is in the SyncStateSet': set.areInSync,
-  'leaves the SyncStateSet': set.leave,
-  'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before': set.leaveInTime,
-  'left the SyncStateSet meanwhile': set.hasChanged,
-  'stays outside the SyncStateSet': set.stayOutside,
-  'counts as alive': set.countAsAlive,
-  'counts as dead': set.countAsDead,
-  'counts as dead after controllerHeartBeatTimeoutMills, not before': set.countAsDeadInTime,
-  'has the topic of the producers': logs.knowTheTopic,
-  'has these topics': (trial, servers) => trial.with(NewTopics).areOn(servers),
-  'has all of those topics': each((trial, server) => trial.with(ManyTopics).areOn(server)),
-  'has that offset': each(hasLightOffset),
-  'appends to that queue': each(appendsToSingleQueue),
-  'gets each of these timer messages once': each((trial, server) => trial.with(ForwardedTimers).arriveOnceAt(server)),
-  'keeps no threads for closed HA connections': each(closedConnectionsLeaveNoThreads),
-  'acknowledges single sends within a second': each(sendsNeedNoRecheck),
-  'has these topics and consumer groups': (trial, servers) => trial.with(CopiedTables).areOn(servers),
-  'keeps these topics and consumer groups': (trial, servers) => trial.with(CopiedTables).areStillOn(servers),
-  'lacks these topics and consumer groups, because brokers have no account': each((trial, server) =>
-    trial.with(CopiedTables).areMissingWithoutAccount(server),
+  'is the master': each(awaitListedAsMaster),
+  'is a slave': each(awaitListedAsSlave),
+  'is elected': each(assertElected),
+  'stands in for the master': each(awaitActingMaster),
+  'stays listed as master': each(assertStaysListedAsMaster),
+  'stays registered': assertStayListed,
+  'stays master': (trial) => trial.with(ControllerRecord).assertNoElection(),
+  'is in the SyncStateSet': set.awaitInSync,
+  'leaves the SyncStateSet': set.awaitLeaveSet,
+  'leaves the SyncStateSet after haMaxTimeSlaveNotCatchup, not before': set.assertLeaveSetInTime,
+  'left the SyncStateSet meanwhile': set.awaitSetChanged,
+  'stays outside the SyncStateSet': set.assertStayOutsideSet,
+  'counts as alive': set.awaitCountedAlive,
+  'counts as dead': set.awaitCountedDead,
+  'counts as dead after controllerHeartBeatTimeoutMills, not before': set.assertCountedDeadInTime,
+  'has the topic of the producers': logs.awaitTopicOnReplicas,
+  'has these topics': (trial, servers) => trial.with(NewTopics).assertOn(servers),
+  'has all of those topics': each((trial, server) => trial.with(ManyTopics).assertOn(server)),
+  'has that offset': each(awaitLightOffset),
+  'appends to that queue': each(assertAppendsToSingleQueue),
+  'gets each of these timer messages once': each((trial, server) =>
+    trial.with(ForwardedTimers).assertArriveOnceAt(server),
   ),
-  'lets this user read but not send': each((trial, server) => trial.with(GivenUser).isKnownTo(server)),
-  'returns the messages of these topics': each((trial, server) => trial.with(NewTopics).areReadableFrom(server)),
-  'returns every acknowledged message': each(areReadableFrom),
-  'has the offset that the operator set': each((trial, server) => trial.with(GroupSetBack).isKeptBy(server)),
-  'keeps back what it alone has': each(areKeptBack),
-  'returns the same messages': logs.returnTheSame,
-  'acknowledges only flushed messages': each(comeAfterAFlush),
-  'acknowledges sends unevenly': each(comeUnevenly),
-  'stores messages ahead of time': each(haveItsTime),
-  'refuses messages': refuseMessages,
-  'refuses a message that is larger than a commit log file': each(refusesOversizedMessage),
-  'has the same epochs and the same log': logs.becomeEqual,
-  'has caught up': (trial) => logs.becomeEqual(trial),
-  'has only whole messages in its log': logs.areWhole,
-  'has its epochs in its epoch file': each(keepsEpochsInItsFile),
-  'has an epoch list that begins as before': logs.keepTheirEpochs,
-  'has an epoch list that ends with the epoch of the master': logs.knowThePresentEpoch,
-  "has a log that begins at the first file of the master's log": each((trial, one) => beginsAt(trial, one, 'first')),
-  "has a log that begins at the last file of the master's log": each((trial, one) => beginsAt(trial, one, 'last')),
-  'reports the same log end to the controllers': logs.reportTheSameEnd,
-  'has only one broker id': each(hasOneId),
-  'has a new broker id, and its old one counts as dead': each(hasNewId),
-  'has the same broker id at its new address': each(keptItsId),
-  'counts only the connections of its slaves': onlySlavesAreConnected,
-  'finds messages by key': each(findsByKeys),
+  'keeps no threads for closed HA connections': each(assertNoHaThreadLeak),
+  'acknowledges single sends within a second': each(assertSingleSendsQuick),
+  'has these topics and consumer groups': (trial, servers) => trial.with(CopiedTables).assertOn(servers),
+  'keeps these topics and consumer groups': (trial, servers) => trial.with(CopiedTables).assertStillOn(servers),
+  'lacks these topics and consumer groups, because brokers have no account': each((trial, server) =>
+    trial.with(CopiedTables).assertMissingWithoutAccount(server),
+  ),
+  'lets this user read but not send': each((trial, server) => trial.with(ReadOnlyUser).assertKnownTo(server)),
+  'returns the messages of these topics': each((trial, server) => trial.with(NewTopics).assertReadableFrom(server)),
+  'returns every acknowledged message': each(assertReadableFrom),
+  'has the offset that the operator set': each((trial, server) => trial.with(OffsetReset).assertKeptBy(server)),
+  'keeps back what it alone has': each(assertUnreplicatedWithheld),
+  'returns the same messages': logs.assertSameMessagesServed,
+  'acknowledges only flushed messages': each(assertAcksWaitForFlush),
+  'acknowledges sends unevenly': each(assertAckJitter),
+  'stores messages ahead of time': each(assertStoreTimeAhead),
+  'refuses messages': assertBrokersRefuseSends,
+  'refuses a message that is larger than a commit log file': each(assertOversizedMessageRefused),
+  'has the same epochs and the same log': logs.assertLogsConverge,
+  'has caught up': (trial) => logs.assertLogsConverge(trial),
+  'has only whole messages in its log': logs.assertOnlyWholeMessages,
+  'has its epochs in its epoch file': each(assertEpochFile),
+  'has an epoch list that begins as before': logs.assertEpochsKept,
+  'has an epoch list that ends with the epoch of the master': logs.awaitCurrentEpoch,
+  "has a log that begins at the first file of the master's log": each((trial, one) =>
+    assertLogBeginsAt(trial, one, 'first'),
+  ),
+  "has a log that begins at the last file of the master's log": each((trial, one) =>
+    assertLogBeginsAt(trial, one, 'last'),
+  ),
+  'reports the same log end to the controllers': logs.assertSameLogEndReported,
+  'has only one broker id': each(assertSingleId),
+  'has a new broker id, and its old one counts as dead': each(assertNewId),
+  'has the same broker id at its new address': each(assertKeptId),
+  'counts only the connections of its slaves': assertOnlySlavesConnected,
+  'finds messages by key': each(assertLookupByKey),
 };
 
 const ofControllers: Readonly<Record<string, Holds>> = {
-  'forms one group with one leader': areOneGroup,
+  'forms one group with one leader': assertOneControllerGroup,
   'has the same log': async (trial) => assertNone(await divergentControllers(trial), trial.options.evidenceFolder),
-  'has no leader': haveNoLeader,
-  'stays out of the group': each(staysAlone),
-  'votes once in a term': each(votesForItselfAlone),
-  'refuses to start with its settings': each(refusesToStart),
-  'counts every running replica in its metrics': each(metricsCountEveryReplica),
-  'knows no broker of the group': knowNobody,
+  'has no leader': assertNoControllerLeader,
+  'stays out of the group': each(assertControllerStaysOut),
+  'votes once in a term': each(assertOneVotePerTerm),
+  'refuses to start with its settings': each(assertRefusesToStart),
+  'counts every running replica in its metrics': each(assertActiveBrokerMetric),
+  'knows no broker of the group': assertGroupUnknown,
   'reports every replica as in sync': (trial) => trial.with(ControllerRecord).everyControllerListsEveryReplica(),
-  'has the same master, epochs and SyncStateSet as before': (trial) => trial.with(ControllerRecord).isKept(),
-  'elects a running replica from the former SyncStateSet': (trial) => trial.with(ControllerRecord).namesAnotherMaster(),
-  'has recorded that replica as master': (trial) => trial.with(ControllerRecord).followsTheOperator(),
+  'has the same master, epochs and SyncStateSet as before': (trial) => trial.with(ControllerRecord).assertKept(),
+  'elects a running replica from the former SyncStateSet': (trial) => trial.with(ControllerRecord).awaitAnotherMaster(),
+  'has recorded that replica as master': (trial) => trial.with(ControllerRecord).assertRequestedMaster(),
 };
 
 const ofNamesrvs: Readonly<Record<string, Holds>> = {
-  'returns the same routes': sameRoutesEverywhere,
-  'has no queue for producers': offerNoQueue,
-  'keeps producers out': keepOfferingNoQueue,
+  'returns the same routes': awaitSameRoutes,
+  'has no queue for producers': awaitNoWritableQueue,
+  'keeps producers out': assertStaysUnwritable,
 };
 
 /**
  * The states of servers, by their step text in the singular. A row works with every way of naming servers of its role. A state that a
  * snapshot decides is a row of `tools/model/cluster/conditions`, and has only its deadline and its report here.
  */
-export const states: Readonly<Record<Role, Readonly<Record<string, Holds>>>> = {
+export const serverStates: Readonly<Record<Role, Readonly<Record<string, Holds>>>> = {
   broker: ofBrokers,
   controller: ofControllers,
   namesrv: ofNamesrvs,
 };
 
 /** Checks a state of all servers that `who` refers to. Throws `ScenarioError` if their role has no such state. */
-export async function holds(trial: Trial, who: string, state: string): Promise<void> {
+export async function assertState(trial: Trial, who: string, state: string): Promise<void> {
   const servers = await serversOf(trial, who);
-  const row = states[servers[0]!.role][state];
+  const row = serverStates[servers[0]!.role][state];
   if (row === undefined)
     throw new ScenarioError(`"${state}" cannot be true of ${who}: it applies to servers with another role.`);
   await row(trial, servers);

@@ -6,7 +6,7 @@ import { tooEarlyFailure } from '../../base/waiting/too-early.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ControllerRecord } from './controller-record.ts';
-import { removalMs, scanIntervalMs, silenceMs } from './intervals.ts';
+import { syncRemovalRangeMs, scanIntervalMs, deadDetectionRangeMs } from './intervals.ts';
 import { TrialCondition } from './trial-condition.ts';
 
 type Servers = readonly PlannedServer[];
@@ -16,7 +16,7 @@ const hasAll = (servers: Servers) => (names: readonly string[]) => servers.every
 const describeSet = (names: readonly string[]) => `the set was {${names.join(', ')}}`;
 
 /** Names of the members of a trial's SyncStateSet, sorted. */
-export async function inSync(trial: Trial): Promise<string[]> {
+export async function syncStateSetNames(trial: Trial): Promise<string[]> {
   return namesOf(trial, (await trial.record()).inSyncReplicas);
 }
 
@@ -27,21 +27,21 @@ function namesOf({ replicas }: Trial, identities: readonly ReplicaIdentity[]): s
 }
 
 /** Waits until these replicas are in the SyncStateSet and every NameServer lists them. */
-export async function areInSync(trial: Trial, members: Servers): Promise<void> {
+export async function awaitInSync(trial: Trial, members: Servers): Promise<void> {
   await new TrialCondition(trial, 'in the SyncStateSet', members).until(`${textOf(members)} in the SyncStateSet`, {
     ...trial.within('online'),
     id: 'in-sync-state-set',
     expected: `the SyncStateSet contains ${textOf(members)}`,
   });
-  await areListed(trial, members);
+  await awaitListed(trial, members);
 }
 
 /** Waits until exactly these replicas are in the SyncStateSet and every NameServer lists them. */
-export async function areAloneInSync(trial: Trial, members: Servers): Promise<void> {
+export async function awaitOnlyInSync(trial: Trial, members: Servers): Promise<void> {
   const isAll = (names: readonly string[]) => names.length === members.length && hasAll(members)(names);
   await until(
     `only ${textOf(members)} in the SyncStateSet`,
-    () => inSync(trial),
+    () => syncStateSetNames(trial),
     isAll,
     {
       ...trial.within('online'),
@@ -50,11 +50,11 @@ export async function areAloneInSync(trial: Trial, members: Servers): Promise<vo
     },
     describeSet,
   );
-  await areListed(trial, members);
+  await awaitListed(trial, members);
 }
 
 /** Waits until every NameServer lists these replicas, one as master and the others as slaves. */
-export async function areListed(trial: Trial, members: Servers): Promise<void> {
+export async function awaitListed(trial: Trial, members: Servers): Promise<void> {
   await new TrialCondition(trial, 'listed with a master', members).until(
     `the NameServers list ${textOf(members)}`,
     trial.within('online'),
@@ -62,14 +62,14 @@ export async function areListed(trial: Trial, members: Servers): Promise<void> {
 }
 
 /** Waits until these replicas have left the SyncStateSet, for at most the longest removal time. */
-export async function leave(trial: Trial, servers: Servers): Promise<void> {
+export async function awaitLeaveSet(trial: Trial, servers: Servers): Promise<void> {
   const atMs = Date.now();
   await Promise.all(servers.map((server) => leaves(trial, { server, atMs })));
 }
 
 /** Asserts that each replica leaves the SyncStateSet within the configured range of time after its fault. */
-export async function leaveInTime(trial: Trial, servers: Servers): Promise<void> {
-  const [leastMs] = removalMs(trial);
+export async function assertLeaveSetInTime(trial: Trial, servers: Servers): Promise<void> {
+  const [leastMs] = syncRemovalRangeMs(trial);
   for (const server of servers) {
     const { atMs } = trial.faults.of(server);
     const afterMs = await leaves(trial, { server, atMs });
@@ -80,7 +80,7 @@ export async function leaveInTime(trial: Trial, servers: Servers): Promise<void>
 
 /** Waits until a replica has left the set, and returns the ms since its fault. */
 async function leaves(trial: Trial, { server, atMs }: Hit): Promise<number> {
-  const deadlineMs = Math.max(1, atMs + removalMs(trial)[1] - Date.now());
+  const deadlineMs = Math.max(1, atMs + syncRemovalRangeMs(trial)[1] - Date.now());
   await new TrialCondition(trial, 'outside the SyncStateSet', [server]).until(
     `${server.name} is out of the SyncStateSet`,
     { deadlineMs },
@@ -91,7 +91,7 @@ async function leaves(trial: Trial, { server, atMs }: Hit): Promise<number> {
 }
 
 /** Asserts that these replicas stay out of the SyncStateSet during the profile's quiet period. */
-export async function stayOutside(trial: Trial, servers: Servers): Promise<void> {
+export async function assertStayOutsideSet(trial: Trial, servers: Servers): Promise<void> {
   await new TrialCondition(trial, 'outside the SyncStateSet', servers).throughout(
     `${textOf(servers)} outside the SyncStateSet`,
     { ...trial.within('quiet'), expected: `the SyncStateSet stays without ${textOf(servers)}` },
@@ -99,7 +99,7 @@ export async function stayOutside(trial: Trial, servers: Servers): Promise<void>
 }
 
 /** Waits until the SyncStateSet has changed since before the last fault. */
-export async function hasChanged(trial: Trial): Promise<void> {
+export async function awaitSetChanged(trial: Trial): Promise<void> {
   const earlierRecord = trial.with(ControllerRecord).before;
   await new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord }).until(
     'the SyncStateSet changes',
@@ -108,7 +108,7 @@ export async function hasChanged(trial: Trial): Promise<void> {
 }
 
 /** Asserts that the SyncStateSet epoch is the same as before the last fault. */
-export async function hasNotChanged(trial: Trial): Promise<void> {
+export async function assertSetUnchanged(trial: Trial): Promise<void> {
   const before = trial.with(ControllerRecord).before.syncStateSetEpoch;
   const { syncStateSetEpoch } = await trial.record();
   if (syncStateSetEpoch !== before)
@@ -118,7 +118,7 @@ export async function hasNotChanged(trial: Trial): Promise<void> {
 }
 
 /** Asserts that the SyncStateSet does not change for `durationMs` or, with null, for the profile's quiet period. */
-export async function staysTheSame(trial: Trial, durationMs: number | null): Promise<void> {
+export async function assertSetStaysTheSame(trial: Trial, durationMs: number | null): Promise<void> {
   const poll = async () => (await trial.record()).syncStateSetEpoch;
   const before = await poll();
   const span = { deadlineMs: durationMs ?? trial.within('quiet').deadlineMs, needsHeartbeats: true };
@@ -132,7 +132,7 @@ export async function staysTheSame(trial: Trial, durationMs: number | null): Pro
 }
 
 /** Waits until the leading controller, which may be a new one, counts these replicas as alive. */
-export async function countAsAlive(trial: Trial, servers: Servers): Promise<void> {
+export async function awaitCountedAlive(trial: Trial, servers: Servers): Promise<void> {
   const what = `the controllers count ${textOf(servers)} as alive`;
   await new TrialCondition(trial, 'counts as alive', servers).until(what, {
     ...trial.within('switch'),
@@ -141,7 +141,7 @@ export async function countAsAlive(trial: Trial, servers: Servers): Promise<void
 }
 
 /** Waits until the controllers count these replicas as dead and none of them as master. */
-export async function countAsDead(trial: Trial, servers: Servers): Promise<void> {
+export async function awaitCountedDead(trial: Trial, servers: Servers): Promise<void> {
   await new TrialCondition(trial, 'dead and not master', servers).until(`${textOf(servers)} count as dead`, {
     ...trial.within('switch'),
     expected: `the controllers count ${textOf(servers)} as dead`,
@@ -151,8 +151,8 @@ export async function countAsDead(trial: Trial, servers: Servers): Promise<void>
 /**
  * Asserts that the controllers count each replica as dead after its heartbeat timeout, within one scan and not earlier.
  */
-export async function countAsDeadInTime(trial: Trial, servers: Servers): Promise<void> {
-  const [leastMs, limitMs] = silenceMs(trial);
+export async function assertCountedDeadInTime(trial: Trial, servers: Servers): Promise<void> {
+  const [leastMs, limitMs] = deadDetectionRangeMs(trial);
   const mostMs = limitMs + scanIntervalMs(trial) + trial.options.profile.slack.notice;
   for (const server of servers) {
     const { atMs } = trial.faults.of(server);

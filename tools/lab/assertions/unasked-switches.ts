@@ -15,7 +15,7 @@ const causeMs = 20_000;
  * Attributes a liveness failure to a failover that no step asked for, if one came before. On a starved machine the result is then
  * inconclusive; otherwise the failover itself is the failure. A safety violation stands on its own.
  */
-export function explained(thrown: unknown, trial: Trial): unknown {
+export function attributeToFailover(thrown: unknown, trial: Trial): unknown {
   if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
   if (isSafetyFailure(thrown.details)) return thrown;
   const [first] = unaskedSwitches(trial.cluster.observer.history, trial.group);
@@ -23,7 +23,7 @@ export function explained(thrown: unknown, trial: Trial): unknown {
 }
 
 /** Throws if the master changed without a request, unless machine load explains it. */
-export function assertNoUnaskedSwitch({ cluster, group }: Trial): void {
+export function assertNoUnexpectedFailover({ cluster, group }: Trial): void {
   for (const unasked of unaskedSwitches(cluster.observer.history, group)) {
     const failure = failoverFailure(unasked);
     if (failure instanceof ConditionFailure) throw failure;

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isLoss, isSafetyViolation } from '../check/checks.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
-import { calmTimesOf } from '../assertions/calm-times.ts';
-import { refusedCopy } from '../assertions/copying-right.ts';
-import { isOnline } from '../assertions/group.ts';
-import { intervalMs } from '../assertions/intervals.ts';
-import { brokenEpochs } from '../assertions/masters.ts';
-import { haveCaughtUp, logFolder } from '../assertions/replica-logs.ts';
+import { faultFreePeriodsOf } from '../assertions/calm-times.ts';
+import { whyCopyIsRefused } from '../assertions/copying-right.ts';
+import { awaitGroupOnline } from '../assertions/group.ts';
+import { brokerIntervalMs } from '../assertions/intervals.ts';
+import { epochViolations } from '../assertions/masters.ts';
+import { awaitCaughtUp, logFolder } from '../assertions/replica-logs.ts';
 import { ConditionFailure, ignoreUnlessLabDefect, type Inconclusive, NotYet } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertNone, causedBy } from '../run/violations.ts';
@@ -23,7 +23,7 @@ import { ScenarioMessages } from './own-messages.ts';
 import { OperatorChanges } from './operator-changes.ts';
 import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from './elected-sets.ts';
 import { checkLookupById } from './found-by-id.ts';
-import { unfoundKeys } from '../assertions/found-by-key.ts';
+import { checkLookupByKey } from '../assertions/found-by-key.ts';
 import { checkLookupByTime } from './found-by-time.ts';
 import { checkChangedFilter } from './changed-filter.ts';
 import { ChangedSettings } from './changed-settings.ts';
@@ -73,7 +73,7 @@ export class Audit {
         trial.isElected && canCheck(trial, trial.replicas, 'synchronous-metadata') ? slaveAnswerMs : null,
       hasRelease4: brokers.some(({ release }) => release === 'old'),
       postponesMessageTypes: this.#known.postponesMessageTypes,
-      offsetFlushMs: intervalMs(trial, 'flushConsumerOffsetInterval'),
+      offsetFlushMs: brokerIntervalMs(trial, 'flushConsumerOffsetInterval'),
     });
   }
 
@@ -104,7 +104,7 @@ export class Audit {
       ...(canCheck(this.#trial, controllers, 'dledger-index-files') ? [divergentControllers(this.#trial)] : []),
       ...((await this.#hasTopic(address))
         ? [
-            unfoundKeys(this.#trial),
+            checkLookupByKey(this.#trial),
             checkLookupById(this.#trial),
             checkSlaveQueueEnds(this.#trial),
             checkLookupByTime(this.#trial, address),
@@ -161,7 +161,7 @@ export class Audit {
         uncopiedChanges(this.#trial, this.#changes, this.#known),
       ]);
       this.#assertNone(found.flat());
-      if (this.#trial.isElected) await haveCaughtUp(this.#trial);
+      if (this.#trial.isElected) await awaitCaughtUp(this.#trial);
       this.#trial.with(ScenarioMessages).noteReplicated();
     });
     for (const one of assigned) await this.#endBy(one);
@@ -212,8 +212,8 @@ export class Audit {
 
   /** Waits until the brokers must have flushed their current consumer offsets. No request reports whether they have. */
   async #awaitOffsetFlush(): Promise<void> {
-    const flushMs = intervalMs(this.#trial, 'flushConsumerOffsetInterval');
-    const waitMs = flushedByMs(calmTimesOf(this.#trial), Date.now(), flushMs) - Date.now();
+    const flushMs = brokerIntervalMs(this.#trial, 'flushConsumerOffsetInterval');
+    const waitMs = flushedByMs(faultFreePeriodsOf(this.#trial), Date.now(), flushMs) - Date.now();
     if (waitMs <= this.#trial.within('online').deadlineMs) await delay(waitMs);
   }
 
@@ -232,7 +232,7 @@ export class Audit {
     const { cluster, faults, traffic } = this.#trial;
     for (const server of faults.open) await cluster.mend(server);
     for (const link of cluster.links) if (link.fault !== 'none') await link.heal();
-    await isOnline(this.#trial);
+    await awaitGroupOnline(this.#trial);
     await traffic.stop();
   }
 
@@ -282,7 +282,7 @@ export class Audit {
    */
   async #forgotten(): Promise<Violation[]> {
     let found = await this.#changes.lostChanges();
-    if (found.length === 0 || (await refusedCopy(this.#trial)) !== null) return [];
+    if (found.length === 0 || (await whyCopyIsRefused(this.#trial)) !== null) return [];
     const look = async () => (found = await this.#changes.lostChanges());
     const isNone = (forgotten: readonly Violation[]) => this.#known.unexplained(forgotten).length === 0;
     // A timeout is not an error here: the caller reports whatever is still missing.
@@ -296,7 +296,7 @@ export class Audit {
     const { history } = cluster.observer;
     const names = replicas.map(({ name }) => name);
     return [
-      ...(isElected ? brokenEpochs(this.#trial) : []),
+      ...(isElected ? epochViolations(this.#trial) : []),
       ...deadBrokersInSyncStateSet(history, group),
       ...flappingSyncStateSet(history, group),
       ...flappingMaster(history, group),

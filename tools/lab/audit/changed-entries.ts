@@ -1,5 +1,5 @@
 import type { Operator } from '../../../reference-impl/client/operator.ts';
-import { groupDefaults } from '../assertions/copied-tables.ts';
+import { subscriptionGroupDefaults } from '../assertions/copied-tables.ts';
 
 export const changedTopic = 'SwitchlabChanged';
 const changedGroup = 'GID_switchlab_changed';
@@ -81,7 +81,7 @@ const topic = (queues: number, attributes?: string, topicName = changedTopic): O
 };
 const group = (retryMaxTimes: number): OperatorAction['make'] => {
   const own = { groupName: changedGroup, retryMaxTimes, retryQueueNums: 2, consumeBroadcastEnable: false };
-  return (operator, address) => operator.createSubscriptionGroup(address, { ...groupDefaults, ...own });
+  return (operator, address) => operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, ...own });
 };
 const offset =
   (value: number, consumerGroup = changedGroup): OperatorAction['make'] =>
@@ -114,7 +114,7 @@ export const operatorScript: readonly OperatorAction[] = [
   {
     entry: 'deleted',
     make: (operator, address) =>
-      operator.createSubscriptionGroup(address, { ...groupDefaults, groupName: deletedGroup }),
+      operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName: deletedGroup }),
   },
   { entry: 'deletedTopic', make: topic(1, undefined, deletedTopic) },
   { entry: 'deleted', make: offset(7, deletedGroup), needsRelease5: true },

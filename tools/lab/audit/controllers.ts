@@ -9,5 +9,5 @@ export async function restartControllers(trial: Trial): Promise<void> {
   const controllers = cluster.running('controller');
   await Promise.all(controllers.map((server) => cluster.hit(server, 'killed')));
   await Promise.all(controllers.map((server) => cluster.mend(server)));
-  await record.isKept();
+  await record.assertKept();
 }

@@ -1,5 +1,5 @@
 import type { Violation } from '../check/ledger.ts';
-import { refusedCopy } from '../assertions/copying-right.ts';
+import { whyCopyIsRefused } from '../assertions/copying-right.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -19,7 +19,7 @@ export async function uncopiedChanges(
 ): Promise<Violation[]> {
   if (trial.options.topology.brokers[0]!.roles === 'fixed') return [];
   let missing = await changes.compareSlaves();
-  if (missing.length === 0 || (await refusedCopy(trial)) !== null) return [];
+  if (missing.length === 0 || (await whyCopyIsRefused(trial)) !== null) return [];
   const poll = async () => known.unexplained((missing = await changes.compareSlaves()));
   const deadline = { ...trial.within('switch'), pollMs };
   try {

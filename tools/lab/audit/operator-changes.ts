@@ -1,5 +1,5 @@
 import type { Violation } from '../check/ledger.ts';
-import { calmTimes } from '../assertions/calm-times.ts';
+import { faultFreePeriods } from '../assertions/calm-times.ts';
 import type { Observer } from '../cluster/observer.ts';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import type { RecordEvent, Timed } from '../run/timeline.ts';
@@ -214,7 +214,7 @@ export function allowedValues(
   nowMs = Date.now(),
   offsetFlushMs = Infinity,
 ): readonly string[] | null {
-  const calm = calmTimes(history, brokersIn(history, group));
+  const calm = faultFreePeriods(history, brokersIn(history, group));
   const last = changes.findLastIndex(({ entry, master, knownTo, answeredMs }) => {
     const since = history.filter(({ atMs }) => atMs >= answeredMs);
     const flushedMs = flushedByMs(calm, answeredMs, offsetFlushMs);

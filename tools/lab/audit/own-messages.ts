@@ -3,7 +3,7 @@ import { ignoreUnlessLabDefect } from '../../base/errors.ts';
 import { storedKeys, certainlyMissing } from '../assertions/certain-loss.ts';
 import { LedgerCheck, type LedgerResult } from '../assertions/ledger-check.ts';
 import { logEnds } from '../assertions/log-files.ts';
-import { unprotectedTimes, unprotectedUnderAnyTiming } from '../assertions/loss-windows.ts';
+import { allowedLossWindows, lossWindowsUnderAnyTiming } from '../assertions/loss-windows.ts';
 import { ledgerEvidence, readMaster, readUntilComplete } from '../assertions/message-evidence.ts';
 import { withLossContext, withOrigins } from '../assertions/when-lost.ts';
 import { type MessageEvidence, missingMessages } from '../check/checker.ts';
@@ -73,7 +73,7 @@ export class ScenarioMessages {
     const isStored = ({ key }: SendAttempt | Delivery) => logs.some((keys) => keys!.has(key));
     const ledger = { ...without(this.#unsettled(), isStored), deliveries: [] };
     const lost = missingMessages(ledger) as SendAttempt[];
-    const isCertain = missingMessages({ ...ledger, mayLose: unprotectedUnderAnyTiming(this.#trial) }).length > 0;
+    const isCertain = missingMessages({ ...ledger, mayLose: lossWindowsUnderAnyTiming(this.#trial) }).length > 0;
     const violations = noAcknowledgedLoss(lost, []).map((one) =>
       isCertain ? one : Object.assign(one, { dependsOnTiming: true as const }),
     );
@@ -83,7 +83,7 @@ export class ScenarioMessages {
   }
 
   #unsettled(): MessageEvidence {
-    const windows = unprotectedTimes(this.#trial).filter(({ untilMs }) => untilMs < this.#verifiedMs);
+    const windows = allowedLossWindows(this.#trial).filter(({ untilMs }) => untilMs < this.#verifiedMs);
     return without(ledgerEvidence(this.#trial, windows), ({ key }) => this.#check.settled.has(key));
   }
 

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { BrokerEpochs, EpochEntry } from '../../../reference-impl/client/broker-calls.ts';
 import type { Violation } from '../check/ledger.ts';
-import { isOnline } from '../assertions/group.ts';
-import { intervalMs } from '../assertions/intervals.ts';
-import { becomeEqual, haveCaughtUp } from '../assertions/replica-logs.ts';
+import { awaitGroupOnline } from '../assertions/group.ts';
+import { brokerIntervalMs } from '../assertions/intervals.ts';
+import { assertLogsConverge, awaitCaughtUp } from '../assertions/replica-logs.ts';
 import { startWaves } from '../cluster/cluster.ts';
 import type { FaultName } from '../faults/faults.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -34,17 +34,17 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
   await waiting.send();
   if (fault === 'killed') {
     // Messages sent after the timer wheel is flushed exist only in the timer log, and must be recovered from there.
-    await delay(Math.min(intervalMs(trial, 'timerFlushIntervalMs') + 100, wheelMostMs));
+    await delay(Math.min(brokerIntervalMs(trial, 'timerFlushIntervalMs') + 100, wheelMostMs));
     await waiting.send();
     await delay(takenMs);
   }
-  if (trial.isElected) await haveCaughtUp(trial);
+  if (trial.isElected) await awaitCaughtUp(trial);
   await Promise.all(servers.map((server) => cluster.hit(server, fault)));
   for (const wave of startWaves(cluster.plan.processes)) {
     const own = servers.filter(({ process }) => wave.some(({ name }) => name === process));
     await Promise.all(own.map((server) => cluster.mend(server)));
   }
-  await isOnline(trial);
+  await awaitGroupOnline(trial);
   const lost = await writes.lost();
   await compareLogs(trial);
   const now = await queuesOfMaster(trial);
@@ -65,7 +65,7 @@ export async function loseRestartedMaster(trial: Trial): Promise<Violation[]> {
 
 async function compareLogs(trial: Trial): Promise<void> {
   if (trial.isElected && trial.running.length > 1 && !logStartsMayDiffer(trial) && (await sizeOf(trial)) < comparedMost)
-    await becomeEqual(trial, trial.replicas, hasMessages);
+    await assertLogsConverge(trial, trial.replicas, hasMessages);
 }
 
 /** Apache RocketMQ's slaves learn of an epoch only by receiving its data, so they may lack an empty epoch. */

@@ -1,5 +1,5 @@
 import { type Violation, violationsOf } from '../check/ledger.ts';
-import { calmTimesOf } from '../assertions/calm-times.ts';
+import { faultFreePeriodsOf } from '../assertions/calm-times.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { nameAt } from '../trial/descriptions.ts';
@@ -16,7 +16,7 @@ export async function checkSlaveQueueEnds(trial: Trial): Promise<Violation[]> {
   const { cluster, controllers, group, isElected, traffic } = trial;
   // Without a majority of controllers, the SyncStateSet cannot be queried.
   if (!isElected || cluster.running('controller').length * 2 <= controllers.length) return [];
-  if (calmTimesOf(trial).at(-1)?.untilMs !== Infinity) return [];
+  if (faultFreePeriodsOf(trial).at(-1)?.untilMs !== Infinity) return [];
   const { address } = await trial.listedMaster();
   const wanted = await endsOn(trial, address);
   const seen: { lacking: readonly object[] } = { lacking: [] };

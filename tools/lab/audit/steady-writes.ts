@@ -1,7 +1,7 @@
 import { mayBeLost, storedBy } from '../check/checker.ts';
 import type { SendAttempt, Violation } from '../check/ledger.ts';
 import { isCurrentMaster } from '../assertions/certain-loss.ts';
-import { unprotectedTimes, unprotectedUnderAnyTiming } from '../assertions/loss-windows.ts';
+import { allowedLossWindows, lossWindowsUnderAnyTiming } from '../assertions/loss-windows.ts';
 import { brokerNames } from '../assertions/message-evidence.ts';
 import { withOrigins } from '../assertions/when-lost.ts';
 import { ConditionFailure } from '../../base/errors.ts';
@@ -41,7 +41,7 @@ export class SteadyWrites implements Disposable {
     this[Symbol.dispose]();
     const trial = this.#trial;
     const brokerAt = brokerNames(trial);
-    const mayLose = unprotectedTimes(trial);
+    const mayLose = allowedLossWindows(trial);
     const promised = this.#acknowledged.filter((attempt) => !mayBeLost(attempt, { mayLose, brokerAt }));
     if (promised.length === 0) return [];
     const seen: { lost: SendAttempt[]; gone: SendAttempt[] } = { lost: [], gone: [] };
@@ -69,7 +69,7 @@ export class SteadyWrites implements Disposable {
     }
     const { lost, gone } = seen;
     if (lost.length === 0) return [];
-    const anyTiming = { mayLose: unprotectedUnderAnyTiming(trial), brokerAt };
+    const anyTiming = { mayLose: lossWindowsUnderAnyTiming(trial), brokerAt };
     const violation: Violation = {
       check: 'no-acknowledged-loss',
       text: `the master lacks ${lost.length} of ${promised.length} acknowledged messages, the first acknowledged by ${storedBy(lost[0]!, anyTiming)}`,

@@ -1,8 +1,8 @@
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import type { Violation } from '../check/ledger.ts';
-import { isOnline } from '../assertions/group.ts';
-import { silenceMs } from '../assertions/intervals.ts';
-import { haveCaughtUp } from '../assertions/replica-logs.ts';
+import { awaitGroupOnline } from '../assertions/group.ts';
+import { deadDetectionRangeMs } from '../assertions/intervals.ts';
+import { awaitCaughtUp } from '../assertions/replica-logs.ts';
 import { assertNoStaleRoutes } from '../assertions/stale-routes.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import type { FaultName } from '../faults/faults.ts';
@@ -11,7 +11,7 @@ import { isOn } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './afterwards.ts';
 import { changedTopic } from './changed-entries.ts';
-import { unfoundKeys } from '../assertions/found-by-key.ts';
+import { checkLookupByKey } from '../assertions/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
@@ -42,17 +42,17 @@ export async function failOverTwice(trial: Trial): Promise<Violation[]> {
   using writes = new SteadyWrites(trial);
   for (const fault of [canBeCutOff(trial) ? 'disconnected' : 'killed', 'killed'] as const) {
     await write(trial);
-    await haveCaughtUp(trial);
+    await awaitCaughtUp(trial);
     // Replication connections were just broken, so wait until a slave is in sync again.
     await until('another replica can take over', () => hasSuccessor(trial), Boolean, trial.within('switch'));
     const before = await queuesOfMaster(trial);
     await replace(trial, fault);
     found.push(...shortenedQueues(before, await queuesOfMaster(trial), 'when another replica has taken over'));
-    found.push(...(await unfoundKeys(trial)));
+    found.push(...(await checkLookupByKey(trial)));
     await breakConnections(trial);
   }
   found.push(...(await writes.lost()));
-  await haveCaughtUp(trial);
+  await awaitCaughtUp(trial);
   if (trial.cluster.faults.hasHitControllers)
     await inAuditPhase('all controllers are killed and restart', () => restartControllers(trial));
   return [...found, ...(await waiting.violations())];
@@ -62,7 +62,7 @@ export async function failOverTwice(trial: Trial): Promise<Violation[]> {
 export async function loseMaster(trial: Trial): Promise<void> {
   const { cluster } = trial;
   await write(trial);
-  if (trial.isElected) await haveCaughtUp(trial);
+  if (trial.isElected) await awaitCaughtUp(trial);
   const look = () => trial.isElected && hasSuccessor(trial);
   if (await until('the controllers report the SyncStateSet', look, () => true, trial.within('switch'))) {
     // A disconnected master is forbidden to acknowledge only with this setting. Otherwise prefer a kill, which is
@@ -74,7 +74,7 @@ export async function loseMaster(trial: Trial): Promise<void> {
   await cluster.hit(master, 'killed', true);
   await assertNoStaleRoutes(trial);
   await cluster.mend(master);
-  await isOnline(trial);
+  await awaitGroupOnline(trial);
 }
 
 /**
@@ -82,7 +82,7 @@ export async function loseMaster(trial: Trial): Promise<void> {
  */
 function canBeCutOff(trial: Trial): boolean {
   const inPlace = trial.running.filter((server) => trial.cluster.addressOf(server) === addressOf(server));
-  return silenceMs(trial)[1] <= silenceMost && inPlace.length === trial.replicas.length;
+  return deadDetectionRangeMs(trial)[1] <= silenceMost && inPlace.length === trial.replicas.length;
 }
 
 async function replace(trial: Trial, fault: FaultName): Promise<void> {
@@ -94,7 +94,7 @@ async function replace(trial: Trial, fault: FaultName): Promise<void> {
   await until('another replica is master', isOther, (other) => other, trial.within('switch'));
   await assertNoStaleRoutes(trial);
   await cluster.mend(master);
-  await isOnline(trial);
+  await awaitGroupOnline(trial);
 }
 
 /**

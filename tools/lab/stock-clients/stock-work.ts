@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { faultText, type InjectedFault } from '../cluster/fault-list.ts';
-import { isOnline } from '../assertions/group.ts';
+import { awaitGroupOnline } from '../assertions/group.ts';
 import { isStoredElsewhere } from '../assertions/masters.ts';
 import { writeRecovery } from '../run/recovery.ts';
 import { drain } from '../traffic/drain.ts';
@@ -98,7 +98,7 @@ export class StockWork implements AsyncDisposable {
 
   async #start(clientName: string): Promise<void> {
     await this.#prepare(clientName);
-    await isOnline(this.#trial);
+    await awaitGroupOnline(this.#trial);
     await createStockTopic(this.#trial);
     await this.#running.pair.start();
   }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { Delivery, ReplicaLog } from '../check/ledger.ts';
-import { beginOf, caughtUpLogs } from '../assertions/member-logs.ts';
+import { firstPhysicalOffset, caughtUpLogs } from '../assertions/member-logs.ts';
 import type { Deadline } from '../../base/waiting/until.ts';
 import { keysInCommitLog, segmentFiles } from '../traffic/commit-log.ts';
 import { isRunning, rolesBy, type Site } from './site.ts';
@@ -31,7 +31,7 @@ export async function slaveLogs({ site, groups, topic, confirmed, deadline }: Sl
   );
   if (elected.length === 0) return { replicas: [], unread: '' };
   const logsOf = async (brokerName: string): Promise<ReplicaLog[]> => {
-    const fromOffset = beginOf(confirmed.filter((row) => row.brokerName === brokerName));
+    const fromOffset = firstPhysicalOffset(confirmed.filter((row) => row.brokerName === brokerName));
     const inSync = (await site.observer.record(brokerName))?.inSyncReplicas ?? [];
     return inSync.flatMap(({ brokerId, brokerAddress: address }) => {
       const member = site.replicas(brokerName).find((replica) => replica.address === address && isRunning(replica));

@@ -1,4 +1,4 @@
-import { isOnline } from '../../lab/assertions/group.ts';
+import { awaitGroupOnline } from '../../lab/assertions/group.ts';
 import type { GroupView } from '../../lab/cluster/observer.ts';
 import { addressOf } from '../../lab/cluster/plan-servers.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
@@ -50,7 +50,7 @@ export async function startBenchCluster(
     observe: () => undefined,
   });
   resources.use(trial);
-  await isOnline(trial);
+  await awaitGroupOnline(trial);
   const { cluster, operator, replicas } = trial;
   // The first broker of a group starts alone and becomes its master.
   const master = addressOf(replicas[0]!);

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { isOnline } from '../../lab/assertions/group.ts';
+import { awaitGroupOnline } from '../../lab/assertions/group.ts';
 import { Cluster, type ClusterOptions } from '../../lab/cluster/cluster.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
@@ -51,7 +51,7 @@ async function bootPair(targets: Targets, note: (what: string, ms: number) => vo
   const startMs = performance.now();
   const options = { ...optionsIn(folder.path, targets), topology: pair, observe: () => undefined };
   await using trial = await Trial.start(options);
-  await isOnline(trial);
+  await awaitGroupOnline(trial);
   note('cold start until both replicas are in the SyncStateSet', performance.now() - startMs);
 }
 

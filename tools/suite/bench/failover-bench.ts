@@ -1,9 +1,9 @@
 import { injectFaultIntoAll } from '../../lab/actions/faults.ts';
 import { recoverServers, recoveryVariants } from '../../lab/actions/returns.ts';
-import { areKept } from '../../lab/assertions/acknowledged-messages.ts';
-import { areOneGroup } from '../../lab/assertions/controllers.ts';
-import { isOnline } from '../../lab/assertions/group.ts';
-import { anotherTakesOver } from '../../lab/assertions/masters.ts';
+import { assertMessagesKept } from '../../lab/assertions/acknowledged-messages.ts';
+import { assertOneControllerGroup } from '../../lab/assertions/controllers.ts';
+import { awaitGroupOnline } from '../../lab/assertions/group.ts';
+import { awaitFailover } from '../../lab/assertions/masters.ts';
 import { availableParallelism } from 'node:os';
 import type { FaultName } from '../../lab/faults/faults.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
@@ -73,18 +73,18 @@ async function measure(targets: Targets, profile: string, runs: number, { who, f
     config: { broker: { allAckInSyncStateSet: true } },
     observe: () => undefined,
   });
-  await areOneGroup(trial);
-  await isOnline(trial);
+  await assertOneControllerGroup(trial);
+  await awaitGroupOnline(trial);
   await trial.startTraffic(['new'], pace);
   const times: number[] = [];
   for (let run = 0; run < runs; run++) {
     await trial.traffic.acknowledges();
     await injectFaultIntoAll(trial, who, fault);
-    times.push(await anotherTakesOver(trial));
+    times.push(await awaitFailover(trial));
     await recoverServers(trial, 'every controller', {});
-    await areOneGroup(trial);
+    await assertOneControllerGroup(trial);
     await recoverServers(trial, 'the old master', recoveryVariants[' as a slave']!);
   }
-  await areKept(trial);
+  await assertMessagesKept(trial);
   return times;
 }

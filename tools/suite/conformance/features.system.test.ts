@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { smallerGroups } from '../campaign/shrink.ts';
-import { states } from '../../lab/assertions/states.ts';
+import { serverStates } from '../../lab/assertions/states.ts';
 import { faultNames, faults } from '../../lab/faults/faults.ts';
 import { formerSteps, formerTextsOf, playedFor } from '../../lab/settings/former-steps.ts';
 import { roles } from '../../lab/settings/role.ts';
@@ -53,7 +53,7 @@ test('every server selector combines with every fault, and every state with the 
   const sentences = [
     ...whoWords.map((who) => `${who} is paused`),
     ...faultNames.flatMap((name) => [`the master ${faults[name].what}`, `2 slaves ${faults[name].what} for 300 ms`]),
-    ...roles.flatMap((role) => Object.keys(states[role]).map((state) => `${servers[role]} ${state}`)),
+    ...roles.flatMap((role) => Object.keys(serverStates[role]).map((state) => `${servers[role]} ${state}`)),
   ];
   for (const sentence of sentences) assert.equal(fitting(sentence, steps).length, 1, sentence);
 });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { groupDefaults } from '../../../lab/assertions/copied-tables.ts';
+import { subscriptionGroupDefaults } from '../../../lab/assertions/copied-tables.ts';
 import { Cluster } from '../../../lab/cluster/cluster.ts';
 import { addressOf, type PlannedServer } from '../../../lab/cluster/plan-servers.ts';
 import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
@@ -123,7 +123,10 @@ async function start(cluster: Cluster, runner: CheckRunner): Promise<Group[]> {
       }),
     );
     await retried(() =>
-      observer.operator.createSubscriptionGroup(addressOf(master), { ...groupDefaults, groupName: consumerGroup }),
+      observer.operator.createSubscriptionGroup(addressOf(master), {
+        ...subscriptionGroupDefaults,
+        groupName: consumerGroup,
+      }),
     );
     return { name, isDledger: name === 'dledger', master, slave };
   };
