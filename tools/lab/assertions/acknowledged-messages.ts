@@ -44,7 +44,7 @@ export async function assertOnlyTailLost(trial: Trial): Promise<void> {
  * new master's fault and the old master's kill.
  */
 export async function assertOnlyUnreplicatedLost(trial: Trial): Promise<void> {
-  const { hitSlave, lostMaster } = trial.faults;
+  const { lastSlaveFault: hitSlave, lostMaster } = trial.faults;
   const lost = await countLost(trial, uncleanElectionWindow((hitSlave ?? lostMaster).atMs, lostMaster.doneMs));
   if (lost === 0)
     throw new ConditionFailure(

@@ -220,7 +220,7 @@ export async function assertUndeliveredWhileInSet(trial: Trial, server: PlannedS
  */
 export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group, faults } = trial;
-  const alone = faults.hitSlave;
+  const alone = faults.lastSlaveFault;
   if (alone === undefined)
     throw new ScenarioError('This step needs slaves that are down: add "When 2 slaves are killed".');
   const keys = new Set(since(trial, alone.doneMs).map(({ key }) => key));
@@ -249,5 +249,5 @@ export async function assertDelivered(trial: Trial, outcome: OutcomeKind): Promi
 }
 
 function lastFault({ faults }: Trial) {
-  return faults.hitSlave ?? faults.lostMaster;
+  return faults.lastSlaveFault ?? faults.lostMaster;
 }

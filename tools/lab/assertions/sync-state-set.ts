@@ -1,5 +1,5 @@
 import type { ReplicaIdentity } from '../../../reference-impl/client/controller-calls.ts';
-import type { Hit } from '../cluster/fault-list.ts';
+import type { FaultStart } from '../cluster/fault-list.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { tooEarlyFailure } from '../../base/waiting/too-early.ts';
@@ -79,7 +79,7 @@ export async function assertLeaveSetInTime(trial: Trial, servers: Servers): Prom
 }
 
 /** Waits until a replica has left the set, and returns the ms since its fault. */
-async function leaves(trial: Trial, { server, atMs }: Hit): Promise<number> {
+async function leaves(trial: Trial, { server, atMs }: FaultStart): Promise<number> {
   const deadlineMs = Math.max(1, atMs + syncRemovalRangeMs(trial)[1] - Date.now());
   await new TrialCondition(trial, 'outside the SyncStateSet', [server]).until(
     `${server.name} is out of the SyncStateSet`,

@@ -1,5 +1,5 @@
 import { isSafetyFailure } from '../check/checks.ts';
-import { type MasterSwitch, unaskedSwitches } from '../cluster/master-switches.ts';
+import { type MasterSwitch, unexpectedFailovers } from '../cluster/master-switches.ts';
 import { ConditionFailure, Inconclusive, NotYet } from '../../base/errors.ts';
 import { starvation } from '../../base/waiting/starvation.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -18,13 +18,13 @@ const causeMs = 20_000;
 export function attributeToFailover(thrown: unknown, trial: Trial): unknown {
   if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
   if (isSafetyFailure(thrown.details)) return thrown;
-  const [first] = unaskedSwitches(trial.cluster.observer.history, trial.group);
+  const [first] = unexpectedFailovers(trial.cluster.observer.history, trial.group);
   return first === undefined ? thrown : failoverFailure(first, thrown);
 }
 
 /** Throws if the master changed without a request, unless machine load explains it. */
 export function assertNoUnexpectedFailover({ cluster, group }: Trial): void {
-  for (const unasked of unaskedSwitches(cluster.observer.history, group)) {
+  for (const unasked of unexpectedFailovers(cluster.observer.history, group)) {
     const failure = failoverFailure(unasked);
     if (failure instanceof ConditionFailure) throw failure;
   }

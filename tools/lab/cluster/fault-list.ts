@@ -14,7 +14,7 @@ export interface InjectedFault {
 }
 
 /** The server of a fault, and when the fault began. */
-export type Hit = Pick<InjectedFault, 'server' | 'atMs'>;
+export type FaultStart = Pick<InjectedFault, 'server' | 'atMs'>;
 
 type Entry = { -readonly [key in keyof InjectedFault]: InjectedFault[key] } & { isCleared: boolean };
 
@@ -83,7 +83,7 @@ export class FaultList {
   }
 
   /** The last fault of a slave, if any. */
-  get hitSlave(): InjectedFault | undefined {
+  get lastSlaveFault(): InjectedFault | undefined {
     return this.#brokers.findLast(({ wasMaster }) => !wasMaster);
   }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Timed, TimelineEvent } from '../run/timeline.ts';
-import { unaskedSwitches } from './master-switches.ts';
+import { unexpectedFailovers } from './master-switches.ts';
 
 const group = 'broker-a';
 const record = (place: number, masterEpoch: number): TimelineEvent => ({
@@ -23,7 +23,7 @@ const cut = (from: string, to: string, what = 'blackholed'): TimelineEvent => ({
 /** The epochs of the unexpected failovers in these events. */
 function unasked(...events: readonly TimelineEvent[]): number[] {
   const history = events.map((event, atMs): Timed => Object.assign({}, event, { atMs }));
-  return unaskedSwitches(history, group).map(({ masterEpoch }) => masterEpoch);
+  return unexpectedFailovers(history, group).map(({ masterEpoch }) => masterEpoch);
 }
 
 test('a failover without a relevant fault is unexpected', () => {

@@ -22,7 +22,7 @@ export interface MasterSwitch {
  * previous failover.
  * @param history the cluster's events, in order
  */
-export function unaskedSwitches(history: readonly Timed[], group: string): MasterSwitch[] {
+export function unexpectedFailovers(history: readonly Timed[], group: string): MasterSwitch[] {
   const lasting = new Set<string>();
   const found: MasterSwitch[] = [];
   let master: RecordEvent | null = null;

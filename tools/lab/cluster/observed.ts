@@ -14,7 +14,7 @@ export interface ObservedServer extends ServerIdentity {
 }
 
 /** The cluster that an observer polls. */
-export interface Observed {
+export interface ObservedCluster {
   /** All current servers, including stopped ones. */
   servers(): readonly ObservedServer[];
   /** Null while the server's process is stopped or paused. */

@@ -10,7 +10,7 @@ import type { Snapshot } from '../../model/cluster/snapshot.ts';
 import type { MasterObservation } from '../check/ledger.ts';
 import type { RouteEvent, Timed } from '../run/timeline.ts';
 import type { Role } from '../settings/role.ts';
-import type { Observed, ObservedServer } from './observed.ts';
+import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { Poller, type PollerOptions } from './poller.ts';
 import { takeSnapshot } from './take-snapshot.ts';
 
@@ -30,10 +30,10 @@ export interface ControllerView {
 
 /** The state and the history of a lab cluster. Each asynchronous method answers from requests that were sent after it was called. */
 export class Observer implements AsyncDisposable {
-  readonly #observed: Observed;
+  readonly #observed: ObservedCluster;
   readonly #poller: Poller;
 
-  constructor(observed: Observed, client: PollerOptions) {
+  constructor(observed: ObservedCluster, client: PollerOptions) {
     this.#observed = observed;
     this.#poller = new Poller(observed, client);
   }

@@ -12,7 +12,7 @@ import { starvation } from '../../base/waiting/starvation.ts';
 import { listingOf } from '../../model/cluster/groups.ts';
 import { signingAs } from '../access/account.ts';
 import type { TimelineEvent } from '../run/timeline.ts';
-import type { Observed, ObservedServer } from './observed.ts';
+import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { SharedRequest } from './shared-request.ts';
 
 export type PollerOptions = Omit<ClientOptions, 'namesrvAddrs' | 'addressBook'>;
@@ -24,7 +24,7 @@ const changingMs = 5_000;
 
 /** Sends the observer's requests, over connections that faults never cut, and records changes in their responses in the timeline. */
 export class Poller implements AsyncDisposable {
-  readonly #observed: Observed;
+  readonly #observed: ObservedCluster;
   readonly #client: Omit<ClientOptions, 'namesrvAddrs'>;
   readonly operator: Operator;
   readonly #operators = new Map<string, Operator>();
@@ -40,7 +40,7 @@ export class Poller implements AsyncDisposable {
   readonly #stop = new AbortController();
   #watching: Promise<void> | null = null;
 
-  constructor(observed: Observed, client: PollerOptions) {
+  constructor(observed: ObservedCluster, client: PollerOptions) {
     this.#observed = observed;
     const { addressBook = directDial, account = null, tls } = observed;
     this.#client = { ...client, addressBook, tls, ...signingAs(account) };

@@ -8,7 +8,7 @@ import {
   type Snapshot,
 } from '../../model/cluster/snapshot.ts';
 import type { Unchecked } from '../../model/cluster/unchecked.ts';
-import type { Observed, ObservedServer } from './observed.ts';
+import type { ObservedCluster, ObservedServer } from './observed.ts';
 import type { Poller } from './poller.ts';
 
 /**
@@ -17,7 +17,7 @@ import type { Poller } from './poller.ts';
  * @param topics the topics to fetch for the source `routes`
  */
 export async function takeSnapshot(
-  observed: Observed,
+  observed: ObservedCluster,
   poller: Poller,
   sources: readonly Source[],
   topics: readonly string[],

@@ -1,9 +1,9 @@
 import { type GroupState, stateOf } from '../cluster/group-state.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { probe } from '../machine/probe.ts';
-import type { Observed } from '../cluster/observed.ts';
+import type { ObservedCluster } from '../cluster/observed.ts';
 import { Observer } from '../cluster/observer.ts';
-import { questions } from '../cluster/prepared-process.ts';
+import { probeRequests } from '../cluster/prepared-process.ts';
 import { unnoted } from '../run/timeline.ts';
 import { isStillAlive } from './end-processes.ts';
 import type { LocalCluster, LocalProcess, LocalServer } from './state.ts';
@@ -26,7 +26,7 @@ const answerMs = 1_000;
 /** The HTTP/2 connection preface with empty settings. A gRPC server responds with its own settings. */
 const http2Hello = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0', 'latin1');
 
-const questionFor = (role: LocalServer['role']) => (role === 'proxy' ? http2Hello : questions[role]);
+const questionFor = (role: LocalServer['role']) => (role === 'proxy' ? http2Hello : probeRequests[role]);
 
 /** The status of every server, in the order of the topology. */
 export async function serversOf({ processes }: Pick<LocalCluster, 'processes'>): Promise<ServerStatus[]> {
@@ -51,7 +51,7 @@ export async function groupsOf(cluster: LocalCluster): Promise<GroupState[]> {
   return await Promise.all([...groups].map((group) => stateOf(observer, group)));
 }
 
-function observed({ processes }: LocalCluster): Observed {
+function observed({ processes }: LocalCluster): ObservedCluster {
   const living = new Map(
     processes.filter(isStillAlive).flatMap(({ pid, servers }) => servers.map(({ name }) => [name, pid])),
   );

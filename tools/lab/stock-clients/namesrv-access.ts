@@ -1,5 +1,5 @@
 import type { Cluster } from '../cluster/cluster.ts';
-import { addressOf, isNamed } from '../cluster/plan-servers.ts';
+import { addressOf, isAnnouncedByName } from '../cluster/plan-servers.ts';
 import { reservePort } from '../machine/ports.ts';
 import { openRelay } from '../network/relay.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
@@ -10,7 +10,7 @@ import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
  * @param resources takes ownership of the relays
  */
 export async function namesrvAccess(cluster: Cluster, resources: AsyncDisposableStack): Promise<string[]> {
-  const named = cluster.plan.servers.flatMap(({ ports }) => ports).filter(isNamed);
+  const named = cluster.plan.servers.flatMap(({ ports }) => ports).filter(isAnnouncedByName);
   const dialler = Object.fromEntries(named.map(({ announced, listens }) => [announced, listens]));
   const namesrvs = cluster.plan.servers.filter(({ role }) => role === 'namesrv');
   if (named.length === 0) return namesrvs.map(addressOf);

@@ -41,7 +41,7 @@ const table: Readonly<Record<string, Find>> = {
   'the master before it': ({ faults }) => faults.lostMasters.slice(1, 2),
   'a slave': async (trial) => (await trial.slaves()).slice(0, 1),
   'the slave': async (trial) => {
-    const hit = trial.faults.hitSlave;
+    const hit = trial.faults.lastSlaveFault;
     return hit === undefined ? (await trial.slaves()).slice(0, 1) : [hit.server];
   },
   'every slave': (trial) => trial.slaves(),

@@ -9,7 +9,7 @@ export function apartFrom(namesrv: SiteMember, name: string): SiteMember {
   const own = Object.entries(namesrv.prepared.config).filter(([key]) => !namesrvKeys.includes(key));
   const address = namesrv.controllerAddress!;
   const serves = [{ role: 'controller' as const, listens: listenAddress(address) }];
-  const prepared = namesrv.prepared.beside({ name, role: 'controller', serves, config: Object.fromEntries(own) });
+  const prepared = namesrv.prepared.cloneWith({ name, role: 'controller', serves, config: Object.fromEntries(own) });
   return { ...namesrv, name, role: 'controller', joins: true, address, prepared };
 }
 
