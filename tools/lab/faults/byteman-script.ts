@@ -1,7 +1,7 @@
 // Generates Byteman rules that make a JVM obey the order files of `failpoint-orders.ts`. They use only the JDK, so
 // nothing needs compiling.
 import path from 'node:path';
-import { failpointDelayMs, type Order, orderFile, orders, reachedFile } from './failpoint-orders.ts';
+import { failpointDelayMs, type FailpointOrder, orderFile, failpointOrders, reachedFile } from './failpoint-orders.ts';
 import { type Failpoint, type JavaLocation, locationsIn } from './failpoint.ts';
 import { journalRules } from './flush-journal.ts';
 
@@ -11,7 +11,9 @@ const file = (name: string) => `(new java.io.File(${JSON.stringify(name)}))`;
 export function bytemanScript(release: string, folder: string, points: readonly Failpoint[]): string {
   const rules = points.flatMap((point) =>
     locationsIn(release, point).flatMap((location, index) =>
-      orders.map((order) => rule(`${point.name} ${index} ${order}`, location, body(folder, point, location, order))),
+      failpointOrders.map((order) =>
+        rule(`${point.name} ${index} ${order}`, location, body(folder, point, location, order)),
+      ),
     ),
   );
   return [...rules, ...journalRules(release, folder, points)].join('\n');
@@ -21,7 +23,7 @@ function rule(name: string, { class: className, method, at }: JavaLocation, text
   return `RULE ${name}\nCLASS ${className}\nMETHOD ${method}\nAT ${at}\n${text}\nENDRULE\n`;
 }
 
-function body(folder: string, { name }: Failpoint, location: JavaLocation, order: Order): string {
+function body(folder: string, { name }: Failpoint, location: JavaLocation, order: FailpointOrder): string {
   const ordered = orderFile(folder, name, order);
   const applies = `${file(ordered)}.exists() && (${location.if})`;
   const reached = `${file(reachedFile(folder, name))}.createNewFile()`;

@@ -3,7 +3,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Unsupported } from '../../base/errors.ts';
-import { awaitReached, failpointsVariable, giveOrder, type Order, withdrawOrder } from './failpoint-orders.ts';
+import { awaitReached, failpointsVariable, giveOrder, type FailpointOrder, withdrawOrder } from './failpoint-orders.ts';
 import { type Failpoint, failpoints } from './failpoint.ts';
 import type { Fault, FaultyServer } from './faulty-server.ts';
 import { discardUnflushed, flushPoints, journalIn } from './flush-journal.ts';
@@ -14,7 +14,7 @@ type Effect = Pick<Fault, 'isInternal' | 'inject' | 'mend'>;
 const ownVariable = 'SWITCHLAB_FAULTS';
 
 /** A fault that Switchlab's own server has while a file with this name exists. The file contains `value`. */
-export function byFile(name: string, value: number): Effect {
+export function fileTriggeredFault(name: string, value: number): Effect {
   return {
     isInternal: true,
     inject({ name: server, env }) {
@@ -36,7 +36,7 @@ export function byFile(name: string, value: number): Effect {
  * A fault for any server: `own` for Switchlab's own, and failpoint orders for a JVM. @param awaits waits until the
  * server reaches the first failpoint
  */
-function ofAnyServer(own: Effect, names: readonly string[], order: Order, awaits = false): Effect {
+function ofAnyServer(own: Effect, names: readonly string[], order: FailpointOrder, awaits = false): Effect {
   return {
     isInternal: true,
     async inject(server) {
@@ -52,9 +52,10 @@ function ofAnyServer(own: Effect, names: readonly string[], order: Order, awaits
   };
 }
 
-export const slowDisk = (flushMs: number): Effect => ofAnyServer(byFile('slow-disk', flushMs), flushPoints, 'delay');
-export const stalledDisk = ofAnyServer(byFile('stalled-disk', 1), flushPoints, 'hold');
-export const fullDisk = ofAnyServer(byFile('full-disk', 100), ['disk-usage'], 'fail', true);
+export const slowDisk = (flushMs: number): Effect =>
+  ofAnyServer(fileTriggeredFault('slow-disk', flushMs), flushPoints, 'delay');
+export const stalledDisk = ofAnyServer(fileTriggeredFault('stalled-disk', 1), flushPoints, 'hold');
+export const fullDisk = ofAnyServer(fileTriggeredFault('full-disk', 100), ['disk-usage'], 'fail', true);
 
 export const powerLoss: Effect = {
   isInternal: true,

@@ -1,4 +1,4 @@
-import { awaitReached, failpointDelayMs, giveOrder, type Order, withdrawOrder } from './failpoint-orders.ts';
+import { awaitReached, failpointDelayMs, giveOrder, type FailpointOrder, withdrawOrder } from './failpoint-orders.ts';
 import { type Failpoint, failpoints } from './failpoint.ts';
 import type { Fault } from './faulty-server.ts';
 
@@ -8,7 +8,9 @@ import type { Fault } from './faulty-server.ts';
  */
 export type FailpointFaultName = 'action@point';
 
-const actions: Readonly<Record<string, { readonly what: string; readonly how: string; readonly order: Order }>> = {
+const actions: Readonly<
+  Record<string, { readonly what: string; readonly how: string; readonly order: FailpointOrder }>
+> = {
   held: { what: 'is held', how: 'waits at the failpoint until the fault ends', order: 'hold' },
   delayed: { what: 'is delayed', how: `waits at the failpoint for ${failpointDelayMs} ms each time`, order: 'delay' },
   failed: { what: 'gets an exception', how: 'throws at the failpoint each time', order: 'fail' },

@@ -10,8 +10,8 @@ import { until } from '../../base/waiting/until.ts';
 import type { Failpoint } from './failpoint.ts';
 import type { FaultyServer } from './faulty-server.ts';
 
-export const orders = ['hold', 'delay', 'fail'] as const;
-export type Order = (typeof orders)[number];
+export const failpointOrders = ['hold', 'delay', 'fail'] as const;
+export type FailpointOrder = (typeof failpointOrders)[number];
 
 /** The environment variable that tells a server its folder of failpoint orders. */
 export const failpointsVariable = 'SWITCHLAB_FAILPOINTS';
@@ -19,7 +19,8 @@ export const failpointDelayMs = 300;
 /** RocketMQ's slowest periodic task with a failpoint runs every two minutes. */
 const reachMs = 150_000;
 
-export const orderFile = (folder: string, point: string, order: Order): string => path.join(folder, point, order);
+export const orderFile = (folder: string, point: string, order: FailpointOrder): string =>
+  path.join(folder, point, order);
 export const reachedFile = (folder: string, point: string): string => path.join(folder, `${point}.reached`);
 
 export function declarePoints(folder: string, points: readonly Failpoint[]): void {
@@ -31,7 +32,7 @@ export function declarePoints(folder: string, points: readonly Failpoint[]): voi
  * Activates an order at a failpoint, unless it is active already. Throws `Unsupported` if the server lacks the
  * failpoint.
  */
-export function giveOrder(server: FaultyServer, point: Failpoint, order: Order): void {
+export function giveOrder(server: FaultyServer, point: Failpoint, order: FailpointOrder): void {
   const folder = server.env[failpointsVariable];
   if (folder === undefined)
     throw new Unsupported(
@@ -46,7 +47,7 @@ export function giveOrder(server: FaultyServer, point: Failpoint, order: Order):
 }
 
 /** Throws `Inconclusive`, and withdraws the order, if the server does not reach the point. */
-export async function awaitReached(server: FaultyServer, point: Failpoint, order: Order): Promise<void> {
+export async function awaitReached(server: FaultyServer, point: Failpoint, order: FailpointOrder): Promise<void> {
   const file = reachedFile(server.env[failpointsVariable]!, point.name);
   try {
     await until('the failpoint is reached', () => existsSync(file), Boolean, { deadlineMs: reachMs, pollMs: 10 });
@@ -57,7 +58,7 @@ export async function awaitReached(server: FaultyServer, point: Failpoint, order
   }
 }
 
-export function withdrawOrder({ env }: FaultyServer, point: string, order: Order): void {
+export function withdrawOrder({ env }: FaultyServer, point: string, order: FailpointOrder): void {
   const folder = env[failpointsVariable];
   if (folder !== undefined) rmSync(orderFile(folder, point, order), { force: true });
 }
@@ -66,5 +67,5 @@ export function withdrawAllOrders(server: FaultyServer): void {
   const folder = server.env[failpointsVariable];
   if (folder === undefined) return;
   for (const point of readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory()))
-    for (const order of orders) withdrawOrder(server, point.name, order);
+    for (const order of failpointOrders) withdrawOrder(server, point.name, order);
 }

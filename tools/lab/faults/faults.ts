@@ -1,6 +1,6 @@
 import { Inconclusive, SetupError, Unsupported } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
-import { byFile, fullDisk, powerLoss, slowDisk, stalledDisk } from './disk-faults.ts';
+import { fileTriggeredFault, fullDisk, powerLoss, slowDisk, stalledDisk } from './disk-faults.ts';
 import { type FailpointFaultName, failpointFaultNames, failpointFaults } from './failpoint-faults.ts';
 import { failpointDelayMs, withdrawAllOrders } from './failpoint-orders.ts';
 import type { Fault, FaultyLink, FaultyServer } from './faulty-server.ts';
@@ -103,7 +103,7 @@ const table = {
     what: 'has a clock that jumps',
     how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back when the fault ends; only for Switchlab's own server`,
     isOwn: true,
-    ...byFile('clock', clockJumpMs),
+    ...fileTriggeredFault('clock', clockJumpMs),
   },
   'power-loss': {
     what: 'loses power',
@@ -130,7 +130,7 @@ export function hasDiskFault(stepText: string): boolean {
 }
 
 /** Clears every possible fault of a server, and starts it if it is stopped. */
-export async function mendAll(server: FaultyServer): Promise<void> {
+export async function clearAllFaults(server: FaultyServer): Promise<void> {
   withdrawAllOrders(server);
   for (const name of faultNames) await faults[name].mend(server);
 }

@@ -1,5 +1,5 @@
 import { nearest } from '../../../reference-impl/config/nearest.ts';
-import { type FaultName, faults, mendAll } from '../faults/faults.ts';
+import { type FaultName, faults, clearAllFaults } from '../faults/faults.ts';
 import type { FaultyServer } from '../faults/faulty-server.ts';
 import { withLock } from '../machine/lock.ts';
 import { groupEnd, signalGroup } from '../machine/process-group.ts';
@@ -34,7 +34,7 @@ export async function hitServer(name: ClusterName, process: LocalProcess, fault:
 
 /** Clears a server's faults and starts it if it is stopped. Resolves when it is ready. */
 export async function clearServerFaults(name: ClusterName, server: string, deadlineMs: number): Promise<void> {
-  await mendAll(faultyServer(name, processOf(readLocalCluster(name)!, server), deadlineMs));
+  await clearAllFaults(faultyServer(name, processOf(readLocalCluster(name)!, server), deadlineMs));
 }
 
 /** A local cluster's connections are direct, so the server has no links to break. */

@@ -1,4 +1,4 @@
-import { faults, mendAll } from '../faults/faults.ts';
+import { faults, clearAllFaults } from '../faults/faults.ts';
 import { type FaultyServer, faultyProcess } from '../faults/faulty-server.ts';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
@@ -90,7 +90,7 @@ export async function runAction(action: Action, member: SiteMember, context: Act
       await faults[action.of].inject(faultyMember(member, deadlines));
       return `${name} ${faults[action.of].what}`;
     case 'mend':
-      await mendAll(faultyMember(member, deadlines));
+      await clearAllFaults(faultyMember(member, deadlines));
       return `${name} has recovered`;
     case 'delete':
       return `${name}: ${await deleteFiles(member, action.of)} files removed`;
