@@ -1,5 +1,5 @@
 import { readToolsAccount } from '../lab/access/tools-account.ts';
-import { hitServer, serverNamed, clearServerFaults } from '../lab/local-cluster/faults.ts';
+import { injectServerFault, serverNamed, clearServerFaults } from '../lab/local-cluster/faults.ts';
 import {
   type ClusterName,
   nameOption,
@@ -89,7 +89,7 @@ async function loseMaster(name: ClusterName, cluster: LocalCluster): Promise<voi
   const { deadlines } = readProfile(cluster.profile);
   const [first] = await groupsOf(cluster);
   const killed = await serverNamed(cluster, 'master', first?.group);
-  await hitServer(name, killed, 'killed');
+  await injectServerFault(name, killed, 'killed');
   console.log(`${killed.name} was master, and was killed`);
   const poll = async () => (await groupsOf(cluster))[0]?.master ?? null;
   const next = await until('another broker is master', poll, (master) => master !== null && master !== killed.name, {

@@ -7,7 +7,7 @@ import { emptyOwned } from '../machine/ownership.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { until } from '../../base/waiting/until.ts';
-import { markOf } from './launch.ts';
+import { processMarkOf } from './launch.ts';
 import { type ClusterName, nameOption, readLocalCluster, type LocalCluster, clusterFolder } from './state.ts';
 
 // `cluster up` locks the cluster's folder while it works. A cluster that is marked as starting but is not locked was
@@ -59,8 +59,8 @@ export async function unfinishedStart(name: ClusterName, cluster: LocalCluster):
 
 /** Kills a cluster's servers, including any that its state file does not list, and returns their number. */
 export async function killServersOf(name: ClusterName): Promise<number> {
-  const found = killMarked(markOf(name));
-  const left = () => killMarked(markOf(name));
+  const found = killMarked(processMarkOf(name));
+  const left = () => killMarked(processMarkOf(name));
   await until('its servers have exited', left, (count) => count === 0, { deadlineMs: killedDeadlineMs });
   return found;
 }

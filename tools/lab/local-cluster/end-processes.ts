@@ -13,7 +13,7 @@ export function isStillAlive(process: Pick<LocalProcess, 'pid' | 'start'>): bool
  * Stops processes with their targets' stop signals, and kills those still running after `stopMs`. Returns the killed
  * ones.
  */
-export async function endAll(processes: readonly LocalProcess[], stopMs: number): Promise<LocalProcess[]> {
+export async function stopProcesses(processes: readonly LocalProcess[], stopMs: number): Promise<LocalProcess[]> {
   const living = processes.filter(isStillAlive);
   for (const { pid, signals } of living) {
     if (signals?.stopReaches === 'all') signalGroup(pid, signals.stop);

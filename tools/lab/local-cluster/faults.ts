@@ -7,8 +7,8 @@ import { lastLines } from '../machine/processes.ts';
 import { ProcessExit, SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { until } from '../../base/waiting/until.ts';
-import { launchAlone } from './launch.ts';
-import { endAll, isStillAlive } from './end-processes.ts';
+import { launchDetached } from './launch.ts';
+import { stopProcesses, isStillAlive } from './end-processes.ts';
 import {
   type ClusterName,
   nameOption,
@@ -24,7 +24,7 @@ import { groupsOf, serversOf } from './status.ts';
  * Injects a fault into a server of a local cluster. Throws `SetupError` if it is not running, and `Unsupported` if it
  * cannot have the fault.
  */
-export async function hitServer(name: ClusterName, process: LocalProcess, fault: FaultName): Promise<void> {
+export async function injectServerFault(name: ClusterName, process: LocalProcess, fault: FaultName): Promise<void> {
   if (!isStillAlive(process)) {
     if (fault === 'killed') return;
     throw new SetupError(`${process.name} is not running.`);
@@ -49,7 +49,7 @@ function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): Fa
         signalGroup(process.pid, 'SIGKILL');
         await groupEnd(process.pid);
       },
-      stop: async () => void (await endAll([process], stopMs)),
+      stop: async () => void (await stopProcesses([process], stopMs)),
       pause: () => signalGroup(process.pid, 'SIGSTOP'),
       resume: () => signalGroup(process.pid, 'SIGCONT'),
       start: () => startServer(name, process.servers[0]!.name, readyMs),
@@ -73,7 +73,7 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
         `An older version of Switchlab started this cluster and did not record its start commands. Run ${again.join(', then ')}.`,
       );
     }
-    const again = { ...process, ...launchAlone({ ...process, launch }, name) };
+    const again = { ...process, ...launchDetached({ ...process, launch }, name) };
     writeLocalCluster(name, { ...cluster, processes: cluster.processes.map((one) => (one === process ? again : one)) });
     return again;
   });

@@ -8,12 +8,12 @@ import { SetupError } from '../../base/errors.ts';
 import { type ClusterName, type Launch, clusterFolder, type LocalProcess } from './state.ts';
 
 /** The environment mark that identifies a local cluster's processes, even if its state file does not list them. */
-export function markOf(name: ClusterName): string {
+export function processMarkOf(name: ClusterName): string {
   return clusterFolder(name);
 }
 
 /** Starts a process in its own session with its own log, so that it outlives this one. Throws `SetupError`. */
-export function launchAlone(
+export function launchDetached(
   { name, logFile, launch }: Pick<LocalProcess, 'name' | 'logFile'> & { readonly launch: Launch },
   cluster: ClusterName,
 ): Pick<LocalProcess, 'pid' | 'start'> {
@@ -21,7 +21,7 @@ export function launchAlone(
   const log = openSync(logFile, 'a');
   const child = spawn(launch.command, launch.args, {
     cwd: launch.workingFolder,
-    env: { ...process.env, ...launch.env, [runVariable]: markOf(cluster) },
+    env: { ...process.env, ...launch.env, [runVariable]: processMarkOf(cluster) },
     detached: true,
     stdio: ['ignore', log, log],
   });

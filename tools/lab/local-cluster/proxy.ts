@@ -10,7 +10,7 @@ import { hostsText } from '../settings/hosts-text.ts';
 import { consoleLogback } from '../targets/apache-installation.ts';
 import { jarsOfArtifact } from '../targets/apache-library.ts';
 import { requireJava } from '../targets/java.ts';
-import { launchAlone } from './launch.ts';
+import { launchDetached } from './launch.ts';
 import type { ClusterName, Launch, LocalProcess } from './state.ts';
 
 export const proxyName = 'proxy-0';
@@ -83,7 +83,7 @@ export async function launchProxy(
   const logFile = path.join(logs, `${process}.log`);
   return {
     name: process,
-    ...launchAlone({ name: process, logFile, launch }, name),
+    ...launchDetached({ name: process, logFile, launch }, name),
     // The Proxy is stateless, and a clean shutdown would take half a minute.
     signals: { stop: 'SIGKILL', stopReaches: 'first' },
     logFile,

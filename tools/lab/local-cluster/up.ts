@@ -15,8 +15,8 @@ import type { Profile } from '../settings/profile.ts';
 import type { Targets } from '../targets/targets.ts';
 import { readTopology } from '../settings/topology.ts';
 import { until } from '../../base/waiting/until.ts';
-import { endAll, isStillAlive } from './end-processes.ts';
-import { launchAlone } from './launch.ts';
+import { stopProcesses, isStillAlive } from './end-processes.ts';
+import { launchDetached } from './launch.ts';
 import {
   clusterFolder,
   type ClusterName,
@@ -58,7 +58,7 @@ const noLinks = 'a cluster started with `cluster up` has no proxies on its links
  * interrupted or failed, it stops the processes and removes their files, except the logs of a failure. Throws
  * `SetupError` if the cluster already exists, or `ProcessExit` or `ConditionFailure`.
  */
-export async function standUp(options: UpOptions): Promise<LocalCluster> {
+export async function startLocalCluster(options: UpOptions): Promise<LocalCluster> {
   const { name, topology, target, targets, profile, proxy, interrupted } = options;
   const parts = readTopology(...topology);
   const folder = clusterFolder(name);
@@ -110,7 +110,7 @@ export async function standUp(options: UpOptions): Promise<LocalCluster> {
     writeLocalCluster(name, finished);
     return finished;
   } catch (thrown) {
-    await endAll(cluster.processes, profile.deadlines.stop);
+    await stopProcesses(cluster.processes, profile.deadlines.stop);
     if (!interrupted.aborted && cluster.processes.length > 0 && thrown instanceof Error)
       thrown.message += keepLogs(name, cluster.processes, !(thrown instanceof ProcessExit));
     removeClusterFolder(name);
@@ -190,7 +190,7 @@ function launchPlanned(name: ClusterName, prepared: PreparedProcess, planned: Pl
   const launch = { command, args, env, workingFolder };
   return {
     name: process,
-    ...launchAlone({ name: process, logFile, launch }, name),
+    ...launchDetached({ name: process, logFile, launch }, name),
     signals,
     logFile,
     configFile,
