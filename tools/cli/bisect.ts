@@ -11,7 +11,7 @@ import { pruneRuns } from '../suite/conformance/prune-runs.ts';
 import { screenOf } from '../suite/conformance/screen.ts';
 import { selectScenarios } from '../suite/conformance/select-scenarios.ts';
 import { cacheFolder } from '../lab/machine/folders.ts';
-import { interruptedCode, interruption } from '../lab/machine/interrupts.ts';
+import { interruptedCode, interruptSignal } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
 import { resultsFolder, userFolder } from '../base/paths/user-folder.ts';
@@ -37,7 +37,7 @@ interface Options {
 
 /** The first release with controller mode. */
 const firstRelease = '5.0.0';
-const interrupted = interruption();
+const interrupted = interruptSignal();
 
 const program = ownProgram('bisect')
   .description(

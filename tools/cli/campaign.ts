@@ -6,7 +6,7 @@ import { campaignName } from '../suite/campaign/journal.ts';
 import { campaignExitCode, renderCampaignSummary } from '../suite/campaign/outcome.ts';
 import { compareVariants, measureVariants, variantsOf } from '../suite/campaign/variants.ts';
 import { screenOf } from '../suite/conformance/screen.ts';
-import { interruptedCode, interruption, withTimeLimit } from '../lab/machine/interrupts.ts';
+import { interruptedCode, interruptSignal, withTimeLimit } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
@@ -32,7 +32,7 @@ interface Options {
   readonly name?: string;
 }
 
-const interrupted = interruption();
+const interrupted = interruptSignal();
 
 const program = ownProgram('campaign')
   .description(

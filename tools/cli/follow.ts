@@ -8,7 +8,7 @@ import { recordOf } from '../operate/upgrade/follow/record.ts';
 import { rollback } from '../operate/upgrade/follow/rollback.ts';
 import { folded } from '../operate/upgrade/follow/line.ts';
 import { SetupError } from '../base/errors.ts';
-import { interruption } from '../lab/machine/interrupts.ts';
+import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
@@ -63,7 +63,7 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
       namesrvAddrs,
       runbook,
       progress,
-      signal: interruption(),
+      signal: interruptSignal(),
       announce: (line) => console.error(line),
       say: (atMs, { text }) => print(`${timeText(atMs)} ${text}`),
       save: (now) => writeProgress(folder, now),

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { Command } from 'commander';
-import { outliveReaders } from '../lab/machine/closed-output.ts';
+import { tolerateClosedOutput } from '../lab/machine/closed-output.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { moduleExtension } from '../base/paths/project-root.ts';
 import { commandGroups, commands, renderExamples, type SwitchlabCommand } from './commands.ts';
@@ -9,7 +9,7 @@ import { versionText } from './version.ts';
 import { exitOnSystemErrors } from '../lab/machine/uncaught-errors.ts';
 
 /** Entry point of both `switchlab <command> …` and `npm run <command> -- …`. */
-outliveReaders();
+tolerateClosedOutput();
 const typed = process.argv.slice(2);
 // The global options `--offline` and `--output` may also precede the command name.
 const [first, ...others] = /^--(offline|output)\b/.test(typed[0] ?? '') ? withoutCommonOptions(typed) : typed;

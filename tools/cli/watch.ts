@@ -1,4 +1,4 @@
-import { interruption } from '../lab/machine/interrupts.ts';
+import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import { lines, screen } from '../operate/watch/view.ts';
@@ -25,7 +25,7 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
     const unread = new AbortController();
     // Stop when the reader, such as `head`, closes the pipe.
     stdout.on('error', () => unread.abort());
-    const signal = AbortSignal.any([interruption(), unread.signal]);
+    const signal = AbortSignal.any([interruptSignal(), unread.signal]);
     const summary = await watch({
       client,
       access,

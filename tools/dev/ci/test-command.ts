@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { tableLines } from '../../base/text/table.ts';
-import { interruptedCode, interruption } from '../../lab/machine/interrupts.ts';
+import { interruptedCode, interruptSignal } from '../../lab/machine/interrupts.ts';
 import type { Part } from './part.ts';
 import { runParts } from './scheduler.ts';
 import { hasPassed, jobText, summaryText } from './summary.ts';
@@ -47,7 +47,7 @@ export async function testCommand(script: string, parts: readonly Part[], args: 
   }
 
   const startedMs = Date.now();
-  const interrupted = interruption();
+  const interrupted = interruptSignal();
   console.log(`Running ${selected.map(({ name }) => name).join(', ')}`);
   const results = await runParts(selected, {
     clusters: Number(clusters),

@@ -41,7 +41,7 @@ export async function assertRefusesToStart(
 ): Promise<void> {
   const process = cluster.process(name);
   await process.start();
-  const lastLines = await process.endsByItself(options.profile.deadlines.ready);
+  const lastLines = await process.awaitOwnExit(options.profile.deadlines.ready);
   observe('refuses to start', name, lastLines.split('\n').at(-1)!);
 }
 

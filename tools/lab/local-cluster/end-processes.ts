@@ -1,12 +1,12 @@
-import { groupEnd, isGroupRunning, signalGroup } from '../machine/process-group.ts';
-import { isAlive, startOf } from '../machine/process-registry.ts';
+import { awaitGroupExit, isGroupRunning, signalGroup } from '../machine/process-group.ts';
+import { isAlive, startTimeOf } from '../machine/process-registry.ts';
 import { within } from '../../base/waiting/within.ts';
 import type { LocalProcess } from './state.ts';
 
 /** Whether the recorded process, or any member of its process group, is still running. A reused pid does not count. */
 export function isStillAlive(process: Pick<LocalProcess, 'pid' | 'start'>): boolean {
   // A pid is not reused while members of its process group are alive.
-  return isAlive(process) || (startOf(process.pid) === null && isGroupRunning(process.pid));
+  return isAlive(process) || (startTimeOf(process.pid) === null && isGroupRunning(process.pid));
 }
 
 /**
@@ -22,10 +22,10 @@ export async function stopProcesses(processes: readonly LocalProcess[], stopMs: 
     signalGroup(pid, 'SIGCONT');
   }
   // Ignore the timeout: the remaining processes are killed below.
-  await within(Promise.all(living.map(({ pid }) => groupEnd(pid))), stopMs).catch(() => undefined);
+  await within(Promise.all(living.map(({ pid }) => awaitGroupExit(pid))), stopMs).catch(() => undefined);
   const stubborn = living.filter(isStillAlive);
   for (const { pid } of stubborn) signalGroup(pid, 'SIGKILL');
-  await Promise.all(stubborn.map(({ pid }) => groupEnd(pid)));
+  await Promise.all(stubborn.map(({ pid }) => awaitGroupExit(pid)));
   return stubborn;
 }
 

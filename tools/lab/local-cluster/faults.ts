@@ -2,7 +2,7 @@ import { nearest } from '../../../reference-impl/config/nearest.ts';
 import { type FaultName, faults, clearAllFaults } from '../faults/faults.ts';
 import type { FaultyServer } from '../faults/faulty-server.ts';
 import { withLock } from '../machine/lock.ts';
-import { groupEnd, signalGroup } from '../machine/process-group.ts';
+import { awaitGroupExit, signalGroup } from '../machine/process-group.ts';
 import { lastLines } from '../machine/processes.ts';
 import { ProcessExit, SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
@@ -47,7 +47,7 @@ function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): Fa
     process: {
       async kill() {
         signalGroup(process.pid, 'SIGKILL');
-        await groupEnd(process.pid);
+        await awaitGroupExit(process.pid);
       },
       stop: async () => void (await stopProcesses([process], stopMs)),
       pause: () => signalGroup(process.pid, 'SIGSTOP'),

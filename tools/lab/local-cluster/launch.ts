@@ -3,7 +3,7 @@ import { closeSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
 import { runVariable } from '../machine/marked-processes.ts';
 import { signalGroup } from '../machine/process-group.ts';
-import { startOf } from '../machine/process-registry.ts';
+import { startTimeOf } from '../machine/process-registry.ts';
 import { SetupError } from '../../base/errors.ts';
 import { type ClusterName, type Launch, clusterFolder, type LocalProcess } from './state.ts';
 
@@ -29,7 +29,7 @@ export function launchDetached(
   // A spawn failure is detected below, by the missing pid.
   child.on('error', () => undefined);
   child.unref();
-  const start = child.pid === undefined ? null : startOf(child.pid);
+  const start = child.pid === undefined ? null : startTimeOf(child.pid);
   if (child.pid === undefined || start === null) {
     // Kill the process group, since nothing would record its remaining members.
     if (child.pid !== undefined) signalGroup(child.pid, 'SIGKILL');

@@ -4,7 +4,7 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import type { Role } from '../settings/role.ts';
-import type { Signals } from '../machine/processes.ts';
+import type { StopSignals } from '../machine/processes.ts';
 import { removeOwned } from '../machine/ownership.ts';
 import { stateRoot } from '../../base/paths/own-folders.ts';
 import type { ServerIdentity } from '../../model/cluster/server.ts';
@@ -26,7 +26,7 @@ export interface LocalProcess {
   /** The start time, which together with the pid identifies the process uniquely. See `process-registry.ts`. */
   readonly start: string;
   /** Null means SIGTERM to the group's leader. */
-  readonly signals: Signals | null;
+  readonly signals: StopSignals | null;
   readonly logFile: string;
   readonly configFile: string;
   /** How to check that the process is ready: by a request, or only by connecting. */

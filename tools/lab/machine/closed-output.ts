@@ -4,7 +4,7 @@ import { systemErrorText } from '../../base/system-errors.ts';
  * Keeps the process running if its output is closed, as by `head`. Later output is lost. It also keeps running if the
  * output is a file on a full disk, but reports that and exits with code 3.
  */
-export function outliveReaders(): void {
+export function tolerateClosedOutput(): void {
   let isReported = false;
   for (const [stream, name] of [
     [process.stdout, 'standard output'],

@@ -30,14 +30,14 @@ export interface HeldFolder extends AsyncDisposable {
  */
 export async function holdResults(folder: string, inputs: readonly string[] = []): Promise<HeldFolder> {
   const real = realPath(folder);
-  const refuseIfUsed = async (find: typeof userOf) => {
+  const refuseIfUsed = async (find: typeof processUsing) => {
     const holder = isFolder(real) ? await find(real) : null;
     if (holder !== null) throw inUse(folder, holder);
   };
   // Check the lock first, because the files of a run in progress keep changing.
   await refuseIfUsed(folderHolder);
   assertOwned(real, { results: folder, inputs }, otherName);
-  await refuseIfUsed(userOf);
+  await refuseIfUsed(processUsing);
   const lock = await lockMarked(folder);
   const record = () => writeMarker(real, filesBelow(real));
   return {
@@ -75,7 +75,7 @@ export async function holdCampaign(folder: string): Promise<AsyncDisposable> {
 }
 
 /** The process that uses a result folder or a run below it, null when there is none. */
-export async function userOf(folder: string): Promise<string | null> {
+export async function processUsing(folder: string): Promise<string | null> {
   for (const lock of filesBelow(folder).filter((name) => path.basename(name) === lockFile)) {
     const holder = await folderHolder(path.join(folder, path.dirname(lock)));
     if (holder !== null) return holder;

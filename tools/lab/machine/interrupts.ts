@@ -6,7 +6,7 @@ const interrupting = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  * Returns a signal that aborts when this process is asked to stop, with the OS signal's name as reason. Repeated
  * signals are ignored, because both the terminal and the start script deliver them.
  */
-export function interruption(): AbortSignal {
+export function interruptSignal(): AbortSignal {
   const controller = new AbortController();
   for (const name of interrupting) process.on(name, () => controller.abort(name));
   // The IPC channel closes if the start script is killed. Unref it, so that it does not keep this process alive.
@@ -63,6 +63,6 @@ export function interruptedCode(signal: AbortSignal): number {
 
 /** Exits at once on an interruption. For programs whose child processes stop when they exit. */
 export function exitWhenInterrupted(): void {
-  const signal = interruption();
+  const signal = interruptSignal();
   signal.addEventListener('abort', () => process.exit(interruptedCode(signal)), { once: true });
 }

@@ -12,7 +12,7 @@ import { foreignEntry } from './results-contents.ts';
 // recursive deletes in `tools`; `ownership.test.ts` fails on any other.
 
 /** The evidence that a path is Switchlab's to delete. */
-export type Proof =
+export type OwnershipProof =
   /**
    * The path is in a scratch folder that this process created, in Switchlab's cache or state folder, or in the build
    * output.
@@ -30,7 +30,7 @@ export type Proof =
 const scratchFolders = new Set<string>();
 
 /** Null when Switchlab may delete or overwrite `target`; otherwise the reason, a sentence without its full stop. */
-export function whyNotOwned(target: string, proof: Proof): string | null {
+export function whyNotOwned(target: string, proof: OwnershipProof): string | null {
   const outside = `${displayPath(target)} is outside the folders that Switchlab created`;
   if (proof === 'private') return isPrivate(target) ? null : outside;
   const real = realPathOfEntry(target);
@@ -49,13 +49,13 @@ export function whyNotOwned(target: string, proof: Proof): string | null {
 }
 
 /** Deletes a file or a tree, if it exists. Symbolic links are removed, not followed. Throws `SetupError` if it is not ours. */
-export function removeOwned(target: string, proof: Proof): void {
+export function removeOwned(target: string, proof: OwnershipProof): void {
   assertOwned(target, proof);
   rmSync(target, { recursive: true, force: true });
 }
 
 /** An asynchronous `removeOwned`, for large trees. */
-export async function removeOwnedAsync(target: string, proof: Proof): Promise<void> {
+export async function removeOwnedAsync(target: string, proof: OwnershipProof): Promise<void> {
   assertOwned(target, proof);
   await rm(target, { recursive: true, force: true });
 }
@@ -64,7 +64,7 @@ export async function removeOwnedAsync(target: string, proof: Proof): Promise<vo
  * Deletes a folder's entries except those in `kept`. The whole folder is checked first, so that a refusal deletes
  * nothing.
  */
-export function emptyOwned(folder: string, proof: Proof, kept: readonly string[], remedy?: string): void {
+export function emptyOwned(folder: string, proof: OwnershipProof, kept: readonly string[], remedy?: string): void {
   assertOwned(folder, proof, remedy);
   for (const name of readdirSync(folder))
     if (!kept.includes(name)) rmSync(path.join(folder, name), { recursive: true, force: true });
@@ -86,7 +86,7 @@ export function registerScratch(folder: string): Disposable {
 }
 
 /** Throws `SetupError` unless Switchlab may delete or overwrite `target`. */
-export function assertOwned(target: string, proof: Proof, remedy = 'It was left unchanged.'): void {
+export function assertOwned(target: string, proof: OwnershipProof, remedy = 'It was left unchanged.'): void {
   const reason = whyNotOwned(target, proof);
   if (reason !== null) throw new SetupError(`${reason}. ${remedy}`);
 }

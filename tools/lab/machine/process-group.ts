@@ -16,7 +16,7 @@ export function signalGroup(group: number, name: NodeJS.Signals): void {
  * Resolves when every process of the group has exited. There is no timeout: the caller has a deadline and then sends
  * SIGKILL.
  */
-export async function groupEnd(group: number): Promise<void> {
+export async function awaitGroupExit(group: number): Promise<void> {
   while (isGroupRunning(group)) await delay(pollMs);
 }
 

@@ -5,9 +5,9 @@ import { existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { until } from '../../base/waiting/until.ts';
 import { everyProcessStat, pidsWithVariable, processStat } from './process-stat.ts';
-import { everyPsStat, everyPsVariable, psStat } from './ps.ts';
+import { everyPsStat, psPidsWithVariable, psStat } from './ps.ts';
 
-const sources = [['ps', psStat, everyPsStat, everyPsVariable] as const];
+const sources = [['ps', psStat, everyPsStat, psPidsWithVariable] as const];
 if (existsSync('/proc/self/stat')) sources.push(['/proc', processStat, everyProcessStat, pidsWithVariable] as never);
 
 for (const [source, one, every, marked] of sources) {

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { everyPsStat, everyPsVariable, type ProcessStat, psStat } from './ps.ts';
+import { everyPsStat, psPidsWithVariable, type ProcessStat, psStat } from './ps.ts';
 
 /** Linux counts CPU time for user space in hundredths of a second (USER_HZ), whatever the kernel's own tick is. */
 const ticksPerSecond = 100;
@@ -34,7 +34,7 @@ export function everyProcessStat(): ProcessStat[] {
 
 /** Processes that have this variable with this value in their environment. */
 export function pidsWithVariable(name: string, value: string): number[] {
-  if (!hasProc) return everyPsVariable(name, value);
+  if (!hasProc) return psPidsWithVariable(name, value);
   return pids().filter((pid) => {
     try {
       return readFileSync(`/proc/${pid}/environ`, 'latin1').split('\0').includes(`${name}=${value}`);

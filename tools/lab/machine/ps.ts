@@ -28,7 +28,7 @@ export function everyPsStat(): ProcessStat[] {
  * The pids of the processes whose environment has this variable with this value. `ps` prints the environment after the
  * command line.
  */
-export function everyPsVariable(name: string, value: string): number[] {
+export function psPidsWithVariable(name: string, value: string): number[] {
   const withEnvironment = process.platform === 'darwin' ? ['-A', '-E', '-ww'] : ['axeww'];
   return ps([...withEnvironment, '-o', 'pid=', '-o', 'command='])
     .filter((line) => `${line} `.includes(` ${name}=${value} `))

@@ -8,13 +8,13 @@ import path from 'node:path';
 
 export const markerFile = '.switchlab-results.json';
 
-export interface Marker {
+export interface ResultsMarker {
   /** Null: the run is in progress, was killed, or is a campaign, which can always be resumed. */
   readonly files: ReadonlySet<string> | null;
 }
 
 /** Null if the folder has no marker. */
-export function readMarker(folder: string): Marker | null {
+export function readMarker(folder: string): ResultsMarker | null {
   try {
     const marker = JSON.parse(readFileSync(path.join(folder, markerFile), 'utf8')) as { files?: unknown } | null;
     return { files: Array.isArray(marker?.files) ? new Set(marker.files as string[]) : null };

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, statSync, symlinkSync, truncateSync, utimesSyn
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from './folders.ts';
-import { copyTree, dataRuns, filesOfTree } from './sparse-copy.ts';
+import { copyTree, dataRanges, filesOfTree } from './sparse-copy.ts';
 
 const mebibyte = 1024 * 1024;
 const onDisk = (file: string) => statSync(file).blocks * 512;
@@ -14,11 +14,11 @@ test('data ranges consist of whole blocks, and adjacent blocks are merged', () =
   bytes[4096] = 1;
   bytes[3 * 4096 - 1] = 1;
   bytes[bytes.length - 1] = 1;
-  assert.deepEqual(dataRuns(bytes), [
+  assert.deepEqual(dataRanges(bytes), [
     [4096, 3 * 4096],
     [5 * 4096, bytes.length],
   ]);
-  assert.deepEqual(dataRuns(Buffer.alloc(9000)), []);
+  assert.deepEqual(dataRanges(Buffer.alloc(9000)), []);
 });
 
 // The larger size has enough holes to be copied with `cp`.

@@ -103,7 +103,7 @@ async function copyData(
     signal?.throwIfAborted();
     const { bytesRead } = await input.read(part, 0, partBytes, at);
     if (bytesRead === 0) break;
-    for (const [start, end] of dataRuns(part.subarray(0, bytesRead)))
+    for (const [start, end] of dataRanges(part.subarray(0, bytesRead)))
       await writeAll(output, part.subarray(start, end), at + start);
     at += bytesRead;
     onBytes(bytesRead);
@@ -118,7 +118,7 @@ async function writeAll(output: FileHandle, bytes: Buffer, position: number): Pr
 }
 
 /** The start and end of each range of blocks that are not all zeros, in order. */
-export function dataRuns(bytes: Buffer): [start: number, end: number][] {
+export function dataRanges(bytes: Buffer): [start: number, end: number][] {
   const runs: [number, number][] = [];
   for (let at = 0; at < bytes.length; at += blockBytes) {
     const end = Math.min(at + blockBytes, bytes.length);

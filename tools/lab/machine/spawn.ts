@@ -2,18 +2,26 @@ import { closeSync, openSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 import { execa } from 'execa';
 import { Inconclusive } from '../../base/errors.ts';
-import { type Child, type SpawnRequest, Spawner } from './spawner.ts';
+import { type SpawnedProcess, type SpawnRequest, Spawner } from './spawner.ts';
 
 let spawner: Spawner | undefined;
 
 /** Starts a server. Throws `Inconclusive` if it cannot be started. */
-export async function spawnServer(request: SpawnRequest): Promise<Child> {
+export async function spawnServer(request: SpawnRequest): Promise<SpawnedProcess> {
   if (isMainThread) return await spawnDirectly(request);
   if (spawner?.isRunning !== true) spawner = new Spawner();
   return await spawner.spawn(request);
 }
 
-async function spawnDirectly({ name, command, args, env, cwd, logFile, detached }: SpawnRequest): Promise<Child> {
+async function spawnDirectly({
+  name,
+  command,
+  args,
+  env,
+  cwd,
+  logFile,
+  detached,
+}: SpawnRequest): Promise<SpawnedProcess> {
   // The child writes directly to the file instead of a pipe, so that its log survives a crash of the runner. execa
   // accepts any descriptor, but its types only allow 0 to 9.
   const log = openSync(logFile, 'a') as 3;

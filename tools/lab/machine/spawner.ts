@@ -21,7 +21,7 @@ interface Exit {
   readonly signal?: string;
 }
 
-export interface Child {
+export interface SpawnedProcess {
   readonly pid: number;
   readonly exited: Promise<Exit>;
   kill(signal: NodeJS.Signals): void;
@@ -59,9 +59,9 @@ export class Spawner {
     return this.#process.connected;
   }
 
-  spawn(request: SpawnRequest): Promise<Child> {
+  spawn(request: SpawnRequest): Promise<SpawnedProcess> {
     const id = this.#nextId++;
-    const started = Promise.withResolvers<Child>();
+    const started = Promise.withResolvers<SpawnedProcess>();
     const exited = Promise.withResolvers<Exit>();
     let pid: number | null = null;
     const kill = (signal: NodeJS.Signals) => {

@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { messagesFile } from '../report/messages.ts';
-import { userOf } from '../../lab/machine/held-folder.ts';
+import { processUsing } from '../../lab/machine/held-folder.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 import { isResultFolder } from '../../lab/machine/results-contents.ts';
 
@@ -22,7 +22,7 @@ export async function pruneRuns(folder: string): Promise<void> {
 async function removeIfOurs(run: string): Promise<void> {
   try {
     const proof = { results: run };
-    if (isResultFolder(run) && whyNotOwned(run, proof) === null && (await userOf(run)) === null)
+    if (isResultFolder(run) && whyNotOwned(run, proof) === null && (await processUsing(run)) === null)
       removeOwned(run, proof);
   } catch (thrown) {
     // The run belongs to another user, or another process is pruning it. Neither should fail the current run.

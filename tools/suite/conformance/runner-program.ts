@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { runCucumber } from './cucumber.ts';
 import type { Envelope } from '@cucumber/messages';
-import { outliveReaders } from '../../lab/machine/closed-output.ts';
+import { tolerateClosedOutput } from '../../lab/machine/closed-output.ts';
 import { settingsToEnv } from '../../lab/settings/run-settings.ts';
 import { programsVariable } from '../../lab/targets/reference-programs.ts';
 import { MessageStream } from '../report/messages.ts';
@@ -15,7 +15,7 @@ import { systemErrorText } from '../../base/system-errors.ts';
 // The runner process. It loads the steps once, then on command checks the step texts of features or runs scenarios in
 // worker threads, including retries. The parent closes the IPC channel when the run is over.
 
-outliveReaders();
+tolerateClosedOutput();
 const tell = (message: RunnerMessage) => process.send!(message);
 const library = await loadSteps();
 
