@@ -2,7 +2,7 @@ import { ControllerRecord } from '../assertions/controller-record.ts';
 import { assertEpochsStayUnique } from '../assertions/masters.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Link } from '../network/link.ts';
-import type { Stream } from '../network/proxy.ts';
+import type { ProxyDirection } from '../network/proxy.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
@@ -11,7 +11,7 @@ type Servers = readonly PlannedServer[];
 
 interface Cut {
   readonly link: Link;
-  readonly streams: Set<Stream>;
+  readonly streams: Set<ProxyDirection>;
   /** How many of `streams` are already cut. */
   made: number;
 }
@@ -71,7 +71,7 @@ export class Partition {
     this.#add(receiver, sender, 'downstream');
   }
 
-  #add(from: PlannedServer, to: PlannedServer, stream: Stream): void {
+  #add(from: PlannedServer, to: PlannedServer, stream: ProxyDirection): void {
     const { plan } = this.#trial.cluster;
     if (!plan.links.some((link) => link.from === from && link.to === to)) return;
     const link = this.#trial.cluster.link(from.name, to.name);

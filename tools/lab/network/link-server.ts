@@ -7,7 +7,7 @@ import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { SetupError } from '../../base/errors.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 import { unnoted } from '../run/timeline.ts';
-import { apiAt } from './api-client.ts';
+import { linkServerClient } from './api-client.ts';
 import { findToxiproxy, howToGetToxiproxy } from './toxiproxy-binary.ts';
 
 /** The proxy server that carries every connection between the lab's servers. */
@@ -91,7 +91,7 @@ async function start({ command, args, logFile }: Program) {
   const { path: workingFolder } = resources.use(await temporaryFolder());
   const port = await reservePort();
   const url = `http://127.0.0.1:${port}`;
-  const api = apiAt(url);
+  const api = linkServerClient(url);
   let version = '';
   const server = resources.use(
     createProcess({

@@ -7,11 +7,11 @@ import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
-import { type Download, downloadToxiproxy } from './toxiproxy-download.ts';
+import { type DownloadOptions, downloadToxiproxy } from './toxiproxy-download.ts';
 import { withEnv } from '../../base/with-env.fixture.ts';
 
 const program = '#!/bin/sh\n';
-const release: Download = {
+const release: DownloadOptions = {
   platform: 'os-cpu',
   sums: { 'os-cpu': createHash('sha256').update(program).digest('hex') },
   answerMs: 300,

@@ -31,7 +31,7 @@ interface Address {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-export interface Download {
+export interface DownloadOptions {
   /** Aborts the download. */
   readonly stop?: AbortSignal | undefined;
   /** This option and the following ones exist for tests. */
@@ -50,7 +50,7 @@ export interface Download {
  */
 export async function downloadToxiproxy(
   file: string,
-  { platform = platformHere(), sums = sha256, answerMs = 5_000, wholeMs = 60_000, stop }: Download = {},
+  { platform = platformHere(), sums = sha256, answerMs = 5_000, wholeMs = 60_000, stop }: DownloadOptions = {},
 ): Promise<void> {
   const mirror = process.env.TOXIPROXY_MIRROR || releases;
   if (isOffline()) throw new Error('--offline prevents downloading it');

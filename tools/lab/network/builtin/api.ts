@@ -8,7 +8,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { Proxies, shown } from './proxies.ts';
+import { Proxies, proxyJson } from './proxies.ts';
 import { Refusal } from './refusal.ts';
 
 /** The Toxiproxy API version that this server implements. The suffix identifies the implementation. */
@@ -30,16 +30,19 @@ const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   '/version': { GET: () => ok({ version }) },
   '/reset': { POST: async (proxies) => (await proxies.reset(), done) },
   '/proxies': {
-    GET: (proxies) => ok(Object.fromEntries(proxies.all.map((proxy) => [proxy.name, shown(proxy)]))),
-    POST: async (proxies, _, body) => ({ status: 201, body: shown(await proxies.create(body)) }),
+    GET: (proxies) => ok(Object.fromEntries(proxies.all.map((proxy) => [proxy.name, proxyJson(proxy)]))),
+    POST: async (proxies, _, body) => ({ status: 201, body: proxyJson(await proxies.create(body)) }),
   },
   '/populate': {
-    POST: async (proxies, _, body) => ({ status: 201, body: { proxies: (await proxies.populate(body)).map(shown) } }),
+    POST: async (proxies, _, body) => ({
+      status: 201,
+      body: { proxies: (await proxies.populate(body)).map(proxyJson) },
+    }),
   },
   '/proxies/*': {
-    GET: (proxies, [proxy]) => ok(shown(proxies.named(proxy!))),
-    POST: async (proxies, [proxy], body) => ok(shown(await proxies.update(proxy!, body))),
-    PATCH: async (proxies, [proxy], body) => ok(shown(await proxies.update(proxy!, body))),
+    GET: (proxies, [proxy]) => ok(proxyJson(proxies.named(proxy!))),
+    POST: async (proxies, [proxy], body) => ok(proxyJson(await proxies.update(proxy!, body))),
+    PATCH: async (proxies, [proxy], body) => ok(proxyJson(await proxies.update(proxy!, body))),
     DELETE: (proxies, [proxy]) => (proxies.remove(proxy!), done),
   },
   '/proxies/*/toxics': {

@@ -1,7 +1,7 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { refusals } from './refusal.ts';
+import { apiErrors } from './refusal.ts';
 import { endpointOf, type Toxic, streamOf } from './toxic-proxy.ts';
-import { type Attributes, toxics } from './toxics.ts';
+import { type ToxicAttributes, toxics } from './toxics.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -16,12 +16,12 @@ function parsed(body: string): unknown {
   try {
     return JSON.parse(body);
   } catch (thrown) {
-    throw refusals.body(errorText(thrown));
+    throw apiErrors.body(errorText(thrown));
   }
 }
 
 function fieldsOf(value: unknown): Fields {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw refusals.body('not a JSON object');
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw apiErrors.body('not a JSON object');
   return value as Fields;
 }
 
@@ -30,7 +30,7 @@ function fieldsOf(value: unknown): Fields {
  */
 function field<T extends string | number | boolean>(fields: Fields, name: string, absent: T): T {
   const value = fields[name] ?? absent;
-  if (typeof value !== typeof absent) throw refusals.body(`${name} is not a ${typeof absent}`);
+  if (typeof value !== typeof absent) throw apiErrors.body(`${name} is not a ${typeof absent}`);
   return value as T;
 }
 
@@ -41,7 +41,7 @@ export function parseProxy(body: string, absent: ProxyFields): ProxyFields {
 /** Parses a list of proxies. Missing fields are taken from `absent`. */
 export function parseProxies(body: string, absent: ProxyFields): ProxyFields[] {
   const items = parsed(body);
-  if (!Array.isArray(items)) throw refusals.body('not a JSON array');
+  if (!Array.isArray(items)) throw apiErrors.body('not a JSON array');
   return items.map((item) => proxyOf(item, absent));
 }
 
@@ -66,15 +66,15 @@ export function parseToxic(body: string): Toxic {
   const fields = fieldsOf(parsed(body));
   const type = field(fields, 'type', '');
   const stream = field(fields, 'stream', 'downstream');
-  if (!['upstream', 'downstream'].includes(streamOf({ stream }))) throw refusals.stream();
-  if (!Object.hasOwn(toxics, type)) throw refusals.toxicType();
+  if (!['upstream', 'downstream'].includes(streamOf({ stream }))) throw apiErrors.stream();
+  if (!Object.hasOwn(toxics, type)) throw apiErrors.toxicType();
   const name = field(fields, 'name', '') || `${type}_${stream}`;
   const toxicity = field(fields, 'toxicity', 1);
   return { attributes: parseAttributes(fields, type, {}), name, type, stream, toxicity };
 }
 
 /** Parses the fields of an existing toxic that can be updated. */
-export function parseChange(body: string, toxic: Toxic): Pick<Toxic, 'attributes' | 'toxicity'> {
+export function parseToxicUpdate(body: string, toxic: Toxic): Pick<Toxic, 'attributes' | 'toxicity'> {
   const fields = fieldsOf(parsed(body));
   return {
     attributes: parseAttributes(fields, toxic.type, toxic.attributes),
@@ -82,10 +82,10 @@ export function parseChange(body: string, toxic: Toxic): Pick<Toxic, 'attributes
   };
 }
 
-function parseAttributes(fields: Fields, type: string, absent: Attributes): Attributes {
+function parseAttributes(fields: Fields, type: string, absent: ToxicAttributes): ToxicAttributes {
   const given = fieldsOf(fields.attributes ?? {});
   const numbers = toxics[type]!.attributes.map((name) => [name, field(given, name, absent[name] ?? 0)] as const);
   const wrong = numbers.find(([, value]) => !Number.isSafeInteger(value));
-  if (wrong !== undefined) throw refusals.body(`${wrong[0]} is not an integer`);
+  if (wrong !== undefined) throw apiErrors.body(`${wrong[0]} is not an integer`);
   return Object.fromEntries(numbers);
 }

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { type Rule, type Sink, Stage } from './stage.ts';
+import { type ToxicRule, type Sink, ToxicStage } from './stage.ts';
 
 /**
  * The last sink of a chain, which writes to the socket. Like Toxiproxy, it closes both directions of the socket at the
@@ -31,13 +31,13 @@ class Exit implements Sink {
 export class Direction {
   readonly #from: Socket;
   readonly #exit: Exit;
-  readonly #stages: Stage[] = [];
+  readonly #stages: ToxicStage[] = [];
   #first: Sink;
 
-  constructor(from: Socket, to: Socket, rules: readonly Rule[]) {
+  constructor(from: Socket, to: Socket, rules: readonly ToxicRule[]) {
     this.#from = from;
     this.#first = this.#exit = new Exit(to);
-    for (const rule of rules) this.#stages.push(new Stage(rule, this.#exit));
+    for (const rule of rules) this.#stages.push(new ToxicStage(rule, this.#exit));
     this.#join();
     from.on('data', (bytes: Buffer) => this.#take(bytes));
     from.on('end', () => this.#first.end());
@@ -49,14 +49,14 @@ export class Direction {
     });
   }
 
-  append(rule: Rule): void {
-    this.#stages.push(new Stage(rule, this.#exit));
+  append(rule: ToxicRule): void {
+    this.#stages.push(new ToxicStage(rule, this.#exit));
     this.#join();
   }
 
   /** Replaces a stage. Its buffered bytes are moved to the new stage and delayed by the new rule. */
-  replace(index: number, rule: Rule): void {
-    const stage = new Stage(rule, this.#after(index));
+  replace(index: number, rule: ToxicRule): void {
+    const stage = new ToxicStage(rule, this.#after(index));
     const [old] = this.#stages.splice(index, 1, stage);
     old!.continueTo(stage);
     old!.empty();

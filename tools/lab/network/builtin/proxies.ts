@@ -1,10 +1,10 @@
-import { parseChange, parseProxies, parseProxy, parseToxic, type ProxyFields } from './bodies.ts';
-import { Refusal, refusals } from './refusal.ts';
+import { parseToxicUpdate, parseProxies, parseProxy, parseToxic, type ProxyFields } from './bodies.ts';
+import { Refusal, apiErrors } from './refusal.ts';
 import { type Toxic, ToxicProxy } from './toxic-proxy.ts';
 
 const newProxy: ProxyFields = { name: '', listen: '', upstream: '', enabled: true };
 
-export function shown({ name, listen, upstream, enabled, toxics }: ToxicProxy) {
+export function proxyJson({ name, listen, upstream, enabled, toxics }: ToxicProxy) {
   return { name, listen, upstream, enabled, toxics };
 }
 
@@ -18,14 +18,14 @@ export class Proxies {
 
   named(name: string): ToxicProxy {
     const proxy = this.#byName.get(name);
-    if (proxy === undefined) throw refusals.noProxy();
+    if (proxy === undefined) throw apiErrors.noProxy();
     return proxy;
   }
 
   async create(body: string): Promise<ToxicProxy> {
     const fields = parseProxy(body, newProxy);
     assertWhole(fields);
-    if (this.#byName.has(fields.name)) throw refusals.proxyExists();
+    if (this.#byName.has(fields.name)) throw apiErrors.proxyExists();
     return await this.#put(fields);
   }
 
@@ -78,21 +78,21 @@ export class Proxies {
 
   toxic(name: string, toxicName: string): Toxic {
     const toxic = this.named(name).toxics.find((one) => one.name === toxicName);
-    if (toxic === undefined) throw refusals.noToxic();
+    if (toxic === undefined) throw apiErrors.noToxic();
     return toxic;
   }
 
   addToxic(name: string, body: string): Toxic {
     const proxy = this.named(name);
     const toxic = parseToxic(body);
-    if (proxy.toxics.some((one) => one.name === toxic.name)) throw refusals.toxicExists();
+    if (proxy.toxics.some((one) => one.name === toxic.name)) throw apiErrors.toxicExists();
     proxy.add(toxic);
     return toxic;
   }
 
   changeToxic(name: string, toxicName: string, body: string): Toxic {
     const toxic = this.toxic(name, toxicName);
-    Object.assign(toxic, parseChange(body, toxic));
+    Object.assign(toxic, parseToxicUpdate(body, toxic));
     this.named(name).renew(toxic);
     return toxic;
   }
@@ -103,8 +103,8 @@ export class Proxies {
 }
 
 function assertWhole({ name, upstream }: ProxyFields): void {
-  if (name === '') throw refusals.missing('name');
-  if (upstream === '') throw refusals.missing('upstream');
+  if (name === '') throw apiErrors.missing('name');
+  if (upstream === '') throw apiErrors.missing('upstream');
 }
 
 async function start(proxy: ToxicProxy): Promise<void> {

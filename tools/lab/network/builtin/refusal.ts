@@ -9,7 +9,7 @@ export class Refusal extends Error {
   }
 }
 
-export const refusals = {
+export const apiErrors = {
   body: (why: string) => new Refusal(400, `bad request body: ${why}`),
   missing: (field: string) => new Refusal(400, `missing required field: ${field}`),
   stream: () => new Refusal(400, 'stream was invalid, can be either upstream or downstream'),

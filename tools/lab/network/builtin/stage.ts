@@ -20,7 +20,7 @@ export interface Piece {
 }
 
 /** The effect of a toxic on one direction of one connection. An empty rule forwards everything immediately. */
-export interface Rule {
+export interface ToxicRule {
   /** The number of chunks to buffer before applying backpressure. Default: 1. */
   readonly room?: number;
   /** Called once per piece, when it reaches the head of the queue. Default: the whole chunk, immediately. */
@@ -44,9 +44,9 @@ interface Chunk {
 const timerMaxMs = 2 ** 31 - 1;
 
 /** One toxic on one direction of one connection. */
-export class Stage implements Sink {
+export class ToxicStage implements Sink {
   onRoom: () => void = () => undefined;
-  readonly #rule: Rule;
+  readonly #rule: ToxicRule;
   readonly #waiting: Chunk[] = [];
   #next: Sink;
   #nextHasRoom = true;
@@ -58,7 +58,7 @@ export class Stage implements Sink {
   #senderWaits = false;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(rule: Rule, next: Sink) {
+  constructor(rule: ToxicRule, next: Sink) {
     this.#rule = rule;
     this.#next = next;
     this.#awaitSilence();

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { type Toxic, ToxicProxy } from './toxic-proxy.ts';
-import type { Attributes } from './toxics.ts';
+import type { ToxicAttributes } from './toxics.ts';
 
 /** Starts a server behind a proxy, and returns both ends of one connection through it. */
 async function openPair() {
@@ -39,7 +39,7 @@ async function openPair() {
 
 const deadline = { deadlineMs: 10_000, pollMs: 2 };
 let names = 0;
-const toxic = (type: string, attributes: Attributes): Toxic => ({
+const toxic = (type: string, attributes: ToxicAttributes): Toxic => ({
   name: `${type}-${names++}`,
   type,
   stream: 'upstream',

@@ -1,14 +1,14 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { Direction } from './direction.ts';
-import type { Rule } from './stage.ts';
-import { type Attributes, toxics } from './toxics.ts';
+import type { ToxicRule } from './stage.ts';
+import { type ToxicAttributes, toxics } from './toxics.ts';
 
 export type StreamName = 'upstream' | 'downstream';
 
 /** A toxic as it appears in the API. */
 export interface Toxic {
-  attributes: Attributes;
+  attributes: ToxicAttributes;
   readonly name: string;
   readonly type: string;
   readonly stream: string;
@@ -25,7 +25,7 @@ interface Connection {
 export const streamOf = ({ stream }: Pick<Toxic, 'stream'>) => stream.toLowerCase() as StreamName;
 
 /** Creates the rule for one connection, and decides at random whether the toxic affects it. */
-function ruleFor({ type, attributes, toxicity }: Toxic): Rule {
+function ruleFor({ type, attributes, toxicity }: Toxic): ToxicRule {
   const rule = toxics[type]!.rule(attributes);
   if (Math.random() < toxicity) return rule;
   return rule.endsWhenRemoved ? { endsWhenRemoved: true } : {};

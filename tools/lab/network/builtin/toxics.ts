@@ -1,12 +1,12 @@
-import type { Rule } from './stage.ts';
+import type { ToxicRule } from './stage.ts';
 
-export type Attributes = Readonly<Record<string, number>>;
+export type ToxicAttributes = Readonly<Record<string, number>>;
 
 interface Toxic {
   /** The names of the toxic's attributes. Each is an integer and defaults to 0. */
   readonly attributes: readonly string[];
   /** Creates the rule for one direction of one connection. */
-  readonly rule: (attributes: Attributes) => Rule;
+  readonly rule: (attributes: ToxicAttributes) => ToxicRule;
 }
 
 /** The number of chunks that a latency toxic buffers, the same as in Toxiproxy. */
@@ -57,7 +57,7 @@ export const toxics: Readonly<Record<string, Toxic>> = {
   },
 };
 
-function limited(rate: number): Rule {
+function limited(rate: number): ToxicRule {
   if (rate <= 0) return { next: (length, readMs) => ({ length, atMs: Number.POSITIVE_INFINITY, readMs }) };
   let freeMs = 0;
   return {
