@@ -8,7 +8,7 @@ import type { GroupView } from '../cluster/observer.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive, NotYet, ScenarioError, Unsupported } from '../../base/errors.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import { startBackgroundDelays } from '../traffic/background-delays.ts';
 import { startBackgroundPop } from '../traffic/background-pop.ts';
@@ -266,8 +266,8 @@ export class PendingMessages implements AsyncDisposable {
       await until(text, look, ({ waiting }) => waiting.length === 0, { deadlineMs, pollMs: 250 });
       await throughout(text, look, ({ broken }) => broken.length === 0, { deadlineMs: quietMs, pollMs: 250 });
     } catch (thrown) {
-      if (thrown instanceof ConditionFailure) assertNone(seen.violations, options.evidenceFolder);
-      if (thrown instanceof Inconclusive) assertNone(seen.violations, options.evidenceFolder, thrown);
+      if (thrown instanceof ConditionFailure) assertNoViolations(seen.violations, options.evidenceFolder);
+      if (thrown instanceof Inconclusive) assertNoViolations(seen.violations, options.evidenceFolder, thrown);
       throw thrown;
     }
     observe(kind.topic, begun.count().ended, summary());

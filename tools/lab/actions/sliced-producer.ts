@@ -5,7 +5,7 @@ import { createLink } from '../network/link.ts';
 import { createProxy } from '../network/proxy.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
-import { unnoted } from '../run/timeline.ts';
+import { discardEvent } from '../run/timeline.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
@@ -44,7 +44,7 @@ async function openSlicingProxies(
     const proxy = await createProxy(toxiproxyUrl, `producer_${server.name}_${port}`, `127.0.0.1:${port}`, listens);
     resources.defer(() => proxy.remove());
     const ends = { from: 'producer', to: server.name };
-    await createLink({ ...ends, proxies: [{ proxy, question: null }], unbreakable: null, note: unnoted }).slice();
+    await createLink({ ...ends, proxies: [{ proxy, question: null }], unbreakable: null, note: discardEvent }).slice();
     proxies[announced] = proxy.listen;
   }
   return proxies;

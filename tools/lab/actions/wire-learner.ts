@@ -16,7 +16,7 @@ import { assertBrokerIds } from '../targets/support.ts';
 import type { Trial } from '../trial/trial.ts';
 import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 
 interface EpochStart {
   readonly epoch: number;
@@ -149,7 +149,7 @@ export class WireLearner implements AsyncDisposable {
     const { epoch: masterEpoch } = this.#introduction!;
     const address = addressOf(this.#master!);
     const samples = this.#confirmed.map((confirmOffset) => ({ address, masterEpoch, confirmOffset }));
-    assertNone(confirmOffsetMonotone(samples), this.#trial.options.evidenceFolder);
+    assertNoViolations(confirmOffsetMonotone(samples), this.#trial.options.evidenceFolder);
   }
 
   /** Asserts that the last frame's confirm offset is the end of the log. */

@@ -1,6 +1,6 @@
 import { type LossWindow, replicationLagMs, tailLossWindow, uncleanElectionWindow } from '../check/checker.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { allowedLossWindows } from './loss-windows.ts';
@@ -22,7 +22,7 @@ export async function assertMessagesKept(trial: Trial, mayLose: readonly LossWin
   trial.observe('ledger', traffic.acknowledged, text);
   reportLostMasters(trial, lost);
   // Report a loss first: a lost message is also undelivered, and the loss is the cause.
-  assertNone(violations, trial.options.evidenceFolder, overload);
+  assertNoViolations(violations, trial.options.evidenceFolder, overload);
   if (undelivered !== undefined) throw undelivered;
 }
 
@@ -55,6 +55,6 @@ export async function assertOnlyUnreplicatedLost(trial: Trial): Promise<void> {
 async function countLost(trial: Trial, mayLose: LossWindow): Promise<number> {
   const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll([mayLose]);
   trial.observe('lost', lost.length, `${lost.length} acknowledged messages lost as documented. ${text}`);
-  assertNone(violations, trial.options.evidenceFolder, overload);
+  assertNoViolations(violations, trial.options.evidenceFolder, overload);
   return lost.length;
 }

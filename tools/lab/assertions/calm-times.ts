@@ -1,6 +1,6 @@
 import type { FaultFreePeriod } from '../check/progress.ts';
 import { starvation } from '../../base/waiting/starvation.ts';
-import { isOfProcess, type Timed } from '../run/timeline.ts';
+import { isProcessFault, type Timed } from '../run/timeline.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** The periods in which all started brokers of a trial's group were running, listed and connected to each other. */
@@ -43,7 +43,7 @@ function faultsOf(event: Timed, brokers: ReadonlySet<string>): Fault[] {
   if (event.kind === 'route')
     return [event.master, ...event.slaves].map((name) => ({ what: `${name} joins`, ends: true }));
   if (event.kind === 'fault') {
-    const isCoveredElsewhere = isOfProcess(event) || !brokers.has(event.server);
+    const isCoveredElsewhere = isProcessFault(event) || !brokers.has(event.server);
     return isCoveredElsewhere ? [] : [{ what: `${event.server} ${event.fault}`, ends: event.what === 'mended' }];
   }
   if (event.kind === 'link') {

@@ -4,7 +4,7 @@ import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { contentsOf, keyOf } from '../check/contents.ts';
 import { type Delivery, type Violation, violationsOf } from '../check/ledger.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
 import { awaitListedAsMaster } from './masters.ts';
 
@@ -56,7 +56,7 @@ export async function checkLookupByKey(trial: Trial): Promise<Violation[]> {
 /** Waits until the server is master, and asserts that it finds messages by key. */
 export async function assertLookupByKey(trial: Trial, server: PlannedServer): Promise<void> {
   await awaitListedAsMaster(trial, server);
-  assertNone(await checkLookupByKey(trial), trial.options.evidenceFolder);
+  assertNoViolations(await checkLookupByKey(trial), trial.options.evidenceFolder);
 }
 
 /** An evenly spaced sample that includes the newest delivery. */

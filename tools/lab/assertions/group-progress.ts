@@ -2,7 +2,7 @@ import { groupBy, queueName } from '../check/ledger.ts';
 import { offsetCopyMs, checkConsumerOffsets, hasRequiredOffsets } from '../check/progress.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 import type { Trial } from '../trial/trial.ts';
 import { faultFreePeriodsOf } from './calm-times.ts';
 
@@ -45,6 +45,6 @@ export async function assertCommittedOffsetsKept(trial: Trial): Promise<void> {
   const violations = checkConsumerOffsets(progress, calm);
   const text = violations[0]?.text ?? 'consumer groups resume at their committed offsets';
   observe('progress', violations.length === 0, text);
-  assertNone(violations, options.evidenceFolder);
+  assertNoViolations(violations, options.evidenceFolder);
   if (!hasRequiredOffsets(progress, calm)) throw new Inconclusive('No slave had time to copy the committed offsets.');
 }

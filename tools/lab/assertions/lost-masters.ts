@@ -2,7 +2,7 @@ import type { SendAttempt } from '../check/ledger.ts';
 import { sentSince } from '../check/sends.ts';
 import type { InjectedFault } from '../cluster/fault-list.ts';
 import { faults } from '../faults/faults.ts';
-import { isOfProcess, type Timed } from '../run/timeline.ts';
+import { isProcessFault, type Timed } from '../run/timeline.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** The downtime and data loss caused by one master failure. */
@@ -47,7 +47,7 @@ export function lostMasters(
   lost: readonly SendAttempt[],
   history: readonly Timed[],
 ): LostMaster[] {
-  const losses = hits.filter(({ name }) => isOfProcess({ fault: name }));
+  const losses = hits.filter(({ name }) => isProcessFault({ fault: name }));
   return losses.map((fault, i) => {
     const next = sentSince(attempts, fault.atMs).find(({ outcome }) => outcome === 'SEND_OK')?.answeredMs ?? Infinity;
     const isHelp = (event: Timed) => event.kind === 'fault' && event.what === 'mended' && event.atMs > fault.atMs;

@@ -11,7 +11,7 @@ import { ConditionFailure } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
 import { tooEarlyFailure } from '../../base/waiting/too-early.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 import { describeSends } from '../traffic/descriptions.ts';
 import { describeViews, nameAt } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -149,7 +149,7 @@ export async function assertReplacedInTime(trial: Trial): Promise<void> {
 
 /** Asserts that no source ever reported two masters for one epoch, or a decreasing epoch. */
 export function assertOneMasterPerEpoch(trial: Trial): void {
-  assertNone(epochViolations(trial), trial.options.evidenceFolder);
+  assertNoViolations(epochViolations(trial), trial.options.evidenceFolder);
   const observations = observationsOf(trial);
   const epochs = groupBy(observations, ({ masterEpoch }) => String(masterEpoch));
   const sources = (rows: typeof observations) => new Set(rows.map(({ source }) => source)).size;

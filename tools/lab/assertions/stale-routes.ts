@@ -3,7 +3,7 @@ import { type ExpectedBroker, staleEntries } from '../check/routes.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
@@ -26,7 +26,7 @@ export async function staleRoutes(trial: Trial, deletedTopics: readonly string[]
 
 /** Like `staleRoutes`, but throws `ConditionFailure` for stale entries. */
 export async function assertNoStaleRoutes(trial: Trial): Promise<void> {
-  assertNone(await staleRoutes(trial), trial.options.evidenceFolder);
+  assertNoViolations(await staleRoutes(trial), trial.options.evidenceFolder);
 }
 
 async function staleNow(trial: Trial, deletedTopics: readonly string[]): Promise<string[]> {

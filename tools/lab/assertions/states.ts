@@ -38,7 +38,7 @@ import { assertOversizedMessageRefused } from './oversized-message.ts';
 import { assertStoreTimeAhead } from './own-clock.ts';
 import { assertOneVotePerTerm } from './own-vote.ts';
 import { divergentControllers } from './raft-logs.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 import * as logs from './replica-logs.ts';
 import { assertNoHaThreadLeak, assertSingleSendsQuick } from './replication-costs.ts';
 import * as set from './sync-state-set.ts';
@@ -117,7 +117,8 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
 
 const ofControllers: Readonly<Record<string, Holds>> = {
   'forms one group with one leader': assertOneControllerGroup,
-  'has the same log': async (trial) => assertNone(await divergentControllers(trial), trial.options.evidenceFolder),
+  'has the same log': async (trial) =>
+    assertNoViolations(await divergentControllers(trial), trial.options.evidenceFolder),
   'has no leader': assertNoControllerLeader,
   'stays out of the group': each(assertControllerStaysOut),
   'votes once in a term': each(assertOneVotePerTerm),

@@ -10,7 +10,7 @@ import { epochViolations } from '../assertions/masters.ts';
 import { awaitCaughtUp, logFolder } from '../assertions/replica-logs.ts';
 import { ConditionFailure, ignoreUnlessLabDefect, type Inconclusive, NotYet } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { assertNone, causedBy } from '../run/violations.ts';
+import { assertNoViolations, causedBy } from '../run/violations.ts';
 import { type AssignedEnding, type Ending, endings } from '../settings/endings.ts';
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './afterwards.ts';
@@ -131,7 +131,7 @@ export class Audit {
 
   #assertNone(violations: readonly Violation[], after?: Ending, overload?: Inconclusive): void {
     for (const { text } of violations) this.#reported.add(text);
-    assertNone(this.#known.sift(violations, after), this.#trial.options.evidenceFolder, overload);
+    assertNoViolations(this.#known.sift(violations, after), this.#trial.options.evidenceFolder, overload);
   }
 
   /** Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations. */
@@ -269,7 +269,7 @@ export class Audit {
     try {
       const earlier = this.#inHistory;
       for (const { text } of earlier) this.#reported.add(text);
-      assertNone(earlier, this.#trial.options.evidenceFolder);
+      assertNoViolations(earlier, this.#trial.options.evidenceFolder);
       return thrown;
     } catch (broken) {
       return causedBy(broken, thrown);

@@ -1,6 +1,6 @@
 import {
   type FaultEvent,
-  isOfProcess,
+  isProcessFault,
   type LinkEvent,
   type ProcessEvent,
   type RecordEvent,
@@ -52,7 +52,7 @@ export function faultOf(event: FaultEvent | ProcessEvent | LinkEvent): {
   readonly lasts: boolean;
 } {
   if (event.kind === 'fault')
-    return { place: `${event.server} ${event.fault}`, lasts: event.what === 'begins' && !isOfProcess(event) };
+    return { place: `${event.server} ${event.fault}`, lasts: event.what === 'begins' && !isProcessFault(event) };
   if (event.kind === 'process') return { place: event.process, lasts: event.what === 'SIGSTOP' };
   return { place: event.link.join(' '), lasts: event.what !== 'healed' };
 }

@@ -4,7 +4,7 @@ import { probe } from '../machine/probe.ts';
 import type { ObservedCluster } from '../cluster/observed.ts';
 import { Observer } from '../cluster/observer.ts';
 import { probeRequests } from '../cluster/prepared-process.ts';
-import { unnoted } from '../run/timeline.ts';
+import { discardEvent } from '../run/timeline.ts';
 import { isStillAlive } from './end-processes.ts';
 import type { LocalCluster, LocalProcess, LocalServer } from './state.ts';
 import type { ServerIdentity } from '../../model/cluster/server.ts';
@@ -63,6 +63,6 @@ function observed({ processes }: LocalCluster): ObservedCluster {
         return [{ name, role, address, group: group?.name ?? null, elected: group?.elected ?? false }];
       }),
     pidOf: ({ name }) => living.get(name) ?? null,
-    timeline: { note: unnoted, events: [] },
+    timeline: { note: discardEvent, events: [] },
   };
 }

@@ -7,7 +7,7 @@ import { cacheFolder, type Folder, temporaryFolder } from './folders.ts';
 import { Inconclusive, ProcessExit } from '../../base/errors.ts';
 import { reapOrphans } from './process-registry.ts';
 import { createProcess } from './processes.ts';
-import type { Note } from '../run/timeline.ts';
+import type { TimelineRecorder } from '../run/timeline.ts';
 import { until } from '../../base/waiting/until.ts';
 
 let folder: Folder;
@@ -24,7 +24,7 @@ function nodeProcess(name: string, script: string) {
   const events: string[] = [];
   const isReady = async () => readFileSync(logFile, 'utf8').split('\n').includes('ready');
   const spec = { command: process.execPath, args: ['-e', script], env: { WORD: 'hello' }, workingFolder: folder.path };
-  const note: Note = (event) => events.push('what' in event ? event.what : '');
+  const note: TimelineRecorder = (event) => events.push('what' in event ? event.what : '');
   return Object.assign(createProcess({ name, ...spec, logFile, isReady, note }), { events });
 }
 

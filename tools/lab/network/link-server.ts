@@ -6,7 +6,7 @@ import { createProcess } from '../machine/processes.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { SetupError } from '../../base/errors.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
-import { unnoted } from '../run/timeline.ts';
+import { discardEvent } from '../run/timeline.ts';
 import { linkServerClient } from './api-client.ts';
 import { findToxiproxy, howToGetToxiproxy } from './toxiproxy-binary.ts';
 
@@ -101,7 +101,7 @@ async function start({ command, args, logFile }: Program) {
       env: { LOG_LEVEL: 'warn' },
       workingFolder,
       logFile,
-      note: unnoted,
+      note: discardEvent,
       isReady: async () => {
         const text = await api.getVersion();
         version = /"version":\s*"([^"]*)"/.exec(text)?.[1] ?? text.trim();

@@ -6,7 +6,7 @@ import { Inconclusive } from '../../base/errors.ts';
 import { createLink, type Link } from './link.ts';
 import { reservePort } from '../machine/ports.ts';
 import { createProxy, type Proxy } from './proxy.ts';
-import { unnoted } from '../run/timeline.ts';
+import { discardEvent } from '../run/timeline.ts';
 import { onBothServers } from './both-servers.fixture.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 
@@ -38,7 +38,7 @@ onBothServers('links', (url) => {
       to: 'echo',
       proxies: [{ proxy, question }],
       unbreakable: null,
-      note: unnoted,
+      note: discardEvent,
     });
   });
 
@@ -167,7 +167,7 @@ onBothServers('links', (url) => {
         to: 'b',
         proxies: [{ proxy: toothless, question }],
         unbreakable: null,
-        note: unnoted,
+        note: discardEvent,
       });
       await assert.rejects(useless[verb](), Inconclusive, verb);
     }
@@ -176,7 +176,7 @@ onBothServers('links', (url) => {
       to: 'b',
       proxies: [{ proxy: toothless, question }],
       unbreakable: null,
-      note: unnoted,
+      note: discardEvent,
     });
     await assert.rejects(useless.slow(100), /had no effect/);
   });
@@ -192,13 +192,13 @@ onBothServers('links', (url) => {
       to: 'b',
       proxies: [{ proxy: silent, question }],
       unbreakable: null,
-      note: unnoted,
+      note: discardEvent,
     });
     await assert.rejects(useless.freeze(), /could not be verified/);
   });
 
   test('a fault on a link without proxies, a second fault, and heal() without a fault are rejected', async () => {
-    const bare = createLink({ from: 'a', to: 'b', proxies: [], unbreakable: 'no proxy', note: unnoted });
+    const bare = createLink({ from: 'a', to: 'b', proxies: [], unbreakable: 'no proxy', note: discardEvent });
     await assert.rejects(bare.refuse(), /cannot be refused: no proxy/);
     await assert.rejects(link.heal(), Inconclusive);
     await link.refuse();

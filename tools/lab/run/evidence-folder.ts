@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import path from 'node:path';
 
 /** Identifies one scenario of a run. Each row of an outline has its own line. */
-export interface ScenarioPlace {
+export interface ScenarioLocation {
   readonly uri: string;
   readonly line: number;
   readonly name: string;
@@ -12,7 +12,7 @@ export interface ScenarioPlace {
  * The evidence folder of a scenario, relative to the run's folder. The name is readable, and unique by feature file and
  * line.
  */
-export function evidenceFolder({ uri, line, name }: ScenarioPlace): string {
+export function evidenceFolder({ uri, line, name }: ScenarioLocation): string {
   const feature = path.basename(uri, '.feature');
   const title = name.replaceAll(/[^\w]+/g, '-').slice(0, 80);
   // Users may have features with the same name in several folders.

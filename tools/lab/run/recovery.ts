@@ -5,7 +5,7 @@ import path from 'node:path';
 export const recoveryFile = 'recovery.json';
 
 /** How long a stock client took to recover from the loss of a master. Times are in ms from the start of the fault. */
-export interface Recovery {
+export interface ClientRecovery {
   /** Such as `java:5.3.3` or `go`. */
   readonly client: string;
   readonly version: string;
@@ -19,6 +19,6 @@ export interface Recovery {
   readonly routePollMs: number;
 }
 
-export function writeRecovery(recovery: Recovery, evidenceFolder: string): void {
+export function writeRecovery(recovery: ClientRecovery, evidenceFolder: string): void {
   writeFileSync(path.join(evidenceFolder, recoveryFile), `${JSON.stringify(recovery, null, 1)}\n`);
 }

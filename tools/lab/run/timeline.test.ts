@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { storedEvent } from './timeline.ts';
+import { parseStoredEvent } from './timeline.ts';
 
 test('the kind of an event is inferred for timelines of released versions', () => {
   const lines = [
@@ -13,7 +13,7 @@ test('the kind of an event is inferred for timelines of released versions', () =
     { atMs: 7, operator: 'electMaster broker-a-1', group: 'broker-a' },
   ];
   assert.deepEqual(
-    lines.map((line) => storedEvent(line).kind),
+    lines.map((line) => parseStoredEvent(line).kind),
     ['fault', 'process', 'link', 'route', 'record', 'claim', 'request'],
   );
 });

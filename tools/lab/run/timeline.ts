@@ -24,7 +24,7 @@ const ofProcesses: ReadonlySet<string> = new Set(['killed', 'terminated', 'pause
  * Whether the fault stops or pauses the process. Any step may start or resume it, so process events show when the fault
  * is over.
  */
-export function isOfProcess({ fault }: Pick<FaultEvent, 'fault'>): boolean {
+export function isProcessFault({ fault }: Pick<FaultEvent, 'fault'>): boolean {
   return ofProcesses.has(fault);
 }
 
@@ -85,16 +85,16 @@ export interface RequestEvent {
 
 export type Timed<E extends TimelineEvent = TimelineEvent> = E & { readonly atMs: number };
 
-export type Note = (event: TimelineEvent) => void;
+export type TimelineRecorder = (event: TimelineEvent) => void;
 
 /** All actions and observations of the lab, in order. */
 export interface Timeline {
-  readonly note: Note;
+  readonly note: TimelineRecorder;
   readonly events: readonly Timed[];
 }
 
 /** Creates a timeline that survives a crash of the runner: each line is in the file when `note` returns. */
-export function timelineIn(file: string): Timeline {
+export function createTimeline(file: string): Timeline {
   const events: Timed[] = [];
   const note = (event: TimelineEvent) => {
     const timed = { atMs: Date.now(), ...event };
@@ -116,9 +116,9 @@ const kindByField = {
 } as const;
 
 /** Converts a parsed line of `timeline.ndjson`, from any version, to an event. */
-export function storedEvent(line: object): Timed {
+export function parseStoredEvent(line: object): Timed {
   const [, kind] = Object.entries(kindByField).find(([field]) => field in line) ?? [];
   return { kind, ...line } as Timed;
 }
 
-export const unnoted: Note = () => undefined;
+export const discardEvent: TimelineRecorder = () => undefined;

@@ -6,7 +6,7 @@ import { writeRecovery } from '../run/recovery.ts';
 import { drain } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
-import { assertNone } from '../run/violations.ts';
+import { assertNoViolations } from '../run/violations.ts';
 import { ClientPair } from './client-pair.ts';
 import { checkClientRun, repeats } from './checker.ts';
 import { recoveryTimes } from './recovery-times.ts';
@@ -89,7 +89,7 @@ export class StockWork implements AsyncDisposable {
     const log = await drain(operator, stockTopic.topicName, 'verdict');
     const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${repeats(deliveries)} of them duplicates`;
     options.observe('ledger', messages, text);
-    assertNone(checkClientRun({ attempts, deliveries, log, lostAtMs }), options.evidenceFolder);
+    assertNoViolations(checkClientRun({ attempts, deliveries, log, lostAtMs }), options.evidenceFolder);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -8,7 +8,7 @@ import { contentsKept } from '../../lab/check/contents.ts';
 import { type Delivery, type Violation, violation } from '../../lab/check/ledger.ts';
 import { nothingInvented } from '../../lab/check/messages.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { assertNone, causedBy } from '../../lab/run/violations.ts';
+import { assertNoViolations, causedBy } from '../../lab/run/violations.ts';
 import { knownIssues } from './known-issue.ts';
 import { failureParts, matchesPart } from './signature.ts';
 
@@ -21,7 +21,7 @@ async function thrownBy(run: () => Promise<unknown>): Promise<ConditionFailure> 
 
 async function violate(violations: readonly Violation[]): Promise<void> {
   await using folder = await temporaryFolder();
-  assertNone(violations, folder.path);
+  assertNoViolations(violations, folder.path);
 }
 
 const violated = (...checks: readonly Violation['check'][]) =>

@@ -6,7 +6,7 @@ import { probe } from '../../lab/machine/probe.ts';
 import { createProcess } from '../../lab/machine/processes.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
-import { unnoted } from '../../lab/run/timeline.ts';
+import { discardEvent } from '../../lab/run/timeline.ts';
 import { type MeasuredApart, measureSendsApart, type SendOrder } from '../../lab/traffic/sends-apart.ts';
 import { benchTopologies, startBenchCluster } from './bench-cluster.ts';
 import { median, table } from './table.ts';
@@ -80,7 +80,7 @@ async function startNaive(resources: AsyncDisposableStack): Promise<Receiver> {
     workingFolder: folder.path,
     logFile: path.join(folder.path, 'naive.log'),
     isReady: async () => (await probe({ address, question: null, waitMs: 10 })).outcome === 'silent',
-    note: unnoted,
+    note: discardEvent,
   });
   resources.use(server);
   await server.start();

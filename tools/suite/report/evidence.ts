@@ -3,8 +3,8 @@ import path from 'node:path';
 import { type SendAttempt, exampleRows, type Violation } from '../../lab/check/ledger.ts';
 import type { AskedSetting } from '../../lab/settings/asked-settings.ts';
 import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
-import { type Recovery, recoveryFile } from '../../lab/run/recovery.ts';
-import { storedEvent, type Timed } from '../../lab/run/timeline.ts';
+import { type ClientRecovery, recoveryFile } from '../../lab/run/recovery.ts';
+import { parseStoredEvent, type Timed } from '../../lab/run/timeline.ts';
 import { violationsFile } from '../../lab/run/violations.ts';
 import { withOldExit } from './old-formats.ts';
 import type { LedgerSummary, ScenarioResult } from './types.ts';
@@ -30,7 +30,7 @@ export function readEvidence(runFolder: string, { evidence }: ScenarioResult): S
   if (!existsSync(folder)) return null;
   return {
     folder,
-    timeline: readLines<object>(path.join(folder, 'timeline.ndjson')).map(storedEvent).map(withOldExit),
+    timeline: readLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent).map(withOldExit),
     attempts: readLines<SendAttempt>(path.join(folder, 'attempts.jsonl')),
     violations: (readJson(path.join(folder, violationsFile)) as Violation[] | null) ?? [],
     logs: logsIn(folder),
@@ -53,7 +53,7 @@ export function withEvidence(result: ScenarioResult, runFolder: string): Scenari
   const found = readEvidence(runFolder, { ...result, evidence });
   if (found === null) return result;
   const cluster = readJson(path.join(found.folder, 'cluster.json')) as { asked?: readonly AskedSetting[] } | null;
-  const recovery = readJson(path.join(found.folder, recoveryFile)) as Recovery | null;
+  const recovery = readJson(path.join(found.folder, recoveryFile)) as ClientRecovery | null;
   return {
     ...result,
     ...(recovery === null ? {} : { recovery }),

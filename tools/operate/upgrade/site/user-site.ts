@@ -8,7 +8,7 @@ import { PreparedProcess } from '../../../lab/cluster/prepared-process.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { timelineIn } from '../../../lab/run/timeline.ts';
+import { createTimeline } from '../../../lab/run/timeline.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { apartFrom, roomFor } from '../../../lab/upgrade/move-controller.ts';
 import { SetupError } from '../../../base/errors.ts';
@@ -68,7 +68,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   const freePort = () => spare.pop()!;
   // Use a subfolder: next to the runbook, the rehearsal's configurations could be mistaken for the new ones.
   const serverLogs = path.join(evidenceFolder, 'server-logs');
-  const timeline = timelineIn(path.join(evidenceFolder, 'timeline.ndjson'));
+  const timeline = createTimeline(path.join(evidenceFolder, 'timeline.ndjson'));
   const labels = labelsOfSite(servers);
   const changes = new Map<Server, readonly Change[]>();
   const at = (address: string) => addresses.get(sameAddress(address))!;

@@ -1,4 +1,4 @@
-import type { Recovery } from '../../../lab/run/recovery.ts';
+import type { ClientRecovery } from '../../../lab/run/recovery.ts';
 import type { ScenarioResult } from '../types.ts';
 import { scenarioAnchor, badge } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
@@ -36,6 +36,6 @@ export function renderRecoveries(scenarios: readonly ScenarioResult[]): string {
     .join('')}</tr></thead><tbody>${rows.join('')}</tbody></table></div></section>`;
 }
 
-function nameOf({ client, version }: Pick<Recovery, 'client' | 'version'>): string {
+function nameOf({ client, version }: Pick<ClientRecovery, 'client' | 'version'>): string {
   return client.endsWith(version) ? client : `${client} ${version}`;
 }

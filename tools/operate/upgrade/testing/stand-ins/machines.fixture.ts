@@ -3,7 +3,7 @@ import { execa } from 'execa';
 import { clusterPorts } from '../../../../lab/machine/ports.ts';
 import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
-import { timelineIn } from '../../../../lab/run/timeline.ts';
+import { createTimeline } from '../../../../lab/run/timeline.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';
 import { holds } from '../../../../lab/upgrade/hold.ts';
@@ -32,7 +32,7 @@ export interface MachinesOptions {
 export async function machinesWith({ folder, setUp, profile, scratch }: MachinesOptions): Promise<Machines> {
   await using resources = new AsyncDisposableStack();
   const [addresses, ports] = [new Addresses(), clusterPorts()];
-  const timeline = timelineIn(path.join(scratch, 'timeline.ndjson'));
+  const timeline = createTimeline(path.join(scratch, 'timeline.ndjson'));
   const mqadmin = (version: string, words: readonly string[]) => runMqadmin(version, words, addresses);
   const standIn = await setUp({ folder, scratch, addresses, ports, profile, note: timeline.note, mqadmin });
   for (const { member } of standIn.processes) resources.use(member.prepared.process);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { PreparedProcess } from '../../../../lab/cluster/prepared-process.ts';
-import type { Note } from '../../../../lab/run/timeline.ts';
+import type { TimelineRecorder } from '../../../../lab/run/timeline.ts';
 import { keptMessages } from '../../../../lab/settings/kept-messages.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';
 import type { Settings } from '../../../../base/input/settings-file.ts';
@@ -35,7 +35,7 @@ export interface Surroundings {
   readonly profile: Profile;
   /** The folder for logs and for data that processes write outside the user's files. */
   readonly scratch: string;
-  readonly note: Note;
+  readonly note: TimelineRecorder;
 }
 
 export const defaultPorts = { namesrv: 9876, controller: 9878, broker: 10911 } as const;
