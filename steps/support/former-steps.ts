@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { defineStep, supportCodeLibraryBuilder } from '@cucumber/cucumber';
 import { moduleExtension } from '../../tools/base/paths/project-root.ts';
-import { formerSteps, playedFor } from '../../tools/lab/settings/former-steps.ts';
+import { formerSteps, translateFormerStep } from '../../tools/lab/settings/former-steps.ts';
 import './params.ts';
 import type { SwitchlabWorld } from './world.ts';
 
@@ -31,7 +31,7 @@ async function runStep(world: SwitchlabWorld, sentence: string): Promise<void> {
 
 for (const [former] of formerSteps()) {
   const runAll = async function (this: SwitchlabWorld) {
-    for (const sentence of playedFor(former, this.sentence)) await runStep(this, sentence);
+    for (const sentence of translateFormerStep(former, this.sentence)) await runStep(this, sentence);
   };
   // Cucumber requires the function's arity to equal the number of parameters in the step text.
   Object.defineProperty(runAll, 'length', { value: former.match(/\{[^}]*\}/g)?.length ?? 0 });

@@ -9,7 +9,7 @@ import { startLinkServer } from '../lab/network/link-server.ts';
 import { AsyncDisposableStack } from '../base/disposable-stack.ts';
 import { SetupError } from '../base/errors.ts';
 import { until } from '../base/waiting/until.ts';
-import { type Profile, profileWith, readProfile } from '../lab/settings/profile.ts';
+import { type Profile, withAccessControlIf, readProfile } from '../lab/settings/profile.ts';
 import { readTopology } from '../lab/settings/topology.ts';
 import { settleTargets } from '../lab/targets/settle-targets.ts';
 import { parseTargets } from '../lab/targets/targets.ts';
@@ -45,7 +45,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     const topology = readTopology(...request.topology);
     const guest = request.guest === null ? null : await settleTargets(request.guest);
     const targets = parseTargets(await settleTargets(request.target), guest);
-    const profile = readProfile(profileWith(request.profile ?? targets.defaultProfile, request.accessControl));
+    const profile = readProfile(withAccessControlIf(request.profile ?? targets.defaultProfile, request.accessControl));
     await using resources = new AsyncDisposableStack();
     const logFolder = request.logFolder ?? resources.use(await temporaryFolder()).path;
     const hasLinks = request.links ?? targets.all.every(({ dialling }) => dialling === 'address-book');

@@ -23,6 +23,6 @@ export const campaignEndings: readonly AssignedEnding[] = [
 ];
 
 /** Identifies a scenario within one run, even if it has no id. */
-export function placeKey({ uri, line }: { readonly uri: string; readonly line: number }): string {
+export function locationKey({ uri, line }: { readonly uri: string; readonly line: number }): string {
   return `${uri}:${line}`;
 }

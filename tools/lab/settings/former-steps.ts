@@ -32,12 +32,12 @@ export function formerTextsOf(sentence: string): string[] {
 }
 
 /** The current steps that replace a step of an earlier version. Empty for a current step. */
-export function sentencesNowOf(sentence: string): string[] {
-  return formerSteps().flatMap(([former]) => (says(former, sentence) ? playedFor(former, sentence) : []));
+export function currentStepsOf(sentence: string): string[] {
+  return formerSteps().flatMap(([former]) => (says(former, sentence) ? translateFormerStep(former, sentence) : []));
 }
 
 /** Translates `sentence`, which matches the earlier step text `former`, into current steps. */
-export function playedFor(former: string, sentence: string): string[] {
+export function translateFormerStep(former: string, sentence: string): string[] {
   const now = read().steps[former]!;
   const values = valuesIn(former, sentence) ?? [];
   const valueNow = (place: string, value: string) =>
@@ -50,7 +50,7 @@ export function playedFor(former: string, sentence: string): string[] {
 
 /** Whether two sentences are the same step, allowing for the wording of an earlier version. */
 export function isSameStep(one: string, other: string): boolean {
-  return one === other || sentencesNowOf(one).includes(other) || sentencesNowOf(other).includes(one);
+  return one === other || currentStepsOf(one).includes(other) || currentStepsOf(other).includes(one);
 }
 
 const parameter = /\{[^}]*\}/g;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Role } from './role.ts';
-import { settingsOf } from './server-keys.ts';
+import { settingsSchemaOf } from './server-keys.ts';
 import { durationMs, mapping, optional, type Settings, settings } from '../../base/input/settings-file.ts';
 import { readNamedYaml } from '../../base/input/yaml-file.ts';
 
@@ -40,7 +40,11 @@ export interface Profile {
 export const targetProfiles = ['compressed', 'tuned', 'documented'] as const;
 
 const profileFile = z.strictObject({
-  keys: mapping({ namesrv: settingsOf('namesrv'), controller: settingsOf('controller'), broker: settingsOf('broker') }),
+  keys: mapping({
+    namesrv: settingsSchemaOf('namesrv'),
+    controller: settingsSchemaOf('controller'),
+    broker: settingsSchemaOf('broker'),
+  }),
   environment: settings,
   deadlines: mapping({
     ready: durationMs,
@@ -61,16 +65,16 @@ const withAccessControl = '+access-control';
 
 /** Reads `configs/profiles/<name>.yaml`; its name may end in `+access-control`. Throws `SetupError`. */
 export function readProfile(name: string): Profile {
-  const timings = timingsOf(name);
+  const timings = baseProfileName(name);
   return { name, accessControl: timings !== name, ...readNamedYaml('profile', timings, profileFile) };
 }
 
 /** The name of a profile without the access control suffix. */
-export function timingsOf(name: string): string {
+export function baseProfileName(name: string): string {
   return name.endsWith(withAccessControl) ? name.slice(0, -withAccessControl.length) : name;
 }
 
 /** The name of the profile with the same timings and, if requested, access control. */
-export function profileWith(name: string, accessControl = false): string {
-  return accessControl ? timingsOf(name) + withAccessControl : name;
+export function withAccessControlIf(name: string, accessControl = false): string {
+  return accessControl ? baseProfileName(name) + withAccessControl : name;
 }

@@ -2,4 +2,4 @@ export const roles = ['namesrv', 'controller', 'broker'] as const;
 export type Role = (typeof roles)[number];
 
 /** Target lists for individual roles, which override the run's target. */
-export type RoleTexts = Partial<Readonly<Record<Role, string>>>;
+export type RoleTargets = Partial<Readonly<Record<Role, string>>>;

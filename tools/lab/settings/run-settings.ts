@@ -1,5 +1,5 @@
 import type { AssignedEnding } from './endings.ts';
-import type { RoleTexts } from './role.ts';
+import type { RoleTargets } from './role.ts';
 
 /** The settings of one conformance run. The runner passes them to the step workers through the environment. */
 export interface RunSettings {
@@ -8,7 +8,7 @@ export interface RunSettings {
   /** The second target in mixed clusters, or null. */
   readonly guest: string | null;
   /** Targets for individual roles, which override `target`. */
-  readonly roles: RoleTexts;
+  readonly roles: RoleTargets;
   /** The stock client to test for the compatibility table, or null. */
   readonly client: string | null;
   /** Name of a file in `configs/profiles`. */
@@ -25,7 +25,7 @@ export interface RunSettings {
    * wait.
    */
   readonly computing: number;
-  /** The scenarios that get an ending, by `placeKey`. */
+  /** The scenarios that get an ending, by `locationKey`. */
   readonly endings?: Readonly<Record<string, AssignedEnding>>;
   /** The final audit restarts no server and causes no failover. */
   readonly skipsEndings?: boolean;

@@ -38,7 +38,7 @@ export function assertKnownKeys(role: Role, given: Settings): void {
 }
 
 /** The schema of a role's settings in a YAML file. */
-export function settingsOf(role: Role): typeof settings {
+export function settingsSchemaOf(role: Role): typeof settings {
   return settings.superRefine((given, context) => {
     for (const key of Object.keys(given)) {
       const message = whyUnknownKey(role, key);

@@ -3,6 +3,6 @@
  * clients (up to 45 s after a master is lost), for the steps of an upgrade, or for brokers to register again.
  * @param uri the path of the feature file
  */
-export function waits({ uri }: { readonly uri: string }): boolean {
+export function mostlyWaits({ uri }: { readonly uri: string }): boolean {
   return /^features\/(client|upgrade|routing\/registration)\b/.test(uri);
 }

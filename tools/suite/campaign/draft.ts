@@ -4,7 +4,7 @@ import path from 'node:path';
 import { maskSecrets, maskedSettingValue } from '../../base/secrets.ts';
 import { shellQuoted } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { type AskedSetting, askedSettings } from '../../lab/settings/asked-settings.ts';
+import { type OverriddenSetting, overriddenSettings } from '../../lab/settings/asked-settings.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import { javaVersion } from '../../lab/targets/java.ts';
 import { type ScenarioEvidence, readEvidence } from '../report/evidence.ts';
@@ -106,8 +106,8 @@ function environmentParts(releases: readonly string[], java: string | null): str
 }
 
 function settingsParts({ profile }: RunReport, { asked }: ScenarioResult): string[] {
-  const isAsked = ({ of, key }: AskedSetting) => asked.some((one) => one.of === of && one.key === key);
-  const ofProfile = askedSettings({ config: readProfile(profile).keys }).filter((setting) => !isAsked(setting));
+  const isAsked = ({ of, key }: OverriddenSetting) => asked.some((one) => one.of === of && one.key === key);
+  const ofProfile = overriddenSettings({ config: readProfile(profile).keys }).filter((setting) => !isAsked(setting));
   const rows = [...asked, ...ofProfile].map(({ of, key, value, default: usual }) =>
     [of, key, maskedSettingValue(key, String(value)), String(usual ?? '')].map(markdownCodeCell),
   );

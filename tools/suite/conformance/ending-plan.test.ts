@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { placeKey } from '../../lab/settings/endings.ts';
+import { locationKey } from '../../lab/settings/endings.ts';
 import { builtInScenarios, type DefinedScenario, scenariosWithId } from '../report/scenario-ids.ts';
 import { planEndings } from './ending-plan.ts';
 
 function endingsById(scenarios: readonly DefinedScenario[], seed = 1): Map<string, string> {
   const plan = planEndings(scenarios, seed, new Set());
-  const assigned = scenarios.filter((one) => placeKey(one) in plan);
-  return new Map(assigned.map((one) => [one.id!, plan[placeKey(one)]!.ending]));
+  const assigned = scenarios.filter((one) => locationKey(one) in plan);
+  return new Map(assigned.map((one) => [one.id!, plan[locationKey(one)]!.ending]));
 }
 
 const all = builtInScenarios();

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { PickleStepType } from '@cucumber/messages';
 import { faults } from '../../lab/faults/faults.ts';
-import { type AssignedEnding, type Ending, endingNames, placeKey } from '../../lab/settings/endings.ts';
+import { type AssignedEnding, type Ending, endingNames, locationKey } from '../../lab/settings/endings.ts';
 import { plural } from '../../lab/trial/plural.ts';
 import { SetupError } from '../../base/errors.ts';
 import type { DefinedScenario } from '../report/scenario-ids.ts';
@@ -22,7 +22,7 @@ interface Candidate {
 }
 
 /**
- * Assigns endings to scenarios, keyed by `placeKey`. A scenario that runs alone always gets one.
+ * Assigns endings to scenarios, keyed by `locationKey`. A scenario that runs alone always gets one.
  * @param intervals the keys that the profile sets too. They change only timing, so they do not count as traits.
  */
 export function planEndings(
@@ -39,7 +39,7 @@ export function planEndings(
     const trait = `${ending} ${groupKindOf(scenario)} ${faultTraits(scenario).includes('master')}`;
     const awaitsOffsetFlush = !flushed.has(trait);
     flushed.add(trait);
-    return [placeKey(scenario), { ending, awaitsOffsetFlush }] as const;
+    return [locationKey(scenario), { ending, awaitsOffsetFlush }] as const;
   });
   return Object.fromEntries(assigned);
 }

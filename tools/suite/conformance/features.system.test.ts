@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { smallerGroups } from '../campaign/shrink.ts';
 import { serverStates } from '../../lab/assertions/states.ts';
 import { faultNames, faults } from '../../lab/faults/faults.ts';
-import { formerSteps, formerTextsOf, playedFor } from '../../lab/settings/former-steps.ts';
+import { formerSteps, formerTextsOf, translateFormerStep } from '../../lab/settings/former-steps.ts';
 import { roles } from '../../lab/settings/role.ts';
 import { whoWords } from '../../lab/trial/who.ts';
 import { listSteps } from './step-list.ts';
@@ -42,7 +42,7 @@ test('each deprecated step text matches one definition, and expands to current s
       continue;
     }
     assert.deepEqual(fitting(sentence, steps), [former], sentence);
-    for (const played of playedFor(former, sentence))
+    for (const played of translateFormerStep(former, sentence))
       assert.equal(fitting(played, present).length, 1, `${former}: ${played}`);
   }
   assert.ok(formerTextsOf('no acknowledged message is lost').some((text) => text.includes('readable from the new')));

@@ -1,4 +1,4 @@
-import type { RoleTexts } from '../../lab/settings/role.ts';
+import type { RoleTargets } from '../../lab/settings/role.ts';
 import { SetupError } from '../../base/errors.ts';
 import { knowsBrokersByAddress } from '../../lab/targets/support.ts';
 import { inheritedRelease } from '../../lab/targets/target.ts';
@@ -14,7 +14,7 @@ export interface ConformanceRequest {
   /** Target lists in command-line syntax, with absolute paths for files. */
   readonly target: string;
   readonly guest: string | null;
-  readonly roles: RoleTexts;
+  readonly roles: RoleTargets;
   readonly client: string | null;
   readonly profile: string | null;
   readonly tags: string | null;

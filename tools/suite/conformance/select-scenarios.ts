@@ -4,7 +4,7 @@ import { encodingOf } from '../../base/input/decoded.ts';
 import { readInput } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
 import { SetupError } from '../../base/errors.ts';
-import { waits } from '../../lab/settings/waiting.ts';
+import { mostlyWaits } from '../../lab/settings/waiting.ts';
 import { type DefinedScenario, scenariosOfFile } from '../report/scenario-ids.ts';
 import { readDurations, scenariosOfShard, timeEach } from '../report/shards.ts';
 import type { Shard } from '../report/types.ts';
@@ -56,7 +56,7 @@ export function planScenarios(
   const durations = readDurations(profile);
   const timed = timeEach(selected, durations).map(({ scenario, seconds }) => Object.assign({}, scenario, { seconds }));
   const chosen = shard === null ? timed : scenariosOfShard(timed, durations, shard);
-  return [...chosen.filter((scenario) => !waits(scenario)), ...longestFirst(chosen.filter(waits))];
+  return [...chosen.filter((scenario) => !mostlyWaits(scenario)), ...longestFirst(chosen.filter(mostlyWaits))];
 }
 
 /**

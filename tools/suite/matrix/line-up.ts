@@ -1,6 +1,6 @@
 import { SetupError } from '../../base/errors.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
-import type { RoleTexts } from '../../lab/settings/role.ts';
+import type { RoleTargets } from '../../lab/settings/role.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
 
 /** One combination of targets and client that runs the compatibility table. */
@@ -10,7 +10,7 @@ export interface LineUp {
   /** The value of `--target`. */
   readonly target: string;
   /** The values of `--broker-target` and the other role options. */
-  readonly roles: RoleTexts;
+  readonly roles: RoleTargets;
   /** A stock client to run in addition to the lab's own, or null. */
   readonly client: string | null;
 }
@@ -65,7 +65,7 @@ export function referenceFor<L extends Identified>(lineUps: readonly L[], { clie
   return lineUps.find((one) => isReference(one) && one.client === client)!;
 }
 
-function lineUp(name: string, target: string, roles: RoleTexts = {}): LineUp {
+function lineUp(name: string, target: string, roles: RoleTargets = {}): LineUp {
   return { name, target, roles, client: null };
 }
 

@@ -1,4 +1,4 @@
-import { profileWith } from '../../lab/settings/profile.ts';
+import { withAccessControlIf } from '../../lab/settings/profile.ts';
 import { isTargetFile, parseOneTarget, parseTargets, type Targets } from '../../lab/targets/targets.ts';
 import type { DocumentedCell } from '../report/compatibility.ts';
 import { participantsOf, type CellParticipant } from './cell-targets.ts';
@@ -40,7 +40,7 @@ export interface WorkOptions {
 export function planWork(lineUp: LineUp, options: WorkOptions): PlannedLineUp {
   const { cells, seed, suiteHash, secondsOf } = options;
   const targets = parseTargets(lineUp.target, null, lineUp.roles);
-  const profile = profileWith(options.profile ?? targets.defaultProfile, options.accessControl);
+  const profile = withAccessControlIf(options.profile ?? targets.defaultProfile, options.accessControl);
   const hashes = hashesOf(lineUp, targets);
   const work = cells.map((cell): PlannedCell => {
     const cast = participantsOf(cell, targets, lineUp.client);

@@ -3,7 +3,7 @@ import { failureParts, type FailurePart, matchesPart } from '../../model/known-i
 import type { KnownIssue, Shown } from '../../model/known-issues/known-issue.ts';
 import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';
 import { isLoss } from '../../lab/check/checks.ts';
-import { formerTextsOf, sentencesNowOf } from '../../lab/settings/former-steps.ts';
+import { formerTextsOf, currentStepsOf } from '../../lab/settings/former-steps.ts';
 import { detailsOfStep } from './failure-details.ts';
 import { refersTo } from './scenario-ids.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
@@ -54,5 +54,5 @@ export function namesScenario({ scenarios = [] }: Shown, { id }: Pick<ScenarioRe
 
 /** Whether the words are in the text of a step, in a text that it had in an earlier version, or in the steps that replace it. */
 export function namesStep(words: string, text: string): boolean {
-  return [text, ...formerTextsOf(text), ...sentencesNowOf(text)].some((one) => one.includes(words));
+  return [text, ...formerTextsOf(text), ...currentStepsOf(text)].some((one) => one.includes(words));
 }

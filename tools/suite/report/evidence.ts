@@ -1,7 +1,7 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type SendAttempt, exampleRows, type Violation } from '../../lab/check/ledger.ts';
-import type { AskedSetting } from '../../lab/settings/asked-settings.ts';
+import type { OverriddenSetting } from '../../lab/settings/asked-settings.ts';
 import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { type ClientRecovery, recoveryFile } from '../../lab/run/recovery.ts';
 import { parseStoredEvent, type Timed } from '../../lab/run/timeline.ts';
@@ -52,7 +52,7 @@ export function withEvidence(result: ScenarioResult, runFolder: string): Scenari
   const evidence = evidenceFolder(result);
   const found = readEvidence(runFolder, { ...result, evidence });
   if (found === null) return result;
-  const cluster = readJson(path.join(found.folder, 'cluster.json')) as { asked?: readonly AskedSetting[] } | null;
+  const cluster = readJson(path.join(found.folder, 'cluster.json')) as { asked?: readonly OverriddenSetting[] } | null;
   const recovery = readJson(path.join(found.folder, recoveryFile)) as ClientRecovery | null;
   return {
     ...result,

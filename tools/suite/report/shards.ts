@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { stringify } from 'yaml';
-import { timingsOf } from '../../lab/settings/profile.ts';
+import { baseProfileName } from '../../lab/settings/profile.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { durationsTable } from './tables.ts';
 import { byFileAndLine, withStableKeys, type NamedScenario } from './scenario-names.ts';
@@ -59,7 +59,7 @@ export function scenariosOfShard<P extends NamedScenario>(
 
 /** The recorded or estimated durations for a profile. */
 export function readDurations(profile: string): Durations {
-  return durationsOf(timingsOf(profile), readAll());
+  return durationsOf(baseProfileName(profile), readAll());
 }
 
 /**

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { parseAddress, sameAddress } from '../../../model/deployment/host.ts';
 import { isSecret } from '../../../base/secrets.ts';
-import { keptMessages } from '../../../lab/settings/kept-messages.ts';
+import { keepAllMessagesSettings } from '../../../lab/settings/kept-messages.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { ledHome } from './local-addresses.ts';
@@ -108,7 +108,7 @@ function rewritten(server: Server, key: string, value: string, options: RewriteO
   if (server.role === 'broker') {
     // The user's override replaces this value later.
     if (options.overrides[key] !== undefined) return null;
-    const kept = keptMessages[key];
+    const kept = keepAllMessagesSettings[key];
     if (kept !== undefined) return kept;
   }
   const home = ledHome(value, options.addresses, (place) => {
@@ -151,7 +151,7 @@ function added(server: Server, config: Readonly<Record<string, string>>, options
       brokerIP1: loopback,
       brokerIP2: loopback,
       namesrvAddr: namesrvs.join(';'),
-      ...keptMessages,
+      ...keepAllMessagesSettings,
     });
   // The rehearsal moves the store out of the home folder, where releases before 4.9.4 would keep the commit log.
   if (server.role === 'broker' && isStoreInHome(server))

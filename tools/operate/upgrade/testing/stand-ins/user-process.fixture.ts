@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { PreparedProcess } from '../../../../lab/cluster/prepared-process.ts';
 import type { TimelineRecorder } from '../../../../lab/run/timeline.ts';
-import { keptMessages } from '../../../../lab/settings/kept-messages.ts';
+import { keepAllMessagesSettings } from '../../../../lab/settings/kept-messages.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';
 import type { Settings } from '../../../../base/input/settings-file.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';
@@ -126,7 +126,9 @@ export class UserProcess {
     return {
       ...Object.fromEntries(config),
       ...(role === 'controller' ? {} : { listenPort: listens.split(':')[1]!, bindAddress: '127.0.0.1' }),
-      ...(role === 'broker' ? { ...keptMessages, ...announced('brokerIP1'), ...announced('brokerIP2') } : {}),
+      ...(role === 'broker'
+        ? { ...keepAllMessagesSettings, ...announced('brokerIP1'), ...announced('brokerIP2') }
+        : {}),
       ...profile.keys[role],
     };
   }
