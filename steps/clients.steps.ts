@@ -1,7 +1,7 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { StockTools } from '../tools/lab/stock-clients/mqadmin.ts';
 import { prepareStockClient } from '../tools/lab/stock-clients/stock-client.ts';
-import { StockWork } from '../tools/lab/stock-clients/stock-work.ts';
+import { StockWorkload } from '../tools/lab/stock-clients/stock-work.ts';
 import { after } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -12,41 +12,41 @@ Given('the client {stockClient}', async function (this: SwitchlabWorld, client: 
 });
 
 Given('a producer and a consumer of {stockClient} at work', async function (this: SwitchlabWorld, client: string) {
-  await this.trial.with(StockWork).isHalfDone(client);
+  await this.trial.with(StockWorkload).runHalf(client);
 });
 
 When(
   'a producer and a consumer of {stockClient} finish their work',
   async function (this: SwitchlabWorld, client: string) {
-    await this.trial.with(StockWork).isDone(client);
+    await this.trial.with(StockWorkload).runAll(client);
   },
 );
 
 Given('the client of --client-target, if given, is at work', async function (this: SwitchlabWorld) {
-  if (this.stockClient !== null) await this.trial.with(StockWork).isHalfDone(this.stockClient);
+  if (this.stockClient !== null) await this.trial.with(StockWorkload).runHalf(this.stockClient);
 });
 
 Then('the client of --client-target, if given, finds no route', async function (this: SwitchlabWorld) {
-  if (this.stockClient !== null) await this.trial.with(StockWork).findsNoRoute(this.stockClient);
+  if (this.stockClient !== null) await this.trial.with(StockWorkload).assertNoRoute(this.stockClient);
 });
 
 Then('that client {recovery}', afterClient, async function (this: SwitchlabWorld, recovery: 'goes on' | 'switches') {
   if (this.stockClient === null) return;
   const { lostMaster } = this.trial.faults;
-  const work = this.trial.with(StockWork);
-  await (recovery === 'goes on' ? work.comesToItsEnd() : work.goesOn(lostMaster));
-  await work.keepsEverything(lostMaster.atMs);
+  const work = this.trial.with(StockWorkload);
+  await (recovery === 'goes on' ? work.awaitEnd() : work.assertRecovers(lostMaster));
+  await work.assertNoLoss(lostMaster.atMs);
 });
 
 Then('the client finds the new master', afterClient, async function (this: SwitchlabWorld) {
-  await this.trial.with(StockWork).goesOn(this.trial.faults.lostMaster);
+  await this.trial.with(StockWorkload).assertRecovers(this.trial.faults.lostMaster);
 });
 
 Then(
   'every message acknowledged to the client is stored and was delivered',
   afterClient,
   async function (this: SwitchlabWorld) {
-    await this.trial.with(StockWork).keepsEverything(this.trial.faults.lostMaster.atMs);
+    await this.trial.with(StockWorkload).assertNoLoss(this.trial.faults.lostMaster.atMs);
   },
 );
 
@@ -54,13 +54,13 @@ Then(
   'every send was acknowledged, and every message was delivered once',
   after('a producer and a consumer of … finish their work'),
   async function (this: SwitchlabWorld) {
-    await this.trial.with(StockWork).keepsEverything(null);
+    await this.trial.with(StockWorkload).assertNoLoss(null);
   },
 );
 
 Then(
   'mqadmin of Apache RocketMQ shows the present roles, epochs and SyncStateSet',
   async function (this: SwitchlabWorld) {
-    await this.trial.with(StockTools).tellHowThingsAre();
+    await this.trial.with(StockTools).assertOutputMatchesCluster();
   },
 );

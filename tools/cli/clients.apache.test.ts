@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { installProxy } from '../lab/local-cluster/proxy.ts';
-import { type ClientFeature, clientFeatures, prepareFeatures } from '../lab/stock-clients/feature-run.ts';
+import { type ClientFeature, clientFeatures, prepareClientFeatures } from '../lab/stock-clients/feature-run.ts';
 import { skipWithout } from '../lab/machine/needs.fixture.ts';
 
 /** The Proxy listens on all interfaces, so the test runs in a network namespace that has only loopback. */
@@ -27,7 +27,7 @@ const skip = await whyNot();
  */
 async function tryAll(...options: string[]): Promise<string> {
   await installProxy();
-  await prepareFeatures();
+  await prepareClientFeatures();
   await using folder = await temporaryFolder();
   const script = `ip link set lo up
     trap "${node} tools/cli/cluster.ts down" EXIT

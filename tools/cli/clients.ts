@@ -12,7 +12,7 @@ import { SetupError } from '../base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { until } from '../base/waiting/until.ts';
 import { readProfile } from '../lab/settings/profile.ts';
-import { type ClientFeature, clientFeatures, runFeatures } from '../lab/stock-clients/feature-run.ts';
+import { type ClientFeature, clientFeatures, runClientFeatures } from '../lab/stock-clients/feature-run.ts';
 import { attempt, ownProgram } from './program.ts';
 import { tableLines } from '../base/text/table.ts';
 
@@ -61,7 +61,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
   if (lacking.length > 0) throw new SetupError(`${lacking.join(', ')}: this needs a cluster started with --proxy.`);
   if (!/^[1-9]\d{0,5}$/.test(messages))
     throw new SetupError(`--messages ${messages}: expected a number from 1 to 999999.`);
-  const allWork = await runFeatures({
+  const allWork = await runClientFeatures({
     features,
     namesrvAddr: addresses('namesrv').join(';'),
     proxyAddr,

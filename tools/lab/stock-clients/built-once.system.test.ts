@@ -5,7 +5,7 @@ import { after, test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
-import { builtOnce } from './built-once.ts';
+import { cachedBuild } from './built-once.ts';
 
 const cache = await temporaryFolder();
 const sources = await temporaryFolder();
@@ -23,10 +23,10 @@ const build = async (target: string) => {
 
 test('builtOnce rebuilds only when the sources change', async () => {
   writeFileSync(path.join(sources.path, 'a.go'), 'one');
-  const first = await builtOnce('x', sources.path, build);
-  assert.equal(await builtOnce('x', sources.path, build), first);
+  const first = await cachedBuild('x', sources.path, build);
+  assert.equal(await cachedBuild('x', sources.path, build), first);
   writeFileSync(path.join(sources.path, 'a.go'), 'two');
-  assert.notEqual(await builtOnce('x', sources.path, build), first);
+  assert.notEqual(await cachedBuild('x', sources.path, build), first);
   assert.equal(builds, 2);
 });
 
@@ -38,12 +38,12 @@ test("a failed build reports the tool's output, and caches no partial program", 
     await execa(process.execPath, ['-e', 'console.error("no such module"); process.exit(1)']);
   };
   const refused = (thrown: unknown) => thrown instanceof SetupError && /no such module/.test(thrown.message);
-  await assert.rejects(builtOnce('x', sources.path, failing), refused);
+  await assert.rejects(cachedBuild('x', sources.path, failing), refused);
   const left = readdirSync(path.join(cache.path, 'rocketmq-switchlab/stock-clients'));
   assert.deepEqual(
     left.filter((name) => !/(\.new|-lock)$/.test(name)),
     before.filter((name) => !name.endsWith('-lock')),
   );
-  await builtOnce('x', sources.path, build);
+  await cachedBuild('x', sources.path, build);
   assert.equal(builds, 3);
 });

@@ -15,7 +15,7 @@ import { removeOwnedAsync } from '../machine/ownership.ts';
  * @param beside additional input files
  * @returns the path of the build, which is created atomically
  */
-export async function builtOnce(
+export async function cachedBuild(
   name: string,
   sourceFolder: string,
   build: (target: string) => Promise<unknown>,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { SendAttempt, Delivery } from '../check/ledger.ts';
-import { type ClientRun, checkClientRun, repeats } from './checker.ts';
+import { type ClientRun, checkClientRun, duplicateCount } from './checker.ts';
 
 function sent(n: number, outcome: SendAttempt['outcome'] = 'SEND_OK'): SendAttempt {
   const stored = outcome === 'SEND_OK';
@@ -57,7 +57,7 @@ test('a failed send and a repeated delivery are allowed only when a master was l
   const again = { attempts: [...attempts, sent(3, 'unknown')], deliveries: [...deliveries, got(1)] };
   assert.deepEqual(checks(again), ['undisturbed', 'undisturbed']);
   assert.deepEqual(checks({ ...again, lostAtMs: 15 }), []);
-  assert.equal(repeats(again.deliveries), 1);
+  assert.equal(duplicateCount(again.deliveries), 1);
 });
 
 test('one send call may store a message up to three times if a master was lost, otherwise once', () => {

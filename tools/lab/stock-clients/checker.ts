@@ -38,7 +38,7 @@ export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRu
 }
 
 /** Counts the deliveries after the first of each key, whether redelivered or stored again by a retry. */
-export function repeats(deliveries: readonly Delivery[]): number {
+export function duplicateCount(deliveries: readonly Delivery[]): number {
   return deliveries.length - new Set(deliveries.map(({ key }) => key)).size;
 }
 

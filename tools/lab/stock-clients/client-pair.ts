@@ -5,8 +5,8 @@ import { createLedger, type Ledger } from '../traffic/ledger-files.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { type ClientProgram, startProgram, type StockClient } from './client-program.ts';
-import { namesrvAccess } from './namesrv-access.ts';
-import { attemptOf, deliveryOf } from './rows.ts';
+import { namesrvAddressesForClient } from './namesrv-access.ts';
+import { parseAttemptLine, parseDeliveryLine } from './rows.ts';
 import { signingEnvironment } from './signing.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 
@@ -48,7 +48,7 @@ export class ClientPair implements AsyncDisposable {
     const common = await this.#common();
     const { topic } = this.#options;
     this.#consumer = await this.#run('consumer', common, (line) => {
-      const row = deliveryOf(line, topic);
+      const row = parseDeliveryLine(line, topic);
       this.#delivered.add(row.key);
       this.ledger.delivered(row);
     });
@@ -95,13 +95,13 @@ export class ClientPair implements AsyncDisposable {
   /** The arguments that both programs take. */
   async #common(): Promise<string[]> {
     const { cluster, topic } = this.#options;
-    return [(await namesrvAccess(cluster, this.#resources)).join(';'), topic];
+    return [(await namesrvAddressesForClient(cluster, this.#resources)).join(';'), topic];
   }
 
   async #startProducer(common: readonly string[]): Promise<void> {
     const { topic, messages, perSecond } = this.#options;
     this.#producer = await this.#run('producer', [...common, String(messages), String(perSecond)], (line) => {
-      const row = attemptOf(line, topic);
+      const row = parseAttemptLine(line, topic);
       if (row.outcome === 'SEND_OK') this.#acknowledged.add(row.key);
       this.ledger.attempted(row);
     });

@@ -7,7 +7,7 @@ import { ProcessExit } from '../../base/errors.ts';
 import { hostsText } from '../settings/hosts-text.ts';
 import { assertParts, installApache } from '../targets/apache-installation.ts';
 import { jarsOfArtifact } from '../targets/apache-library.ts';
-import { builtOnce } from './built-once.ts';
+import { cachedBuild } from './built-once.ts';
 import { startProgram } from './client-program.ts';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { signingEnvironment } from './signing.ts';
@@ -30,7 +30,7 @@ export const clientFeatures = {
 } as const;
 export type ClientFeature = keyof typeof clientFeatures;
 
-export interface FeatureRun {
+export interface ClientFeatureRun {
   readonly features: readonly ClientFeature[];
   readonly namesrvAddr: string;
   /** The address of the Proxy, or empty if there is none. */
@@ -56,7 +56,7 @@ const signing = path.join(import.meta.dirname, 'java', 'Signing.java');
  * Fetches the clients' jars and compiles the programs, both cached. Throws `SetupError`.
  * @returns the class path
  */
-export async function prepareFeatures(): Promise<string[]> {
+export async function prepareClientFeatures(): Promise<string[]> {
   const installation = await installApache(version, 'new');
   assertParts(version, installation, ['client', 'tools']);
   // The server jars contain different gRPC classes with the same names, so the gRPC client's jars come first.
@@ -69,14 +69,14 @@ export async function prepareFeatures(): Promise<string[]> {
       timeout: compileMs,
     });
   };
-  const classes = await builtOnce('features', sourceFolder, compile, [signing]);
+  const classes = await cachedBuild('features', sourceFolder, compile, [signing]);
   return [classes, ...jars];
 }
 
 /** Runs the features concurrently in one process, each with its own messages. Returns true if all of them work. */
-export async function runFeatures(run: FeatureRun): Promise<boolean> {
+export async function runClientFeatures(run: ClientFeatureRun): Promise<boolean> {
   const { features, namesrvAddr, proxyAddr, account, messages, perSecond, loseServer, say } = run;
-  const classPath = await prepareFeatures();
+  const classPath = await prepareClientFeatures();
   await using folder = await temporaryFolder();
   const numbers = [messages, perSecond].map(String);
   const args = await javaArguments(version, classPath, {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { execa } from 'execa';
-import { builtOnce } from './built-once.ts';
+import { cachedBuild } from './built-once.ts';
 import type { StockClient } from './client-program.ts';
 
 const sourceFolder = path.join(import.meta.dirname, 'go');
@@ -17,7 +17,7 @@ export const goClientVersion = /rocketmq-client-go\/v2 v(\S+)/.exec(
 
 /** Builds the programs in `go/` with the client version from `go.mod`. Throws `SetupError`. */
 export async function prepareGoClient(): Promise<StockClient> {
-  const program = await builtOnce('go', sourceFolder, async (target) => {
+  const program = await cachedBuild('go', sourceFolder, async (target) => {
     const args = ['build', '-buildvcs=false', '-o', target, '.'];
     await execa('go', args, { cwd: sourceFolder, timeout: buildDeadlineMs });
   });

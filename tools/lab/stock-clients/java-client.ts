@@ -4,7 +4,7 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { hostsText } from '../settings/hosts-text.ts';
 import { assertParts, installApache } from '../targets/apache-installation.ts';
-import { builtOnce } from './built-once.ts';
+import { cachedBuild } from './built-once.ts';
 import type { StockClient } from './client-program.ts';
 
 /** The releases whose client and tools the lab uses. */
@@ -45,7 +45,7 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
   assertParts(version, installation, ['client', 'tools']);
   const { lib, home } = installation;
   const jars = path.join(lib, '*');
-  const classes = await builtOnce(version, sourceFolder, async (target) => {
+  const classes = await cachedBuild(version, sourceFolder, async (target) => {
     const sources = readdirSync(sourceFolder).map((name) => path.join(sourceFolder, name));
     await execa('javac', ['-proc:none', '--release', '11', '-d', target, '-cp', jars, ...sources], {
       timeout: compileMs,

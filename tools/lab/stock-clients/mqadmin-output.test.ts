@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { differences, type PairFacts, toolCommands } from './mqadmin-output.ts';
+import { outputDifferences, type PairFacts, mqadminCommands } from './mqadmin-output.ts';
 
 // The output of mqadmin 5.3.3 for a pair of Apache RocketMQ 5.3.3 brokers after one failover.
 const file = new URL('../../../golden/tools/mqadmin-pair-5.3.3.json', import.meta.url);
@@ -27,23 +27,23 @@ const facts: PairFacts = {
 };
 
 function wrong(command: string, changed: Partial<PairFacts> = {}): string[] {
-  return differences(outputs[command]!, toolCommands({ ...facts, ...changed })[command]!);
+  return outputDifferences(outputs[command]!, mqadminCommands({ ...facts, ...changed })[command]!);
 }
 
-for (const command of Object.keys(toolCommands(facts))) {
+for (const command of Object.keys(mqadminCommands(facts))) {
   test(`the recorded ${command} output of an Apache RocketMQ pair matches the expected lines`, () => {
     assert.deepEqual(wrong(command), []);
   });
 
   test(`a missing, extra or changed line in the output of ${command} is reported`, () => {
-    const known = toolCommands(facts)[command]!;
+    const known = mqadminCommands(facts)[command]!;
     const lines = outputs[command]!.split('\n').filter((line) => line.trim() !== '');
     for (const [i, line] of lines.entries()) {
-      assert.match(differences(lines.toSpliced(i, 1).join('\n'), known).join('\n'), /^missing: /);
-      assert.deepEqual(differences([...lines, 'org.apache.Exception'].join('\n'), known), [
+      assert.match(outputDifferences(lines.toSpliced(i, 1).join('\n'), known).join('\n'), /^missing: /);
+      assert.deepEqual(outputDifferences([...lines, 'org.apache.Exception'].join('\n'), known), [
         'unexpected: org.apache.Exception',
       ]);
-      assert.notDeepEqual(differences(lines.with(i, `${line}?`).join('\n'), known), [], line);
+      assert.notDeepEqual(outputDifferences(lines.with(i, `${line}?`).join('\n'), known), [], line);
     }
   });
 }
@@ -51,27 +51,27 @@ for (const command of Object.keys(toolCommands(facts))) {
 test('brokerStatus may have empty rates for a broker that has just started', () => {
   const output = outputs.brokerStatus!.replaceAll(/^((?:put|get)\w+Tps +: )[\d. ]+$/gm, '$1');
   assert.notEqual(output, outputs.brokerStatus);
-  assert.deepEqual(differences(output, toolCommands(facts).brokerStatus!), []);
+  assert.deepEqual(outputDifferences(output, mqadminCommands(facts).brokerStatus!), []);
 });
 
 test('a 5.5.0 broker may list more topics and omit its version number', () => {
   const later = { ...facts, version: '5.5.0' };
   const topics = `${outputs.topicList}\nRMQ_SYS_ROCKSDB_TRANS_HALF_TOPIC\n`;
-  assert.deepEqual(differences(topics, toolCommands(later).topicList!), []);
-  assert.notDeepEqual(differences(topics, toolCommands(facts).topicList!), []);
+  assert.deepEqual(outputDifferences(topics, mqadminCommands(later).topicList!), []);
+  assert.notDeepEqual(outputDifferences(topics, mqadminCommands(facts).topicList!), []);
   const status = outputs.brokerStatus!.replace(/^brokerVersion +: \d+\n/m, '').replace('V5_3_3', 'V5_5_0');
-  assert.deepEqual(differences(status, toolCommands(later).brokerStatus!), []);
+  assert.deepEqual(outputDifferences(status, mqadminCommands(later).brokerStatus!), []);
 });
 
 test('a 5.2.0 broker reports no ack thread pool and no timer topic', () => {
   const earlier = { ...facts, version: '5.2.0' };
   const topics = outputs.topicList!.replace(/^rmq_sys_wheel_timer\n/m, '');
-  assert.deepEqual(differences(topics, toolCommands(earlier).topicList!), []);
+  assert.deepEqual(outputDifferences(topics, mqadminCommands(earlier).topicList!), []);
   const status = outputs
     .brokerStatus!.replaceAll(/^ackThreadPool.*\n/gm, '')
     .replace('V5_3_3', 'V5_2_0')
     .replace(/^(brokerVersion +: )\d+$/m, (_, key: string) => `${key}453`);
-  assert.deepEqual(differences(status, toolCommands(earlier).brokerStatus!), []);
+  assert.deepEqual(outputDifferences(status, mqadminCommands(earlier).brokerStatus!), []);
 });
 
 const falseFacts: readonly (readonly [command: string, changed: Partial<PairFacts>])[] = [

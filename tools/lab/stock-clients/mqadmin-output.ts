@@ -31,7 +31,7 @@ interface ReplicaFacts {
 /** The output lines of one command, as exact text or patterns, in any order. */
 type ExpectedLines = readonly (string | RegExp)[];
 
-export interface ToolCommand {
+export interface MqadminCommand {
   /** The arguments after the `-n` option. */
   readonly args: readonly string[];
   readonly prints: ExpectedLines;
@@ -40,7 +40,7 @@ export interface ToolCommand {
 }
 
 /** The commands of the stock mqadmin 5.3.3, each with its expected output. */
-export function toolCommands(facts: PairFacts): Readonly<Record<string, ToolCommand>> {
+export function mqadminCommands(facts: PairFacts): Readonly<Record<string, MqadminCommand>> {
   const { group, controllerAddress, topic, master, version } = facts;
   const more = (line: RegExp) => (isAfter53(version) ? [line] : []);
   return {
@@ -64,9 +64,9 @@ export function toolCommands(facts: PairFacts): Readonly<Record<string, ToolComm
 }
 
 /** Lists the missing and the unexpected lines of an output. Blank lines are ignored. */
-export function differences(
+export function outputDifferences(
   output: string,
-  { prints, mayPrint = [] }: Pick<ToolCommand, 'prints' | 'mayPrint'>,
+  { prints, mayPrint = [] }: Pick<MqadminCommand, 'prints' | 'mayPrint'>,
 ): string[] {
   const may = (line: string) => line.trim() === '' || mayPrint.some((pattern) => pattern.test(line));
   const left = output.split('\n').filter((line) => !may(line));

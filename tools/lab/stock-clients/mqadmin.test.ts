@@ -7,5 +7,5 @@ import { StockTools } from './mqadmin.ts';
 
 test('the mqadmin check is unsupported for releases without broker ids', async () => {
   const trial = { options: { targets: parseTargets('apache:5.1.0') } } as Trial;
-  await assert.rejects(new StockTools(trial).tellHowThingsAre(), Unsupported);
+  await assert.rejects(new StockTools(trial).assertOutputMatchesCluster(), Unsupported);
 });

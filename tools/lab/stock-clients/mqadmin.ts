@@ -9,7 +9,7 @@ import { temporaryFolder } from '../machine/folders.ts';
 import { hostsOf } from './hosts.ts';
 import { type JavaClient, prepareJavaClient } from './java-client.ts';
 import { writeToolsAccount } from '../access/tools-account.ts';
-import { differences, type PairFacts, toolCommands } from './mqadmin-output.ts';
+import { outputDifferences, type PairFacts, mqadminCommands } from './mqadmin-output.ts';
 
 interface ToolsOptions {
   readonly trial: Trial;
@@ -40,7 +40,7 @@ export class StockTools {
    * request timeout can expire on a busy machine. Throws `ConditionFailure` with the differences, or `Unsupported` for
    * releases whose responses this mqadmin cannot read.
    */
-  async tellHowThingsAre(): Promise<void> {
+  async assertOutputMatchesCluster(): Promise<void> {
     const trial = this.#trial;
     assertBrokerIds(trial.options.targets, `mqadmin ${version}`);
     const client = await prepareJavaClient(version);
@@ -51,7 +51,7 @@ export class StockTools {
     if (account !== null) writeToolsAccount(account, home.path);
     const options = { trial, client, home: account === null ? null : home.path };
     const facts = await factsOf(options);
-    const commands = Object.keys(toolCommands(facts));
+    const commands = Object.keys(mqadminCommands(facts));
     const wrong = await Promise.all(commands.map((command) => ask(command, facts, options)));
     for (const command of commands.filter((_, i) => wrong[i] !== '')) {
       const look = async () => ask(command, await factsOf(options), options);
@@ -64,7 +64,7 @@ export class StockTools {
 /** Runs a command and returns how its output differs from the actual state, or '' if it matches. */
 async function ask(command: string, facts: PairFacts, { trial, client, home }: ToolsOptions): Promise<string> {
   const folder = trial.options.evidenceFolder;
-  const known = toolCommands(facts)[command]!;
+  const known = mqadminCommands(facts)[command]!;
   const run = {
     mainClass,
     args: [command, '-n', trial.cluster.addresses('namesrv').join(';'), ...known.args],
@@ -73,7 +73,7 @@ async function ask(command: string, facts: PairFacts, { trial, client, home }: T
   };
   const { stdout, stderr } = await client.output(run, commandDeadlineMs, home);
   writeFileSync(path.join(folder, `mqadmin-${command}.txt`), stdout + stderr);
-  return differences(stdout, known).join('\n  ');
+  return outputDifferences(stdout, known).join('\n  ');
 }
 
 async function factsOf({ trial }: ToolsOptions): Promise<PairFacts> {

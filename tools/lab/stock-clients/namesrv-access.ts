@@ -9,7 +9,7 @@ import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
  * each NameServer gets a relay that replaces the names in its routes with addresses.
  * @param resources takes ownership of the relays
  */
-export async function namesrvAccess(cluster: Cluster, resources: AsyncDisposableStack): Promise<string[]> {
+export async function namesrvAddressesForClient(cluster: Cluster, resources: AsyncDisposableStack): Promise<string[]> {
   const named = cluster.plan.servers.flatMap(({ ports }) => ports).filter(isAnnouncedByName);
   const dialler = Object.fromEntries(named.map(({ announced, listens }) => [announced, listens]));
   const namesrvs = cluster.plan.servers.filter(({ role }) => role === 'namesrv');

@@ -2,7 +2,7 @@ import type { SendAttempt, Delivery } from '../check/ledger.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 
 /** The ledger of a client that ran through the loss of a master. */
-export interface OutlivedMaster {
+export interface FailoverLedger {
   readonly attempts: readonly SendAttempt[];
   readonly deliveries: readonly Delivery[];
   /** When the fault began, in ms since the epoch. */
@@ -16,7 +16,7 @@ export interface OutlivedMaster {
  * a message. Throws `Inconclusive` if the fault came after the last send, and `ConditionFailure` if no such message was
  * delivered.
  */
-export function recoveryTimes({ attempts, deliveries, lostAtMs, isStoredElsewhere }: OutlivedMaster) {
+export function recoveryTimes({ attempts, deliveries, lostAtMs, isStoredElsewhere }: FailoverLedger) {
   const elsewhere = attempts.filter(({ answeredMs }) => answeredMs >= lostAtMs).filter(isStoredElsewhere);
   if (elsewhere.length === 0) throw new Inconclusive('Every message was sent before the master was lost.');
   const keys = new Set(elsewhere.map(({ key }) => key));

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { attemptOf, deliveryOf } from './rows.ts';
+import { parseAttemptLine, parseDeliveryLine } from './rows.ts';
 
 test('the line of an acknowledged send is parsed with its offset', () => {
   const line = 'stock-7\t2\tbroker-a\t3\t1000\t1004\tSEND_OK\t0\t12\t7F00000100002A9F0000000000000ABC\t';
-  assert.deepEqual(attemptOf(line, 'T'), {
+  assert.deepEqual(parseAttemptLine(line, 'T'), {
     producer: 'stock-producer',
     key: 'stock-7',
     attemptNo: 2,
@@ -22,7 +22,10 @@ test('the line of an acknowledged send is parsed with its offset', () => {
 });
 
 test('the line of a failed send has no offset and may have no response code', () => {
-  const row = attemptOf('stock-7\t1\t\t\t1000\t1004\tunknown\t\t\t\tRemotingConnectException: connect failed', 'T');
+  const row = parseAttemptLine(
+    'stock-7\t1\t\t\t1000\t1004\tunknown\t\t\t\tRemotingConnectException: connect failed',
+    'T',
+  );
   assert.equal(row.outcome, 'unknown');
   assert.equal(row.queueOffset, null);
   assert.equal(row.code, null);
@@ -30,7 +33,7 @@ test('the line of a failed send has no offset and may have no response code', ()
 });
 
 test('the line of a delivered message is parsed', () => {
-  assert.deepEqual(deliveryOf('stock-7\tbroker-a\t127.0.0.1:10911\t3\t12\t2748\t1005', 'T'), {
+  assert.deepEqual(parseDeliveryLine('stock-7\tbroker-a\t127.0.0.1:10911\t3\t12\t2748\t1005', 'T'), {
     consumer: 'stock-consumer',
     key: 'stock-7',
     topic: 'T',
@@ -44,6 +47,6 @@ test('the line of a delivered message is parsed', () => {
 });
 
 test('a line that a library printed is rejected', () => {
-  assert.throws(() => deliveryOf('SLF4J: no providers were found.', 'T'), /cannot be parsed: SLF4J/);
-  assert.throws(() => attemptOf('', 'T'), /cannot be parsed/);
+  assert.throws(() => parseDeliveryLine('SLF4J: no providers were found.', 'T'), /cannot be parsed: SLF4J/);
+  assert.throws(() => parseAttemptLine('', 'T'), /cannot be parsed/);
 });

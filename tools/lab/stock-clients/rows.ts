@@ -7,7 +7,7 @@ const attemptColumns = 11;
 const deliveryColumns = 7;
 
 /** Parses the producer's line for one send call. Throws on a malformed line. */
-export function attemptOf(line: string, topic: string): SendAttempt {
+export function parseAttemptLine(line: string, topic: string): SendAttempt {
   const columns = split(line, attemptColumns);
   const [key, attemptNo, brokerName, queueId, sentMs, answeredMs, outcome, code, queueOffset, offsetMsgId, remark] =
     columns as [string, ...string[]];
@@ -32,7 +32,7 @@ export function attemptOf(line: string, topic: string): SendAttempt {
  * Parses the consumer's line for one delivery. `address` is the broker that stored the message. Throws on a malformed
  * line.
  */
-export function deliveryOf(line: string, topic: string): Delivery {
+export function parseDeliveryLine(line: string, topic: string): Delivery {
   const [key, brokerName, address, queueId, queueOffset, physicalOffset, readMs] = split(line, deliveryColumns);
   return {
     consumer: 'stock-consumer',

@@ -20,7 +20,7 @@ const kinds: Readonly<Record<string, Kind>> = {
 export const stockClientNames: readonly string[] = Object.keys(kinds);
 
 /** The programs that must be on the PATH for a stock client. */
-export function toolsOf(name: string): readonly string[] {
+export function toolsNeededBy(name: string): readonly string[] {
   return kinds[name]!.needs;
 }
 
@@ -34,11 +34,15 @@ export function stockClientVersions(name: string | null): Record<string, string>
  * `Inconclusive` if a tool fails.
  */
 export async function prepareStockClient(name: string): Promise<StockClient> {
-  return await prepared(name, kinds[name]!.needs, kinds[name]!.prepare);
+  return await prepareWithTools(name, kinds[name]!.needs, kinds[name]!.prepare);
 }
 
 /** @param needs programs that must be on the PATH */
-export async function prepared<T>(what: string, needs: readonly string[], prepare: () => Promise<T>): Promise<T> {
+export async function prepareWithTools<T>(
+  what: string,
+  needs: readonly string[],
+  prepare: () => Promise<T>,
+): Promise<T> {
   const missing = await missingTools(...needs);
   if (missing.length > 0)
     throw new Unsupported(`${what} cannot run on this machine: there is no ${missing.join(' and no ')} on the PATH.`);

@@ -8,7 +8,7 @@ import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import { ClientPair } from './client-pair.ts';
-import { checkClientRun, repeats } from './checker.ts';
+import { checkClientRun, duplicateCount } from './checker.ts';
 import { recoveryTimes } from './recovery-times.ts';
 import type { StockClient } from './client-program.ts';
 import { prepareStockClient } from './stock-client.ts';
@@ -23,7 +23,7 @@ const perSecond = 4_000;
 const noRoute = /route info/i;
 
 /** Runs a stock producer and a stock consumer against the group of a trial, and checks their messages. */
-export class StockWork implements AsyncDisposable {
+export class StockWorkload implements AsyncDisposable {
   readonly #trial: Trial;
   #work: { readonly client: StockClient; readonly pair: ClientPair } | null = null;
 
@@ -32,24 +32,24 @@ export class StockWork implements AsyncDisposable {
   }
 
   /** Starts the clients and resolves when half of the messages are acknowledged. */
-  async isHalfDone(clientName: string): Promise<void> {
+  async runHalf(clientName: string): Promise<void> {
     await this.#start(clientName);
     await this.#running.pair.produced(messages / 2);
   }
 
   /** Starts the clients and resolves when every message is acknowledged, and delivered or overdue. */
-  async isDone(clientName: string): Promise<void> {
+  async runAll(clientName: string): Promise<void> {
     await this.#start(clientName);
-    await this.comesToItsEnd();
+    await this.awaitEnd();
   }
 
   /** Waits until every message of the running clients is acknowledged, and delivered or overdue. */
-  async comesToItsEnd(): Promise<void> {
+  async awaitEnd(): Promise<void> {
     await this.#running.pair.finished();
   }
 
   /** Asserts that the producer's first send fails because the topic has no route. */
-  async findsNoRoute(clientName: string): Promise<void> {
+  async assertNoRoute(clientName: string): Promise<void> {
     await this.#prepare(clientName);
     const { outcome, code, remark } = await this.#running.pair.firstSend();
     const text = `a send of ${clientName} ended with ${outcome}, ${remark ?? `code ${code}`}`;
@@ -60,7 +60,7 @@ export class StockWork implements AsyncDisposable {
   /**
    * Asserts that the remaining messages are acknowledged without intervention, and records the client's recovery time.
    */
-  async goesOn(lost: InjectedFault): Promise<void> {
+  async assertRecovers(lost: InjectedFault): Promise<void> {
     const { server, atMs } = lost;
     const fault = faultText(lost);
     const { client, pair } = this.#running;
@@ -83,11 +83,11 @@ export class StockWork implements AsyncDisposable {
    * Asserts that every acknowledged message was delivered and is on the master, at its offset and in order.
    * @param lostAtMs when the group lost its master. If null, failed sends and duplicates are violations too.
    */
-  async keepsEverything(lostAtMs: number | null): Promise<void> {
+  async assertNoLoss(lostAtMs: number | null): Promise<void> {
     const { operator, options } = this.#trial;
     const { attempts, deliveries } = this.#running.pair.ledger;
     const log = await drain(operator, stockTopic.topicName, 'verdict');
-    const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${repeats(deliveries)} of them duplicates`;
+    const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${duplicateCount(deliveries)} of them duplicates`;
     options.observe('ledger', messages, text);
     assertNoViolations(checkClientRun({ attempts, deliveries, log, lostAtMs }), options.evidenceFolder);
   }

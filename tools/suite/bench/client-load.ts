@@ -8,7 +8,7 @@ import { processStat } from '../../lab/machine/process-stat.ts';
 import { ProcessExit } from '../../base/errors.ts';
 import { hostsText } from '../../lab/settings/hosts-text.ts';
 import { assertParts, installApache } from '../../lab/targets/apache-installation.ts';
-import { builtOnce } from '../../lab/stock-clients/built-once.ts';
+import { cachedBuild } from '../../lab/stock-clients/built-once.ts';
 import { javaArguments } from '../../lab/stock-clients/java-client.ts';
 import { withServerJvmOptions } from './java-options.ts';
 
@@ -46,7 +46,7 @@ export async function prepareClientLoad(): Promise<string[]> {
   const installation = await installApache(clientVersion, 'new');
   assertParts(clientVersion, installation, ['client']);
   const jars = path.join(installation.lib, '*');
-  const classes = await builtOnce(`load-${clientVersion}`, sourceFolder, async (target) => {
+  const classes = await cachedBuild(`load-${clientVersion}`, sourceFolder, async (target) => {
     const sources = readdirSync(sourceFolder).map((name) => path.join(sourceFolder, name));
     await execa('javac', ['-proc:none', '--release', '11', '-d', target, '-cp', jars, ...sources]);
   });

@@ -4,7 +4,7 @@ import { Unsupported } from '../../base/errors.ts';
 import { assertSupported } from '../../lab/targets/support.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { counted } from '../../base/text/units.ts';
-import { toolsOf } from '../../lab/stock-clients/stock-client.ts';
+import { toolsNeededBy } from '../../lab/stock-clients/stock-client.ts';
 
 /** What a scenario needs from the machine or the release, as far as its feature file shows. */
 export interface ScenarioPrerequisites {
@@ -48,7 +48,7 @@ export async function unmetPrerequisitesText(
 }
 
 async function lackOf({ tags, clients }: ScenarioPrerequisites, targets: Targets): Promise<string | null> {
-  const missing = await missingTools(...new Set(clients.flatMap(toolsOf)));
+  const missing = await missingTools(...new Set(clients.flatMap(toolsNeededBy)));
   if (missing.length > 0) return `this machine has no ${missing.join(', no ')}`;
   try {
     assertSupported(targets, tags);
