@@ -11,7 +11,7 @@ import { SetupError } from '../base/errors.ts';
 import { until } from '../base/waiting/until.ts';
 import { type Profile, withAccessControlIf, readProfile } from '../lab/settings/profile.ts';
 import { readTopology } from '../lab/settings/topology.ts';
-import { settleTargets } from '../lab/targets/settle-targets.ts';
+import { resolveTargets } from '../lab/targets/settle-targets.ts';
 import { parseTargets } from '../lab/targets/targets.ts';
 import { assertSettingsApplied } from './asked-keys.ts';
 import type { Operations, StartedCluster, StartRequest } from './operations.ts';
@@ -43,8 +43,8 @@ export class HostedCluster implements Omit<Operations, 'start'> {
   /** Resolves when every server is ready and every broker has joined its group. */
   static async start(request: StartRequest, say: (line: string) => void): Promise<HostedCluster> {
     const topology = readTopology(...request.topology);
-    const guest = request.guest === null ? null : await settleTargets(request.guest);
-    const targets = parseTargets(await settleTargets(request.target), guest);
+    const guest = request.guest === null ? null : await resolveTargets(request.guest);
+    const targets = parseTargets(await resolveTargets(request.target), guest);
     const profile = readProfile(withAccessControlIf(request.profile ?? targets.defaultProfile, request.accessControl));
     await using resources = new AsyncDisposableStack();
     const logFolder = request.logFolder ?? resources.use(await temporaryFolder()).path;

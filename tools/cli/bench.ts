@@ -3,7 +3,7 @@ import { positiveInteger } from './arguments.ts';
 import { ownProgram, printError } from './program.ts';
 import { exitWhenInterrupted } from '../lab/machine/interrupts.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
-import { settleTargets } from '../lab/targets/settle-targets.ts';
+import { resolveTargets } from '../lab/targets/settle-targets.ts';
 import { parseTargets, type Targets } from '../lab/targets/targets.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { benchBoot } from '../suite/bench/boot-bench.ts';
@@ -24,7 +24,7 @@ function measurement(name: string, description: string): Command {
 }
 
 async function prepared(target: string): Promise<Targets> {
-  const targets = parseTargets(await settleTargets(target));
+  const targets = parseTargets(await resolveTargets(target));
   await prepareTargets(targets.all);
   const { name, version } = targets.new;
   console.log(
@@ -65,7 +65,7 @@ measurement('clients', "messages/s and CPU time per message of Apache's Java cli
 async function preparedAll(target: string, beside?: string): Promise<Targets[]> {
   const targets: Targets[] = [];
   for (const list of [target, ...(beside === undefined ? [] : [beside])])
-    targets.push(parseTargets(await settleTargets(list)));
+    targets.push(parseTargets(await resolveTargets(list)));
   for (const { all } of targets) await prepareTargets(all);
   return targets;
 }

@@ -16,8 +16,8 @@ import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
 import { resultsFolder, userFolder } from '../base/paths/user-folder.ts';
 import { readProfile } from '../lab/settings/profile.ts';
-import { releasesKnownHere } from '../lab/targets/known-here.ts';
-import { settleTargets } from '../lab/targets/settle-targets.ts';
+import { locallyKnownReleases } from '../lab/targets/known-here.ts';
+import { resolveTargets } from '../lab/targets/settle-targets.ts';
 import { CellCache, cacheableVerdicts } from '../suite/matrix/cache.ts';
 import { byFileAndLine, type NamedScenario } from '../suite/report/scenario-names.ts';
 import { stockClientNames } from '../lab/stock-clients/stock-client.ts';
@@ -74,7 +74,7 @@ async function scenarioAt(typed: string): Promise<NamedScenario> {
 }
 
 async function releaseOf(option: string, typed: string): Promise<string> {
-  const release = /^apache:(.*)$/.exec(await settleTargets(typed))?.[1];
+  const release = /^apache:(.*)$/.exec(await resolveTargets(typed))?.[1];
   if (release === undefined) throw new SetupError(`${option} ${typed}: expected a release, such as 5.3.3.`);
   if (lt(release, firstRelease))
     throw new SetupError(
@@ -85,7 +85,7 @@ async function releaseOf(option: string, typed: string): Promise<string> {
 
 /** Returns the known releases from `--from` to `--to`, oldest first. */
 async function releasesOf({ from, to }: Options): Promise<string[]> {
-  const known = (await releasesKnownHere()).map(({ version }) => version);
+  const known = (await locallyKnownReleases()).map(({ version }) => version);
   const ends = [await releaseOf('--from', from), await releaseOf('--to', to ?? known[0]!)] as const;
   if (lt(ends[1], ends[0])) throw new SetupError(`--from ${ends[0]} is newer than --to ${ends[1]}. Swap them.`);
   return [...new Set([...known, ...ends])]

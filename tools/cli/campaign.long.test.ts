@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { until } from '../base/waiting/until.ts';
-import { bundleAltered } from '../lab/targets/bundle.ts';
+import { bundleWithChanges } from '../lab/targets/bundle.ts';
 import { programsVariable, referenceCache } from '../lab/targets/reference-programs.ts';
 import { action, fault, recovery } from '../suite/campaign/action.fixture.ts';
 import { CampaignJournal } from '../suite/campaign/journal.ts';
@@ -63,7 +63,9 @@ const twoFailovers: Schedule = {
 
 test('a resumed campaign reproduces a planted defect, and writes a scenario and a report for it', async (t) => {
   const [defect] = plantedDefects(['second-failover-never-comes']);
-  process.env[programsVariable] = await bundleAltered(referenceCache, (file, text) => applyDefect(defect!, file, text));
+  process.env[programsVariable] = await bundleWithChanges(referenceCache, (file, text) =>
+    applyDefect(defect!, file, text),
+  );
   const { folder, findings } = (await runAndRecord(t, twoFailovers)).journal;
   assert.equal(findings.length, 1);
   const isReproduced = () => {

@@ -10,7 +10,7 @@ import { interruptedCode, interruptSignal, withTimeLimit } from '../lab/machine/
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
-import { settleTargets } from '../lab/targets/settle-targets.ts';
+import { resolveTargets } from '../lab/targets/settle-targets.ts';
 import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
 import { durationOf, positiveInteger } from './arguments.ts';
@@ -69,7 +69,7 @@ async function campaign(options: Options): Promise<number> {
   if (against !== undefined && conf === undefined)
     throw new SetupError('--against needs --conf: it compares two folders.');
   const variants = variantsOf([conf, against].filter((typed) => typed !== undefined));
-  const target = await settleTargets(options.target);
+  const target = await resolveTargets(options.target);
   const origin = options.from === undefined ? {} : { from: await settleOrigin(options.from, target) };
   // With the user's configuration, use production timeouts, so that the measured downtime is realistic.
   const profile = options.profile ?? (conf === undefined ? null : 'documented');
@@ -98,7 +98,7 @@ async function campaign(options: Options): Promise<number> {
 
 /** Resolves and prepares the target of `--from`, and returns its name for use in scenarios. Throws `SetupError`. */
 async function settleOrigin(typed: string, target: string): Promise<string> {
-  const settled = absoluteTargets(await settleTargets(typed));
+  const settled = absoluteTargets(await resolveTargets(typed));
   const from = parseOneTarget(settled);
   const why = whyNoRollingUpgrade(from, parseTargets(target).new);
   if (why !== null) throw new SetupError(`--from: ${why}`);

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { isRefusal } from '../../lab/targets/apache-library.ts';
+import { isArtifactUnavailable } from '../../lab/targets/apache-library.ts';
 import { requireMaven, runMaven } from '../../lab/targets/maven.ts';
 import { parentPomText, pomText } from '../../lab/targets/pom.ts';
 import { isOffline } from '../../base/offline.ts';
@@ -43,6 +43,6 @@ export async function fetchModules(version: string, folder: string): Promise<str
   await writeFile(pom, parentPomText('modules', modules));
   const options = ['--quiet', '--fail-at-end', ...(isOffline() ? ['--offline'] : [])];
   const answer = await runMaven([...options, '--file', pom, 'dependency:copy-dependencies'], fetchMs);
-  if (!answer.succeeded) isRefusal(answer, version);
+  if (!answer.succeeded) isArtifactUnavailable(answer, version);
   return lib;
 }

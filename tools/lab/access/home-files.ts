@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { safeMessage } from '../targets/apache-installation.ts';
+import { maskedLogMessage } from '../targets/apache-installation.ts';
 import type { HomeFiles } from './access-control.ts';
 
 /** Write options for files with credentials, which other users must not read. */
@@ -59,5 +59,5 @@ const isLogging = (name: string) => /logback.*\.xml$/.test(name);
 
 /** Rewrites a logback configuration so that it masks secrets in messages. */
 function withoutSecrets(logback: string): string {
-  return logback.replaceAll(/%(msg|message|m)(?=%n)/g, () => safeMessage);
+  return logback.replaceAll(/%(msg|message|m)(?=%n)/g, () => maskedLogMessage);
 }

@@ -6,19 +6,19 @@ import { cacheFolder } from '../machine/folders.ts';
 import { withLock } from '../machine/lock.ts';
 import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
-import { type MavenAnswer, requireMaven, runMaven } from './maven.ts';
+import { type MavenResult, requireMaven, runMaven } from './maven.ts';
 import { type Dependency, parentPomText, pomText } from './pom.ts';
-import { type Part, refusedLately, rememberRefusal } from './refused-parts.ts';
+import { type ReleasePart, recentlyUnavailableParts, cacheUnavailableParts } from './refused-parts.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
 
-const wanted: Record<Release, readonly Part[]> = {
+const wanted: Record<Release, readonly ReleasePart[]> = {
   old: ['namesrv', 'broker', 'tools', 'client'],
   new: ['namesrv', 'broker', 'controller', 'tools', 'client'],
 };
 const fetchMs = 600_000;
 
 /** Parts of a release whose jars are not in this folder. */
-export function partsNotIn(lib: string, version: string, release: Release): readonly Part[] {
+export function partsNotIn(lib: string, version: string, release: Release): readonly ReleasePart[] {
   const jars = existsSync(lib) ? readdirSync(lib) : [];
   return wanted[release].filter((part) => !jars.includes(jarOf(part, version)));
 }
@@ -28,11 +28,15 @@ export function partsNotIn(lib: string, version: string, release: Release): read
  * Throws `SetupError` if Maven is missing or fails for any reason other than a missing artifact.
  * @param folder receives `lib` and Maven's working files
  */
-export async function completeLibrary(folder: string, version: string, release: Release): Promise<readonly Part[]> {
+export async function fetchMissingParts(
+  folder: string,
+  version: string,
+  release: Release,
+): Promise<readonly ReleasePart[]> {
   const lib = path.join(folder, 'lib');
   const lacking = partsNotIn(lib, version, release);
   if (lacking.length === 0 || isOffline()) return lacking;
-  const refused = (await refusedLately(version)) ?? [];
+  const refused = (await recentlyUnavailableParts(version)) ?? [];
   const hoped = lacking.filter((part) => !refused.includes(part));
   if (hoped.length === 0) return lacking;
   await requireMaven();
@@ -43,7 +47,7 @@ export async function completeLibrary(folder: string, version: string, release: 
   try {
     if (!(await fetchTogether(scratch, version, hoped.map(dependencyOn(version))))) {
       const there = await findOut(scratch, version, hoped);
-      await rememberRefusal(version, [...refused, ...hoped.filter((part) => !there.includes(part))]);
+      await cacheUnavailableParts(version, [...refused, ...hoped.filter((part) => !there.includes(part))]);
       if (there.length > 0) await fetchTogether(scratch, version, there.map(dependencyOn(version)));
     }
     await moveInto(lib, path.join(scratch, 'lib'), version);
@@ -63,16 +67,16 @@ async function fetchTogether(scratch: string, version: string, dependencies: rea
   await removeOwnedAsync(lib, 'private');
   await writeFile(pom, pomText('release', dependencies, lib));
   const answer = await runMaven(['--quiet', '--file', pom, 'dependency:copy-dependencies'], fetchMs);
-  return answer.succeeded || !isRefusal(answer, version);
+  return answer.succeeded || !isArtifactUnavailable(answer, version);
 }
 
 /**
  * Finds out which parts are available with all their dependencies. Each part is a separate Maven module, so that one
  * failure does not affect the others.
  */
-async function findOut(scratch: string, version: string, parts: readonly Part[]): Promise<Part[]> {
+async function findOut(scratch: string, version: string, parts: readonly ReleasePart[]): Promise<ReleasePart[]> {
   const folder = path.join(scratch, 'parts');
-  const libOf = (part: Part) => path.join(folder, part, 'lib');
+  const libOf = (part: ReleasePart) => path.join(folder, part, 'lib');
   for (const part of parts) {
     await mkdir(path.join(folder, part), { recursive: true });
     await writeFile(path.join(folder, part, 'pom.xml'), pomText(part, [dependencyOn(version)(part)], libOf(part)));
@@ -81,14 +85,14 @@ async function findOut(scratch: string, version: string, parts: readonly Part[])
   await writeFile(pom, parentPomText('parts', parts));
   const goal = 'dependency:copy-dependencies';
   const answer = await runMaven(['--quiet', '--fail-at-end', '--file', pom, goal], fetchMs);
-  if (!answer.succeeded) isRefusal(answer, version);
+  if (!answer.succeeded) isArtifactUnavailable(answer, version);
   return parts.filter((part) => existsSync(path.join(libOf(part), jarOf(part, version))));
 }
 
 /**
  * Returns true if Maven failed because an artifact is missing or forbidden. Throws `SetupError` for any other failure.
  */
-export function isRefusal({ text }: MavenAnswer, version: string): true {
+export function isArtifactUnavailable({ text }: MavenResult, version: string): true {
   const reasons = text.split('\n').filter((line) => line.includes('Failed to execute goal'));
   const notThere = /Could not find artifact|was not found in|status(?: code)?: 403|403 Forbidden/;
   if (reasons.length > 0 && reasons.every((reason) => notThere.test(reason))) return true;
@@ -134,9 +138,9 @@ export async function jarsOfArtifact(dependency: Dependency): Promise<string> {
 }
 
 function dependencyOn(version: string) {
-  return (part: Part) => ({ artifact: `rocketmq-${part}`, version });
+  return (part: ReleasePart) => ({ artifact: `rocketmq-${part}`, version });
 }
 
-function jarOf(part: Part, version: string): string {
+function jarOf(part: ReleasePart, version: string): string {
   return `rocketmq-${part}-${version}.jar`;
 }

@@ -55,7 +55,7 @@ interface Repository {
 }
 
 interface Machine {
-  /** Runs `settleTargets` on `list` in a child process, and returns its output. */
+  /** Runs `resolveTargets` on `list` in a child process, and returns its output. */
   settle(list: string, env?: Record<string, string>): Promise<{ stdout: string; stderr: string }>;
   has(repository: Repository): void;
   /** Returns the Maven goals run since the previous call. */

@@ -62,7 +62,7 @@ export function bundleIn(cache: string): string {
  * Like `bundleIn`, but with modified source files.
  * @param alter returns the new text of a file, given its path in the project
  */
-export async function bundleAltered(cache: string, alter: (file: string, text: string) => string): Promise<string> {
+export async function bundleWithChanges(cache: string, alter: (file: string, text: string) => string): Promise<string> {
   const plugin: esbuild.Plugin = {
     name: 'altered',
     setup: (build) =>

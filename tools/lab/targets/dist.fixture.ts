@@ -8,11 +8,11 @@ import { parseTargets } from './targets.ts';
 // These scripts imitate a distribution's: each role's script calls `runserver.sh`, which starts the server and waits
 // for it.
 const roleScript = (main: string) => `sh "$ROCKETMQ_HOME/bin/runserver.sh" -Drole=1 ${main} $@\n`;
-export const javaScript = `JAVA_OPT="\${JAVA_OPT} -server -Xms4g -Xmx4g -XX:+AlwaysPreTouch \${JAVA_OPT_EXT}"
+export const javaRunserverScript = `JAVA_OPT="\${JAVA_OPT} -server -Xms4g -Xmx4g -XX:+AlwaysPreTouch \${JAVA_OPT_EXT}"
 java \${JAVA_OPT} -cp "$ROCKETMQ_HOME/lib/*" $@
 `;
 /** A `runserver.sh` that prints its JVM options, and starts a Node.js echo server instead of Java. */
-export const nodeScript = `echo "options \${JAVA_OPT_EXT}"
+export const nodeRunserverScript = `echo "options \${JAVA_OPT_EXT}"
 "${process.execPath}" "$ROCKETMQ_HOME/server.mjs" "$4"
 `;
 const server = `
@@ -24,14 +24,14 @@ createServer((socket) => socket.on('error', () => {}).on('data', (bytes) => sock
 process.on('SIGTERM', () => setTimeout(() => { console.log('closed cleanly'); process.exit(0); }, 300));
 `;
 
-export interface Distribution {
+export interface FakeDistribution {
   readonly version: string;
   readonly roles: readonly string[];
   readonly runserver: string;
 }
 
 /** Writes a fake distribution into a new folder under `parent`, and returns that folder. */
-export function writeDistribution(parent: string, { version, roles, runserver }: Distribution): string {
+export function writeDistribution(parent: string, { version, roles, runserver }: FakeDistribution): string {
   const home = mkdtempSync(path.join(parent, 'rocketmq-'));
   for (const name of ['bin', 'lib']) mkdirSync(path.join(home, name), { recursive: true });
   const main = (role: string) => (role === 'namesrv' ? 'namesrv.NamesrvStartup' : `${role}.Startup`);
@@ -44,13 +44,13 @@ export function writeDistribution(parent: string, { version, roles, runserver }:
 }
 
 export const everyRole = ['namesrv', 'controller', 'broker'];
-export const lonelyNamesrv: Topology = {
+export const singleNamesrvTopology: Topology = {
   namesrvs: [{ release: 'new', controller: false, guest: false, config: {} }],
   controllers: [],
   brokers: [],
 };
 
-export async function startDistribution(home: string, topology = lonelyNamesrv): Promise<Cluster> {
+export async function startDistribution(home: string, topology = singleNamesrvTopology): Promise<Cluster> {
   const targets = parseTargets(`dist:${home}`);
   const evidenceFolder = path.join(home, 'evidence');
   return await Cluster.start(topology, {
@@ -62,4 +62,4 @@ export async function startDistribution(home: string, topology = lonelyNamesrv):
   });
 }
 
-export const logOf = (cluster: Cluster) => readFileSync(cluster.process('namesrv-0').logFile, 'utf8');
+export const namesrvLogOf = (cluster: Cluster) => readFileSync(cluster.process('namesrv-0').logFile, 'utf8');

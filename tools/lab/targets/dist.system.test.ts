@@ -9,12 +9,12 @@ import { parseTargets } from './targets.ts';
 import { distTarget } from './dist.ts';
 import { until } from '../../base/waiting/until.ts';
 import {
-  type Distribution,
+  type FakeDistribution,
   everyRole,
-  javaScript,
-  logOf,
-  lonelyNamesrv,
-  nodeScript,
+  javaRunserverScript,
+  namesrvLogOf,
+  singleNamesrvTopology,
+  nodeRunserverScript,
   startDistribution,
   writeDistribution,
 } from './dist.fixture.ts';
@@ -27,35 +27,37 @@ after(async () => {
   await folder[Symbol.asyncDispose]();
 });
 
-const distribution = (contents: Distribution) => writeDistribution(folder.path, contents);
-const servingPid = (cluster: Cluster) => Number(/^pid (\d+)$/m.exec(logOf(cluster))![1]);
+const distribution = (contents: FakeDistribution) => writeDistribution(folder.path, contents);
+const servingPid = (cluster: Cluster) => Number(/^pid (\d+)$/m.exec(namesrvLogOf(cluster))![1]);
 const runs = (pid: number) =>
   existsSync(`/proc/${pid}`) && !/\) [ZX] /.test(readFileSync(`/proc/${pid}/stat`, 'latin1'));
 
 test("a distribution's version comes from its jars, and its roles from its scripts", () => {
-  const whole = distTarget(distribution({ version: '5.3.3', roles: everyRole, runserver: javaScript }));
+  const whole = distTarget(distribution({ version: '5.3.3', roles: everyRole, runserver: javaRunserverScript }));
   assert.deepEqual([whole.release, whole.rocketmq, whole.dialling], ['new', '5.3.3', 'hosts']);
   assert.ok(whole.support.abilities.has('controller'));
-  const old = distTarget(distribution({ version: '4.9.7-ours', roles: ['namesrv', 'broker'], runserver: javaScript }));
+  const old = distTarget(
+    distribution({ version: '4.9.7-ours', roles: ['namesrv', 'broker'], runserver: javaRunserverScript }),
+  );
   assert.deepEqual([old.release, old.rocketmq], ['old', '4.9.7']);
   assert.match(old.version, /^RocketMQ 4\.9\.7-ours in /);
   assert.equal(old.support.abilities.has('controller'), false);
-  const home = distribution({ version: '5.3.3', roles: everyRole, runserver: javaScript });
+  const home = distribution({ version: '5.3.3', roles: everyRole, runserver: javaRunserverScript });
   assert.equal(parseTargets(home).of('broker', 'new').name, `dist:${home}`);
 });
 
 test('a folder that is not a distribution is rejected, and the error names the missing files', () => {
   assert.throws(() => distTarget(path.join(folder.path, 'nowhere')), /no bin\/mqbroker or no lib/);
-  const unversioned = distribution({ version: '', roles: everyRole, runserver: javaScript });
+  const unversioned = distribution({ version: '', roles: everyRole, runserver: javaRunserverScript });
   assert.throws(() => distTarget(unversioned), /no rocketmq-broker-<version>\.jar/);
   assert.throws(() => parseTargets('dist:'), SetupError);
 });
 
 test("stop, pause and kill signals reach the server behind a distribution's two wrapper scripts", async () => {
-  const home = distribution({ version: '5.3.3', roles: everyRole, runserver: nodeScript });
+  const home = distribution({ version: '5.3.3', roles: everyRole, runserver: nodeRunserverScript });
   await using cluster = await startDistribution(home);
   const namesrv = cluster.process('namesrv-0');
-  assert.match(logOf(cluster), /options -Xms64m .*-Duser\.home=/);
+  assert.match(namesrvLogOf(cluster), /options -Xms64m .*-Duser\.home=/);
   const first = servingPid(cluster);
   assert.notEqual(first, namesrv.pid);
   namesrv.pause();
@@ -64,16 +66,16 @@ test("stop, pause and kill signals reach the server behind a distribution's two 
   namesrv.resume();
   await namesrv.stop(10_000);
   assert.equal(runs(first), false);
-  assert.match(logOf(cluster), /closed cleanly/);
+  assert.match(namesrvLogOf(cluster), /closed cleanly/);
   await namesrv.start();
   await namesrv.waitReady(20_000);
-  const pids = [...logOf(cluster).matchAll(/^pid (\d+)$/gm)].map(([, pid]) => Number(pid));
+  const pids = [...namesrvLogOf(cluster).matchAll(/^pid (\d+)$/gm)].map(([, pid]) => Number(pid));
   await namesrv.kill();
   assert.equal(runs(pids.at(-1)!), false);
 });
 
 test('a role without a script is unsupported', async () => {
-  const home = distribution({ version: '5.3.3', roles: ['namesrv', 'broker'], runserver: nodeScript });
-  const withController = { ...lonelyNamesrv, controllers: [{ guest: false, config: {} }] };
+  const home = distribution({ version: '5.3.3', roles: ['namesrv', 'broker'], runserver: nodeRunserverScript });
+  const withController = { ...singleNamesrvTopology, controllers: [{ guest: false, config: {} }] };
   await assert.rejects(startDistribution(home, withController), Unsupported);
 });

@@ -3,12 +3,12 @@ import { major } from 'semver';
 import { cacheFolder } from '../machine/folders.ts';
 import { isInstalled } from './apache-installation.ts';
 import { listedReleases, newestFirst } from '../../model/known-issues/apache-releases.ts';
-import { refusalsOfLastRegistry } from './refused-parts.ts';
+import { unavailablePartsOfLastRegistry } from './refused-parts.ts';
 
 /** Every listed or cached release, newest first, with the status that is known without network access. */
-export async function releasesKnownHere(): Promise<{ readonly version: string; readonly about: string }[]> {
+export async function locallyKnownReleases(): Promise<{ readonly version: string; readonly about: string }[]> {
   const cached = readdirSync(await cacheFolder('apache')).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
-  const refusals = await refusalsOfLastRegistry();
+  const refusals = await unavailablePartsOfLastRegistry();
   const versions = newestFirst([...new Set([...listedReleases(), ...cached])]);
   return await Promise.all(
     versions.map(async (version) => {

@@ -1,9 +1,9 @@
 import { major } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
-import { installApache, isInstalled, whyMissing } from './apache-installation.ts';
+import { installApache, isInstalled, whyPartIsMissing } from './apache-installation.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
-import { askRegistry } from './registry.ts';
+import { findRegistry } from './registry.ts';
 
 let latest: Promise<string> | null = null;
 
@@ -17,12 +17,12 @@ export function latestRelease(): Promise<string> {
 }
 
 async function find(): Promise<string> {
-  const registry = await askRegistry();
+  const registry = await findRegistry();
   const releases = (registry?.releases ?? listedReleases()).filter((version) => major(version) >= 5);
   if (registry === null) {
     for (const version of releases)
       if (await isInstalled(version, 'new')) return told(version, ' Maven was not queried or did not respond.');
-    if (isOffline()) throw new SetupError(`Cannot resolve apache:latest: ${whyMissing()}`);
+    if (isOffline()) throw new SetupError(`Cannot resolve apache:latest: ${whyPartIsMissing()}`);
   }
   const passedOver: string[] = [];
   for (const version of releases) {
@@ -31,7 +31,7 @@ async function find(): Promise<string> {
     if (missing.length === 0) return told(version, passedOver.length === 0 ? '' : ` ${newer}`);
     passedOver.push(version);
   }
-  throw new SetupError(`Cannot resolve apache:latest: ${whyMissing()}`);
+  throw new SetupError(`Cannot resolve apache:latest: ${whyPartIsMissing()}`);
 }
 
 function told(version: string, more: string): string {

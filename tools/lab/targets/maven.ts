@@ -7,7 +7,7 @@ const oldest = '3.2.3';
 /** The timeout for `mvn --version`. */
 const versionMs = 60_000;
 
-export interface MavenAnswer {
+export interface MavenResult {
   readonly succeeded: boolean;
   /** Maven's output, with credentials removed from URLs. */
   readonly text: string;
@@ -27,7 +27,7 @@ export async function requireMaven(): Promise<void> {
 /**
  * Runs `mvn` with the user's own settings. A failed build is returned as a result. Throws `SetupError` on a timeout.
  */
-export async function runMaven(args: readonly string[], deadlineMs: number): Promise<MavenAnswer> {
+export async function runMaven(args: readonly string[], deadlineMs: number): Promise<MavenResult> {
   const { failed, timedOut, exitCode, all } = await execa('mvn', ['--batch-mode', ...args], {
     timeout: deadlineMs,
     reject: false,

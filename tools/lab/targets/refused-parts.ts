@@ -6,7 +6,7 @@ import { registryId } from './registry.ts';
 
 /** The parts of a release that the lab uses, by artifact name without the `rocketmq-` prefix. */
 export const parts = ['namesrv', 'broker', 'controller', 'tools', 'client'] as const;
-export type Part = (typeof parts)[number];
+export type ReleasePart = (typeof parts)[number];
 
 /** Maven itself retries a missing artifact once a day. */
 const keptMs = 24 * 60 * 60 * 1000;
@@ -18,7 +18,7 @@ type Answers = z.infer<typeof answers>;
 const folder = () => cacheFolder('registries');
 
 /** The parts that the user's Maven registry recently lacked. Null if there is no recent result for this release. */
-export async function refusedLately(version: string): Promise<readonly Part[] | null> {
+export async function recentlyUnavailableParts(version: string): Promise<readonly ReleasePart[] | null> {
   // Identifying the registry needs a Maven run, so skip it if no registry has a recent result.
   if ((await everyAnswer()).every((of) => youngAnswer(of, version) === null)) return null;
   const id = await registryId();
@@ -26,7 +26,7 @@ export async function refusedLately(version: string): Promise<readonly Part[] | 
 }
 
 /** Caches the missing parts for the current registry only, because another registry may have them. */
-export async function rememberRefusal(version: string, refused: readonly Part[]): Promise<void> {
+export async function cacheUnavailableParts(version: string, refused: readonly ReleasePart[]): Promise<void> {
   const id = await registryId();
   if (id === null) return;
   const file = path.join(await folder(), `${id}.json`);
@@ -37,7 +37,7 @@ export async function rememberRefusal(version: string, refused: readonly Part[])
 }
 
 /** The missing parts of each release, according to the most recently queried registry. */
-export async function refusalsOfLastRegistry(): Promise<ReadonlyMap<string, readonly Part[]>> {
+export async function unavailablePartsOfLastRegistry(): Promise<ReadonlyMap<string, readonly ReleasePart[]>> {
   const [last] = (await everyAnswer()).sort((a, b) => newestMs(b) - newestMs(a));
   return new Map(Object.entries(last ?? {}).map(([version, answer]) => [version, answer.parts]));
 }
@@ -46,7 +46,7 @@ function newestMs(of: Answers): number {
   return Math.max(0, ...Object.values(of).map(({ askedMs }) => askedMs));
 }
 
-function youngAnswer(of: Answers, version: string): readonly Part[] | null {
+function youngAnswer(of: Answers, version: string): readonly ReleasePart[] | null {
   const answer = of[version];
   return answer !== undefined && Math.abs(Date.now() - answer.askedMs) < keptMs ? answer.parts : null;
 }

@@ -10,7 +10,7 @@ import { repositoriesIn } from './maven-repositories.ts';
 import { pomText } from './pom.ts';
 
 /** The source of the user's Maven artifacts: Maven Central, or a mirror that may be incomplete. */
-export interface Registry {
+export interface MavenRegistry {
   /** A hash of the registry's URLs, which may be confidential. */
   readonly id: string;
   /** The RocketMQ releases that the registry lists, newest first. */
@@ -23,24 +23,24 @@ const answerMs = 60_000;
 /** Passes the registry id to child processes, so that they need not query Maven. */
 const variable = 'SWITCHLAB_REGISTRY';
 
-let asked: Promise<Registry | null> | null = null;
+let asked: Promise<MavenRegistry | null> | null = null;
 
 /**
  * Queries `mvn`, once per process, for its repositories and their releases. Returns null when offline or if Maven does
  * not respond in time.
  */
-export function askRegistry(): Promise<Registry | null> {
+export function findRegistry(): Promise<MavenRegistry | null> {
   asked ??= isOffline() ? Promise.resolve(null) : queryRegistry().catch(() => null);
   return asked;
 }
 
 /** A hash of the repository URLs that `mvn` uses, or null if they are unknown. */
 export async function registryId(): Promise<string | null> {
-  return process.env[variable] ?? (await askRegistry())?.id ?? null;
+  return process.env[variable] ?? (await findRegistry())?.id ?? null;
 }
 
 /** Runs `mvn` to find its repository. Throws `SetupError`, with Maven's output if there is any. */
-export async function queryRegistry(): Promise<Registry> {
+export async function queryRegistry(): Promise<MavenRegistry> {
   await using folder = await temporaryFolder();
   const pom = path.join(folder.path, 'pom.xml');
   writeFileSync(pom, pomText('releases', [{ artifact: 'rocketmq-broker', version: 'RELEASE', alone: true }], null));
@@ -56,7 +56,7 @@ export async function queryRegistry(): Promise<Registry> {
  * Parses Maven's output. It names the repositories and the POM of the newest release, whose parent folder holds the
  * metadata that lists all releases.
  */
-function readRegistry(text: string): Registry | null {
+function readRegistry(text: string): MavenRegistry | null {
   const folder = /:(\/[^\n]*\/rocketmq-broker)\/[^/\n]+\/[^/\n]+\.pom/.exec(text)?.[1];
   const repositories = repositoriesIn(text);
   if (folder === undefined || repositories.length === 0) return null;

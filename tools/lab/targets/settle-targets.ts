@@ -6,8 +6,8 @@ import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 import { javaHome, requireJava } from './java.ts';
 import { latestRelease } from './latest-release.ts';
 import { requireMaven } from './maven.ts';
-import { askRegistry } from './registry.ts';
-import { parseTarget, splitList } from './targets.ts';
+import { findRegistry } from './registry.ts';
+import { parseTarget, splitTargetList } from './targets.ts';
 import { unknownTarget } from './unknown-target.ts';
 
 const latest = 'apache:latest';
@@ -17,8 +17,8 @@ const noRelease = 'there is no such release';
  * Resolves a target list: `apache:latest` becomes a version, and archives become unpacked folders. Throws `SetupError`
  * early if an item is not a valid target or release, or needs a missing Java or Maven.
  */
-export async function settleTargets(list: string): Promise<string> {
-  const items = await Promise.all(splitList(list).map(unpack));
+export async function resolveTargets(list: string): Promise<string> {
+  const items = await Promise.all(splitTargetList(list).map(unpack));
   for (const item of items) if (item !== latest) parseTarget(item);
   const settled: string[] = [];
   for (const item of items) settled.push(await settle(item));
@@ -49,7 +49,7 @@ async function settle(item: string): Promise<string> {
   }
   await requireMaven();
   // Query the registry even for a listed release, so that child processes need not.
-  const registry = await askRegistry();
+  const registry = await findRegistry();
   if (isListed || registry === null || registry.releases.includes(version)) return item;
   throw unknownTarget(item, noRelease, registry.releases);
 }

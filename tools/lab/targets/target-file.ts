@@ -14,12 +14,12 @@ import { allCapabilities } from './capabilities.ts';
 import { abilities } from './target.ts';
 
 /** The default for a target file without `version`. */
-export const noVersion = 'unknown version';
+export const unknownVersion = 'unknown version';
 
 /** The placeholders that command lines and environment variables may use in braces. */
 export const placeholders = ['config', 'folder', 'here', 'hosts', 'dials'] as const;
 export type Placeholder = (typeof placeholders)[number];
-export const inBraces = /\{(\w+)\}/g;
+export const placeholderPattern = /\{(\w+)\}/g;
 
 /**
  * Reads a target file, whose keys are described in `docs/targets.md`. Throws `SetupError` with the line and key of each
@@ -33,7 +33,7 @@ export type TargetFile = ReturnType<typeof readTargetFile>;
 
 /** A command-line argument or variable value, which may contain placeholders. */
 const filled = z.union([z.string(), z.number(), z.boolean()]).transform((value, context) => {
-  for (const [braces, name] of String(value).matchAll(inBraces)) {
+  for (const [braces, name] of String(value).matchAll(placeholderPattern)) {
     if (placeholders.some((placeholder) => placeholder === name)) continue;
     context.addIssue(`${braces} is unknown; valid values are {${placeholders.join('}, {')}}`);
   }
@@ -112,7 +112,7 @@ function targetFile(here: string) {
     .strictObject({
       name: ownName,
       release: z.enum(releases),
-      version: optional(text, noVersion),
+      version: optional(text, unknownVersion),
       /** The RocketMQ release that the target is or is derived from. */
       rocketmq: optional(version.nullable(), null),
       profile: optional(z.enum(targetProfiles), 'tuned'),
@@ -161,7 +161,7 @@ function targetFile(here: string) {
       const idle = roles.find((role) => supports.includes(role) && commands[role].length === 0);
       if (idle !== undefined) refuse('supports', `${idle} has no command`);
       for (const placeholder of ['dials', 'hosts'] as const) {
-        const told = toldOf(placeholder, commands, environment);
+        const told = rolesUsingPlaceholder(placeholder, commands, environment);
         if (told.length === 1 && diallers(commands).length === 2)
           refuse(
             'commands',
@@ -180,7 +180,11 @@ const diallers = (commands: Commands) =>
  * The roles that open connections and receive this placeholder. A role without it would bypass the lab's proxies, and a
  * link fault would wrongly appear to be in effect.
  */
-export function toldOf(placeholder: Placeholder, commands: Commands, environment: Readonly<Record<string, string>>) {
+export function rolesUsingPlaceholder(
+  placeholder: Placeholder,
+  commands: Commands,
+  environment: Readonly<Record<string, string>>,
+) {
   const variables = Object.values(environment);
   return diallers(commands).filter((role) =>
     [...commands[role], ...variables].some((word) => word.includes(`{${placeholder}}`)),

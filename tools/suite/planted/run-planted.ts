@@ -1,6 +1,6 @@
 import { isPackage } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
-import { bundleAltered } from '../../lab/targets/bundle.ts';
+import { bundleWithChanges } from '../../lab/targets/bundle.ts';
 import { rocketmqChecksVariable } from '../../lab/targets/capabilities.ts';
 import { programsVariable, referenceCache } from '../../lab/targets/reference-programs.ts';
 import { runInChild } from '../conformance/child-run.ts';
@@ -39,7 +39,7 @@ const nothingProved = 2;
 export async function runPlanted(defect: PlantedDefect, options: RunOptions): Promise<PlantedResult> {
   if (isPackage) throw new SetupError('Planted defects need the sources of the server: run this in a checkout.');
   const startedMs = Date.now();
-  const folder = await bundleAltered(referenceCache, (file, text) => applyDefect(defect, file, text));
+  const folder = await bundleWithChanges(referenceCache, (file, text) => applyDefect(defect, file, text));
   const selection = [...options.features, ...(options.tags === null ? [] : ['--tags', options.tags])];
   const asked = selection.length > 0 ? selection : defect.noticedBy;
   const places = ['--parallel', String(options.parallel ?? scenariosAtATime)];

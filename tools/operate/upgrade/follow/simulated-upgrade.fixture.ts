@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { onPaper } from '../../../lab/targets/target.ts';
+import { withoutLaunching } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { plannedFor } from '../testing/planned.fixture.ts';
@@ -11,7 +11,7 @@ import { SimulatedCluster } from './simulated-cluster.fixture.ts';
 
 /** Returns the steps of a plan that upgrades these servers from `release` to 5.3.3. */
 export async function runbookFor(servers: readonly Server[], planName: string, release: string): Promise<StepsFile> {
-  const [from, to] = [onPaper(parseOneTarget(release)), onPaper(parseOneTarget('5.3.3'))];
+  const [from, to] = [withoutLaunching(parseOneTarget(release)), withoutLaunching(parseOneTarget('5.3.3'))];
   const { script } = await plannedFor(servers, planName, to, from);
   return stepsOf({ plan: readPlan(planName), from, to }, script, null);
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { onPaper } from '../../../lab/targets/target.ts';
+import { withoutLaunching } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { plannedFor } from '../testing/planned.fixture.ts';
@@ -9,7 +9,7 @@ import { releaseAdviceFor } from './release-advice.ts';
 
 async function adviceFor(plan: string, to: string, more: readonly string[] = []) {
   const servers = sampleServers(['production-4.9', ...more]);
-  const files = await plannedFor(servers, plan, onPaper(parseOneTarget(to)));
+  const files = await plannedFor(servers, plan, withoutLaunching(parseOneTarget(to)));
   return releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, ['conf/']);
 }
 

@@ -7,7 +7,7 @@ import { ownServerOf } from './own-server.ts';
 import type { RehearsalOptions } from './rehearsal.ts';
 import type { Server } from '../site/server.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { onPaper, type Target } from '../../../lab/targets/target.ts';
+import { withoutLaunching, type Target } from '../../../lab/targets/target.ts';
 import { assertLogsFound } from '../plan/left-logs.ts';
 import { assertRunnable, runningRelease } from '../site/image-release.ts';
 import { assertServing } from '../plan/refused-brokers.ts';
@@ -24,7 +24,7 @@ import { readDeployment } from '../../../model/deployment/read/read-deployment.t
 import { refuseDamaged } from '../../../model/deployment/read/damaged-files.ts';
 import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
-import { settleTargets } from '../../../lab/targets/settle-targets.ts';
+import { resolveTargets } from '../../../lab/targets/settle-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 
@@ -102,8 +102,8 @@ export async function resolveRequest(
       sample,
       versions,
     });
-  const targetOf = async (name: string) => parseOneTarget(await settleTargets(name));
-  const forThisRun = (target: Target) => (options.dryRun ? onPaper(target) : target);
+  const targetOf = async (name: string) => parseOneTarget(await resolveTargets(name));
+  const forThisRun = (target: Target) => (options.dryRun ? withoutLaunching(target) : target);
   const to = forThisRun(await targetOf(options.to));
   const inputs = namedInputs(given, options);
   const added = [...(options.add ?? [])];

@@ -2,7 +2,7 @@ import { satisfies } from 'semver';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { apacheTarget } from '../../../../lab/targets/apache.ts';
-import { onPaper } from '../../../../lab/targets/target.ts';
+import { withoutLaunching } from '../../../../lab/targets/target.ts';
 import { prepareClusterSite } from '../../../../lab/upgrade/cluster-site.ts';
 import type { Condition } from '../../../../lab/upgrade/condition.ts';
 import { type Command, command, distinct, type Instruction } from '../../../../lab/upgrade/instruction.ts';
@@ -70,8 +70,8 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
   await using prepared = await prepareClusterSite({
     plan,
     shape: { namesrvs: 2, controllers: hasThree ? 3 : 2, groups: 1, replicas: Math.max(2, plan.start.replicasLeast) },
-    from: onPaper(apacheTarget(from)),
-    to: onPaper(apacheTarget(to)),
+    from: withoutLaunching(apacheTarget(from)),
+    to: withoutLaunching(apacheTarget(to)),
     cluster: { profile: readProfile('tuned'), seed: 0, toxiproxyUrl: null, evidenceFolder: folder.path },
   });
   const { site } = prepared;
