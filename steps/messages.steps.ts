@@ -64,7 +64,7 @@ Given('messages that only the master has', afterTraffic, async function (this: S
   await awaitTopicOnReplicas(this.trial);
   const slaves = await injectFaultIntoAll(this.trial, ['a slave'], 'killed');
   await awaitLeaveSet(this.trial, slaves);
-  await this.trial.traffic.acknowledges();
+  await this.trial.traffic.awaitAcknowledged();
   await this.trial.with(UnreplicatedWrites).grow(1);
 });
 

@@ -15,5 +15,5 @@ export async function healEverything(trial: Trial): Promise<void> {
   );
   await awaitGroupOnline(trial);
   // Wait for acknowledgements, not deliveries: lost messages are never delivered, and the next step checks for them.
-  await trial.traffic.acknowledges();
+  await trial.traffic.awaitAcknowledged();
 }

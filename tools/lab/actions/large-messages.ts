@@ -19,7 +19,7 @@ export class LargeMessages implements AsyncDisposable {
 
   async start(): Promise<void> {
     const rate = Number.POSITIVE_INFINITY;
-    this.#producer = await this.#trial.traffic.beside({ name: 'load', rate, bodyBytes });
+    this.#producer = await this.#trial.traffic.startExtraProducer({ name: 'load', rate, bodyBytes });
     const look = () => (this.#producer?.acknowledged ?? 0) * bodyBytes;
     const enough = (bytes: number) => bytes >= firstBytes;
     await until(`${firstBytes} bytes are acknowledged`, look, enough, this.#trial.within('online'));

@@ -3,7 +3,7 @@ import { historiesOf, logFolder, type ReplicaHistory } from '../assertions/repli
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { tearEnd } from '../traffic/commit-log.ts';
+import { appendTornRecord } from '../traffic/commit-log.ts';
 import type { Trial } from '../trial/trial.ts';
 import { injectFault } from './faults.ts';
 
@@ -80,7 +80,7 @@ export class UnreplicatedWrites {
 
 /** Appends half a message to the log of a killed replica. Throws `Inconclusive` if the file has no room for it. */
 export function tearLog(trial: Trial, server: PlannedServer): void {
-  const bytes = tearEnd(logFolder(trial, server));
+  const bytes = appendTornRecord(logFolder(trial, server));
   if (bytes === 0) throw new Inconclusive(`The last file of ${server.name} has no room for half a message.`);
   trial.observe('torn', bytes, `the log of ${server.name} ends with ${bytes} bytes of a message`);
 }

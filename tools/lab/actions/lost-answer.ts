@@ -39,7 +39,7 @@ export async function joinWithLostResponse(trial: Trial, slave: PlannedServer): 
     if (tried > 0) await delay(untilNextDial(apartMs, tried * earlierMs));
     await cluster.hit(master, 'no-answers', true);
     await link.heal();
-    if (await joins(trial, slave)) return await trial.traffic.acknowledges();
+    if (await joins(trial, slave)) return await trial.traffic.awaitAcknowledged();
     await cluster.mend(master);
     await link.refuse();
   }

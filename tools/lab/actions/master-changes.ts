@@ -28,10 +28,10 @@ export class MasterChanges {
   /** Elects another master `times` times with `electMaster`. Each master acknowledges some messages. */
   async electUnderTraffic(times: number): Promise<void> {
     for (let i = 0; i < times; i++) {
-      await this.#trial.traffic.acknowledges();
+      await this.#trial.traffic.awaitAcknowledged();
       await this.electIdle(1);
     }
-    await this.#trial.traffic.acknowledges();
+    await this.#trial.traffic.awaitAcknowledged();
   }
 
   /** Elects another master `times` times, without waiting for messages in between. */

@@ -36,7 +36,7 @@ export class PinnedProducer implements AsyncDisposable {
       ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'),
       addressBook: addressBook(Object.fromEntries(onlyOne)),
     };
-    const producer = await traffic.beside({ name, client, rate: 50 });
+    const producer = await traffic.startExtraProducer({ name, client, rate: 50 });
     this.#producer = producer;
     const enough = (acknowledged: number) => acknowledged >= conclusiveStreak;
     const look = () => producer.acknowledged;

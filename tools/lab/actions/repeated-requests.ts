@@ -2,7 +2,7 @@ import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import type { Repeatable } from '../traffic/pending-traffic.ts';
+import type { RepeatableRequest } from '../traffic/pending-traffic.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
 
@@ -14,11 +14,11 @@ const notMaster: readonly number[] = [ResponseCode.SLAVE_NOT_AVAILABLE, Response
  * master may refuse a request; the message checks decide whether it did harm. Throws `Inconclusive` if there is nothing
  * to repeat.
  */
-export async function repeatToNewMaster(trial: Trial, requests: readonly Repeatable[]): Promise<void> {
+export async function repeatToNewMaster(trial: Trial, requests: readonly RepeatableRequest[]): Promise<void> {
   if (requests.length === 0) throw new Inconclusive('No request has succeeded so far, so none can be repeated.');
   const [master] = await serversOf(trial, 'the new master');
   const address = trial.cluster.addressOf(master!);
-  const isAccepted = (request: Repeatable) =>
+  const isAccepted = (request: RepeatableRequest) =>
     request(address).then(
       () => true,
       (thrown: unknown) => {
@@ -27,7 +27,7 @@ export async function repeatToNewMaster(trial: Trial, requests: readonly Repeata
         return false;
       },
     );
-  const repeat = (request: Repeatable) =>
+  const repeat = (request: RepeatableRequest) =>
     until(
       `${master!.name} answers a repeated request`,
       () => isAccepted(request),

@@ -12,7 +12,7 @@ import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { type PendingOptions, pendingIntervals } from '../traffic/pending-options.ts';
 import type { PendingTraffic } from '../traffic/pending-traffic.ts';
-import { steadily } from '../traffic/steady.ts';
+import { atFixedRate } from '../traffic/steady.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** A delay level that no other traffic uses, so the broker has no offset for it yet. */
@@ -76,7 +76,7 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
   const has = (what: PopStep['what'], key: string) => () =>
     steps.some((step) => step.what === what && step.key === key);
   // Ignore errors, since there may be no master.
-  const taking = steadily(10, () => take().catch(() => undefined));
+  const taking = atFixedRate(10, () => take().catch(() => undefined));
   resources.defer(() => taking.stop());
   await sent(`${run}-0`);
   await until(

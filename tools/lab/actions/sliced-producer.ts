@@ -21,7 +21,7 @@ export async function sendInPieces(trial: Trial): Promise<void> {
   await using resources = new AsyncDisposableStack();
   const proxies = await openSlicingProxies(trial, resources);
   const client = { ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'), addressBook: addressBook(proxies) };
-  const producer = resources.use(await traffic.beside({ name, client, rate: 200 }));
+  const producer = resources.use(await traffic.startExtraProducer({ name, client, rate: 200 }));
   const isDone = (acknowledged: number) => acknowledged >= sends || producer.failed > 0;
   await until(`${sends} sends are acknowledged`, () => producer.acknowledged, isDone, trial.within('switch'));
   await producer.stop();

@@ -23,8 +23,8 @@ export class WaitingSends implements AsyncDisposable {
   /** Cuts replication from master to slave, so that only the master has the messages that producers are waiting for. */
   async begin(): Promise<void> {
     const trial = this.#trial;
-    this.#producer = await trial.traffic.beside({ name: 'patient', sendMsgTimeout });
-    await trial.traffic.acknowledges();
+    this.#producer = await trial.traffic.startExtraProducer({ name: 'patient', sendMsgTimeout });
+    await trial.traffic.awaitAcknowledged();
     this.#sinceMs = Date.now();
     await trial.with(Partition).oneWay([await trial.master()], await trial.slaves());
     await trial.with(UnreplicatedWrites).awaitMasterAhead();

@@ -100,7 +100,7 @@ export class WireLearner implements AsyncDisposable {
   async copy(): Promise<void> {
     const { traffic, operator } = this.#trial;
     this.#report(0);
-    await traffic.acknowledges();
+    await traffic.awaitAcknowledged();
     await traffic.stopProducing();
     const { maxOffset } = await operator.brokerEpoch(addressOf(this.#master!));
     const isAll = () => this.#end >= maxOffset && this.#confirmed.at(-1) === maxOffset;

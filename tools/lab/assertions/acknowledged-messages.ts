@@ -17,7 +17,7 @@ export async function assertMessagesKept(trial: Trial, mayLose: readonly LossWin
   const mayMiss = mayLose.length > 0;
   const undelivered = mayMiss
     ? undefined
-    : await traffic.delivers({ unlessLost: true }).catch((thrown: unknown) => thrown);
+    : await traffic.awaitDelivered({ unlessLost: true }).catch((thrown: unknown) => thrown);
   const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(mayLose);
   trial.observe('ledger', traffic.acknowledged, text);
   reportLostMasters(trial, lost);

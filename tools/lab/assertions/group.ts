@@ -126,7 +126,7 @@ export async function awaitActingMaster(trial: Trial, server: PlannedServer): Pr
 export async function awaitTraffic(trial: Trial): Promise<void> {
   if (!trial.hasTraffic) await trial.startTraffic();
   try {
-    await trial.traffic.flows();
+    await trial.traffic.awaitFlow();
   } catch (thrown) {
     trial.observe('traffic', false, String(thrown));
     throw thrown;

@@ -53,7 +53,7 @@ export async function awaitFailover(trial: Trial): Promise<number> {
     const deadline = { ...trial.within('switch'), id: 'another-master' };
     await until('another replica is master', () => trial.routes(), all, deadline, describeViews(trial));
     const routeMs = Date.now() - atMs;
-    await trial.traffic.acknowledges();
+    await trial.traffic.awaitAcknowledged();
     const { attempts } = trial.traffic.ledger;
     // Consider only responses after the fault, since the other replica may have been master earlier.
     const first = () => attempts.find((row) => row.answeredMs >= atMs && isStoredElsewhere(row, server)) ?? null;

@@ -6,7 +6,7 @@ import { brokerNames } from '../assertions/message-evidence.ts';
 import { withOrigins } from '../assertions/when-lost.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { type Steady, steadily } from '../traffic/steady.ts';
+import { type BackgroundLoop, atFixedRate } from '../traffic/steady.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic } from './changed-entries.ts';
 
@@ -27,13 +27,13 @@ export class SteadyWrites implements Disposable {
   readonly #trial: Trial;
   /** The key of a message is also its body. */
   readonly #acknowledged: SendAttempt[] = [];
-  readonly #sending: Steady;
+  readonly #sending: BackgroundLoop;
   #count = 0;
   #master: string | null = null;
 
   constructor(trial: Trial) {
     this.#trial = trial;
-    this.#sending = steadily(perSecond, () => this.#send());
+    this.#sending = atFixedRate(perSecond, () => this.#send());
   }
 
   /** Stops sending. Returns a violation for acknowledged messages that the settings protect and the master does not have. */

@@ -3,9 +3,9 @@ import { createConsumer } from '../../../reference-impl/client/consumer.ts';
 import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { deliveryOf } from './deliveries.ts';
-import { GroupProgress } from './group-progress.ts';
+import { OffsetCommitter } from './group-progress.ts';
 import type { Ledger } from './ledger-files.ts';
-import { repeatedly } from './steady.ts';
+import { startLoop } from './steady.ts';
 
 export interface BackgroundConsumerOptions {
   readonly client: ClientOptions;
@@ -55,7 +55,7 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
     heartbeatBrokerInterval: 30_000,
     brokerId,
   });
-  const progress = new GroupProgress({ ...options, consumerGroup: consumerGroupOf(name), consumer });
+  const progress = new OffsetCommitter({ ...options, consumerGroup: consumerGroupOf(name), consumer });
   let delivered = 0;
   let lastFailure: string | null = null;
 
@@ -82,7 +82,7 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
       for (const message of messages)
         ledger.delivered(deliveryOf(message, { consumer: name, brokerName: queue.brokerName, address }));
       delivered += messages.length;
-      await progress.keep(queue, polled);
+      await progress.onPoll(queue, polled);
       return messages.length;
     } catch (thrown) {
       lastFailure = errorText(thrown);
@@ -90,7 +90,7 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
     }
   }
 
-  const reading = repeatedly(pauseMs, async (pause) => {
+  const reading = startLoop(pauseMs, async (pause) => {
     const counts = await Promise.all((await queuesNow()).map(read));
     if (counts.every((count) => count < backlog)) await pause();
   });

@@ -7,7 +7,7 @@ import { checkPop, type PopStep, unacknowledgedPopKeys } from '../check/pop.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
-import { repeatedly } from './steady.ts';
+import { startLoop } from './steady.ts';
 
 export interface BackgroundPop extends PendingTraffic {
   readonly steps: readonly PopStep[];
@@ -83,7 +83,7 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
     if (isAnswered) keep((master) => operator.ack(master, consumerGroup, popped));
   }
 
-  const consuming = repeatedly(pauseMs, (pause) => take().catch(pause));
+  const consuming = startLoop(pauseMs, (pause) => take().catch(pause));
   resources.defer(() => consuming.stop());
   return {
     ...begin(producer, send),

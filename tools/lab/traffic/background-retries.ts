@@ -8,7 +8,7 @@ import { checkRetries, type RetryStep, unconsumedRetryKeys } from '../check/retr
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
-import { repeatedly } from './steady.ts';
+import { startLoop } from './steady.ts';
 
 export interface BackgroundRetries extends PendingTraffic {
   readonly steps: readonly RetryStep[];
@@ -84,7 +84,7 @@ export function startBackgroundRetries(options: PendingOptions): BackgroundRetri
     keep((master) => operator.sendBack(master, request));
   }
 
-  const consuming = repeatedly(pauseMs, (pause) => take().then(pause, pause));
+  const consuming = startLoop(pauseMs, (pause) => take().then(pause, pause));
   resources.defer(() => consuming.stop());
   return {
     ...begin(producer, send),

@@ -1,5 +1,5 @@
 import { type ClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
-import { repeatedly } from './steady.ts';
+import { startLoop } from './steady.ts';
 
 /** One broker from the route of a topic, with a client to query it. */
 export interface VisitedBroker {
@@ -42,7 +42,7 @@ export function visitBrokers(
       }
   }
 
-  const visiting = repeatedly(pauseMs, (pause) => round().then(pause, pause));
+  const visiting = startLoop(pauseMs, (pause) => round().then(pause, pause));
   return {
     async stop() {
       const stopped = visiting.stop();

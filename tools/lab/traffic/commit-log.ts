@@ -103,7 +103,7 @@ function isIntact(bytes: Buffer, view: DataView, at: number, size: number): bool
  * broker may be writing to the log.
  * @returns the bytes written, or 0 if the last file has no message or no room
  */
-export function tearEnd(folder: string): number {
+export function appendTornRecord(folder: string): number {
   const last = lastRecord(folder);
   if (last === null) return 0;
   const { file, bytes, view, at, next } = last;

@@ -3,7 +3,7 @@ import type { Filter } from '../check/filters.ts';
 import { type Delivery, queueName } from '../check/ledger.ts';
 import type { VisitedBroker } from './broker-visits.ts';
 import { deliveryOf } from './deliveries.ts';
-import type { HeldQueues } from './held-queues.ts';
+import type { QueueLocks } from './held-queues.ts';
 
 const pullMost = 32;
 
@@ -12,12 +12,12 @@ export class FilterReader {
   readonly #topic: string;
   readonly #filter: Filter;
   /** If set, only the queues that this consumer has locked are read. */
-  readonly #held: HeldQueues | null;
+  readonly #held: QueueLocks | null;
   readonly #rows: Delivery[] = [];
   readonly #ends = new Map<string, number>();
   readonly #sentBack: object[] = [];
 
-  constructor(topic: string, filter: Filter, held: HeldQueues | null = null) {
+  constructor(topic: string, filter: Filter, held: QueueLocks | null = null) {
     this.#topic = topic;
     this.#filter = filter;
     this.#held = held;
@@ -31,7 +31,7 @@ export class FilterReader {
   async read(master: VisitedBroker): Promise<void> {
     const queues = await master.operator.topicStats(master.address, this.#topic);
     const all = queues.map(({ queue }) => queue.queueId);
-    const held = this.#held === null ? new Set(all) : await this.#held.on(master, all);
+    const held = this.#held === null ? new Set(all) : await this.#held.lockOn(master, all);
     for (const { queue, minOffset, maxOffset } of queues)
       if (held.has(queue.queueId)) await this.#readQueue(master, queue.queueId, minOffset, maxOffset);
   }

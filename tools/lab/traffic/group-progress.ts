@@ -3,7 +3,7 @@ import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { ConsumerProgress } from '../check/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
 
-export interface GroupProgressOptions {
+export interface OffsetCommitterOptions {
   readonly consumer: Consumer;
   readonly consumerGroup: string;
   readonly topic: string;
@@ -16,17 +16,17 @@ export interface GroupProgressOptions {
  * Commits a consumer's offsets, and records the stored offset that the consumer finds whenever a queue moves to another
  * broker.
  */
-export class GroupProgress {
-  readonly #options: GroupProgressOptions;
+export class OffsetCommitter {
+  readonly #options: OffsetCommitterOptions;
   readonly #addresses = new Map<string, string>();
   readonly #committedMs = new Map<string, number>();
 
-  constructor(options: GroupProgressOptions) {
+  constructor(options: OffsetCommitterOptions) {
     this.#options = options;
   }
 
   /** Call this after each poll of a queue. Throws if the broker rejects a request. */
-  async keep(queue: MessageQueue, { address, messages, nextBeginOffset }: Polled): Promise<void> {
+  async onPoll(queue: MessageQueue, { address, messages, nextBeginOffset }: Polled): Promise<void> {
     const { consumer, commitInterval } = this.#options;
     const name = `${queue.brokerName}/${queue.queueId}`;
     // Query the offset before the first commit, which would hide that a new master has lost it.

@@ -26,7 +26,7 @@ interface Held {
  * Checks queue locks. One member of a consumer group holds the locks on a topic's queues, and the other tries to take
  * them on each visit.
  */
-export class HeldQueues {
+export class QueueLocks {
   readonly #topic: string;
   readonly #stolen: StolenQueue[] = [];
   /** The locks by master address. */
@@ -41,7 +41,7 @@ export class HeldQueues {
   }
 
   /** Renews or contests the locks on this master, and returns the ids of the locked queues. */
-  async on(master: VisitedBroker, queueIds: readonly number[]): Promise<ReadonlySet<number>> {
+  async lockOn(master: VisitedBroker, queueIds: readonly number[]): Promise<ReadonlySet<number>> {
     const { address } = master;
     const known = this.#held.get(address);
     const askedMs = Date.now();

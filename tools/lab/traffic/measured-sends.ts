@@ -17,7 +17,7 @@ export interface MeasureOptions {
   readonly serializeType: SerializeType;
 }
 
-export interface Measured {
+export interface SendMeasurement {
   readonly acknowledgedPerSecond: number;
   /** The latency of acknowledged sends, in ms. */
   readonly p50Ms: number;
@@ -30,7 +30,7 @@ export interface Measured {
  * Keeps `inFlight` sends outstanding during the warm-up and the measurement. Throws SetupError if the topic has no
  * writable queue.
  */
-export async function measureSends(options: MeasureOptions): Promise<Measured> {
+export async function measureSends(options: MeasureOptions): Promise<SendMeasurement> {
   await using producer = createProducer({
     ...options.client,
     producerGroup: 'PG_BENCH',

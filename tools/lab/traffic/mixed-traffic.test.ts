@@ -37,7 +37,7 @@ test('mixed traffic uses every kind of send and filter without violations, and s
     deadline,
   );
   await traffic.stopProducing();
-  await traffic.delivers();
+  await traffic.awaitDelivered();
   await traffic.stop();
 
   const readable = await drain(operator, topic, 'verdict');

@@ -5,8 +5,8 @@ import { type AnsweredStep, withoutRevocable } from '../check/revoked.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { LineFile } from './line-file.ts';
 import type { PendingOptions } from './pending-options.ts';
-import type { Repeatable } from './pending-traffic.ts';
-import { steadily } from './steady.ts';
+import type { RepeatableRequest } from './pending-traffic.ts';
+import { atFixedRate } from './steady.ts';
 
 /** The number of recent successful requests to keep. */
 const keptMax = 200;
@@ -16,7 +16,7 @@ const keptMax = 200;
  */
 export function pendingSends<Step extends AnsweredStep>(options: PendingOptions) {
   const { topic, run, seed, perSecond, file, isRevocable } = options;
-  const succeeded: Repeatable[] = [];
+  const succeeded: RepeatableRequest[] = [];
   const random = seededRandom(seed);
   const steps: Step[] = [];
   const lines = new LineFile(file);
@@ -30,7 +30,7 @@ export function pendingSends<Step extends AnsweredStep>(options: PendingOptions)
     /** The steps, without those whose responses a failover may revoke. */
     promised: (): readonly Step[] => (isRevocable === undefined ? steps : withoutRevocable(steps, isRevocable)),
     /** Keeps a request that has succeeded, so that it can be repeated. */
-    keep: (request: Repeatable) => {
+    keep: (request: RepeatableRequest) => {
       if (succeeded.push(request) > keptMax) succeeded.shift();
     },
     note: (step: Step) => {
@@ -39,7 +39,7 @@ export function pendingSends<Step extends AnsweredStep>(options: PendingOptions)
     },
     /** Starts calling `send` with new keys and random queues. */
     begin: (producer: Pick<Producer, 'publishQueues'>, send: (queue: MessageQueue, key: string) => Promise<void>) => {
-      const sending = steadily(perSecond, async () => {
+      const sending = atFixedRate(perSecond, async () => {
         const queues = await producer.publishQueues(topic);
         const queue = queues[random.int(queues.length)];
         if (queue !== undefined) await send(queue, `${run}-${started++}`);

@@ -2,13 +2,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { systemClock } from '../../../reference-impl/base/clock.ts';
 
 /** A task that repeats in the background. */
-export interface Steady {
+export interface BackgroundLoop {
   /** Stops repeating and waits for the running calls. */
   stop(): Promise<void>;
 }
 
 /** Calls `work` at a fixed rate, whether or not earlier calls have finished. `work` must not reject. */
-export function steadily(perSecond: number, work: () => Promise<void>): Steady {
+export function atFixedRate(perSecond: number, work: () => Promise<void>): BackgroundLoop {
   const underWay = new Set<Promise<void>>();
   const timer = systemClock.every(1000 / perSecond, () => {
     const begun = work().finally(() => underWay.delete(begun));
@@ -23,7 +23,7 @@ export function steadily(perSecond: number, work: () => Promise<void>): Steady {
 }
 
 /** Calls `round` in a loop. Its `pause` argument waits for `pauseMs` or until the loop is stopped. */
-export function repeatedly(pauseMs: number, round: (pause: () => Promise<void>) => Promise<void>): Steady {
+export function startLoop(pauseMs: number, round: (pause: () => Promise<void>) => Promise<void>): BackgroundLoop {
   const stopping = new AbortController();
   const pause = () => delay(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined);
   const run = async () => {

@@ -23,7 +23,7 @@ import {
 import { type BrokerVisits, type VisitedBroker, visitBrokers } from './broker-visits.ts';
 import { describeKeys, describeSends } from './descriptions.ts';
 import { FilterReader } from './filter-reader.ts';
-import { HeldQueues, type StolenQueue } from './held-queues.ts';
+import { QueueLocks, type StolenQueue } from './held-queues.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
 
@@ -66,7 +66,7 @@ const readerName = 'reader';
 export const readerGroup = consumerGroupOf(readerName);
 
 /** The name of an additional producer, and the options that it overrides. */
-export type ProducerBeside = Partial<BackgroundProducerOptions> & Pick<BackgroundProducerOptions, 'name'>;
+export type ExtraProducerOptions = Partial<BackgroundProducerOptions> & Pick<BackgroundProducerOptions, 'name'>;
 
 /**
  * Seeded producers of the given releases and a consumer on one topic, with their ledger. They keep running during
@@ -77,7 +77,7 @@ export class Traffic implements AsyncDisposable {
   readonly #ledger: Ledger;
   readonly #consumer: BackgroundConsumer;
   readonly #slaveReader: SlaveReader;
-  readonly #heldQueues: HeldQueues;
+  readonly #heldQueues: QueueLocks;
   readonly #filters: readonly Filter[];
   readonly #filterReaders: readonly FilterReader[];
   /** Drives the slave and filter readers. Null unless the traffic is mixed. */
@@ -96,7 +96,7 @@ export class Traffic implements AsyncDisposable {
     this.#consumer = consumer;
     const { topic, client, isMixed = false, hasPropertyFilter = false } = options;
     this.#slaveReader = new SlaveReader(topic);
-    this.#heldQueues = new HeldQueues(topic);
+    this.#heldQueues = new QueueLocks(topic);
     this.#filters = hasPropertyFilter ? [tagFilter, sqlFilter] : [tagFilter];
     this.#filterReaders = this.#filters.map(
       (filter) => new FilterReader(topic, filter, filter === tagFilter ? this.#heldQueues : null),
@@ -159,7 +159,7 @@ export class Traffic implements AsyncDisposable {
     const { client, seed, producers = releases, isMixed } = this.#options;
     const round = this.#rounds++;
     const start = (release: Release, index: number) =>
-      this.beside({
+      this.startExtraProducer({
         client: client(release),
         name: round === 0 ? release : `${release}${round}`,
         seed: seed + index + 100 * round,
@@ -169,7 +169,7 @@ export class Traffic implements AsyncDisposable {
   }
 
   /** Starts an additional producer with the same topic and ledger. The caller must stop it. */
-  async beside(own: ProducerBeside): Promise<BackgroundProducer> {
+  async startExtraProducer(own: ExtraProducerOptions): Promise<BackgroundProducer> {
     const { client, topic, seed, pace } = this.#options;
     return await startBackgroundProducer({
       client: client('new'),
@@ -201,7 +201,7 @@ export class Traffic implements AsyncDisposable {
   }
 
   /** Resolves when every producer has received new acknowledgements. */
-  async acknowledges(): Promise<void> {
+  async awaitAcknowledged(): Promise<void> {
     const before = this.#producers.map(({ acknowledged }) => acknowledged);
     await this.burst();
     const poll = () => {
@@ -228,16 +228,16 @@ export class Traffic implements AsyncDisposable {
   /**
    * Resolves when every producer has received new acknowledgements and all acknowledged messages have been delivered.
    */
-  async flows(): Promise<void> {
-    await this.acknowledges();
-    await this.delivers();
+  async awaitFlow(): Promise<void> {
+    await this.awaitAcknowledged();
+    await this.awaitDelivered();
   }
 
   /**
    * Resolves when everything acknowledged so far was delivered.
    * @param unlessLost also resolves once a message is certainly lost, for a caller that reports losses next
    */
-  async delivers({ unlessLost = false } = {}): Promise<void> {
+  async awaitDelivered({ unlessLost = false } = {}): Promise<void> {
     let undelivered = [...this.ledger.tally.undelivered];
     const poll = () => {
       const { tally, attempts } = this.ledger;

@@ -78,7 +78,7 @@ async function measure(targets: Targets, profile: string, runs: number, { who, f
   await trial.startTraffic(['new'], pace);
   const times: number[] = [];
   for (let run = 0; run < runs; run++) {
-    await trial.traffic.acknowledges();
+    await trial.traffic.awaitAcknowledged();
     await injectFaultIntoAll(trial, who, fault);
     times.push(await awaitFailover(trial));
     await recoverServers(trial, 'every controller', {});

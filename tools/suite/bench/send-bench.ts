@@ -7,7 +7,11 @@ import { createProcess } from '../../lab/machine/processes.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { discardEvent } from '../../lab/run/timeline.ts';
-import { type MeasuredApart, measureSendsApart, type SendOrder } from '../../lab/traffic/sends-apart.ts';
+import {
+  type SubprocessMeasurement,
+  measureSendsInSubprocess,
+  type SendProcessInput,
+} from '../../lab/traffic/sends-apart.ts';
 import { benchTopologies, startBenchCluster } from './bench-cluster.ts';
 import { median, table } from './table.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
@@ -21,10 +25,10 @@ interface Receiver {
 
 /** The results of one kind of load on every receiver. */
 interface Comparison {
-  readonly header: SendOrder['header'];
+  readonly header: SendProcessInput['header'];
   readonly bodyBytes: number;
   /** One run per round, by receiver. */
-  readonly runs: Readonly<Record<string, MeasuredApart[]>>;
+  readonly runs: Readonly<Record<string, SubprocessMeasurement[]>>;
 }
 
 const topic = 'BenchTopic';
@@ -88,10 +92,10 @@ async function startNaive(resources: AsyncDisposableStack): Promise<Receiver> {
   return { namesrvAddrs: [address], pids: { naive: server.pid! } };
 }
 
-type Load = Pick<SendOrder, 'inFlight' | 'header' | 'bodyBytes' | 'warmUpMs'>;
+type Load = Pick<SendProcessInput, 'inFlight' | 'header' | 'bodyBytes' | 'warmUpMs'>;
 
 async function compare(receivers: Readonly<Record<string, Receiver>>, load: Load): Promise<Comparison> {
-  const runs: Record<string, MeasuredApart[]> = {};
+  const runs: Record<string, SubprocessMeasurement[]> = {};
   for (let round = 0; round < rounds; round++) {
     for (const [name, receiver] of Object.entries(receivers))
       (runs[name] ??= []).push(await measure(name, receiver, load));
@@ -99,8 +103,8 @@ async function compare(receivers: Readonly<Record<string, Receiver>>, load: Load
   return { header: load.header, bodyBytes: load.bodyBytes, runs };
 }
 
-async function measure(name: string, { namesrvAddrs, pids }: Receiver, load: Load): Promise<MeasuredApart> {
-  const measured = await measureSendsApart({ ...load, topic, measureMs, namesrvAddrs, pids });
+async function measure(name: string, { namesrvAddrs, pids }: Receiver, load: Load): Promise<SubprocessMeasurement> {
+  const measured = await measureSendsInSubprocess({ ...load, topic, measureMs, namesrvAddrs, pids });
   const { SEND_OK: acknowledged = 0, ...others } = measured.outcomes;
   if (acknowledged === 0 || Object.keys(others).length > 0)
     throw new Error(`${name}: not every send was acknowledged: ${JSON.stringify(measured.outcomes)}`);
@@ -113,7 +117,7 @@ function render(comparisons: readonly Comparison[]): string {
   const rows = comparisons.flatMap((comparison) =>
     Object.entries(comparison.runs).map(([name, own]) => {
       const { header, bodyBytes } = comparison;
-      const middle = (of: (run: MeasuredApart) => number) => median(own.map(of));
+      const middle = (of: (run: SubprocessMeasurement) => number) => median(own.map(of));
       return [
         name,
         header === 'JSON' ? 'JSON' : 'binary',
@@ -133,7 +137,7 @@ function render(comparisons: readonly Comparison[]): string {
 }
 
 /** The median ratio to the naive server. Runs are paired by round, to cancel out machine load. */
-function ratio({ runs }: Comparison, name: string, of: (run: MeasuredApart) => number): string {
+function ratio({ runs }: Comparison, name: string, of: (run: SubprocessMeasurement) => number): string {
   return median(runs[name]!.map((run, round) => of(run) / of(runs[naive]![round]!))).toFixed(2);
 }
 
@@ -142,6 +146,6 @@ function cpuRatio(comparison: Comparison, name: string): string {
 }
 
 /** CPU time per message in µs for each process, the acknowledging one first. */
-function cpuPerMessage({ cpuSeconds, outcomes }: MeasuredApart): number[] {
+function cpuPerMessage({ cpuSeconds, outcomes }: SubprocessMeasurement): number[] {
   return Object.values(cpuSeconds).map((seconds) => (seconds * 1e6) / outcomes.SEND_OK!);
 }

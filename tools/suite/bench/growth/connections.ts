@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { measureSendsApart } from '../../../lab/traffic/sends-apart.ts';
+import { measureSendsInSubprocess } from '../../../lab/traffic/sends-apart.ts';
 import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
 
 const sizes = [100, 1_000, 5_000];
@@ -42,6 +42,11 @@ async function opened(address: string): Promise<Socket> {
 async function sendMicros({ cluster, process }: OneBroker): Promise<number> {
   const load = { topic: topic.topicName, bodyBytes: 128, inFlight: 64, warmUpMs: 1_000, measureMs: 2_000 };
   const namesrvAddrs = cluster.addresses('namesrv');
-  const measured = await measureSendsApart({ ...load, header: 'JSON', namesrvAddrs, pids: { broker: process.pid! } });
+  const measured = await measureSendsInSubprocess({
+    ...load,
+    header: 'JSON',
+    namesrvAddrs,
+    pids: { broker: process.pid! },
+  });
   return (measured.cpuSeconds.broker! * 1e6) / measured.outcomes.SEND_OK!;
 }

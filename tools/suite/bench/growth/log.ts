@@ -1,5 +1,5 @@
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { measureSendsApart } from '../../../lab/traffic/sends-apart.ts';
+import { measureSendsInSubprocess } from '../../../lab/traffic/sends-apart.ts';
 import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
 
 const sizesMiB = [50, 200, 800];
@@ -32,6 +32,6 @@ export async function growthOfLog(targets: Targets): Promise<GrowthTable> {
 async function fill({ cluster }: OneBroker): Promise<number> {
   const load = { topic: topic.topicName, bodyBytes, inFlight: 64, warmUpMs: 0, measureMs: 500 };
   const namesrvAddrs = cluster.addresses('namesrv');
-  const { outcomes } = await measureSendsApart({ ...load, header: 'JSON', namesrvAddrs, pids: {} });
+  const { outcomes } = await measureSendsInSubprocess({ ...load, header: 'JSON', namesrvAddrs, pids: {} });
   return ((outcomes.SEND_OK ?? 0) * bodyBytes) / 1_048_576;
 }
