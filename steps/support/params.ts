@@ -10,8 +10,8 @@ import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults } from '../../tools/lab/faults/faults.ts';
 import { formerValues } from '../../tools/lab/settings/former-steps.ts';
-import { plural } from '../../tools/lab/trial/plural.ts';
-import { countedWords, listedWords, places, whoWords } from '../../tools/lab/trial/who.ts';
+import { pluralVerb } from '../../tools/lab/trial/plural.ts';
+import { countedWords, listedWords, serversByPosition, whoWords } from '../../tools/lab/trial/who.ts';
 import type { SiteShape } from '../../tools/lab/upgrade/cluster-site.ts';
 import { stockClientNames } from '../../tools/lab/stock-clients/stock-client.ts';
 import { groups } from './groups.ts';
@@ -39,7 +39,7 @@ const asWritten = (texts: readonly string[]) => Object.fromEntries(texts.map((te
 
 /** Adds the plural of each phrase: `are killed` for `is killed`. */
 function ofAnyNumber<T>(words: Readonly<Record<string, T>>): Record<string, T> {
-  return { ...words, ...Object.fromEntries(Object.entries(words).map(([text, value]) => [plural(text), value])) };
+  return { ...words, ...Object.fromEntries(Object.entries(words).map(([text, value]) => [pluralVerb(text), value])) };
 }
 
 const counted = countedWords.map((kind) => String.raw`\d+ ${kind}s?`);
@@ -49,7 +49,7 @@ defineParameterType({
   transformer: (text: string) => text,
 });
 parameterExamples.set('who', listedWords);
-defineWords('place', places);
+defineWords('place', serversByPosition);
 
 const wordsOf = (names: readonly FaultName[]) => Object.fromEntries(names.map((name) => [faults[name].what, name]));
 const [faultWords, failpointWords] = [wordsOf(faultNames), wordsOf(failpointFaultNames)];

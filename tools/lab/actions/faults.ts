@@ -5,7 +5,7 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { type FaultName, faults } from '../faults/faults.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
-import { isPresentMaster, serversOf } from '../trial/who.ts';
+import { meansCurrentMaster, serversOf } from '../trial/who.ts';
 
 /** Injects a fault into one server, and records an observation. */
 export async function injectFault(
@@ -33,9 +33,9 @@ export async function injectFaultIntoAll(
     words.map(async (who) => {
       const living = (await serversOf(trial, who)).filter((server) => isAlive(trial, server));
       // Topics are not in the DLedger log, so a replica can take over only after it has copied them.
-      if (isPresentMaster(who) && trial.options.topology.brokers[0]!.roles === 'dledger')
+      if (meansCurrentMaster(who) && trial.options.topology.brokers[0]!.roles === 'dledger')
         await awaitTopicOnReplicas(trial);
-      return living.map((server) => ({ server, wasMaster: isPresentMaster(who) || undefined }));
+      return living.map((server) => ({ server, wasMaster: meansCurrentMaster(who) || undefined }));
     }),
   );
   const all = found.flat();

@@ -4,7 +4,7 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertBrokerIds } from '../targets/support.ts';
-import { describeRecord, withNames } from '../trial/descriptions.ts';
+import { describeControllerRecord, withNames } from '../trial/descriptions.ts';
 import type { Trial } from '../trial/trial.ts';
 import { electMaster } from './elect-master.ts';
 import { TrialCondition } from './trial-condition.ts';
@@ -39,7 +39,7 @@ export class ControllerRecord {
       () => this.#trial.record(),
       isLed,
       this.#trial.within('switch'),
-      describeRecord(this.#trial),
+      describeControllerRecord(this.#trial),
     );
   }
 
@@ -91,7 +91,7 @@ export class ControllerRecord {
       () => this.#trial.record(),
       isGone,
       this.#trial.within('switch'),
-      describeRecord(this.#trial),
+      describeControllerRecord(this.#trial),
     );
   }
 
@@ -104,7 +104,7 @@ export class ControllerRecord {
       () => this.#trial.record(),
       isAgain,
       this.#trial.within('switch'),
-      describeRecord(this.#trial),
+      describeControllerRecord(this.#trial),
     );
     const text = `${masterBrokerId} is master again, epoch ${info.masterEpoch} after ${masterEpoch}`;
     this.#trial.observe('again', info.masterEpoch, text);
@@ -121,7 +121,7 @@ export class ControllerRecord {
         `The new master should be a running replica with a larger epoch: ${JSON.stringify(now)}`,
         {
           expected: `the new master is alive, in sync, and has an epoch above ${masterEpoch}`,
-          seen: describeRecord(this.#trial)(now),
+          seen: describeControllerRecord(this.#trial)(now),
         },
       );
     if (!memberIds(this.remembered).includes(now.masterBrokerId!))
@@ -153,7 +153,7 @@ export class ControllerRecord {
           ...this.#trial.within('switch'),
           expected: `${controller.name} reports ${withNames(this.#trial, wanted)} as in sync`,
         },
-        describeRecord(this.#trial),
+        describeControllerRecord(this.#trial),
       );
     }
   }
@@ -168,7 +168,7 @@ export class ControllerRecord {
       () => this.#trial.record(),
       isIn,
       this.#trial.within('switch'),
-      describeRecord(this.#trial),
+      describeControllerRecord(this.#trial),
     );
     this.#named = await electMaster(this.#trial, next);
     const { masterBrokerId, masterEpoch } = this.#named;

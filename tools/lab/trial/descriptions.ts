@@ -36,7 +36,7 @@ export function describeViews(trial: HasCluster): (views: readonly GroupView[]) 
 }
 
 /** For example, `the controllers had master broker-a-0 in epoch 2 and the SyncStateSet {broker-a-0} in epoch 3`. */
-export function describeRecord(trial: HasCluster): (info: ReplicasInfo | undefined) => string {
+export function describeControllerRecord(trial: HasCluster): (info: ReplicasInfo | undefined) => string {
   return (info) => {
     if (info === undefined) return 'the controller did not know the group';
     const master = info.masterAddress ? `master ${nameAt(trial, info.masterAddress)}` : 'no master';

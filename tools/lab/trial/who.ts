@@ -9,7 +9,7 @@ type Servers = readonly PlannedServer[];
 type Find = (trial: Trial) => Servers | Promise<Servers>;
 
 /** Phrases that name a server by its position in the topology. They also work before the cluster runs. */
-export const places = {
+export const serversByPosition = {
   'the first replica': 'broker-a-0',
   'the second replica': 'broker-a-1',
   'the third replica': 'broker-a-2',
@@ -79,19 +79,19 @@ const counted: Readonly<Record<string, (trial: Trial, count: number) => Promise<
 };
 
 /** Every phrase for servers, except those with a count such as `2 slaves`. */
-export const whoWords = [...Object.keys(table), ...Object.keys(places)];
+export const whoWords = [...Object.keys(table), ...Object.keys(serversByPosition)];
 export const countedWords = Object.keys(counted);
 
 const finds = Object.values(table);
 /** The phrases to show in lists. Of several synonyms, only the first is included. */
 export const listedWords = [
   ...Object.keys(table).filter((_, i) => finds.indexOf(finds[i]!) === i),
-  ...Object.keys(places),
+  ...Object.keys(serversByPosition),
   ...countedWords.map((kind) => `2 ${kind}s`),
 ];
 
 /** Whether a phrase means the current master, which may differ between two lookups. */
-export function isPresentMaster(who: string): boolean {
+export function meansCurrentMaster(who: string): boolean {
   return who === 'the master' || who === 'the new master';
 }
 
@@ -108,7 +108,9 @@ export async function serversOf(trial: Trial, who: string): Promise<Servers> {
 
 async function findServers(trial: Trial, who: string, count: number, kind?: string): Promise<Servers> {
   if (kind !== undefined) return await counted[kind]!(trial, count);
-  const place = trial.cluster.plan.servers.find(({ name }) => name === places[who as keyof typeof places]);
+  const place = trial.cluster.plan.servers.find(
+    ({ name }) => name === serversByPosition[who as keyof typeof serversByPosition],
+  );
   return place === undefined ? ((await table[who]?.(trial)) ?? []) : [place];
 }
 

@@ -1,5 +1,5 @@
 import { type FaultName, faults } from '../../lab/faults/faults.ts';
-import { plural } from '../../lab/trial/plural.ts';
+import { pluralVerb } from '../../lab/trial/plural.ts';
 
 export interface FaultOperation {
   readonly kind: 'fault';
@@ -37,7 +37,7 @@ export function stepText(operation: Operation): string {
     const { who, fault, durationMs } = operation;
     const { what } = faults[fault];
     const period = durationMs === null ? '' : ` for ${durationMs} ms`;
-    return `${who.join(' and ')} ${who.length > 1 ? `${plural(what)} together` : what}${period}`;
+    return `${who.join(' and ')} ${who.length > 1 ? `${pluralVerb(what)} together` : what}${period}`;
   }
   const { kind, who } = operation;
   const recovery = [allFaultedServers, killedControllers].includes(who) ? 'come back' : 'comes back';

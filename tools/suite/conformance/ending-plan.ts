@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { PickleStepType } from '@cucumber/messages';
 import { faults } from '../../lab/faults/faults.ts';
 import { type AssignedEnding, type Ending, endingNames, locationKey } from '../../lab/settings/endings.ts';
-import { plural } from '../../lab/trial/plural.ts';
+import { pluralVerb } from '../../lab/trial/plural.ts';
 import { SetupError } from '../../base/errors.ts';
 import type { DefinedScenario } from '../report/scenario-ids.ts';
 import { withStableKeys } from '../report/scenario-names.ts';
@@ -114,9 +114,9 @@ function faultTraits({ steps }: DefinedScenario): string[] {
     .flatMap(({ text }) => {
       if (text.startsWith('an operator elects')) return ['election'];
       if (text.startsWith('the network from')) return [text];
-      const fault = faultTexts.find((words) => [words, plural(words)].some((one) => text.includes(` ${one}`)));
+      const fault = faultTexts.find((words) => [words, pluralVerb(words)].some((one) => text.includes(` ${one}`)));
       if (fault === undefined) return [];
-      const subject = text.split(` ${fault}`)[0]!.split(` ${plural(fault)}`)[0]!;
+      const subject = text.split(` ${fault}`)[0]!.split(` ${pluralVerb(fault)}`)[0]!;
       const hit = ['controller', 'NameServer', 'master'].filter((role) => subject.includes(role));
       return (hit.length === 0 ? ['slave'] : hit).flatMap((role) => [role, `${role} ${fault}`]);
     });
